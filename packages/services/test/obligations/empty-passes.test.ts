@@ -229,7 +229,9 @@ describe('a scenario that tests too little', () => {
 
   it('reports an exit code with the last output, without any option', async () => {
     expect(await verdictOf(withServer(EXITS))).toMatch(/^Violation process\/no-crash.*DATABASE_URL/);
-    expect(await verdictOf(withServer('await new Promise(() => {});'))).toContain('its top-level await can never end');
+    expect(await verdictOf(withServer('await new Promise(() => {});'))).toContain(
+      'its top-level await can never settle',
+    );
   });
 
   it('still reports other requests to a host if the rule is off for those to a missing agent', SLOW, async () => {
@@ -425,8 +427,14 @@ describe('an invalid option', () => {
     ["unknown option 'network.loss' of defineScenario(); did you mean lossPpm?", () => ({ network: { loss: 0.5 } })],
     ['invalid group server', () => ({ nodes: { server: './server.js' } })],
     ["unknown rule 'process/answer'", () => ({ rules: { disable: ['process/answer'] } })],
-    ["unknown group 'sever' in 'process/answers:sever'", () => ({ rules: { disable: ['process/answers:sever'] } })],
-    ["unknown group 'clent' in 'requests/", () => ({ rules: { disable: ['requests/succeed:clent to server'] } })],
+    [
+      "unknown group 'sever' in the `rules.disable` entry 'process/answers:sever'",
+      () => ({ rules: { disable: ['process/answers:sever'] } }),
+    ],
+    [
+      "unknown group 'clent' in the `rules.disable` entry 'requests/",
+      () => ({ rules: { disable: ['requests/succeed:clent to server'] } }),
+    ],
     [
       'faults[0] has the code 500: expected 503 or 429',
       () => ({ faults: [{ kind: 'call-fault', nodes: ['server'], action: 'answer', code: 500, at: 0 }] }),

@@ -121,7 +121,7 @@ describe('a workload', () => {
     const steps = [{ name: 'insert', number: 1, client: 1, atMicros: 0, seed: 1 }];
     const plan = { settings: null, faults: [], workload: { ports: {}, stepLimitMicros: SECOND, steps } };
     await expect(run(scenarios.wrapped, '1', { plan })).rejects.toThrow(
-      "unknown step 'insert' in the plan: expected one of add; give a renamed step its new name in the file",
+      "unknown step 'insert' in the plan: expected one of add; if you renamed the step, rename it in the file too",
     );
   });
 
@@ -280,7 +280,7 @@ describe('a final check', () => {
 describe('the file of a test', () => {
   it('is a *.sim.* module', async () => {
     const inline = async () => run(defineScenario({ name: 'inline', nodes, workload: { read() {} } }));
-    await expect(inline()).rejects.toThrow('needs a module of its own');
+    await expect(inline()).rejects.toThrow('needs its own module');
   });
 
   it('must define the same scenario again', SLOW, async () => {
@@ -294,12 +294,12 @@ describe('defineScenario', () => {
 
   it.each([
     [{ workload: async () => {} }, '`workload` of defineScenario() is a function; expected steps by name'],
-    [{ workload, duration: '5s' }, 'ends by itself, and has no `duration`'],
+    [{ workload, duration: '5s' }, 'ends automatically, so it cannot use `duration`'],
     [
       { workload: { ...workload, finalCheck: () => false } },
       '`workload` of defineScenario() has the key "finalCheck"; expected it beside `workload`',
     ],
-    [{ rules: { disable: ['steps/succeed:ad'] } }, "unknown step 'ad' in 'steps/succeed:ad'"],
+    [{ rules: { disable: ['steps/succeed:ad'] } }, "unknown step 'ad' in the `rules.disable` entry 'steps/succeed:ad'"],
     [{ faults: { on: ['test'] } }, "unknown group 'test' in `faults.on`"],
     [{ workload, test: { clients: 0 } }, '`test.clients` of defineScenario() is 0; expected an integer >= 1'],
     [
