@@ -1,4 +1,4 @@
-/** Servers to test against: groups for `nodes` in a scenario. All but the mail server and the load balancer are real. */
+/** Servers to use in a scenario's `nodes`. All but the mail server and the load balancer are real Linux programs. */
 export { cachedBuild } from './builds/cached-build.ts';
 export { etcdServer } from './clusters/etcd-server.ts';
 export { natsServer } from './clusters/nats-server.ts';

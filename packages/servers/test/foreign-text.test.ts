@@ -1,4 +1,4 @@
-/** A failure file cannot choose the text that a real server gets. No test here needs an installed server. */
+/** A failure file must not be able to inject strings into a real server. These tests don't need one installed. */
 import { describe, expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { simplifySettings } from '@barksim/authoring/protocols';
@@ -42,11 +42,11 @@ function failureWith(settings: object, plan: Partial<Plan> = {}): Failure {
 describe('a failure with a real server', () => {
   it.each([
     ['the settings of its seed', {}],
-    ['those of the seed that has found it', settingsOf('found')],
-    ['those of a seed that the shrinker tries', settingsOf('999')],
+    ['the settings of the seed that found it', settingsOf('found')],
+    ['the settings of a seed that the shrinker tries', settingsOf('999')],
     ['simplified settings', { level: 'default' }],
     ['another number', { limit: 99 }],
-    ['another text that the scenario draws', { order: [{ by: 'name' }, { by: 'id' }] }],
+    ['another string that the scenario draws', { order: [{ by: 'name' }, { by: 'id' }] }],
   ])('may have %s', (_name, settings) => {
     expect(() => adaptFailure(scenario, failureWith(settings))).not.toThrow();
   });

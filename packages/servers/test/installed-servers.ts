@@ -27,7 +27,7 @@ export function needRedis(context: TestContext): Installation {
   return need(context, REDIS);
 }
 
-/** Skips the test unless MongoDB is installed, also in CI, because Debian has no package of it. */
+/** Skips the test unless MongoDB is installed. This applies even in CI, because Debian doesn't package it. */
 export function needMongo(context: TestContext): Installation {
   return need(context, MONGO, skipEvenInCi);
 }

@@ -50,7 +50,7 @@ describe('linuxServer', () => {
   it.each<[object, string]>([
     [{ port: undefined }, '`port` of linuxServer() is missing; expected a port, an integer from 1 to 65535'],
     [{ command: ['memcached', '-v'] }, 'Its arguments go into `args`'],
-    [{ agree: { leader: /term (\d+)/ } }, 'expected a regular expression with the group key'],
+    [{ agree: { leader: /term (\d+)/ } }, 'expected a regular expression with a group named key'],
     [{ args: '-v' }, 'expected a list of strings'],
     [
       { files: { '../outside': '' } },
@@ -67,7 +67,7 @@ describe('replication', () => {
     ['appendonly cannot be changed', () => redisServer({ settings: { appendonly: 'no' } })],
     ['the name of a group', () => redisSentinel('redis://redis')],
     ['`replication: true` too', () => postgresServer({ settings: { synchronous_standby_names: '*' } })],
-  ])('an invalid option gets an error with "%s"', (message, create) => {
+  ])('an invalid option throws an error containing "%s"', (message, create) => {
     expect(create).toThrow(message);
   });
 });
@@ -112,7 +112,7 @@ it.each<[keyof typeof DEFINITIONS, object, string]>([
     { migrate: { ...migrate, cwd: '' } },
     '`migrate.cwd` of postgresServer() is ""; expected a directory, such as \'apps/web\'',
   ],
-  ['postgresServer', { migrate: { ...migrate, cwd: 'missing' } }, 'directory of the migration'],
+  ['postgresServer', { migrate: { ...migrate, cwd: 'missing' } }, 'migration directory'],
   ['postgresServer', { migrate: { ...migrate, sql: 'missing' } }, 'SQL file'],
   [
     'mongoServer',
@@ -132,18 +132,18 @@ it.each<[keyof typeof DEFINITIONS, object, string]>([
     { persistence: 'often' },
     '`persistence` of redisServer() is "often"; expected one of always, everysec, never',
   ],
-  ['smtpServer', { port: 8025 }, 'expected another port'],
+  ['smtpServer', { port: 8025 }, 'use another port'],
   ['linuxClient', {}, '`command` of linuxClient() is missing; expected a program'],
   ['linuxServer', { ...program, port: 0 }, 'expected a port'],
   ['linuxServer', { ...program, port: 65_536 }, 'expected a port'],
   ['linuxServer', { ...program, env: { PORT: 1 } }, '`env.PORT` of linuxServer() is 1; expected a string'],
   ['linuxServer', { ...program, command: './missing' }, 'unknown program'],
-  ['cachedBuild', {}, 'invalid step'],
+  ['cachedBuild', {}, 'invalid cachedBuild() step'],
   ['cachedBuild', { sql: { 'a.db': 1 } }, '`sql.a.db` of cachedBuild() is 1; expected a path'],
-  ['cachedBuild', { sql: { 'a.db': 'src' }, env: {} }, 'a `command` for `env` and `inputs`'],
+  ['cachedBuild', { sql: { 'a.db': 'src' }, env: {} }, '`env` and `inputs` require a `command`'],
   ['cachedBuild', { command: 'make', env: { A: 1 } }, '`env.A` of cachedBuild() is 1; expected a string'],
   ['cachedBuild', { command: 'make', inputs: [] }, '`inputs` of cachedBuild() is []; expected at least one path'],
-  ['cachedBuild', { command: 'make', inputs: ['missing'] }, 'input of the build'],
+  ['cachedBuild', { command: 'make', inputs: ['missing'] }, 'build input'],
 ])('%s refuses %j', (name, options, message) => {
   expect(() => DEFINITIONS[name](options as never)).toThrow(message);
 });

@@ -10,7 +10,7 @@ export function needPython(context: TestContext): void {
     skipForMissing(context, 'Python', 'run `npm run install-test-tools` on Linux');
 }
 
-/** The program gets a copy of its source, because the user of a server may be unable to read the clone. */
+/** Runs a copy of the source, because the server's user may not be able to read the repository. */
 export function pythonProgram(
   source: URL,
   ...args: string[]

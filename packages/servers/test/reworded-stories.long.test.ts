@@ -1,4 +1,4 @@
-/** Stories choose their lines by facts. These tests garble the words of all producers, and expect the same choice. */
+/** Stories select lines by facts, not by wording. These tests garble all wording and expect the same selection. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { defineScenario } from '@barksim/authoring';
@@ -31,7 +31,7 @@ function reword(line: TraceLine): TraceLine {
   if (line.kind === 'note') return { ...line, data: garble(line.data as string) };
   if (line.kind !== 'call' && line.kind !== 'own-exit') return line;
   const data = { ...(line.data as Record<string, unknown>) };
-  // The title of any other call is what the program has sent.
+  // Other calls' titles come from the program itself, so they aren't garbled.
   for (const field of ['fault', 'reason', ...('file' in data ? ['title'] : [])])
     if (field in data) data[field] = garble(data[field] as string);
   return { ...line, data };
@@ -50,7 +50,7 @@ class RewordedTimeline extends Timeline {
 
 type Nodes = Readonly<Record<string, string | ReturnType<typeof postgresServer>>>;
 
-/** A node that is a string runs it as its program. */
+/** A node given as a string runs that string as its program. */
 function scenarioOf(given: Nodes, faults: readonly Fault[] = []): Scenario {
   const folder = temporaryFolder('reworded-');
   const nodes = Object.entries(given).map(([name, node]) => {
@@ -62,7 +62,7 @@ function scenarioOf(given: Nodes, faults: readonly Fault[] = []): Scenario {
   return { ...plain, draw: (...args) => ({ ...plain.draw(...args), faults }) };
 }
 
-/** Returns the story, and expects that the reworded run tells the same events, calls and faults. */
+/** Returns the story, and expects that the reworded run shows the same events, calls and faults. */
 async function storyInAnyWords(scenario: Scenario): Promise<string> {
   const [usual, reworded] = await callFromEventLoop(() => {
     const timeline = new RewordedTimeline(scenario, '1', {});
@@ -79,7 +79,7 @@ async function storyInAnyWords(scenario: Scenario): Promise<string> {
 const NOISE = `for (let n = 100; n < 115; n += 1) await fetch('http://app/users/' + n).catch(() => {});`;
 const sleep = (millis: number): string => `await new Promise((resolve) => setTimeout(resolve, ${millis}));`;
 
-it('tells a lost write, the call that has made it, the fault and the restart', async () => {
+it('shows a lost write, the call that made it, the fault and the restart', async () => {
   const app = `import fs from 'node:fs'; import http from 'node:http';
     http.createServer(({ method, url }, response) => {
       if (method === 'PUT') fs.writeFileSync('jobs.json', url);
@@ -92,7 +92,7 @@ it('tells a lost write, the call that has made it, the fault and the restart', a
   expect(story).toMatch(/app: write jobs.json.*app loses power.*not synced: jobs.json had.*app restarts/s);
 });
 
-it('tells the call that a fault targets, and an exit', async () => {
+it('shows the call that a fault targets, and an exit', async () => {
   const app = `import http from 'node:http';
     http.createServer(({ url }, response) => (url === '/stop' ? process.exit(0) : response.end())).listen(80);`;
   const client = `${NOISE} await fetch('http://app/pay', { method: 'POST' }).catch(() => {}); ${NOISE}
@@ -102,19 +102,20 @@ it('tells the call that a fault targets, and an exit', async () => {
   expect(story).toMatch(/Fault: client sends POST app\/pay.*client calls app: POST \/pay.*app exits with code 0/s);
 });
 
-it('tells the request that a built-in rule is about, and what its node holds', async () => {
+it('shows the request that a built-in rule is about, and what its node holds', async () => {
   const app = `import http from 'node:http';
     http.createServer(({ url }, response) => url === '/rates' || response.end()).listen(80);`;
   const client = `${sleep(100)} fetch('http://app/rates').catch(() => {}); ${NOISE}`;
   expect(await storyInAnyWords(scenarioOf({ app, client }))).toMatch(/GET \/rates.*no reply.*app then has/s);
 });
 
-it('tells the transactions of a race, with the lines of their statements', async (context) => {
+it('shows the transactions in a race, with the lines of their statements', async (context) => {
   needPostgres(context);
   const sqlClient = new URL('postgres/sql-client.ts', import.meta.url);
   const withdraw = 'update account set balance = balance - 60 where id = 1';
   const app = `import { ask, connect, sleep } from ${JSON.stringify(sqlClient.href)};
-    const [a, b] = [await connect(), await connect()];
+    const a = await connect();
+    const b = await connect();
     for (let n = 0; n < 10; n += 1) for (const sql of ['begin', 'select 1', 'commit']) await ask(a, sql);
     await ask(b, 'begin'); await ask(b, '${withdraw}'); await ask(a, 'begin');
     await Promise.all([ask(a, '${withdraw}'), sleep(100).then(() => ask(b, 'commit'))]);
@@ -128,7 +129,7 @@ it('tells the transactions of a race, with the lines of their statements', async
   expect(story).toMatch(/transaction 12 of app waits for a lock of transaction 11 of app: update .*:\d+\)/);
 });
 
-it('tells of long transactions the rows that both touch and the tables of the check, with the columns that matter', async (context) => {
+it('trims long transactions to their shared rows, the checked tables and the relevant columns', async (context) => {
   needPostgres(context);
   const sqlClient = new URL('postgres/sql-client.ts', import.meta.url);
   const app = `import { ask, connect } from ${JSON.stringify(sqlClient.href)};
@@ -136,7 +137,8 @@ it('tells of long transactions the rows that both touch and the tables of the ch
     await ask(sessions[0], \`create table sale (n int); create table cart (id int, n int); create table stock as
       select repeat('x', 50) as title, repeat('y', 50) as notes, 9 as amount, generate_series(1, 2) as id\`);
     const each = async (sqlOf) => { for (const [id, session] of sessions.entries()) await ask(session, sqlOf(id)); };
-    const noise = async () => { for (let n = 0; n < 6; n += 1) await each((id) => 'update cart set n = 1 where id = ' + id); };
+    const noise = async () => { for (let n = 0; n < 6; n += 1) \
+      await each((id) => 'update cart set n = 1 where id = ' + id); };
     await each(() => 'begin');
     await noise();
     for (const id of [1, 1, 2]) await each(() => 'select * from stock where id = ' + id);

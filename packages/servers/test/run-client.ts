@@ -5,7 +5,7 @@ import { nodeProcess, type NodeProcess } from '@barksim/services';
 import { callFromEventLoop, runSeed, type Fault, type TraceLine } from '@barksim/sim-core';
 import { temporaryFolder } from '../../../testing/test-kit.ts';
 
-/** Returns the lines that a program prints. It starts when the node `server` listens on the port. */
+/** Runs a client once the `server` node is listening, and returns the lines that it prints. */
 export async function printedBy(
   program: string,
   server: NodeProcess,

@@ -1,4 +1,4 @@
-/** Loads the scenario of a test's project, and replays and debugs its failures. */
+/** Loads a test project's scenario, and replays and debugs its failures. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { PassThrough } from 'node:stream';
@@ -35,7 +35,7 @@ export function writeScenario(code: string): void {
   fs.symlinkSync(path.dirname(import.meta.dirname), path.join(workingDirectory(), 'node_modules/@barksim/servers'));
 }
 
-/** Loads the scenario as a new command would. No server of an earlier call is left. */
+/** Loads the scenario as a new CLI invocation would, without reusing any earlier servers. */
 export function withScenario<Result>(
   work: (scenario: Scenario) => Promise<Result>,
   env: NodeJS.ProcessEnv = {},
@@ -48,7 +48,7 @@ export function withScenario<Result>(
   );
 }
 
-/** Returns the failure of a seed, as its file has it. */
+/** Returns a seed's failure as it would be stored in a failure file. */
 export async function failureOfSeed(scenario: Scenario, seed = '1', options: RunOptions = {}): Promise<Failure> {
   const report = await callFromEventLoop(() => runSeed(scenario, seed, options));
   expect(report.verdict).toBe('violation');

@@ -5,16 +5,16 @@ import path from 'node:path';
 export interface ServerProcess {
   readonly pid: number;
   readonly parent: number;
-  /** As `ps` shows it. */
+  /** The command line, as shown by `ps`. */
   readonly title: string;
-  /** The processor time that it has used in its own code. */
+  /** The user-mode CPU time that the process has used. */
   readonly userSeconds: number;
-  /** The temporary directory of its server. */
+  /** The server's temporary directory. */
   readonly directory: string;
   socketInodes(): string[];
 }
 
-/** Returns the live processes of the servers that the process `owner` has started, including their supervisors. */
+/** Returns all live server processes started by `owner`, including the supervisors. */
 export function listServerProcesses(owner: number): ServerProcess[] {
   return fs.readdirSync('/proc').flatMap((pid) => {
     try {
@@ -29,7 +29,7 @@ export function listServerProcesses(owner: number): ServerProcess[] {
         });
       return { pid: Number(pid), parent, title, userSeconds, directory, socketInodes };
     } catch {
-      // It has ended, belongs to another user, or is no process.
+      // The process has exited or belongs to another user, or the entry isn't a process.
       return [];
     }
   });

@@ -30,7 +30,7 @@ const reader = {
   snapshot: () => taken.push(readSnapshot(currentGuest())),
 };
 
-// A process cannot use added globals, but it shares the built-in objects.
+// A simulated process can't see added globals, but it does share the built-in objects.
 beforeAll(() => void Reflect.set(Map, 'reader', reader));
 afterAll(() => void Reflect.deleteProperty(Map, 'reader'));
 
@@ -49,7 +49,8 @@ async function read(db: NodeProcess, code: string, faults: Fault[] = []) {
 
 function serverFile(code = ''): string {
   const main = `import http from 'node:http'; ${code};
-    http.createServer(({ url }, response) => response.writeHead(url === '/refused' ? 402 : 200).end()).listen(${port});`;
+    http.createServer(({ url }, response) => response.writeHead(url === '/refused' ? 402 : 200).end())
+      .listen(${port});`;
   return path.join(writeFiles({ 'main.mjs': main }), 'main.mjs');
 }
 
@@ -59,7 +60,7 @@ describe('PostgreSQL', SLOW, () => {
   it.each([
     [0, '100001'],
     [1, '200001'],
-  ])('has the committed rows, with the ids of variant %i', async (variant, id) => {
+  ])('includes the committed rows, with the ids of variant %i', async (variant, id) => {
     const { tables } = await read(
       bank(),
       `const a = await connect();
@@ -75,16 +76,18 @@ describe('PostgreSQL', SLOW, () => {
     const { tables } = await read(
       bank(),
       `prepare(1); await ask(await connect(),
-      'create table tree (id serial primary key, parent int references tree, size int); insert into tree values (default, 1, 1)')`,
+      'create table tree (id serial primary key, parent int references tree, size int); ' +
+        'insert into tree values (default, 1, 1)')`,
     );
     expect(tables!['tree']).toEqual([{ id: 'tree##1', parent: 'tree##1', size: '1' }]);
   });
 
-  it('names the table in the short id of a row from before the shift, and in a foreign key to it', async () => {
+  it('adds the table name to small ids from before the shift, and to their foreign keys', async () => {
     const { tables } = await read(
       bank(),
       `const a = await connect();
-      await ask(a, 'create table users (id serial primary key); create table links (owner int references users); insert into users default values');
+      await ask(a, 'create table users (id serial primary key); ' +
+        'create table links (owner int references users); insert into users default values');
       prepare(); await ask(a, 'insert into links values (1)')`,
     );
     expect(tables).toMatchObject({ users: [{ id: 'users#1' }], links: [{ owner: 'users#1' }] });
@@ -102,7 +105,7 @@ describe('PostgreSQL', SLOW, () => {
   it.each([
     [true, ['database/no-deadlock']],
     [false, []],
-  ])('after a deadlock (a request fails: %s), has the violations %j', async (fails, violations) => {
+  ])('after a deadlock (a request fails: %s), reports the violations %j', async (fails, violations) => {
     const { report } = await read(
       bank(),
       `prepare();
@@ -120,7 +123,7 @@ describe('PostgreSQL', SLOW, () => {
   });
 });
 
-it('has the keys of Redis that do not expire', SLOW, async (context) => {
+it('includes Redis keys that do not expire', SLOW, async (context) => {
   needRedis(context);
   const commands = [
     'SET cache 1 EX 99',
@@ -153,7 +156,7 @@ it('says that a server is down', SLOW, async () => {
   expect(snapshots).toEqual([{ nodes: {}, unreadable: { db: 'it is down' } }]);
 });
 
-it('has the calls to a stub that have an effect', async () => {
+it('includes the calls to a stub that have an effect', async () => {
   const { tables } = await read(
     stub(serverFile()),
     `prepare();
@@ -173,11 +176,12 @@ it('has the calls to a stub that have an effect', async () => {
   });
 });
 
-it('has the mails of the SMTP server', SLOW, async () => {
+it("includes the SMTP server's emails", SLOW, async () => {
   const { tables } = await read(
     smtpServer({ port }),
     `import nodemailer from 'nodemailer'; prepare();
-    await nodemailer.createTransport({ host: 'db', port: ${port}, ignoreTLS: true }).sendMail({ to: 'ann@example.com', subject: 'hi' })`,
+    await nodemailer.createTransport({ host: 'db', port: ${port}, ignoreTLS: true })
+      .sendMail({ to: 'ann@example.com', subject: 'hi' })`,
   );
   expect(tables).toMatchObject({ mails: [{ to: ['ann@example.com'], subject: 'hi' }] });
 });
@@ -186,8 +190,9 @@ it.each([
   ['data.db', 'wal', 'begin; delete from posts'],
   ['data.db', 'delete', 'begin; delete from posts'],
   [':memory:', 'memory', ''],
-])('has the committed rows of SQLite in %s, with the journal mode %s', SLOW, async (name, mode, last) => {
-  const sql = `pragma journal_mode = ${mode}; create table users (id integer primary key); create table posts (author references users, likes);
+])('includes committed SQLite rows in %s, with journal mode %s', SLOW, async (name, mode, last) => {
+  const sql = `pragma journal_mode = ${mode}; create table users (id integer primary key);
+    create table posts (author references users, likes);
     insert into users default values; insert into posts values (1, 1); ${last}`;
   const file = serverFile(
     `import Database from ${JSON.stringify(SQLITE)}; new Database('${name}').exec(${JSON.stringify(sql)})`,

@@ -80,8 +80,8 @@ it('has moved and added nothing if `record` is killed, and its command ends too'
 });
 
 it.for([
-  ['ENOSYS', 'this kernel has no Landlock'],
-  ['EOPNOTSUPP', 'add `landlock` to its boot parameter'],
+  ['ENOSYS', 'this kernel does not support Landlock'],
+  ['EOPNOTSUPP', 'add `landlock` to its `lsm` boot parameter'],
   ['EPERM', 'seccomp profile'],
 ])('runs no command, and says what helps, if Landlock answers %s', ([error, remedy]) => {
   writeScenario();

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { stampFiles } from '@barksim/servers/file-changes';
 import {
   findActions,
-  isOfSqlite,
+  isSqliteFile,
   ProjectCopy,
   restoreOutputs,
   type Mail,
@@ -87,9 +87,9 @@ export async function recordSession(options: SessionOptions, interruption: Abort
 /** Returns `Session.changing`. If there is a database, other files don't count, because they may be logs. */
 async function listChanging(exchanges: Exchange[], servers: TemporaryServer[], copy: ProjectCopy) {
   const changeMillis = await Promise.all(servers.flatMap((server) => server.listChangeMillis?.() ?? []));
-  const hasDatabase = changeMillis.length > 0 || [...stampFiles(copy.directory).keys()].some(isOfSqlite);
+  const hasDatabase = changeMillis.length > 0 || [...stampFiles(copy.directory).keys()].some(isSqliteFile);
   const hasChangedData = ({ atMillis, response, changedFiles = [] }: Exchange): boolean =>
-    changedFiles.some((file) => !hasDatabase || isOfSqlite(file)) ||
+    changedFiles.some((file) => !hasDatabase || isSqliteFile(file)) ||
     changeMillis.some((times) => times.some((millis) => atMillis <= millis && millis <= response.atMillis));
   return hasDatabase || exchanges.some(hasChangedData) ? exchanges.filter(hasChangedData) : undefined;
 }

@@ -62,7 +62,7 @@ export class TemporaryNetwork {
       words: throughShell(command, own),
       cwd: own.PWD,
       env: {
-        ...confineCommand(own, { directory, project: cwd, writable: [copy.directory, directory], isOfUser: true }),
+        ...confineCommand(own, { directory, project: cwd, writable: [copy.directory, directory], isUserCommand: true }),
         BARKSIM_CONFINE_MODE: 'record',
         BARKSIM_CONFINE_SOCKET: directory,
         BARKSIM_CONFINE_NODE_OPTIONS: nodeOptions,

@@ -1,4 +1,4 @@
-/* Starts the library in the mode that barksim has chosen. */
+/* Initializes the library in the mode selected by barksim. */
 #include "confine.h"
 
 #include <errno.h>
@@ -8,8 +8,8 @@
 #include <unistd.h>
 
 /*
- * The mode is `migrate` or `record` for a command, and `probe` to test the library. `landlock` prints 0 if Linux has
- * Landlock, or else the number of its error.
+ * The `migrate` and `record` modes confine a command. `probe` tests whether the library loads. `landlock` prints 0 if
+ * Landlock is available, and the errno otherwise.
  */
 __attribute__((constructor)) static void start(void) {
   const char *mode = getenv("BARKSIM_CONFINE_MODE");
@@ -20,7 +20,7 @@ __attribute__((constructor)) static void start(void) {
   if (strcmp(mode, "record") == 0) confine_recording(getenv("BARKSIM_CONFINE_SOCKET"));
 }
 
-/* A container may run with a user id that has no name. Some migration tools insist on one. */
+/* Provides a fallback user, since a container's uid may have no name and some migration tools require one. */
 struct passwd *getpwuid(uid_t id) {
   static struct passwd nameless = {
     .pw_name = "barksim", .pw_passwd = "", .pw_gecos = "", .pw_dir = "/", .pw_shell = "",

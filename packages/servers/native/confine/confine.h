@@ -1,6 +1,6 @@
 /*
- * A library for LD_PRELOAD, which keeps a command of the user away from the user's own databases and files. migration.c
- * is for the commands that create a schema, and recording.c for that of `barksim record`. Both use the other files.
+ * An LD_PRELOAD library that keeps a user's command away from their real databases and files. migration.c handles
+ * migration commands, and recording.c handles `barksim record`. The other files are shared.
  */
 #ifndef CONFINE_H
 #define CONFINE_H
@@ -16,7 +16,7 @@
 
 #pragma GCC visibility push(hidden)
 
-/* The function of libc with this name. */
+/* Looks up the original libc function with this name. */
 #define REAL(name)                                            \
   ({                                                          \
     static __typeof__(name) *function;                        \
@@ -24,59 +24,59 @@
     function;                                                 \
   })
 
-/* From now on, this process and all that it starts can reach no other PostgreSQL than this one, and no TCP port. */
+/* Redirects database connections from this process and its descendants to the socket, and blocks other TCP ports. */
 void confine_migration(const char *socket_path);
 
-/* From now on, this process and all that it starts can reach only each other, and the servers in this folder. */
+/* Restricts this process and its descendants to reaching each other and the servers in this folder. */
 void confine_recording(const char *folder);
 
-/* Set in a recorded command. */
+/* The folder shared by a recorded command's processes, or NULL in other modes. */
 extern const char *recording_folder;
 
-/* The `connect` of a recorded command. */
+/* Implements `connect` for a recorded command. */
 int connect_recorded(int fd, const struct sockaddr *address, socklen_t length);
 
-/* Sets up the parts that the kernel enforces, unless they are inherited. May return in a new child. */
+/* Sets up the kernel-enforced restrictions, unless they were inherited. May fork and return in the child. */
 void confine_process(void);
 
-/* Returns the version of Landlock, or -1 if the kernel has none. */
+/* Returns the Landlock ABI version, or -1 if Landlock is unavailable. */
 int landlock_version(void);
 
-/* From now on, only the folders in these lines can be written to. Returns false after an error. */
+/* Restricts writes to a newline-separated list of folders. Returns false on error. */
 bool confine_files(const char *folders);
 
-/* A system call that changes attributes of a file. */
+/* A system call that changes a file's attributes. */
 struct attribute_call {
   int number;
-  /* How its first arguments name the file. BY_LINK does not follow a link. BY_BOTH: a folder and a path. */
+  /* How the arguments identify the file. BY_LINK doesn't follow symlinks, and BY_BOTH is a descriptor plus a path. */
   enum { BY_PATH, BY_LINK, BY_DESCRIPTOR, BY_BOTH } naming;
-  /* The argument that may have AT_SYMLINK_NOFOLLOW, or 0. */
+  /* The index of the argument that may contain AT_SYMLINK_NOFOLLOW, or 0 if there is none. */
   int flags_at;
 };
 
 extern const struct attribute_call ATTRIBUTE_CALLS[];
 extern const size_t ATTRIBUTE_CALL_COUNT;
 
-/* Returns 0 if a stopped call of ATTRIBUTE_CALLS may run, or else the number of its error. */
+/* Returns 0 if an intercepted attribute call is allowed, and an errno otherwise. */
 int judge_attribute_call(int number, pid_t pid, const unsigned long long *args);
 
-/* Reads from another process. Returns the number of bytes, or -1. */
+/* Reads another process's memory. Returns the number of bytes read, or -1. */
 ssize_t read_memory(pid_t pid, uint64_t address, void *buffer, size_t length);
 
 enum { POSTGRES_PORT = 5432 };
 
 bool is_socket_of_postgres(const struct sockaddr *address, socklen_t length);
 
-/* The `connect` that passes the filter. */
+/* Calls `connect` with a marker that the seccomp filter lets through. */
 int connect_with_mark(int fd, const void *address, socklen_t length);
 
-/* Returns a socket to the server of barksim if a migration command finds it at this address, or -1. */
+/* If this is a database address, returns a socket connected to barksim's server. Otherwise returns -1. */
 int connect_to_database(const struct sockaddr *address, socklen_t length, int flags);
 
-/* Returns -1 if the address is not one of IP. */
+/* Returns the port, or -1 if this isn't an IP address. */
 int port_of(const struct sockaddr *address);
 
-/* Returns the number after a label in a file of /proc, or 0. */
+/* Returns the number after a label in a /proc file, or 0. */
 int read_proc_field(const char *path, const char *label, int base);
 
 /* Returns a socket that is connected to the path, or -1. */

@@ -1,8 +1,8 @@
 /*
  * Makes every file read-only for a command, except in the folders that barksim throws away afterwards.
  *
- * Landlock (landlock(7)) guards contents and names, for every program and through every link. It does not guard
- * attributes, so filter.c stops the calls that change them, and `judge_attribute_call` decides.
+ * Landlock (landlock(7)) protects file contents and names from any program, even through links. It doesn't protect
+ * attributes, so filter.c intercepts calls that change them and passes those to `judge_attribute_call`.
  */
 #include "confine.h"
 
@@ -15,22 +15,22 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-/* Older headers lack these numbers. They are the same on all processors. */
+/* Older headers lack these numbers. They are the same on all architectures. */
 enum { CREATE_RULESET = 444, ADD_RULE = 445, RESTRICT_SELF = 446 };
 enum { FCHMODAT2 = 452, SETXATTRAT = 463, REMOVEXATTRAT = 466, FILE_SETATTR = 469 };
 enum { ASK_VERSION = 1, PATH_BENEATH = 1 };
-/* The rights of Landlock. REMOVE_AND_MAKE has one bit for each kind of file. */
+/* Landlock access rights. REMOVE_AND_MAKE has one bit for each kind of file. */
 enum { WRITE_FILE = 1 << 1, REMOVE_AND_MAKE = 0x1ff << 4, REFER = 1 << 13, TRUNCATE = 1 << 14 };
 
 enum { MAX_FOLDERS = 4 };
 static const char *const DEVICES[] = {"/dev/null", "/dev/zero", "/dev/full", "/dev/tty", "/dev/ptmx", "/dev/pts"};
 
-/* Real paths, and then NULL. */
+/* A NULL-terminated list of real paths. */
 static const char *writable[MAX_FOLDERS + 1];
 
 int landlock_version(void) { return syscall(CREATE_RULESET, NULL, 0L, (long)ASK_VERSION); }
 
-/* Has no effect for an invalid descriptor or a pipe. */
+/* Adds a rule to the ruleset. Has no effect for an invalid descriptor or a pipe. */
 static void allow(int ruleset, int fd, uint64_t rights) {
   struct __attribute__((packed)) { uint64_t rights; int32_t fd; } rule = {rights, fd};
   syscall(ADD_RULE, (long)ruleset, (long)PATH_BENEATH, &rule, 0L);
@@ -46,14 +46,14 @@ bool confine_files(const char *folders) {
   char *rest = strdup(folders);
   for (int at = 0; at < MAX_FOLDERS; at += 1) writable[at] = strsep(&rest, "\n");
   int version = landlock_version();
-  /* barksim then starts only the clients of the database, and no command of the user. */
+  /* Without Landlock, barksim only runs the database's own clients, never a user's command. */
   if (version < 1) return true;
   uint64_t of_file = WRITE_FILE | (version >= 3 ? TRUNCATE : 0);
   uint64_t all = of_file | REMOVE_AND_MAKE | (version >= 2 ? REFER : 0);
   int ruleset = syscall(CREATE_RULESET, &all, sizeof all, 0L);
   for (const char **folder = writable; *folder != NULL; folder += 1) allow_path(ruleset, *folder, all);
   for (size_t at = 0; at < sizeof DEVICES / sizeof *DEVICES; at += 1) allow_path(ruleset, DEVICES[at], of_file);
-  /* For `> /dev/stderr`, if the user has redirected the output to a file. */
+  /* Allow `> /dev/stderr` even if the user has redirected the output to a file. */
   for (int fd = STDOUT_FILENO; fd <= STDERR_FILENO; fd += 1) allow(ruleset, fd, of_file);
   return syscall(RESTRICT_SELF, (long)ruleset, 0L) == 0 && close(ruleset) == 0;
 }
@@ -68,12 +68,12 @@ const struct attribute_call ATTRIBUTE_CALLS[] = {
   {SYS_setxattr, BY_PATH, 0}, {SYS_lsetxattr, BY_LINK, 0}, {SYS_fsetxattr, BY_DESCRIPTOR, 0},
   {SYS_removexattr, BY_PATH, 0}, {SYS_lremovexattr, BY_LINK, 0}, {SYS_fremovexattr, BY_DESCRIPTOR, 0},
   {SETXATTRAT, BY_BOTH, 2}, {REMOVEXATTRAT, BY_BOTH, 2}, {FILE_SETATTR, BY_BOTH, 4},
-  /* Landlock guards this one only since Linux 6.2. */
+  /* Landlock doesn't cover truncate before Linux 6.2. */
   {SYS_truncate, BY_PATH, 0},
 };
 const size_t ATTRIBUTE_CALL_COUNT = sizeof ATTRIBUTE_CALLS / sizeof *ATTRIBUTE_CALLS;
 
-/* Opens the file that a call of another process names. Returns -1 and sets `errno` if that fails. */
+/* Opens the file that another process's call refers to. Returns -1 and sets `errno` on failure. */
 static int open_target(const struct attribute_call *kind, pid_t pid, const unsigned long long *args) {
   bool has_descriptor = kind->naming == BY_DESCRIPTOR || kind->naming == BY_BOTH;
   int fd = has_descriptor ? (int)args[0] : AT_FDCWD;

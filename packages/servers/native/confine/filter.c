@@ -1,10 +1,10 @@
 /*
- * Confines the programs of a command that preloading does not reach: those that are linked statically, as in Go, and
- * those with a cleared environment.
+ * Confines programs that LD_PRELOAD can't reach, because they are statically linked (as Go programs are) or run with a
+ * cleared environment.
  *
- * A seccomp filter stops each `connect` that does not come from this library, and each call that changes attributes of
- * a file. The first process of the command gets a notification (seccomp_unotify(2)), and decides. In a migration, it
- * replaces the socket of a `connect`. If the kernel has no notifications, the filter refuses all such calls.
+ * A seccomp filter intercepts every `connect` made outside this library, and every call that changes file attributes.
+ * The command's first process is notified (seccomp_unotify(2)) and decides what happens. In a migration, it replaces
+ * the socket being connected. If the kernel doesn't support notifications, the filter rejects all these calls.
  */
 #include "confine.h"
 
@@ -30,12 +30,12 @@ enum { MARK = 0x6c6f636b };
 
 int connect_with_mark(int fd, const void *address, socklen_t length) {
   long result = syscall(SYS_connect, (long)fd, address, (long)length, 0L, 0L, (long)MARK);
-  /* Clears the register, in which a later `connect` inside of libc would still have the mark. */
+  /* Clear the register, or a later `connect` inside libc would still carry the mark. */
   syscall(SYS_getpid, 0L, 0L, 0L, 0L, 0L, 0L);
   return result;
 }
 
-/* `action` applies to the calls that the filter stops. */
+/* Installs the seccomp filter, which applies `action` to intercepted calls. */
 static int install_filter(uint32_t action, long flags) {
   const struct sock_filter other_calls[] = {
     /* Landlock does not cover the flags that `chattr` sets. */
@@ -45,7 +45,7 @@ static int install_filter(uint32_t action, long flags) {
     BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, FS_IOC_FSSETXATTR, 0, 1),
     BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EACCES),
     BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
-    /* A replaced socket has no options of TCP, so setting one succeeds without an effect. */
+    /* Replacement sockets don't support TCP options, so pretend that setting them succeeds. */
     BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_setsockopt, 0, 3),
     BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[1])),
     BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, IPPROTO_TCP, 0, 5),
@@ -82,14 +82,14 @@ ssize_t read_memory(pid_t pid, uint64_t address, void *buffer, size_t length) {
   return count;
 }
 
-/* The headers of Linux 5.9 and later have it. */
+/* This requires headers from Linux 5.9 or later. */
 #ifdef SECCOMP_IOCTL_NOTIF_ADDFD
 
 enum { DNS_PORT = 53, DNS_HEADER_BYTES = 12, DNS_QUERY_BYTES = 512 };
 
 static pid_t command;
 
-/* Answers each query for an address of IPv4 with 127.0.0.1, and all others with no record (RFC 1035, 4.1). */
+/* Answers every DNS A query with 127.0.0.1, and other queries with no records (RFC 1035, 4.1). */
 static void serve_names(int fd) {
   static const uint8_t record[] = {0xc0, DNS_HEADER_BYTES, 0, 1, 0, 1, 0, 0, 0, 0, 0, 4, 127, 0, 0, 1};
   uint8_t packet[DNS_QUERY_BYTES + sizeof record];
@@ -105,7 +105,7 @@ static void serve_names(int fd) {
   }
 }
 
-/* Returns a socket to a new name server, which ends when the socket is closed, or -1. */
+/* Starts a name server and returns a socket to it, or -1. The server exits when the socket is closed. */
 static int connect_to_names(int flags) {
   int pair[2];
   if (socketpair(AF_UNIX, SOCK_SEQPACKET, 0, pair) != 0) return -1;
@@ -119,7 +119,7 @@ static int connect_to_names(int flags) {
   return pair[0];
 }
 
-/* Returns the socket that takes the place of the one in a stopped `connect`, or -1. */
+/* Returns a replacement for the socket in an intercepted `connect`, or -1. */
 static int open_replacement(const struct seccomp_notif *call) {
   struct sockaddr_storage storage = {0};
   struct sockaddr *address = (struct sockaddr *)&storage;
@@ -132,7 +132,7 @@ static int open_replacement(const struct seccomp_notif *call) {
   return port_of(address) == DNS_PORT ? connect_to_names(flags) : connect_to_database(address, length, flags);
 }
 
-/* Returns 0 or the number of an error. The call itself never runs. */
+/* Swaps in a connected socket instead of running the call. Returns 0 or an errno. */
 static int replace_socket(int listener, const struct seccomp_notif *call) {
   int fd = recording_folder == NULL ? open_replacement(call) : -1;
   if (fd < 0) return EACCES;
@@ -161,7 +161,7 @@ static void handle_next_call(int listener) {
   ioctl(listener, SECCOMP_IOCTL_NOTIF_SEND, &reply);
 }
 
-/* Reaps the children that have ended. If the command is among them, this process ends in the same way. */
+/* Reaps exited children. If the command is among them, this process exits with the same status. */
 static void end_with_command(int unused) {
   int status, earlier_error = errno;
   for (pid_t child; (child = waitpid(-1, &status, WNOHANG)) > 0;) {
@@ -174,22 +174,22 @@ static void end_with_command(int unused) {
   errno = earlier_error;
 }
 
-/* Returns true in a new child, which goes on as the command. Returns false if the kernel has no notifications. */
+/* Forks and returns true in the child, which runs the command. Returns false if notifications aren't supported. */
 static bool supervise(void) {
   int listener = install_filter(SECCOMP_RET_USER_NOTIF, SECCOMP_FILTER_FLAG_NEW_LISTENER);
   if (listener < 0) return false;
-  /* A process whose parent ends stays a part of the command. */
+  /* Adopt orphaned processes, so that they remain part of the command. */
   prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0);
   command = fork();
   if (command < 0) give_up();
   if (command == 0) return close(listener) == 0;
-  /* The command gets these signals too, and may need time to end. */
+  /* The command receives these signals too, and may need time to exit. */
   const int endings[] = {SIGINT, SIGTERM, SIGHUP, SIGQUIT};
   for (size_t at = 0; at < sizeof endings / sizeof *endings; at += 1) signal(endings[at], SIG_IGN);
-  /* A path of the command that is resolved here by mistake, such as /proc/thread-self/cwd, must not be writable. */
+  /* If a path such as /proc/thread-self/cwd is wrongly resolved in this process, it must not be writable. */
   if (chdir("/") != 0) give_up();
   signal(SIGCHLD, end_with_command);
-  /* The command may have ended already. */
+  /* The command may have exited already. */
   end_with_command(SIGCHLD);
   for (;;) handle_next_call(listener);
 }
@@ -199,7 +199,7 @@ static bool supervise(void) { return false; }
 #endif
 
 void confine_process(void) {
-  /* Only under an inherited filter does this succeed for an invalid socket. */
+  /* On an invalid socket, this only succeeds if we have inherited the filter. */
   if (setsockopt(-1, IPPROTO_TCP, 0, NULL, 0) == 0) return;
   if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) give_up();
   if (!confine_files(getenv("BARKSIM_CONFINE_WRITABLE"))) give_up();

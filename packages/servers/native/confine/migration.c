@@ -1,6 +1,6 @@
 /*
- * Keeps a migration command away from existing databases. Its connections to PostgreSQL lead to the server of barksim,
- * whatever their host. Besides, it reaches only the Unix sockets of its own processes.
+ * Keeps a migration command away from existing databases. Its database connections are redirected to barksim's server,
+ * whatever the host. Apart from that, it can only reach its own processes' Unix sockets.
  */
 #include "confine.h"
 
@@ -17,14 +17,14 @@
 /* The command is told to use this port, on which nothing listens. */
 enum { MIGRATION_PORT = 1 };
 
-/* Set in a migration command. */
+/* The path of the server's socket, or NULL in other modes. */
 static const char *migration_socket;
-/* The port of the server in the scenario. */
+/* The server's port in the scenario. */
 static int scenario_port;
-/* The process that has started the command. */
+/* The process that started the command. */
 static pid_t ancestor;
 
-/* With `strtol` or `sscanf`, a library that is built on glibc 2.38 would not load on older systems. */
+/* Avoids `strtol` and `sscanf`, which would keep a library built on glibc 2.38 from loading on older systems. */
 static int parse_number(const char *text, int base) {
   int value = 0;
   for (text += strspn(text, " \t"); *text >= '0' && *text <= '9'; text += 1) value = value * base + (*text - '0');
@@ -39,7 +39,7 @@ void confine_migration(const char *socket_path) {
 }
 
 int connect_to(const char *path, int flags) {
-  /* An address has at most 107 bytes, and the path may be longer. */
+  /* Go through /proc, because socket paths are limited to 107 bytes. */
   int file = open(path, O_PATH | O_CLOEXEC);
   if (file < 0) return -1;
   struct sockaddr_un address = {.sun_family = AF_UNIX};
@@ -54,7 +54,7 @@ int connect_to(const char *path, int flags) {
 
 int port_of(const struct sockaddr *address) {
   if (address->sa_family != AF_INET && address->sa_family != AF_INET6) return -1;
-  /* The port has the same place in both versions of IP. */
+  /* The port is at the same offset for IPv4 and IPv6. */
   return ntohs(((const struct sockaddr_in *)address)->sin_port);
 }
 
@@ -92,7 +92,7 @@ static int refuse(void) {
   return -1;
 }
 
-/* Tools such as tsx talk to their own processes. Any other socket, such as that of Docker, may lead to a database. */
+/* Tools such as tsx talk to their own processes. Any other socket, such as Docker's, may lead to a database. */
 static int connect_within_command(int fd, const struct sockaddr *address, socklen_t length) {
   if (connect_with_mark(fd, address, length) != 0) return -1;
   struct ucred peer;
@@ -104,7 +104,7 @@ static int connect_within_command(int fd, const struct sockaddr *address, sockle
 
 int connect(int fd, const struct sockaddr *address, socklen_t length) {
   if (recording_folder != NULL) return connect_recorded(fd, address, length);
-  /* Without the mark: a task runner may pass on LD_PRELOAD, and drop the other variables. */
+  /* Leave the decision to the filter, since a task runner may keep LD_PRELOAD but drop the other variables. */
   if (migration_socket == NULL) return syscall(SYS_connect, (long)fd, address, (long)length, 0L, 0L, 0L);
   int redirected = connect_to_database(address, length, fcntl(fd, F_GETFL) & O_NONBLOCK ? SOCK_NONBLOCK : 0);
   if (redirected < 0) return address->sa_family == AF_UNIX ? connect_within_command(fd, address, length) : refuse();
@@ -112,7 +112,7 @@ int connect(int fd, const struct sockaddr *address, socklen_t length) {
   return close(redirected);
 }
 
-/* In a migration command and in a recorded one, every name has a loopback address. */
+/* Resolves every host name to a loopback address while the command is confined. */
 int getaddrinfo(const char *name, const char *service, const struct addrinfo *hints, struct addrinfo **result) {
   bool is_confined = migration_socket != NULL || recording_folder != NULL;
   if (!is_confined || name == NULL) return REAL(getaddrinfo)(name, service, hints, result);

@@ -1,9 +1,9 @@
 /*
- * Decides where the command of `barksim record` may connect: to the temporary servers, and to sockets on which one of
- * its own processes listens. filter.c refuses all connections that bypass this library.
+ * Only lets a `barksim record` command connect to the temporary servers and to its own processes' listening sockets.
+ * filter.c rejects any connection that bypasses this library.
  *
- * The processes share a folder. It has a socket for each port of a temporary server, and an empty file for each
- * listening socket and each refused port. `TemporaryNetwork` of `onboarding` is the other side.
+ * The processes share a folder, which contains a socket for each temporary server port, and an empty marker file for
+ * each listening socket and each refused port. `TemporaryNetwork` in the `onboarding` package is the other side.
  */
 #include "confine.h"
 
@@ -20,7 +20,7 @@
 
 const char *recording_folder;
 
-/* Scripts such as `NODE_OPTIONS=--experimental-vm-modules jest` would otherwise lose the recorder. */
+/* Adds the recorder back to NODE_OPTIONS, since scripts like `NODE_OPTIONS=... jest` overwrite it. */
 static void restore_node_options(void) {
   const char *needed = getenv("BARKSIM_CONFINE_NODE_OPTIONS"), *given = getenv("NODE_OPTIONS") ?: "";
   char *joined;
@@ -31,7 +31,7 @@ static void restore_node_options(void) {
 void confine_recording(const char *folder) {
   recording_folder = strdup(folder);
   confine_process();
-  /* Shells have a `setenv` of their own, which does not work this early. */
+  /* Only do this in Node.js. Shells define their own `setenv`, which doesn't work this early. */
   if (strncmp(program_invocation_short_name, "node", strlen("node")) == 0) restore_node_options();
 }
 
@@ -47,7 +47,7 @@ static bool is_listening(const char *place, long number) {
   return access(path, F_OK) == 0;
 }
 
-/* An IP address and a port, or the device and the inode of a Unix socket. The place of any other address is empty. */
+/* An IP address and port, or a Unix socket's device and inode. `place` is empty for any other address. */
 struct endpoint {
   char place[INET6_ADDRSTRLEN];
   long number;
@@ -90,7 +90,7 @@ static bool is_own(struct endpoint target) {
   return strncmp(target.place, "127.", strlen("127.")) == 0 && is_listening("0.0.0.0", target.number);
 }
 
-/* A connection to a temporary server starts with the id of its process. */
+/* Connects to a temporary server, and sends this process's id as the first four bytes. */
 static bool connect_to_server(int fd, long port) {
   char path[PATH_MAX];
   snprintf(path, sizeof path, "%s/%ld", recording_folder, port);

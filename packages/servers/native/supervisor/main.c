@@ -2,8 +2,8 @@
  * The supervisor runs an unchanged Linux program deterministically, as one node of a simulation. It stops the program
  * at its system calls, with ptrace and seccomp. docs/internals/real-servers.md explains the design.
  *
- * This unit reads the requests of protocol.h. tasks/scheduler.c gives the turns, and core/call-table.c has the fate of
- * each call.
+ * This file handles the requests defined in protocol.h. tasks/scheduler.c schedules threads, and core/call-table.c
+ * defines how each system call is handled.
  */
 #include <sys/prctl.h>
 
@@ -85,7 +85,7 @@ static void carry_out(const struct request *request, const char *bytes) {
       return list_unsynced();
     case REQUEST_LOSE_POWER: return lose_power(bytes, request->length, request->argument);
     case REQUEST_DATAGRAM: return receive_datagram(request->argument, bytes, request->length);
-    default: fail(RECORD_FAILED, 0, "the supervisor does not know the request %d", request->operation);
+    default: fail(RECORD_FAILED, 0, "the supervisor received the unknown request %d", request->operation);
   }
 }
 
@@ -141,7 +141,7 @@ int main(int count, char **words) {
   /* waitpid reports each stop anyway, and the signal would only cost time. */
   sigaction(SIGCHLD, &(struct sigaction){.sa_handler = SIG_DFL, .sa_flags = SA_NOCLDSTOP}, NULL);
   umask(0);
-  /* The children of an ended process become children of the supervisor, which can then wait for them. */
+  /* Adopt orphaned processes, so that the supervisor can wait for them. */
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   arch_prepare_supervisor();
   create_shared_memory();

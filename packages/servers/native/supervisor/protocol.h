@@ -4,15 +4,18 @@
  *   supervisor [--patience MILLIS] [--trace FILE] [--streams CONNECTION] [--hide PATH]... [--show PATH]...
  *              DIRECTORY PROGRAM ARGUMENTS...
  *
- * DIRECTORY/data is the server's /data and its working directory. DIRECTORY/machine belongs to the supervisor. The
- * server gets the environment, the standard output and the standard error of the supervisor. PROGRAM is an absolute
- * path. `--trace` appends a line for each call to FILE. `--patience` is for RECORD_SPINS, and 20,000 by default.
- * With `--streams`, the standard input and output of the server are pipes, which barksim sees as that connection.
- * `--hide` hides a real file or folder. `--show` reveals a settings file such as `.env`, which is hidden by default.
+ * DIRECTORY/data is the server's /data and its working directory. DIRECTORY/machine belongs to the supervisor. PROGRAM
+ * is an absolute path. The server inherits the supervisor's environment, stdout and stderr.
  *
- * A variable such as LD_PRELOAD would change the supervisor too. It is passed with SERVER_PREFIX before its name.
+ *   --patience  CPU time after which a busy server causes RECORD_SPINS. Default: 20,000 ms.
+ *   --trace     Appends a line to FILE for each system call.
+ *   --streams   Turns the server's stdin and stdout into pipes, which barksim sees as CONNECTION.
+ *   --hide      Hides a real file or folder.
+ *   --show      Reveals a settings file such as `.env`, which is hidden by default.
  *
- * When the pipe of the requests closes, the supervisor kills the server and removes DIRECTORY.
+ * Variables such as LD_PRELOAD would affect the supervisor too, so their names are prefixed with SERVER_PREFIX.
+ *
+ * When the request pipe closes, the supervisor kills the server and removes DIRECTORY.
  */
 #pragma once
 
@@ -22,113 +25,113 @@
 
 enum { REQUESTS_FD = 3, REPLIES_FD = 4 };
 
-/* barksim numbers its connections below this. The server's own count up from it, in each boot. */
+/* barksim's connection numbers are below this. The server's outbound connections count up from it on each boot. */
 enum { FIRST_OUTBOUND_CONNECTION = 1 << 30 };
 
-/* A request for a connection that has closed, or for a server that does not run, only moves the clock. */
+/* A request for a closed connection, or for a server that isn't running, only advances the clock. */
 enum operation {
-  /* First kills a server that still runs. `argument` is the seed. The bytes are "ADDRESS NAME\n" and /etc/hosts. */
+  /* Starts or restarts the server. `argument` is the seed. The payload is "ADDRESS NAME\n" plus /etc/hosts. */
   REQUEST_BOOT,
-  /* Also forgets the unsynced changes, so that barksim can replace the files. */
+  /* Kills the server and forgets its unsynced changes, so that barksim can replace the files. */
   REQUEST_KILL,
   REQUEST_TICK,
-  /* The bytes are "PEER_ADDRESS PEER_PORT PORT". Without a listener, the reply has RECORD_CLOSED. */
+  /* Opens a connection. The payload is "PEER_ADDRESS PEER_PORT PORT". Yields RECORD_CLOSED if nothing is listening. */
   REQUEST_OPEN,
   REQUEST_SEND,
   /* Ends the input, or resets the connection if `argument` is 1. Refuses a connection that is still connecting. */
   REQUEST_CLOSE,
-  /* `argument` goes to the process that has last read the connection, or to the main process if that is -1. */
+  /* Sends signal `argument` to the connection's last reader, or to the main process if `connection` is -1. */
   REQUEST_SIGNAL,
-  /* Accepts the connection of a RECORD_CONNECTS. */
+  /* Completes the connection announced by RECORD_CONNECTS. */
   REQUEST_CONNECTED,
   /* Kills the server. The reply has a RECORD_UNSYNCED for each change that is not durable, oldest first. */
   REQUEST_LIST_UNSYNCED,
-  /* Follows REQUEST_LIST_UNSYNCED, with a byte of `enum survival` for each change. `argument` seeds torn writes. */
+  /* Follows REQUEST_LIST_UNSYNCED, with one `enum survival` byte per change. `argument` seeds torn writes. */
   REQUEST_LOSE_POWER,
-  /* `argument` is a UDP port. The bytes are "PEER_ADDRESS PEER_PORT\n" and the payload. */
+  /* Delivers a datagram to UDP port `argument`. The payload is "PEER_ADDRESS PEER_PORT\n" plus the data. */
   REQUEST_DATAGRAM,
 };
 
-/* Only a write can be torn. A change of a name can only be kept if all earlier changes of names are. */
+/* Only writes can be torn. A directory entry change can only be kept if all earlier ones are kept too. */
 enum survival {
   SURVIVAL_LOST,
   SURVIVAL_KEPT,
   SURVIVAL_TORN,
 };
 
-/* `length` bytes follow it. */
+/* A request header, followed by `length` bytes of payload. */
 struct request {
   int16_t operation;
-  /* Whether a sync that starts in this request makes nothing durable. */
+  /* Whether a sync started in this request reports success without making anything durable. */
   uint8_t sync_lies;
-  /* Whether no thread runs yet. The server then finds this input together with that of the next request. */
+  /* Whether to queue the input without running any threads. The server sees it along with the next request's input. */
   uint8_t is_deferred;
   int32_t connection;
   uint32_t argument;
   uint32_t length;
   int64_t monotonic_micros;
-  /* Since 1970. */
+  /* Microseconds since the Unix epoch. */
   int64_t wall_micros;
-  /* A sync that starts in this request ends at `monotonic_micros` plus this. With 0, it ends at once. */
+  /* The duration of a sync started in this request, counted from `monotonic_micros`. 0 means instant. */
   int64_t sync_micros;
-  /* The probability that a thread stalls before a call, in parts per million, and the longest such stall. */
+  /* The probability that a thread stalls before a call, in parts per million, and the maximum stall duration. */
   uint32_t stall_ppm, stall_micros;
 };
 
 /* A reply is a list of records. It ends with RECORD_DONE, or with a fatal record, after which the supervisor exits. */
 enum record_kind {
-  /* `value` is a connection. Its bytes follow. */
+  /* The server sent the payload on connection `value`. */
   RECORD_DATA,
-  /* The server sends nothing more on the connection `value`. */
+  /* The server won't send anything more on connection `value`. */
   RECORD_CLOSED,
-  /* The main process has ended, and all others are killed. `value` is its status, as from waitpid. */
+  /* The main process exited, and all others were killed. `value` is its waitpid status. */
   RECORD_EXITED,
   /* A sync has started. */
   RECORD_SYNCED,
-  /* The request takes long. It comes four times in a second of wall-clock time, so that barksim can be interrupted. */
+  /* The request is still running. This is sent four times per wall-clock second, so barksim can be interrupted. */
   RECORD_BUSY,
   /* Fatal: the real disk is full. */
   RECORD_DISK_FULL,
   /* `value` is the monotonic time at which the server needs a tick, or -1. */
   RECORD_DONE,
-  /* The server opens the connection `value` to "ADDRESS PORT". Its connections to itself have no records. */
+  /* The server is opening connection `value` to "ADDRESS PORT". Connections to itself aren't reported. */
   RECORD_CONNECTS,
-  /* `value` is a TCP port. It comes once for each listening socket that other nodes can reach. */
+  /* The server is listening on TCP port `value`. Sent once for each socket that other nodes can reach. */
   RECORD_LISTENS,
-  /* `value` is a hash of all calls of this boot, with 48 bits. It comes before each RECORD_DONE. */
+  /* `value` is a 48-bit hash of all system calls since boot. Sent before each RECORD_DONE. */
   RECORD_HISTORY,
-  /* The bytes name a call that has failed with ENOSYS, because it is not supported. It comes once in a boot. */
+  /* The payload describes a call that failed because it is unsupported. Sent once per call and boot. */
   RECORD_REFUSED,
-  /* Fatal: the server has used `value` milliseconds of processor time without waiting. The bytes say where it is. */
+  /* Fatal: the server used `value` milliseconds of CPU time without blocking. The payload gives its location. */
   RECORD_SPINS,
-  /* Fatal: the machine forbids what the bytes name, such as "ptrace (Operation not permitted)". */
+  /* Fatal: the machine forbids the feature in the payload, such as "ptrace (Operation not permitted)". */
   RECORD_FORBIDDEN,
-  /* Fatal: the bytes say why, such as "a process of the server was killed from outside". */
+  /* Fatal: the payload gives the reason, such as "a server process was killed from outside". */
   RECORD_FAILED,
-  /* A process has died of a fault of its own. `value` is the signal, such as SIGSEGV or SIGABRT. */
+  /* A process crashed. `value` is the signal, such as SIGSEGV or SIGABRT. */
   RECORD_CRASHED,
   /*
-   * The bytes are "write\0NAME\0", "resize\0NAME\0" or "entry\0OLD_NAME\0NEW_NAME". `value` is the length of the write,
-   * or the new length of the file. A creation has an empty old name, and a removal an empty new one.
+   * The payload is "write\0NAME\0", "resize\0NAME\0" or "entry\0OLD_NAME\0NEW_NAME". `value` is the number of bytes
+   * written, or the file's new length. OLD_NAME is empty for a creation, and NEW_NAME is empty for a removal.
    */
   RECORD_UNSYNCED,
   /* Like RECORD_LISTENS, for a socket that is bound to a UDP port. */
   RECORD_RECEIVES,
-  /* Like these two, for a socket that only the node itself can reach. */
+  /* Like RECORD_LISTENS and RECORD_RECEIVES, for a socket that only the node itself can reach. */
   RECORD_LISTENS_LOCALLY,
-  /* The server sends a datagram from the port `value`. The bytes are as for REQUEST_DATAGRAM. */
+  /* The server sent a datagram from port `value`. The payload has the same format as in REQUEST_DATAGRAM. */
   RECORD_DATAGRAM,
-  /* A thread stalls for `value` microseconds. The bytes name its call. */
+  /* A thread is stalling for `value` microseconds. The payload is the name of its call. */
   RECORD_STALLS,
-  /* The server depends on this path of the real machine. `value` is 1 if it lists the folder. */
+  /* The server accessed the host path in the payload. `value` is 1 for a directory listing. */
   RECORD_READS,
   /* The server has written to its standard output or error, or to a file in /tmp. */
   RECORD_PRINTS,
-  /* Bytes have arrived on the connection `value`, whose socket the server has closed. */
+  /* Bytes arrived on connection `value` after the server had closed its socket. */
   RECORD_RESETS,
 };
 
-/* `length` bytes follow it. */
+/* A record header, followed by `length` bytes of payload. */
 struct record {
   int32_t kind;
   uint32_t length;

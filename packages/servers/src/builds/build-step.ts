@@ -1,17 +1,17 @@
-/** A step of `cachedBuild`, as the user gives it and as the builder gets it. */
+/** The types for a `cachedBuild` step, both as the user writes it and as the builder receives it. */
 import type { BuildOutputs } from '@barksim/processes';
 
-/** Paths are relative to the nearest directory with a `package.json` above the file that defines the build. */
+/** One build step. Paths are relative to the nearest `package.json` above the file that defines the build. */
 export interface BuildStep {
-  /** For the shell, such as `npm run build`. All files that it writes in the project are its outputs. */
+  /** A shell command, such as `npm run build`. Every file it writes in the project becomes a build output. */
   readonly command?: string;
-  /** Its variables. From your shell, it gets only `PATH` and `HOME`. */
+  /** Environment variables for the command. Only `PATH` and `HOME` are inherited from your shell. */
   readonly env?: Readonly<Record<string, string>>;
-  /** Files and directories that it reads although they are hidden by default, such as those that git ignores. */
+  /** Files and directories the command needs that are hidden by default, such as git-ignored files. */
   readonly inputs?: readonly string[];
-  /** The directory in which it runs, such as `apps/web`. That of the first step is also the one of the process. */
+  /** The working directory, such as `apps/web`. The simulated process runs in the first step's directory. */
   readonly cwd?: string;
-  /** Databases of SQLite to create before the command, each from files or directories: `{ 'data.db': 'migrations' }`. */
+  /** SQLite databases to create first, from SQL files or directories, such as `{ 'data.db': 'migrations' }`. */
   readonly sql?: Readonly<Record<string, string | readonly string[]>>;
 }
 
@@ -26,11 +26,11 @@ export interface PlacedStep {
 
 export interface BuildJob {
   readonly step: PlacedStep;
-  /** The real paths of the top of the project, and of the package of the process. */
+  /** The real path of the project root. */
   readonly root: string;
   readonly packageDirectory: string;
-  /** Those of the step before. */
+  /** The previous step's outputs. */
   readonly earlier: BuildOutputs | undefined;
-  /** The folder in the cache. */
+  /** The cache folder where the outputs are stored. */
   readonly target: string;
 }

@@ -1,4 +1,4 @@
-/** `cachedBuild`: files that a command makes for a process, such as the server of Next.js or a database of SQLite. */
+/** `cachedBuild` builds the files that a process needs, such as a Next.js server or a SQLite database. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -28,16 +28,16 @@ const SQL_FILES = s.recordOf(
 );
 const STEP = s.object<BuildStep>({ ...COMMAND_OPTIONS, sql: SQL_FILES }, { expected: EXPECTED_STEP });
 const BUILD_NAME = /^build-[\da-f]{16}$/;
-/** Increase it if the same step gets other outputs. */
+/** The cache format version. Increase it whenever the same step would produce different outputs. */
 const FORMAT = 2;
 const KEPT_BUILDS = 12;
-/** A campaign may still be reading a build that is younger. */
+/** Builds used more recently than this are never removed, because a campaign may still be reading them. */
 const KEPT_MILLIS = 24 * 3_600_000;
 
 /**
- * Returns a value for the option `build` of `nodeProcess`. Each step runs once, outside of the simulation, in a copy of
- * the project that has the outputs of the earlier steps. It gets no network, and no file that git ignores. Needs Linux.
- * Throws ScenarioError if a step is invalid.
+ * Defines a build for the `build` option of `nodeProcess`. Each step runs once, outside the simulation, in a copy of
+ * the project that includes the outputs of earlier steps. Steps can't use the network or see git-ignored files.
+ * Requires Linux. Throws ScenarioError if a step is invalid.
  *
  * @example
  * import { nodeProcess } from 'barksim';
@@ -60,10 +60,10 @@ function checkStep(step: BuildStep, base: string): void {
   s.checkOptions(step, STEP, 'cachedBuild()');
   const { command, inputs = ['.'], cwd = '.', sql = {} } = step;
   if (command === undefined && Object.keys(sql).length === 0)
-    throw new ContractError(`invalid step of cachedBuild(): expected ${EXPECTED_STEP}`);
+    throw new ContractError(`invalid cachedBuild() step: expected ${EXPECTED_STEP}`);
   if (command === undefined && (step.env ?? step.inputs) !== undefined)
-    throw new ContractError('invalid step of cachedBuild(): expected a `command` for `env` and `inputs`');
-  for (const name of [...inputs, cwd, ...Object.values(sql).flat()]) findFile('input of the build:', name, base);
+    throw new ContractError('invalid cachedBuild() step: `env` and `inputs` require a `command`');
+  for (const name of [...inputs, cwd, ...Object.values(sql).flat()]) findFile('build input', name, base);
 }
 
 function placeStep({ command, env = {}, inputs, cwd = '.', sql = {} }: BuildStep, base: string): PlacedStep {
@@ -78,7 +78,7 @@ function placeStep({ command, env = {}, inputs, cwd = '.', sql = {} }: BuildStep
 function build(steps: readonly PlacedStep[], packageDirectory: string): BuildOutputs {
   if (process.platform !== 'linux')
     throw new ScenarioError(
-      'only on Linux can barksim keep a build away from your files. Use a dev container: `npx barksim init --devcontainer` writes its file',
+      'barksim can only sandbox a build on Linux. Use a dev container: `npx barksim init --devcontainer` sets one up',
       undefined,
     );
   const cache = fs.realpathSync(openCache('builds'));
@@ -96,7 +96,8 @@ function build(steps: readonly PlacedStep[], packageDirectory: string): BuildOut
 }
 
 /**
- * Several workers need the same build at once. The first one makes it, and Linux frees its lock even if it is killed.
+ * Runs the builder under a lock, because several workers may need the same build at the same time. Linux releases the
+ * lock even if the builder is killed.
  */
 function runJob(job: BuildJob): BuildOutputs {
   fs.mkdirSync(job.target, { recursive: true });
@@ -104,12 +105,12 @@ function runJob(job: BuildJob): BuildOutputs {
   const start = `import(${JSON.stringify(builder)}).then(({ default: main }) => main())`;
   const { status, signal, error, output } = spawnSync('flock', [job.target, process.execPath, '-e', start], {
     input: JSON.stringify({ job, parent: process.pid }),
-    // Modules of NODE_OPTIONS may print, so the error has a pipe of its own.
+    // Errors use a separate pipe, because modules loaded through NODE_OPTIONS may print to stdout.
     stdio: ['pipe', 'ignore', 'inherit', 'pipe'],
   });
   const outputs = readOutputs(job.target);
   if (outputs !== undefined) return outputs;
-  const problem = String(output?.[3] ?? '') || `the build has ended with ${error?.message ?? signal ?? status}`;
+  const problem = String(output?.[3] ?? '') || `the build exited with ${error?.message ?? signal ?? status}`;
   throw new ScenarioError(problem, undefined);
 }
 

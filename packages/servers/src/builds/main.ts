@@ -1,4 +1,4 @@
-/** The program that runs one step of a build. It reads its job from the standard input, and writes its error to a pipe. */
+/** The program that runs one build step. It reads its job from stdin and writes any error to a pipe. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -21,14 +21,14 @@ import { describeProgress, describeStart, findLastSeconds, saveDuration } from '
 const ERROR_FD = 3;
 const PARENT_CHECK_MILLIS = 500;
 const NOTICE_SECONDS = 20;
-/** A compiler may be silent for minutes. A watcher or a server is silent forever. */
+/** The limit is generous because a compiler may be silent for minutes. It catches watchers and servers. */
 const MAX_SILENT_SECONDS = 900;
 const DEFAULT_VARIABLES = {
-  // These tools would otherwise call home, or write to the home folder.
+  // These tools would otherwise phone home or write to the home folder.
   CHECKPOINT_DISABLE: '1',
   NEXT_TELEMETRY_DISABLED: '1',
   NUXT_TELEMETRY_DISABLED: '1',
-  // It is random by default.
+  // Next.js would otherwise generate a random key.
   NEXT_SERVER_ACTIONS_ENCRYPTION_KEY: Buffer.alloc(32).toString('base64'),
 };
 
@@ -58,7 +58,7 @@ function createDatabases(copy: ProjectCopy, { step, root }: BuildJob): void {
   for (const { file, sources } of step.databases) {
     const inCopy = path.join(copy.pathOf(root), path.relative(root, file));
     if (!file.startsWith(`${root}/`) || !copy.makeRoomFor(inCopy))
-      throw new Error(`cannot create ${file}: expected a path inside of the project`);
+      throw new Error(`cannot create ${file}: expected a path inside the project`);
     const scripts = sources.flatMap((source) => listSqlFiles(root, path.relative(root, source)));
     fs.writeFileSync(inCopy, createDatabase(scripts.map((name) => [name, read(name)])));
   }
@@ -69,17 +69,21 @@ async function runCommand(copy: ProjectCopy, { step }: BuildJob, lastSeconds?: n
   const cwd = copy.pathOf(step.cwd);
   const own = { ...DEFAULT_VARIABLES, HOME: process.env['HOME'], PATH: searchPathOf(cwd), PWD: cwd, ...step.env };
   const env = {
-    ...confineCommand(own, { directory, project: step.cwd, writable: [directory], isOfUser: true }),
-    // A recording without servers: the workers of a bundler reach each other, and nothing else.
+    ...confineCommand(own, { directory, project: step.cwd, writable: [directory], isUserCommand: true }),
+    // In record mode with no servers, a bundler's workers can reach each other but nothing else.
     BARKSIM_CONFINE_MODE: 'record',
     BARKSIM_CONFINE_SOCKET: directory,
   };
   const child = spawn('/bin/sh', ['-c', step.command!], { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
   const stop = (): void => killTree(child.pid!);
   process.prependOnceListener('exit', stop);
-  let [output, silentSeconds] = ['', 0];
+  let output = '';
+  let silentSeconds = 0;
   for (const stream of [child.stdout, child.stderr])
-    stream.on('data', (bytes) => ([output, silentSeconds] = [output + bytes, 0]));
+    stream.on('data', (bytes) => {
+      output += bytes;
+      silentSeconds = 0;
+    });
   const watch = setInterval(() => {
     silentSeconds += NOTICE_SECONDS;
     console.error(describeProgress(lastSeconds));
@@ -91,19 +95,19 @@ async function runCommand(copy: ProjectCopy, { step }: BuildJob, lastSeconds?: n
   if (status === 0) return;
   const outcome =
     silentSeconds >= MAX_SILENT_SECONDS
-      ? `has been silent for ${silentSeconds} s, but does not end`
-      : `has failed with ${signal ?? `exit status ${status}`}`;
-  const limits = `A build has no network and no database server.${describeHidden(step, 'inputs')}`;
+      ? `has been silent for ${silentSeconds} s and has not exited`
+      : `failed with ${signal ?? `exit status ${status}`}`;
+  const limits = `A build cannot use the network or a database server.${describeHidden(step, 'inputs')}`;
   throw new Error(`\`${step.command}\` ${outcome}. ${limits}${describeOutput(output)}`);
 }
 
-/** The bundler may put shared code into this module, so importing it must start nothing. */
+/** The bundler may put shared code into this module, so importing it must have no side effects. */
 export default async function main(): Promise<void> {
   const { job, parent } = (await json(process.stdin)) as { job: BuildJob; parent: number };
   setInterval(() => isRunning(parent) || process.exit(1), PARENT_CHECK_MILLIS).unref();
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(1));
   if (readOutputs(job.target) === undefined)
     await build(job).catch((error: Error) => fs.writeFileSync(ERROR_FD, maskText(error.message)));
-  // A daemon of the command may still have its pipes.
+  // Exit explicitly, because a daemon started by the command may still hold the pipes open.
   process.exit();
 }

@@ -6,13 +6,13 @@ import path from 'node:path';
 import { withWorkspace, type ProjectCopy } from '../confinement/project-copy.ts';
 
 export interface ServerAction {
-  /** That of its export. */
+  /** The name under which the action is exported. */
   readonly name: string;
-  /** Depends only on its file and its name. */
+  /** A hash that depends only on the action's file and name. */
   readonly stableHash: string;
 }
 
-/** By the hash in the id that Next.js has given. */
+/** Server actions, keyed by the hash in their Next.js id. */
 export type ServerActions = ReadonlyMap<string, ServerAction>;
 
 interface ActionManifest {
@@ -20,31 +20,33 @@ interface ActionManifest {
   readonly node?: Readonly<Record<string, unknown>>;
 }
 
-/** Of `next build`, and of `next dev` since version 16. */
+/** The manifests written by `next build` and, since version 16, by `next dev`. */
 const MANIFESTS = ['.next/server', '.next/dev/server'].map((folder) => `${folder}/server-reference-manifest.json`);
-/** An id ends with a SHA-1. Since version 15, a byte about the parameters comes first. */
+/** An action id ends with a SHA-1 hash. Since version 15, it starts with a byte that describes the parameters. */
 const HASH_LENGTH = 40;
 const HASH = /(?<![\da-f])([\da-f]{2})?([\da-f]{40})(?![\da-f])/g;
 /** The names that the compiler gives to functions with their own `'use server'`. */
 const INLINE_NAMES = Array.from({ length: 50 }, (_, at) => [`$$ACTION_${at}`, `$$RSC_SERVER_ACTION_${at}`]).flat();
 const GOOGLE_FONTS = /(?<=['"])next\/font\/google(?=['"])/g;
-/** It is as long as the name that it replaces, so all columns stay. */
+/** The stand-in font module. Its name is as long as the original's, so column numbers don't change. */
 const NO_FONTS = 'next/font/absent';
 
-/** By module of Next.js, which has no flags for these. A version that they do not fit builds without them. */
+/** Patches to append to Next.js modules, for settings that have no flag. Incompatible patches are ignored. */
 const ADDED_LINES = {
-  // Lets reports name the user's lines. `next.config.js` still wins.
+  // Lets reports point to the user's source lines. `next.config.js` still takes precedence.
   'dist/server/config-shared.js':
-    'Object.assign(defaultConfig.experimental, { serverSourceMaps: true, serverMinification: false, turbopackMinify: false });',
-  // Recorded paths have the id of the build, which is random by default.
+    'Object.assign(defaultConfig.experimental, ' +
+    '{ serverSourceMaps: true, serverMinification: false, turbopackMinify: false });',
+  // Recorded paths contain the build id, which is random by default.
   'dist/build/generate-build-id.js':
     "const generate = generateBuildId; generateBuildId = (own) => generate(own, () => 'barksim');",
-  // Listing the files to deploy can take half of the time.
+  // Listing the files to deploy can take half the build time.
   'dist/build/collect-build-traces.js':
-    "const collect = collectBuildTraces; collectBuildTraces = async (job) => job.config.output === 'standalone' && collect(job);",
+    'const collect = collectBuildTraces; ' +
+    "collectBuildTraces = async (job) => job.config.output === 'standalone' && collect(job);",
 };
 
-/** Changes the copy, and does nothing if `app` has no Next.js. */
+/** Patches Next.js in the project copy. Does nothing if `app` doesn't use Next.js. */
 export function prepareNext(copy: ProjectCopy, app: string): void {
   const next = findNext(app);
   if (next === undefined) return;
@@ -58,7 +60,7 @@ function addLine(copy: ProjectCopy, file: string, line: string): void {
   if (copy.makeRoomFor(file)) fs.writeFileSync(file, text);
 }
 
-/** A build would download these fonts. The sources get fonts without any style instead. */
+/** Replaces Google fonts with unstyled stand-ins, because the build would try to download them. */
 function removeGoogleFonts(copy: ProjectCopy, next: string, app: string): void {
   const list = path.join(next, 'dist/compiled/@next/font/dist/google/font-data.json');
   if (!fs.existsSync(list)) return;
@@ -75,15 +77,16 @@ function removeGoogleFonts(copy: ProjectCopy, next: string, app: string): void {
       fs.writeFileSync(file, text.replaceAll(GOOGLE_FONTS, NO_FONTS));
 }
 
-/** Removes the cache of the bundler, which is larger than the build. */
+/** Removes the bundler's cache, which is larger than the build itself. */
 export function removeLeftovers(copy: ProjectCopy, app: string): void {
   const cache = path.join(app, '.next/cache');
   if (fs.existsSync(cache)) copy.makeRoomFor(cache);
 }
 
 /**
- * Returns the actions that Next.js has compiled in a folder. Their ids depend on a random key and on the path of the folder,
- * so a recording would fit only one build. Older manifests lack the names, so this hashes each word of the sources.
+ * Returns the server actions that Next.js compiled in a folder. Their ids depend on a random key and the folder's path,
+ * so a recording would only match one build. Older manifests don't list action names, so we find them by hashing every
+ * word in the sources.
  */
 export function findActions(app: string): ServerActions {
   const manifests = MANIFESTS.map((name) => path.join(app, name))
@@ -94,7 +97,7 @@ export function findActions(app: string): ServerActions {
   if (hashes.size === 0) return actions;
   const salts = new Set(['', ...manifests.map(({ encryptionKey = '' }) => encryptionKey)]);
   for (const [file, text] of readSources(app).filter(([, each]) => each.includes('use server'))) {
-    // The path is absolute, or relative to a root that the bundler has chosen.
+    // The hashed path is either absolute or relative to a root chosen by the bundler.
     const paths = file.split('/').map((_, at, parts) => parts.slice(at).join('/'));
     const starts = [...salts].flatMap((salt) => paths.map((each) => salt + each));
     for (const name of new Set([...INLINE_NAMES, ...text.match(/[\p{ID_Continue}$]+/gu)!])) {
@@ -123,7 +126,7 @@ function findNext(app: string): string | undefined {
   }
 }
 
-/** Returns the modules of the workspace with their texts. */
+/** Returns the path and source code of every module in the workspace. */
 function readSources(app: string): [file: string, text: string][] {
   const read = (folder: string): [string, string][] =>
     fs.readdirSync(folder, { withFileTypes: true }).flatMap((entry): [string, string][] => {

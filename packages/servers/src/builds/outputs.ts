@@ -1,4 +1,4 @@
-/** Finds the files that a build has written in a copy of the project, and moves them between copies and the cache. */
+/** Finds the files that a build wrote in a project copy, and transfers them to and from the cache. */
 import { isUtf8 } from 'node:buffer';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -10,16 +10,16 @@ import {
   WORKSPACE,
   type BuildOutputs,
 } from '@barksim/processes';
-import { CACHES, isOfSqlite, listNames, SQLITE_SUFFIXES, type ProjectCopy } from '../confinement/project-copy.ts';
+import { CACHES, isSqliteFile, listNames, SQLITE_SUFFIXES, type ProjectCopy } from '../confinement/project-copy.ts';
 import { removeTree } from '../supervised/server-directory.ts';
 import type { BuildJob } from './build-step.ts';
 
-/** It is written last. */
+/** The manifest is written last, so it marks a build as complete. */
 const MANIFEST = 'outputs.json';
 
 type Edit = (text: string) => string;
 
-/** Returns undefined unless the build in this folder of the cache is complete. */
+/** Reads the build in a cache folder. Returns undefined if the build is missing or incomplete. */
 export function readOutputs(target: string): BuildOutputs | undefined {
   try {
     return {
@@ -31,13 +31,13 @@ export function readOutputs(target: string): BuildOutputs | undefined {
   }
 }
 
-/** If this is interrupted, the rest does not count as a build. */
+/** Removes a build, manifest first, so that a half-removed build is never mistaken for a complete one. */
 export function removeOutputs(target: string): void {
   removeTree(path.join(target, MANIFEST));
   removeTree(target);
 }
 
-/** Returns a function that lists the files and folders which are new or changed since this call, relative to `top`. */
+/** Returns a function that lists the files and folders added or changed since this call, relative to `top`. */
 export function watchChanges(top: string): () => string[] {
   const stamps = new Map<string, string>();
   const listChanges = (folder: string, isFirst: boolean): string[] =>
@@ -55,8 +55,8 @@ export function watchChanges(top: string): () => string[] {
 }
 
 /**
- * Tools write absolute paths into their outputs. Returns those of the copy, each with that inside a simulation. The needless
- * dot tells it from a route such as `/app`.
+ * Pairs the copy's paths with their simulated equivalents, because tools write absolute paths into their outputs. The
+ * redundant dot distinguishes a simulated path from a route such as `/app`.
  */
 function pathsOf(copy: ProjectCopy, root: string, packageDirectory: string): [string, string][] {
   return [
@@ -70,10 +70,11 @@ function replacePath(text: string, old: string, replacement: string): string {
   return text.replaceAll(new RegExp(`(?<![\\w.])${old.replaceAll(/\W/g, '\\$&')}(?![\\w.-])`, 'g'), () => replacement);
 }
 
-/** `edit` changes each text file on its way to the cache. */
+/** Stores the changed files in the cache, applying `edit` to each text file. */
 export function storeOutputs(copy: ProjectCopy, job: BuildJob, changed: readonly string[], edit: Edit): void {
   const { root, packageDirectory, target } = job;
-  const [top, mirror] = [copy.pathOf(root), path.join(target, 'project')];
+  const top = copy.pathOf(root);
+  const mirror = path.join(target, 'project');
   const paths = pathsOf(copy, root, packageDirectory);
   const toSimulated: Edit = (text) =>
     paths.reduce(
@@ -84,9 +85,9 @@ export function storeOutputs(copy: ProjectCopy, job: BuildJob, changed: readonly
   fs.mkdirSync(mirror, { recursive: true });
   const files = changed.flatMap((name) => copyTree(path.join(top, name), path.join(mirror, name), toSimulated));
   const databases = files
-    .filter((file) => isOfSqlite(file) && !SQLITE_SUFFIXES.some((suffix) => file.endsWith(suffix)))
+    .filter((file) => isSqliteFile(file) && !SQLITE_SUFFIXES.some((suffix) => file.endsWith(suffix)))
     .map((file) => path.relative(mirror, file));
-  // SQLite would apply the log of the user's own database to the new one.
+  // Mask the journal files of the user's own database, or SQLite would apply them to the new one.
   const logs = databases
     .filter((name) => changed.includes(name))
     .flatMap((name) => SQLITE_SUFFIXES.map((suffix) => name + suffix));
@@ -94,7 +95,7 @@ export function storeOutputs(copy: ProjectCopy, job: BuildJob, changed: readonly
   fs.writeFileSync(path.join(target, MANIFEST), JSON.stringify({ root, outputs, databases }));
 }
 
-/** Gives a copy of the project the outputs of a build. */
+/** Copies a build's outputs into a project copy. */
 export function restoreOutputs(copy: ProjectCopy, build: BuildOutputs, packageDirectory: string): void {
   const paths = pathsOf(copy, build.root, packageDirectory);
   const toReal: Edit = (text) => paths.reduce((each, [real, inside]) => replacePath(each, inside, real), text);
@@ -104,7 +105,7 @@ export function restoreOutputs(copy: ProjectCopy, build: BuildOutputs, packageDi
   }
 }
 
-/** Returns the regular files that it has written. */
+/** Copies a file or folder, and returns the paths of the regular files written. */
 function copyTree(from: string, to: string, edit: Edit): string[] {
   const status = fs.lstatSync(from, { throwIfNoEntry: false });
   if (status === undefined) return [];
@@ -116,11 +117,11 @@ function copyTree(from: string, to: string, edit: Edit): string[] {
     fs.symlinkSync(path.relative(folder, path.resolve(folder, fs.readlinkSync(from))) || '.', to);
   if (!status.isFile()) return [];
   const bytes = fs.readFileSync(from);
-  fs.writeFileSync(to, isUtf8(bytes) && !isOfSqlite(from) ? edit(bytes.toString()) : bytes, { mode: status.mode });
+  fs.writeFileSync(to, isUtf8(bytes) && !isSqliteFile(from) ? edit(bytes.toString()) : bytes, { mode: status.mode });
   return [to];
 }
 
-/** Adds links to the files beside the outputs. The project may have got new ones that are no inputs. */
+/** Links the project's files next to the outputs, including any that were added after the build. */
 export function linkProject(build: BuildOutputs): void {
   const { root, mirror } = build;
   const outputs = new Set(build.outputs);
@@ -129,7 +130,7 @@ export function linkProject(build: BuildOutputs): void {
       if (!outputs.has(name)) ignoringErrors(() => link(path.join(root, name), path.join(mirror, name)));
 }
 
-/** The `paths` of a `tsconfig.json` start at its real folder, so they reach the outputs only from a copy. */
+/** Creates a symlink, but copies a `tsconfig.json`, because its `paths` resolve from its real folder. */
 function link(original: string, file: string): void {
   if (!/\/tsconfig[^/]*\.json$/.test(file)) return fs.symlinkSync(original, file);
   const unfinished = `${file}.${process.pid}-${threadId}`;

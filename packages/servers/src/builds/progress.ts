@@ -1,11 +1,11 @@
-/** Says what a build does, and how long the rest will take if the same command has run before. */
+/** Reports a build's progress, with a time estimate if the same command has run before. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { digestOf, ignoringErrors } from '@barksim/processes';
 import { listNames } from '../confinement/project-copy.ts';
 import type { BuildJob } from './build-step.ts';
 
-/** The name of a file in the folder of a build, which has its seconds. */
+/** Returns the name of the file that stores a build's duration in seconds. */
 function timingNameOf({ step }: BuildJob): string {
   return `seconds-${digestOf(step.command, step.cwd)}`;
 }
@@ -17,19 +17,22 @@ export function saveDuration(job: BuildJob): void {
 /** Returns the duration of the latest build in the cache with the same command and folder. */
 export function findLastSeconds(job: BuildJob): number | undefined {
   const cache = path.dirname(job.target);
-  let [seconds, latestMillis] = [0, 0];
+  let seconds = 0;
+  let latestMillis = 0;
   for (const name of listNames(cache))
     ignoringErrors(() => {
       const file = path.join(cache, name, timingNameOf(job));
       const { mtimeMs } = fs.statSync(file);
-      if (mtimeMs > latestMillis) [seconds, latestMillis] = [Number(fs.readFileSync(file, 'utf8')), mtimeMs];
+      if (mtimeMs <= latestMillis) return;
+      seconds = Number(fs.readFileSync(file, 'utf8'));
+      latestMillis = mtimeMs;
     });
   return seconds || undefined;
 }
 
 export function describeStart(command: string, lastSeconds: number | undefined): string {
   const duration = lastSeconds === undefined ? '' : `, which took ${lastSeconds} s last time`;
-  return `Running \`${command}\`${duration}. barksim caches its files until its options or your files change.`;
+  return `Running \`${command}\`${duration}. barksim caches the output until the options or your files change.`;
 }
 
 export function describeProgress(lastSeconds = 0): string {

@@ -1,4 +1,4 @@
-/** The shared part of etcd and NATS. The nodes of a group start without data, and form a cluster by themselves. */
+/** Code shared by etcd and NATS. A group's nodes start without data and form a cluster on their own. */
 import path from 'node:path';
 import { digestOf } from '@barksim/processes';
 import { type NodeProcess, type ReplicatedProgram } from '@barksim/services/internal';
@@ -26,23 +26,23 @@ export interface ClusterRecipe {
   readonly product: Product;
   /** The main port. */
   readonly port: number;
-  /** The settings on which the simulation depends. */
+  /** Settings that users can't change, because the simulation depends on them. */
   readonly fixedSettings: readonly string[];
-  /** The member can serve clients once these have passed, one after the other. */
+  /** Returns the checks that must pass, in order, before the member can serve clients. */
   healthChecksOf(place: ServerPlace): HealthCheck[];
   forNode(place: ServerPlace): NodeLaunch;
 }
 
 export const CLUSTER_OPTIONS = s.object<ClusterOptions>({ ...SERVER_OPTIONS, settings: s.anObject('values by name') });
-/** The default of Go, in which both servers are written. */
+/** Go's default, since both servers are written in Go. */
 const KEEP_ALIVE_MILLIS = 15_000;
 const HEAD_START_MICROS = 5 * SECOND;
-/** The other members are still a majority. */
+/** Allows any member to be lost, as long as the others still form a majority. */
 const WITH_MAJORITY: ReplicatedProgram = {
   listReplaceable: (group, { roster }) => (roster.groups[group]!.length > 2 ? roster.groups[group]! : []),
 };
 
-/** `base` is the directory of relative paths. */
+/** Defines a cluster member. Relative paths are resolved against `base`. */
 export function clusterServer(recipe: ClusterRecipe, options: ClusterOptions, base: string): NodeProcess {
   const { product, port, forNode } = recipe;
   const { binary, failures, settings = {} } = options;
@@ -64,7 +64,7 @@ export function clusterServer(recipe: ClusterRecipe, options: ClusterOptions, ba
   return Object.assign(server, { ready: { port } }, WITH_MAJORITY);
 }
 
-/** Only the first boot waits for the cluster. After a restart, clients meet a member that is still catching up. */
+/** Only the first boot waits for the cluster. After a restart, clients may reach a member that is catching up. */
 function waitingForCluster({ healthChecksOf }: ClusterRecipe): CreateProtocol {
   return (link, { place }, previous) => {
     if (previous !== undefined) return {};

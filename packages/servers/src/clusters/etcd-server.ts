@@ -1,4 +1,4 @@
-/** The real etcd. */
+/** Runs a real etcd cluster. */
 import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services';
 import { checkArguments, rememberCaller } from '@barksim/sim-core';
@@ -8,7 +8,7 @@ import type { NodeLaunch, ServerPlace } from '../supervised/launch.ts';
 import { CLUSTER_OPTIONS, clusterServer, type ClusterOptions, type ClusterRecipe } from './cluster-server.ts';
 
 export interface EtcdOptions extends ClusterOptions {
-  /** Flags of etcd without their dashes, such as `{ 'snapshot-count': 10 }`. */
+  /** etcd flags without the leading dashes, such as `{ 'snapshot-count': 10 }`. */
   readonly settings?: Readonly<Record<string, string | number | boolean>>;
 }
 
@@ -24,7 +24,7 @@ export const ETCD: Product = {
 
 const PEER_PORT = 2380;
 
-/** The flags that place a member in the simulation. `port` is the one for clients. */
+/** The flags that set a member's name, addresses and data directory. `port` is the client port. */
 const FIXED_FLAGS: Readonly<Record<string, (place: ServerPlace, port: number) => string>> = {
   name: ({ name }) => name,
   'data-dir': () => '/data',
@@ -36,7 +36,8 @@ const FIXED_FLAGS: Readonly<Record<string, (place: ServerPlace, port: number) =>
 };
 
 /**
- * The real etcd, which must be installed, and runs only on Linux. The nodes of its group form one cluster. Port 2379.
+ * Runs a real etcd server, on port 2379 by default. All nodes in the group form one cluster. Requires Linux with etcd
+ * installed.
  *
  * @example
  * import { etcdServer } from 'barksim/servers';

@@ -2,11 +2,11 @@
 import { MILLISECOND, type Micros } from '@barksim/sim-core';
 import type { ServerLink } from '../supervised/server-link.ts';
 
-/** Passes once this address has status 200. */
+/** A health check that passes once its endpoint returns status 200. */
 export interface HealthCheck {
   readonly port: number;
   readonly path: string;
-  /** A further condition on the reply. */
+  /** An additional condition that the response must meet. */
   accepts?(reply: string): boolean;
 }
 
@@ -16,7 +16,7 @@ export class HealthProbe {
   readonly #link: ServerLink;
   readonly #check: HealthCheck;
   #hasPassed = false;
-  /** Infinite while a request is in progress. */
+  /** When the next request is due, or Infinity while one is in progress. */
   #nextMicros: Micros = -Infinity;
 
   constructor(link: ServerLink, check: HealthCheck) {

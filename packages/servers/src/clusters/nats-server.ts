@@ -1,4 +1,4 @@
-/** The real NATS, with JetStream. */
+/** Runs a real NATS cluster with JetStream. */
 import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services';
 import { checkArguments, rememberCaller } from '@barksim/sim-core';
@@ -9,7 +9,7 @@ import { CLUSTER_OPTIONS, clusterServer, type ClusterOptions, type ClusterRecipe
 import type { HealthCheck } from './health-probe.ts';
 
 export interface NatsOptions extends ClusterOptions {
-  /** Entries of the server's configuration file, such as `{ jetstream: { sync_interval: 'always' } }`. */
+  /** Entries for the server's configuration file, such as `{ jetstream: { sync_interval: 'always' } }`. */
   readonly settings?: Readonly<Record<string, unknown>>;
 }
 
@@ -29,8 +29,8 @@ const CONFIGURATION_FILE = 'nats.conf';
 const FIXED_SETTINGS = ['server_name', 'host', 'port', 'listen', 'http', 'http_port', 'store_dir', 'cluster'];
 
 /**
- * The real NATS with JetStream, which must be installed, and runs only on Linux. The nodes of its group form one cluster.
- * Port 4222.
+ * Runs a real NATS server with JetStream, on port 4222 by default. All nodes in the group form one cluster. Requires
+ * Linux with NATS installed.
  *
  * @example
  * import { natsServer } from 'barksim/servers';
@@ -53,7 +53,10 @@ export function natsServer(options: NatsOptions = {}): NodeProcess {
   });
 }
 
-/** JetStream may have a leader before all members are connected. NATS drops the messages between those that are not. */
+/**
+ * Checks the routes as well as the health endpoint. JetStream may elect a leader before all members are connected, and
+ * NATS drops messages between unconnected members.
+ */
 function healthChecksOf({ peers }: ServerPlace): HealthCheck[] {
   const hasAllRoutes = (reply: string): boolean =>
     new Set(reply.match(/"remote_id": ?"\w+"/g)).size === peers.length - 1;

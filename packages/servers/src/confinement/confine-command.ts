@@ -1,4 +1,4 @@
-/** Sets up the library of `native/confine`, which keeps a command away from the user's files and databases. */
+/** Sets up the `native/confine` library, which keeps a command away from the user's files and databases. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -7,26 +7,26 @@ import { ScenarioError } from '@barksim/sim-core';
 import { copyLibrary, LIBRARY } from '../supervised/native.ts';
 import { inTemporaryFolder } from '../supervised/server-directory.ts';
 
-/** Browsers and database servers need it. */
+/** Browsers and database servers need write access to shared memory. */
 const SHARED_MEMORY = '/dev/shm';
 
 export interface Confinement {
-  /** A temporary folder. It gets the library, and the temporary files of the command. */
+  /** A temporary folder for the library and the command's temporary files. */
   readonly directory: string;
-  /** The real folder of the project. */
+  /** The real path of the project folder. */
   readonly project: string;
-  /** The only other folders that the command can change: at most two real paths. */
+  /** The real paths of up to two more folders that the command may write to. */
   readonly writable: readonly string[];
-  /** False for the clients of a database that barksim itself runs. They also run on a kernel without Landlock. */
-  readonly isOfUser: boolean;
+  /** False for the database clients that barksim runs itself, which don't require Landlock. */
+  readonly isUserCommand: boolean;
 }
 
 /**
- * Returns `env` with the variables that confine a command. The caller adds those of its mode. The first program must be
- * linked dynamically, as the shell is. Throws ScenarioError if this machine cannot confine the command.
+ * Returns `env` plus the variables that confine a command. The caller adds the mode-specific variables. The first
+ * program must be dynamically linked, like the shell. Throws ScenarioError if this machine can't confine commands.
  */
 export function confineCommand(env: NodeJS.ProcessEnv, confinement: Confinement): NodeJS.ProcessEnv {
-  const { project, writable, isOfUser } = confinement;
+  const { project, writable, isUserCommand } = confinement;
   const directory = fs.realpathSync(confinement.directory);
   const temporary = path.join(directory, 'tmp');
   inTemporaryFolder(() => {
@@ -35,7 +35,7 @@ export function confineCommand(env: NodeJS.ProcessEnv, confinement: Confinement)
   });
   const isInMemory = `${fs.realpathSync(project)}/`.startsWith(`${SHARED_MEMORY}/`);
   const preload = preloading(directory, env);
-  if (isOfUser) checkMachine(preload);
+  if (isUserCommand) checkMachine(preload);
   return {
     ...env,
     ...preload,
@@ -50,17 +50,17 @@ export function confineCommand(env: NodeJS.ProcessEnv, confinement: Confinement)
 }
 
 /**
- * Returns the words that run a command from the shell, which loads the library also for a static program. Throws
+ * Wraps a command in a shell, so that the library is loaded even if the program is statically linked. Throws
  * ScenarioError if the shell can't find the program.
  */
 export function throughShell(command: readonly string[], env: NodeJS.ProcessEnv): string[] {
   const { status } = spawnSync('/bin/sh', ['-c', 'command -v -- "$0"', command[0]!], { cwd: env['PWD'], env });
   if (status === 0) return ['/bin/sh', '-c', 'exec "$@"', 'barksim', ...command];
-  const expected = 'expected a program on the PATH or a path, with each argument as a word of its own';
+  const expected = 'expected a program on the PATH or a path, with each argument as a separate word';
   throw new ScenarioError(`unknown command '${command[0]}': ${expected}`, undefined);
 }
 
-/** A path in LD_PRELOAD cannot contain spaces. */
+/** Returns the variables that preload the library. LD_PRELOAD doesn't support paths with spaces. */
 function preloading(directory: string, env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   if (!directory.includes(' ')) return { LD_PRELOAD: path.join(directory, LIBRARY) };
   return { LD_PRELOAD: LIBRARY, LD_LIBRARY_PATH: [directory, env['LD_LIBRARY_PATH']].filter(Boolean).join(':') };
@@ -70,29 +70,36 @@ function checkMachine(env: NodeJS.ProcessEnv): void {
   const probe = { ...env, BARKSIM_CONFINE_MODE: 'landlock' };
   const { stdout } = spawnSync('/bin/sh', ['-c', ':'], { env: probe, encoding: 'utf8' });
   if (stdout === '0\n') return;
-  // Linux only warns if it cannot preload a library.
+  // The dynamic linker only prints a warning if it can't preload a library.
   const reason = stdout
-    ? `${explainLandlock(Number(stdout))}. \`barksim record\` and the option \`migrate\` need Landlock, but the option \`sql\` does not`
-    : `its library does not load from ${os.tmpdir()}. Set TMPDIR to a folder that allows programs`;
+    ? `${explainLandlock(Number(stdout))}. \`barksim record\` and the \`migrate\` option ` +
+      'need Landlock, but the `sql` option does not'
+    : `its library does not load from ${os.tmpdir()}. Set TMPDIR to a folder that allows executables`;
   throw new ScenarioError(`barksim cannot keep a command away from your files, because ${reason}`, undefined);
 }
 
 function explainLandlock(errno: number): string {
   const { ENOSYS, EOPNOTSUPP } = os.constants.errno;
-  if (errno === EOPNOTSUPP) return 'this kernel has Landlock turned off: add `landlock` to its boot parameter `lsm`';
+  if (errno === EOPNOTSUPP) return 'this kernel has Landlock turned off: add `landlock` to its `lsm` boot parameter';
   if (errno === ENOSYS)
-    return 'this kernel has no Landlock: use Linux 5.13 or later. For a container, update the program that runs it, such as Docker Desktop, or use a full virtual machine';
-  return 'this process may not use Landlock: allow the calls `landlock_*` in the seccomp profile of its container, or update the program that runs it';
+    return (
+      'this kernel does not support Landlock: use Linux 5.13 or later. In a container, ' +
+      'update the container runtime, such as Docker Desktop, or use a full virtual machine'
+    );
+  return (
+    'this process is not allowed to use Landlock: allow the `landlock_*` system calls ' +
+    'in the seccomp profile, or update the container runtime'
+  );
 }
 
-/** Returns the PATH with the folders that `npm run` adds. A workspace installs its tools above the package. */
+/** Returns PATH with every enclosing `node_modules/.bin` added, as `npm run` does. */
 export function searchPathOf(directory: string): string {
   const parent = path.dirname(directory);
   const others = parent === directory ? process.env['PATH'] : searchPathOf(parent);
   return [path.join(directory, 'node_modules', '.bin'), others].join(path.delimiter);
 }
 
-/** Kills a process and its descendants. A process group of its own would not get the Ctrl-C of the terminal. */
+/** Kills a process and its descendants. We avoid a separate process group, which wouldn't receive Ctrl-C. */
 export function killTree(pid: number): void {
   try {
     const list = `/proc/${pid}/task/${pid}/children`;
@@ -100,6 +107,6 @@ export function killTree(pid: number): void {
     process.kill(pid, 'SIGKILL');
     for (const child of children.match(/\d+/g) ?? []) killTree(Number(child));
   } catch {
-    // The process has ended.
+    // The process has already exited.
   }
 }

@@ -1,13 +1,13 @@
 /**
- * Finds the files that a command changes in its copy of the project. The command's own processes load this module. It
- * opens no file, because closing one would release the locks that SQLite holds in that process.
+ * Finds the files that a command changes in its project copy. This module runs inside the command's own processes. It
+ * never opens a file, because closing it would release that process's SQLite locks.
  */
 import fs from 'node:fs';
 
 // The command's tests may replace these functions later.
 const { readdirSync, lstatSync } = fs;
 
-/** Packages, the history, and the files that SQLite also changes for a read or a rollback. */
+/** Matches installed packages, git history, and the files that SQLite changes even on a read or rollback. */
 const WITHOUT_DATA = /^(?:node_modules|\.git)$|-(?:shm|journal)$/;
 
 /** Returns the size and modification time of each nonempty file below a folder, by path. */

@@ -1,6 +1,6 @@
 /**
- * A throw-away copy of a project, in which commands of the user run. It mirrors the whole file system, so that relative
- * paths work. A file that is not copied is a link to its original, which `confineCommand` makes read-only.
+ * A throwaway copy of a project, in which the user's commands run. It mirrors the whole file system so that relative
+ * paths work. Files that aren't copied are symlinks to the originals, which `confineCommand` makes read-only.
  */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -14,34 +14,34 @@ import {
 } from '../supervised/server-directory.ts';
 import { isDiskFull } from '../supervised/server-error.ts';
 
-/** Beyond these limits, folders become links. The nearest ones are copied first. */
+/** Folders are copied breadth-first up to these limits, and the rest are symlinked. */
 const MAX_ENTRIES = 30_000;
 const MAX_BYTES = 1 << 30;
-/** A larger file becomes a link, unless it belongs to a database of SQLite. */
+/** Larger files are symlinked, unless they belong to a SQLite database. */
 const MAX_FILE_BYTES = 16 << 20;
 const SQLITE_HEADER = 'SQLite format 3\0';
-/** SQLite keeps these files beside the target of a link. */
+/** The suffixes of SQLite's sidecar files. For a symlinked database, they are stored next to the link's target. */
 export const SQLITE_SUFFIXES = ['-wal', '-shm', '-journal'];
-/** Matches the history, installed packages, and the files of the kernel. */
+/** Matches git history, installed packages and the kernel's virtual file systems. */
 const LINKED = /\/\.git$|\/node_modules\/(?:@[^/]+\/[^/]+|(?!@|\.bin$)[^/]+)$|^\/(?:proc|sys|dev(?!\/shm))(?:\/|$)/;
 /** Tools write to these folders, which start empty. */
 export const CACHES = /\/node_modules\/\.(?:cache|tmp|vite[\w-]*)$/;
 
-/** By the purpose of a command: the tools that write into installed packages, or refuse links that leave the project. */
+/** Tools that write into installed packages or reject symlinks out of the project, by type of command. */
 const NEEDS_OWN_PACKAGES = { migration: ['prisma'], any: ['prisma', 'next', 'nuxt', 'svelte'] };
 
 interface CopyOptions {
-  /** `copied` takes seconds. With `shared`, `node_modules` is one link. By default, each package is a link. */
+  /** By default, each package is a symlink. `shared` links all of `node_modules`, and `copied` copies it (slow). */
   readonly packages?: 'copied' | 'shared';
-  /** Whether the copy lacks the file or folder at this real path. */
+  /** Returns whether to leave the file or folder at this real path out of the copy. */
   readonly omits?: ((real: string) => boolean) | undefined;
 }
 
 export class ProjectCopy {
-  /** Has all that a command may change. Only its owner can enter it. */
+  /** The folder containing everything a command may change. Only its owner can access it. */
   readonly directory: string;
   readonly #outer = createServerDirectory();
-  /** The real paths that have a folder in the copy, and whether its content is copied. */
+  /** Maps the real path of each mirrored folder to whether its contents were copied. */
   readonly #folders = new Map<string, boolean>();
   /** The real paths of the project's own links. */
   readonly #links: string[] = [];
@@ -49,7 +49,7 @@ export class ProjectCopy {
   #entryCount = 0;
   #bytes = 0;
 
-  /** Copies these folders, and the targets of their links. Throws if the disk is full. */
+  /** Copies the given folders and the targets of their symlinks. Throws if the disk is full. */
   constructor(folders: readonly string[], options: CopyOptions = {}) {
     this.#options = options;
     this.directory = path.join(fs.realpathSync(this.#outer), 'copy');
@@ -61,7 +61,7 @@ export class ProjectCopy {
     }
   }
 
-  /** Returns a copy of these folders and their workspaces, in which the installed tools work. */
+  /** Copies the given folders and their workspaces, including installed packages if a tool requires that. */
   static forCommand(
     purpose: keyof typeof NEEDS_OWN_PACKAGES,
     folders: readonly string[],
@@ -74,12 +74,12 @@ export class ProjectCopy {
     return new ProjectCopy(all, hasPackages ? { packages: 'copied', omits } : { omits });
   }
 
-  /** Returns the place in the copy of an existing file or folder. */
+  /** Maps an existing file or folder to its path in the copy. */
   pathOf(original: string): string {
     return this.#mirror(fs.realpathSync(original));
   }
 
-  /** Writes a missing file of the copy. Does nothing if a link would lead it out of the copy. */
+  /** Adds a file to the copy, unless it already exists or a symlink would place it outside the copy. */
   add(file: string, text: string): void {
     if (isPresent(file) || !this.#owns(file)) return;
     inTemporaryFolder(() => {
@@ -88,7 +88,7 @@ export class ProjectCopy {
     });
   }
 
-  /** Removes a file or folder of the copy, and creates its parent. Returns false if a link leads out of the copy. */
+  /** Clears a path in the copy and creates its parent folder. Returns false if a symlink leads out of the copy. */
   makeRoomFor(file: string): boolean {
     if (!this.#owns(file)) return false;
     removeTree(file);
@@ -96,7 +96,10 @@ export class ProjectCopy {
     return true;
   }
 
-  /** Adds `.env` and the files of `--env-file` in scripts to a folder and its workspace, empty. Node.js fails without them. */
+  /**
+   * Adds an empty `.env` to a folder and its workspace, along with any file that a script passes to `--env-file`.
+   * Node.js fails if those files are missing.
+   */
   addEnvFiles(original: string): void {
     for (const folder of withWorkspace(fs.realpathSync(original))) {
       const manifest = path.join(folder, 'package.json');
@@ -107,9 +110,9 @@ export class ProjectCopy {
     }
   }
 
-  /** If a process still writes to the copy, a later command of barksim removes the rest. */
+  /** Removes the copy. If a process is still writing to it, a later barksim command cleans up what is left. */
   remove(): void {
-    // Installed packages can take a minute.
+    // Removing installed packages can take a minute.
     if (this.#options.packages === 'copied') removeInBackground(this.#outer);
     else ignoringErrors(() => removeTree(this.#outer));
   }
@@ -124,11 +127,11 @@ export class ProjectCopy {
     return path.join(this.directory, 'files', real.replace(/^(\w):/, '$1'));
   }
 
-  /** Makes all links last, so that nothing is written through one. */
+  /** Populates the copy. Symlinks are created last, so that nothing is written through them. */
   #fill(folders: readonly string[]): void {
     fs.mkdirSync(this.directory, { mode: 0o700 });
     for (const root of folders) this.#copyTree(root);
-    // This list grows meanwhile.
+    // This list grows during the loop.
     for (const link of this.#links) {
       if (link.includes(`${path.sep}node_modules`) || !fs.existsSync(link)) continue;
       const target = fs.realpathSync(link);
@@ -156,15 +159,16 @@ export class ProjectCopy {
       try {
         for (const name of this.#copyEntry(real)) queue.push(path.join(real, name));
       } catch (error) {
-        // Any other file stays a link, such as one that the user cannot read.
+        // Files that can't be copied, such as unreadable ones, are symlinked instead.
         if (isDiskFull(error)) throw error;
       }
     }
   }
 
-  /** Returns the names in a folder that are to be copied next. */
+  /** Copies one entry. For a folder, returns the names of the children to copy next. */
   #copyEntry(real: string): string[] {
-    const [status, copy] = [fs.lstatSync(real), this.#mirror(real)];
+    const status = fs.lstatSync(real);
+    const copy = this.#mirror(real);
     const name = real.replaceAll(path.sep, '/');
     this.#entryCount += 1;
     if (this.#options.omits?.(real) === true) {
@@ -182,7 +186,7 @@ export class ProjectCopy {
       this.#makeFolder(real);
       this.#folders.set(real, true);
       return names;
-    } else if (status.isFile() && (status.size <= MAX_FILE_BYTES || isOfSqlite(real))) {
+    } else if (status.isFile() && (status.size <= MAX_FILE_BYTES || isSqliteFile(real))) {
       fs.copyFileSync(real, copy, fs.constants.COPYFILE_EXCL | fs.constants.COPYFILE_FICLONE);
       // Build tools compare these times.
       fs.utimesSync(copy, status.atime, status.mtime);
@@ -203,7 +207,7 @@ export class ProjectCopy {
   }
 }
 
-/** `cp` is several times as fast as Node.js. */
+/** Copies `node_modules` with `cp`, which is several times faster than Node.js. */
 function copyPackages(real: string, copy: string): void {
   fs.mkdirSync(copy);
   const entries = listNames(real).map((name) => path.join(real, name));
@@ -212,7 +216,7 @@ function copyPackages(real: string, copy: string): void {
   if (/No space left|quota exceeded/.test(stderr)) throw Object.assign(new Error(stderr), { code: 'ENOSPC' });
 }
 
-/** Returns a folder, and then the top of the nearest workspace above it, if there is one. */
+/** Returns the folder, followed by the nearest enclosing workspace root if there is one. */
 export function withWorkspace(folder: string): string[] {
   return [folder, ...foldersAbove(folder).filter(isWorkspace).slice(0, 1)];
 }
@@ -226,11 +230,12 @@ function isWorkspace(folder: string): boolean {
   }
 }
 
-/** Whether this is a database of SQLite, or a file beside one that belongs to it. */
-export function isOfSqlite(file: string): boolean {
+/** Whether the file is a SQLite database or one of its sidecar files. */
+export function isSqliteFile(file: string): boolean {
   const database = file.replace(/-(?:wal|shm|journal)$/, '');
   if (fs.statSync(database, { throwIfNoEntry: false })?.isFile() !== true) return false;
-  const [descriptor, start] = [fs.openSync(database, 'r'), Buffer.alloc(16)];
+  const descriptor = fs.openSync(database, 'r');
+  const start = Buffer.alloc(16);
   try {
     fs.readSync(descriptor, start);
     return start.toString() === SQLITE_HEADER;
@@ -239,8 +244,8 @@ export function isOfSqlite(file: string): boolean {
   }
 }
 
-/** The nearest comes first. */
-export function foldersAbove(file: string): string[] {
+/** Returns a file's ancestor folders, nearest first. */
+function foldersAbove(file: string): string[] {
   const parent = path.dirname(file);
   return parent === file ? [] : [parent, ...foldersAbove(parent)];
 }
@@ -262,7 +267,7 @@ export function listNames(folder: string): string[] {
   }
 }
 
-/** Names the user's files in the output of a command. Its copy may be that of another copy. */
+/** Rewrites paths in a command's output to point to the user's original files. Handles copies of copies too. */
 export function withOriginalPaths(output: string): string {
   return output.replaceAll(/(?:\/[\w.-]+)*\/barksim-server-[\w-]+\/copy\/files(?=\/)/g, '');
 }

@@ -1,4 +1,4 @@
-/** Builds the image of a database: an empty server, then the user's migration and files. */
+/** Builds a database image by applying the user's migration and files to an empty server. */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
@@ -20,27 +20,27 @@ import type { MigrationJob, MigrationResult, MigrationStep } from './migration.t
 import type { DatabaseOptions, Migration } from './database-options.ts';
 import { listFiles } from './sql-files.ts';
 
-/** How to build the image of one server of a scenario. */
+/** Describes how to build a server's image. */
 export interface ImageRecipe {
   readonly product: Product;
   /** The program that calls `buildImage`. */
   readonly builder: URL;
-  /** The port of the server in the scenario. */
+  /** The server's port in the scenario. */
   readonly port: number;
-  /** For the steps, such as `DATABASE_URL`. They name the host 127.0.0.1 and `MIGRATION_PORT`. */
+  /** Environment variables for the steps, such as `DATABASE_URL`. They point to `MIGRATION_PORT` on 127.0.0.1. */
   readonly variables: Readonly<Record<string, string>>;
-  /** The files on which the image depends, besides those that `migrate` sees. */
+  /** The files that the image depends on, in addition to those visible to `migrate`. */
   readonly files: Iterable<string>;
-  /** Plain data on which the image depends, besides `DatabaseOptions`. The builder's `MigrationProtocol` gets it. */
+  /** Additional plain data that the image depends on. It is passed to the builder's `MigrationProtocol`. */
   readonly data?: unknown;
   launchOf(installation: Installation): Launch;
   /** Returns the image of an empty server. All scenarios share it, so it must not depend on their options. */
   initialize(installation: Installation): Image;
-  /** Returns all steps. `migration` has that of the option `migrate`, if it is set. */
+  /** Returns all build steps. `migration` holds the step for the `migrate` option, if there is one. */
   listSteps(installation: Installation, migration: readonly MigrationStep[]): readonly MigrationStep[];
 }
 
-/** `base` is the directory that the paths of the recipe and the options are relative to. */
+/** Returns a database's setup. Paths in the recipe and the options are relative to `base`. */
 export function describeDatabase(recipe: ImageRecipe, options: DatabaseOptions, base: string): ServerSetup {
   const { product, port, variables, data } = recipe;
   const { version, binary, user, database, migrate, settings } = options;
@@ -66,7 +66,7 @@ export function describeDatabase(recipe: ImageRecipe, options: DatabaseOptions, 
       const launch = recipe.launchOf(installation);
       const name = (...parts: unknown[]): string => nameOfImage(product.programs[0]!, installation, parts);
       const packed = cached(name(digest, launch.args, digestOnce()), () => {
-        announcePreparation(`building the image of ${installation.name}, once for these options`);
+        announcePreparation(`building the ${installation.name} image, once for these options`);
         const emptyImage = cached(name(), () => packImage(recipe.initialize(installation)));
         const steps = recipe.listSteps(installation, migrate === undefined ? [] : [stepOf(migrate, base)]);
         const job = { launch, emptyImage, directory: base, envDirectories, port, variables, data, steps };
@@ -77,11 +77,11 @@ export function describeDatabase(recipe: ImageRecipe, options: DatabaseOptions, 
   };
 }
 
-/** A tool of migrations reads `.env` in its working directory, or beside its files, as in `prisma/.env`. */
+/** Returns the folders where a migration tool may look for `.env`, including input folders such as `prisma/`. */
 function listEnvDirectories(base: string, migrate: Migration | undefined): string[] {
   const isDirectory = (name: string): boolean => fs.statSync(path.resolve(base, name)).isDirectory();
-  const ofInputs = (migrate?.inputs ?? []).map((input) => (isDirectory(input) ? input : path.dirname(input)));
-  const names = ['.', migrate?.cwd ?? '.', ...ofInputs];
+  const inputFolders = (migrate?.inputs ?? []).map((input) => (isDirectory(input) ? input : path.dirname(input)));
+  const names = ['.', migrate?.cwd ?? '.', ...inputFolders];
   return [...new Set(names.map((name) => path.resolve(base, name)))];
 }
 
@@ -106,15 +106,15 @@ function stepOf(migrate: Migration, base: string): MigrationStep {
   return { name: `\`${command}\``, args: ['/bin/sh', '-c', command], env, sources, stopAfter };
 }
 
-/** Returns the packed image. A migration command is asynchronous, so it runs beside the server in another process. */
+/** Builds and returns the packed image. Migrations are asynchronous, so this uses a child process. */
 function runMigration(builder: URL, job: MigrationJob): Buffer {
   const { status, signal, output } = spawnSync(process.execPath, [fileURLToPath(builder)], {
     input: v8.serialize(job),
-    // Modules of NODE_OPTIONS may print, so the result has a pipe of its own.
+    // The result uses a separate pipe, because modules loaded through NODE_OPTIONS may print to stdout.
     stdio: ['pipe', 'ignore', 'inherit', 'pipe'],
     maxBuffer: Infinity,
   });
-  if (status !== 0) throw new ScenarioError(`the setup of the database has ended with ${signal ?? status}`, undefined);
+  if (status !== 0) throw new ScenarioError(`the database setup exited with ${signal ?? status}`, undefined);
   const result = v8.deserialize(output[3]!) as MigrationResult;
   if ('image' in result) return result.image;
   throw result.isServerError ? new ServerError(result.problem) : new ScenarioError(result.problem, undefined);

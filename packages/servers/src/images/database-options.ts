@@ -1,4 +1,4 @@
-/** The options that all databases have. */
+/** Options shared by all databases. */
 import path from 'node:path';
 import { ENVIRONMENT, findFile } from '@barksim/processes';
 import { isAwaitedRowsFile } from '@barksim/services/internal';
@@ -8,46 +8,44 @@ import type { InstallationOptions } from '../supervised/installation.ts';
 
 /** Paths are relative to the nearest directory with a `package.json` above the file that defines the server. */
 export interface DatabaseOptions extends Partial<PortOptions>, InstallationOptions {
-  /** A user with all rights. */
+  /** A user to create, with all privileges. */
   readonly user?: string;
-  /** The database that gets the schema and the checks. */
+  /** The database in which migrations and checks run. */
   readonly database?: string;
-  /** The command that creates the schema. It runs once, outside of the simulation, in a copy of the project. */
+  /** The command that creates the schema. It runs once, outside the simulation, in a copy of the project. */
   readonly migrate?: Migration;
-  /** Settings of the server, by name. */
+  /** Server settings, by name. */
   readonly settings?: Readonly<Record<string, string | number | boolean>>;
 }
 
 /** The options that PostgreSQL and MySQL share. */
 export interface SqlOptions extends DatabaseOptions {
-  /** Files that run once, after `migrate`. A directory stands for its `.sql` files, in the order of their paths. */
+  /** SQL files to run once, after `migrate`. For a directory, its `.sql` files run in path order. */
   readonly sql?: string | readonly string[];
-  /** Queries that must return no rows after each commit. One cannot run while a client has locked its whole table. */
+  /** Queries that must return no rows after each commit. A query is skipped while a client has its table locked. */
   readonly always?: SqlChecks;
   /** Queries that must return no rows at the end of a run. Without `duration`, the run waits for them. */
   readonly eventually?: SqlChecks;
 }
 
-/** Queries by the name of their property. The property holds if its query returns no rows. */
+/** Queries keyed by property name. A property holds if its query returns no rows. */
 export type SqlChecks = Readonly<Record<string, string>>;
 
 export interface Migration {
   /**
-   * For the shell, such as `knex migrate:latest`. It gets `DATABASE_URL`, and the variables of the database's own
-   * client.
+   * A shell command, such as `knex migrate:latest`. barksim sets `DATABASE_URL` and the environment variables used by
+   * the database's own client.
    */
   readonly command: string;
-  /** Files and directories that it reads although they are hidden by default, such as those that git ignores. */
+  /** Files and directories the command needs that are hidden by default, such as git-ignored files. */
   readonly inputs?: readonly string[];
-  /** More variables, usually those of the service. Every host name leads to this server, at its `port`. */
+  /** Extra environment variables, usually the same as your service's. Any host name reaches this server on `port`. */
   readonly env?: Readonly<Record<string, string>>;
-  /** The directory in which it runs, such as `packages/db`. `inputs` are not relative to it. */
+  /** The working directory, such as `packages/db`. It doesn't affect how `inputs` are resolved. */
   readonly cwd?: string;
-  /** For a service that migrates at its start, and then keeps running. It is killed once it has printed this text. */
+  /** Kills the command once it prints this string. Use it for a service that migrates on startup and keeps running. */
   readonly stopAfter?: string;
-  /**
-   * A file or a directory of SQL that runs before the command, such as the migrations before a script with seed data.
-   */
+  /** A SQL file or directory to run before the command, such as the migrations that a seed script depends on. */
   readonly sql?: string;
 }
 
@@ -88,15 +86,15 @@ export const SQL_OPTIONS: s.Entries<SqlOptions> = {
   eventually: CHECKS,
 };
 
-/** Throws if a path of the options does not exist. */
+/** Throws if a path in the options does not exist. */
 export function findDatabaseFiles({ sql = [], migrate }: Pick<SqlOptions, 'sql' | 'migrate'>, base: string): void {
   for (const name of [sql].flat()) findRowsFile('SQL file', name, base);
-  for (const name of migrate?.inputs ?? []) findFile('input of the migration:', name, base);
+  for (const name of migrate?.inputs ?? []) findFile('migration input', name, base);
   if (migrate?.sql !== undefined) findFile('SQL file', migrate.sql, base);
-  if (migrate?.cwd !== undefined) findFile('directory of the migration:', migrate.cwd, base);
+  if (migrate?.cwd !== undefined) findFile('migration directory', migrate.cwd, base);
 }
 
-/** Throws if a file of `sql` or `documents` does not exist, unless `barksim record` is about to write it. */
+/** Throws if a file in `sql` or `documents` does not exist, unless `barksim record` is about to write it. */
 export function findRowsFile(what: string, name: string, base: string): void {
   if (!isAwaitedRowsFile(path.resolve(base, name))) findFile(what, name, base);
 }

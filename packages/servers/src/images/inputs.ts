@@ -1,4 +1,4 @@
-/** Decides which files of a project a build or a migration sees. Its copy and its cache key have the same ones. */
+/** Decides which project files a build or migration can see. The project copy and the cache key both use this. */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -11,10 +11,10 @@ import {
   listIgnored,
   Visibility,
 } from '@barksim/processes';
-import { isOfSqlite, listNames, withWorkspace } from '../confinement/project-copy.ts';
+import { isSqliteFile, listNames, withWorkspace } from '../confinement/project-copy.ts';
 import { listFiles } from './sql-files.ts';
 
-/** Those in `node_modules` say what is really installed. */
+/** Lock files, including the ones in `node_modules`, which record what is actually installed. */
 const LOCK_FILES = [
   'package-lock.json',
   'pnpm-lock.yaml',
@@ -23,10 +23,10 @@ const LOCK_FILES = [
   ...['.package-lock.json', '.pnpm/lock.yaml', '.yarn-integrity'].map((name) => `node_modules/${name}`),
 ];
 const TOOL_OUTPUT = /\/\.(?:next|nuxt|output|svelte-kit)$|\.(?:log|tsbuildinfo)$/;
-/** barksim writes to these, beside a `package.json`. Deeper down, such a name may be a route. */
+/** Folders that barksim writes to. They only count next to a `package.json`, since elsewhere they may be routes. */
 const OWN_FOLDER = /\/(?:sim|\.barksim|barksim-failures|\.github)$/;
 const SCENARIO = /\.sim\.[cm]?[jt]s$/;
-/** A larger file counts by its size and time. */
+/** For larger files, only the size and modification time are hashed. */
 const MAX_HASHED_BYTES = 4 << 20;
 const SHOWN_FILES = 12;
 
@@ -34,7 +34,7 @@ const SHOWN_FILES = 12;
 export interface Sources {
   readonly cwd: string;
   readonly inputs: readonly string[] | undefined;
-  /** The package of the scenario, which a migration sees too. */
+  /** The scenario's package, which a migration can also see. */
   readonly base?: string;
 }
 
@@ -50,44 +50,44 @@ export function hiddenFrom({ cwd, base, inputs = [] }: Sources): (file: string) 
   return (file) => (isOwnFile(file) && !isNamed(file)) || visibility.hides(file);
 }
 
-/** Explains what a failed step could not see. `option` is the name of its `inputs` in the scenario. */
+/** Explains which files were hidden from a failed step. `option` is the user-facing name of its `inputs`. */
 export function describeHidden(sources: Sources, option: string): string {
   const isHidden = hiddenFrom(sources);
-  // Builds and settings are at the top of their packages.
+  // Build outputs and settings files are usually in a package's root folder.
   const isNotable = (file: string): boolean => fs.existsSync(path.join(file, '../package.json')) && !isOwnFile(file);
   const ignored = listIgnored(withWorkspace(sources.cwd).at(-1)!).filter((file) => isNotable(file) && isHidden(file));
-  const rule = ` It sees \`sim\` and the files that git ignores only if \`${option}\` names them.`;
+  const rule = ` It sees \`sim\` and the files that git ignores only if \`${option}\` lists them.`;
   if (ignored.length === 0) return rule;
   const names = ignored.slice(0, SHOWN_FILES).map((file) => path.relative(sources.base ?? '', file));
-  return `${rule} These include ${names.join(', ')}. If it needs another package's build, name that or build it first.`;
+  return `${rule} These include ${names.join(', ')}. If it needs another package's build, list it or build it first.`;
 }
 
-/** Returns the step's directories, workspace and repository, the innermost first. */
+/** Returns the step's directories, workspace and repository, innermost first. */
 function foldersOf(cwd: string, base = cwd): string[] {
   const folders = new Set([...withWorkspace(cwd), ...withWorkspace(base), findRepository(base) ?? base]);
   return [...folders].sort((left, right) => right.length - left.length);
 }
 
-/** A build doesn't see barksim's own files, so that a new scenario or failure file doesn't repeat it. */
+/** Whether the file belongs to barksim. Hiding these keeps a new scenario or failure file from causing a rebuild. */
 function isOwnFile(file: string): boolean {
   if (INSTALLED.test(file)) return false;
   if (SCENARIO.test(file) || file === path.dirname(findCache('builds'))) return true;
   return OWN_FOLDER.test(file) && fs.existsSync(path.join(file, '../package.json'));
 }
 
-/** Whether a file looks like the settings, the data or an earlier build of one checkout. */
+/** Whether a file looks specific to one checkout: local settings, a database or old build output. */
 function isLocalState(file: string): boolean {
-  return HIDDEN_SETTINGS.test(file) || TOOL_OUTPUT.test(file) || isOfSqlite(file);
+  return HIDDEN_SETTINGS.test(file) || TOOL_OUTPUT.test(file) || isSqliteFile(file);
 }
 
-/** Hashes relative paths, so that another checkout has the same digest. */
+/** Hashes a step's source files. Paths are relative, so the digest is the same in every checkout. */
 export function digestSources(step: Step): string {
   const { command, inputs = [], cwd, base, databases } = step;
   const isHidden = hiddenFrom(step);
   const hash = createHash('sha256');
   const visited = new Set<string>();
   const add = (file: string, omits: (file: string) => boolean): void =>
-    // The build cannot read a missing or forbidden file either.
+    // Skip missing or unreadable files, since the build can't read them either.
     ignoringErrors(() => {
       const real = fs.realpathSync(file);
       if (omits(file) || (real !== file && omits(real))) return;
@@ -103,10 +103,10 @@ export function digestSources(step: Step): string {
       for (const name of listNames(real).sort())
         if (name !== 'node_modules' && name !== '.git') add(path.join(real, name), omits);
     });
-  // barksim reads the SQL files itself, and the lock files stand for the installed packages.
+  // barksim reads the SQL files itself, and the lock files stand in for the installed packages.
   const locks = foldersOf(cwd, base).flatMap((folder) => LOCK_FILES.map((name) => path.join(folder, name)));
   const sqlFiles = databases.flatMap(({ sources }) => sources).flatMap((source) => listFiles(cwd, source));
-  for (const file of [...sqlFiles, ...locks]) add(file, isOfSqlite);
+  for (const file of [...sqlFiles, ...locks]) add(file, isSqliteFile);
   if (command !== undefined) for (const file of [...foldersOf(cwd, base), ...inputs]) add(file, isHidden);
   return hash.digest('hex');
 }

@@ -1,6 +1,6 @@
 /**
- * Runs real commands against a server under the supervisor, and saves its data directory. The server keeps its virtual clock, so
- * rows that a migration inserts have dates before the start of a run, and the same random values on every machine.
+ * Runs real commands against a supervised server and saves its data directory. The server runs on virtual time, so rows
+ * inserted by a migration predate the start of a run and have the same random values on every machine.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -25,15 +25,15 @@ import type { ExplainFailure, MigrationProtocol } from './migration-protocol.ts'
 
 export interface MigrationJob<Data = unknown> {
   readonly launch: Launch;
-  /** Packed. */
+  /** The packed image of an empty server. */
   readonly emptyImage: Buffer;
   /** The working directory of the commands. */
   readonly directory: string;
-  /** The commands may read files such as `.env` in these directories, and print their values. */
+  /** Directories whose `.env` files the commands may read. Their values are masked in the output. */
   readonly envDirectories: readonly string[];
-  /** The port of the server in the scenario. */
+  /** The server's port in the scenario. */
   readonly port: number;
-  /** They tell the commands where the server is. */
+  /** Environment variables that point the commands to the server. */
   readonly variables: Readonly<Record<string, string>>;
   readonly data: Data;
   readonly steps: readonly MigrationStep[];
@@ -47,42 +47,42 @@ export interface MigrationStep {
   readonly name: string;
   /** The program and its arguments. */
   readonly args: readonly string[];
-  /** They replace the default variables. */
+  /** Environment variables that override the defaults. */
   readonly env?: Readonly<Record<string, string>> | undefined;
-  /** Its standard input. Default: none. */
+  /** Data to write to stdin. Default: none. */
   readonly input?: string | Uint8Array;
-  /** A command of the user runs in a copy of these files, and may take long enough for a line of progress. */
+  /** Set for a user's command, which runs in a copy of these files and is announced with a progress message. */
   readonly sources?: Sources;
-  /** It has succeeded once it prints this text, and is then killed. */
+  /** Once the command prints this string, it is killed and counts as successful. */
   readonly stopAfter?: string | undefined;
 }
 
-/** The server of a migration, and the socket to which the steps connect. */
+/** The server being migrated, and the socket that the steps connect to. */
 interface Target extends Pick<MigrationProtocol, 'follow' | 'decrypt'> {
   readonly server: LiveServer;
   readonly listener: net.Server;
 }
 
-/** `native/confine/migration.c` redirects it to the server. */
+/** A placeholder port, which `native/confine/migration.c` redirects to the server. */
 export const MIGRATION_PORT = '1';
 const SOCKET = 'migration';
 const PARENT_CHECK_MILLIS = 500;
 const RESULT_FD = 3;
-/** In wall-clock time. A command that forgets to close its pool never ends. */
+/** The wall-clock limit for a connected but idle command. A command that forgets to close its pool never exits. */
 const MAX_IDLE_SECONDS = 40;
-/** For a command that is not connected, such as a compiler, or whose statement waits. */
+/** The limit for a silent command that isn't connected (such as a compiler) or is waiting for a statement. */
 const MAX_SILENT_SECONDS = 300;
-/** A service that polls is never silent, and one that compiles may be silent for long. */
+/** The total time limit with `stopAfter`. Silence is no guide here, since a service may be polling or compiling. */
 const MAX_SERVICE_SECONDS = 300;
-/** The pause between two notices that a service has not printed its text yet. */
+/** The interval between notices that we are still waiting for `stopAfter`. */
 const NOTICE_SECONDS = 20;
-/** The exit status of a shell that does not find a program. */
+/** The shell's exit status for "command not found". */
 const NOT_FOUND = 127;
 const ONLY_COPY = ' It can write only to $TMPDIR, and to a copy of the project without its installed packages.';
 
-/** The whole program that builds an image. It reads its job from the standard input, and writes its result to a pipe. */
+/** The image builder's entry point. It reads its job from stdin and writes the result to a pipe. */
 export async function buildImage<Data>(protocol: MigrationProtocol<Data>): Promise<void> {
-  // A signal may end barksim alone. The server ends with this process.
+  // Exit if the parent is killed, since the signal may not reach this process. Exiting also stops the server.
   const parent = process.ppid;
   setInterval(() => process.ppid === parent || process.exit(1), PARENT_CHECK_MILLIS).unref();
   const job = v8.deserialize(await buffer(process.stdin)) as MigrationJob<Data>;
@@ -97,10 +97,10 @@ export async function buildImage<Data>(protocol: MigrationProtocol<Data>): Promi
   fs.writeFileSync(RESULT_FD, v8.serialize(result));
 }
 
-/** Returns the packed image. Rejects with a message for the user. */
+/** Runs all steps and returns the packed image. Rejects with a user-facing message. */
 async function migrate<Data>(job: MigrationJob<Data>, protocol: MigrationProtocol<Data>): Promise<Buffer> {
   const server = new LiveServer({ launch: job.launch, image: unpackImage(job.emptyImage) }, 'virtual');
-  // The path of a socket has at most 107 bytes, and that of the directory may be longer.
+  // Socket paths are limited to 107 bytes, and the directory's path may be longer.
   const shortPath = `/proc/${process.pid}/fd/${fs.openSync(server.directory, 'r')}`;
   const listener = net.createServer();
   try {
@@ -118,7 +118,7 @@ async function migrate<Data>(job: MigrationJob<Data>, protocol: MigrationProtoco
 async function runConfined(step: MigrationStep, job: MigrationJob, target: Target): Promise<void> {
   const { directory } = target.server;
   const original = step.sources?.cwd ?? path.resolve(job.directory);
-  const isOfUser = step.sources !== undefined;
+  const isUserCommand = step.sources !== undefined;
   const copy = step.sources && ProjectCopy.forCommand('migration', [original, job.directory], hiddenFrom(step.sources));
   try {
     copy?.addEnvFiles(original);
@@ -126,7 +126,7 @@ async function runConfined(step: MigrationStep, job: MigrationJob, target: Targe
     const own = { ...environmentOf(job, cwd), PWD: cwd, ...step.env };
     const writable = copy === undefined ? [] : [copy.directory];
     const env = {
-      ...confineCommand(own, { directory, project: original, writable, isOfUser }),
+      ...confineCommand(own, { directory, project: original, writable, isUserCommand }),
       BARKSIM_CONFINE_MODE: 'migrate',
       BARKSIM_CONFINE_SOCKET: path.join(directory, SOCKET),
       BARKSIM_CONFINE_PORT: String(job.port),
@@ -149,9 +149,9 @@ async function runStep(
 ): Promise<void> {
   const until = stopAfter === undefined ? '' : ` until it prints ${JSON.stringify(stopAfter)}`;
   if (sources !== undefined)
-    tell(`Running ${name}${until}. barksim caches the database until its options or your files change.`);
+    printNotice(`Running ${name}${until}. barksim caches the database until its options or your files change.`);
   const child = spawn(program!, args, options);
-  // A command that fails does not read all of it.
+  // A failing command may exit before it has read all its input.
   child.stdin.on('error', () => {}).end(input);
   const stop = (): void => {
     for (const stream of [child.stdout, child.stderr]) stream.destroy();
@@ -159,7 +159,9 @@ async function runStep(
   };
   // This process exits if barksim is killed.
   process.once('exit', stop);
-  let [output, silentSeconds, seconds] = ['', 0, 0];
+  let output = '';
+  let silentSeconds = 0;
+  let seconds = 0;
   let stall: string | undefined;
   let explainLastFailure: ExplainFailure | undefined;
   const watch = setInterval(() => {
@@ -167,12 +169,13 @@ async function runStep(
     seconds += 1;
     stall ??= stopAfter === undefined ? describeStall(server, silentSeconds) : describeMissingText(stopAfter, seconds);
     if (stall !== undefined) stop();
-    else if (stopAfter !== undefined && seconds % NOTICE_SECONDS === 0) tell(describeWait(stopAfter, output));
+    else if (stopAfter !== undefined && seconds % NOTICE_SECONDS === 0) printNotice(describeWait(stopAfter, output));
   }, 1_000);
   const isDone = (): boolean => stopAfter !== undefined && output.includes(stopAfter);
   for (const stream of [child.stdout, child.stderr])
     stream.on('data', (bytes) => {
-      [output, silentSeconds] = [output + bytes, 0];
+      output += bytes;
+      silentSeconds = 0;
       if (isDone()) stop();
     });
   const onReply = (explain?: ExplainFailure): void => {
@@ -195,7 +198,7 @@ async function runStep(
   const shownOutput = describeOutput(output);
   const details = (explainLastFailure?.(shownOutput) ?? '') + shownOutput;
   if (stall !== undefined) throw new Error(`${name} ${stall}.${details}`);
-  const outcome = status === 0 || isDone() ? 'has ended' : `has failed with ${signal ?? `exit status ${status}`}`;
+  const outcome = status === 0 || isDone() ? 'exited' : `failed with ${signal ?? `exit status ${status}`}`;
   const advice = hasConnected || status === NOT_FOUND ? '' : ` without connecting to the database. ${adviseOn(output)}`;
   const limit = /EACCES: |Permission denied/.test(output) ? ONLY_COPY : '';
   const lacksFile = sources !== undefined && /ENOENT|MODULE_NOT_FOUND|Cannot find module|No such file/.test(output);
@@ -203,28 +206,40 @@ async function runStep(
   throw new Error(`${name} ${outcome}${advice}.${limit}${hidden}${details}`);
 }
 
-function tell(text: string): void {
+function printNotice(text: string): void {
   console.error(maskText(text));
 }
 
-/** Returns what may help a command that has not connected. */
+/** Returns advice for a command that never connected. */
 function adviseOn(output: string): string {
   if (/https:\/\/[^]*\b(?:EAI_AGAIN|ENOTFOUND|EACCES)\b/.test(output))
-    return 'It cannot use the network. If it downloads a part of itself, install that first, as with `npx prisma --version`';
-  return 'It must use DATABASE_URL or the `port` of the server, and cannot use the network or Docker. Give it its settings in `migrate.env`';
+    return (
+      'It cannot use the network. If it downloads components on first use, install them beforehand, ' +
+      'for example with `npx prisma --version`'
+    );
+  return (
+    'It must use DATABASE_URL or the `port` of the server, and cannot use the network or Docker. ' +
+    'Pass its settings in `migrate.env`'
+  );
 }
 
-/** Returns why a command that prints nothing and gets no reply has to be killed, or undefined. */
+/** Returns the reason to kill a stalled command, or undefined if it should get more time. */
 function describeStall({ running, hasClients }: LiveServer, silentSeconds: number): string | undefined {
   if (running === undefined && hasClients && silentSeconds >= MAX_IDLE_SECONDS)
-    return `has not used its connections for ${silentSeconds} s, but does not end. It may have to close its pool. For a service, set \`stopAfter\` to a text that it prints when it has migrated`;
+    return (
+      `has not used its connections for ${silentSeconds} s, but has not exited. It may need to close its pool. ` +
+      'For a service, set `stopAfter` to a string that it prints after migrating'
+    );
   if (silentSeconds < MAX_SILENT_SECONDS) return undefined;
-  if (running === undefined) return `has been silent for ${silentSeconds} s, but does not end`;
+  if (running === undefined) return `has been silent for ${silentSeconds} s and has not exited`;
   return `has waited ${silentSeconds} s for the reply to: ${running}`;
 }
 
-/** Returns why a service that has not printed the text of `stopAfter` has to be killed, or undefined. */
+/** Returns the reason to kill a service that hasn't printed `stopAfter`, or undefined if it should get more time. */
 export function describeMissingText(stopAfter: string, seconds: number): string | undefined {
   if (seconds < MAX_SERVICE_SECONDS) return undefined;
-  return `has not printed ${JSON.stringify(stopAfter)} in ${seconds} s. Set \`stopAfter\` to a text that it prints when it has migrated`;
+  return (
+    `has not printed ${JSON.stringify(stopAfter)} in ${seconds} s. ` +
+    'Set `stopAfter` to a string that it prints after migrating'
+  );
 }

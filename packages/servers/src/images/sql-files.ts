@@ -1,4 +1,4 @@
-/** Finds the files of a schema, in the order in which migration tools run them, and without what undoes a migration. */
+/** Lists schema files in the order that migration tools run them, leaving out down migrations. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { toSimulatedPath, Visibility } from '@barksim/processes';
@@ -6,9 +6,9 @@ import { ScenarioError } from '@barksim/sim-core';
 import { findEngineManifest, translateSchema } from '../prisma/schema-sql.ts';
 import type { SqlOptions } from './database-options.ts';
 
-/** Starts the part of a file that undoes the migration, for dbmate, goose, sql-migrate, node-pg-migrate and tern. */
+/** Matches the start of a down section for dbmate, goose, sql-migrate, node-pg-migrate and tern. */
 const DOWN_SECTION = /^-{2,}\s*(?:migrate:down|\+(?:goose|migrate) down|down migration|create above \/ drop below)\b/im;
-/** The names of files that undo a migration. */
+/** File name patterns for down migrations. */
 const DOWN_NAMES = [
   // Diesel, golang-migrate and sqlx; yoyo
   /(?:^|\.)down\.sql$|\.rollback\.sql$/i,
@@ -17,15 +17,15 @@ const DOWN_NAMES = [
   // Postgrator
   /^\d+\.undo\./,
 ];
-/** The names of folders with such files. */
+/** Matches folders that contain down migrations. */
 const DOWN_FOLDER = /(?:^|\/)(?:downs?|downgrades?|revert|rollbacks?|undo)\//i;
-/** A migration of Flyway: one with a version, or a repeatable one. */
+/** Matches versioned and repeatable Flyway migrations. */
 const FLYWAY_NAME = /^(?:V(\d+(?:[._]\d+)*)|R)__/;
 const INCLUDE = /^\s*\\i(?:nclude)?(r|_relative)?\s+'?([^'\s;]+)/gm;
 
 /**
- * Returns the paths with slashes, which are the same on every system. `V2` comes before `V10`. Leaves out what git
- * ignores in a folder, unless it ignores the whole folder.
+ * Lists files recursively in natural order (`V2` before `V10`), with forward slashes on every system. Skips git-ignored
+ * files, unless the whole folder is ignored.
  */
 export function listFiles(base: string, name: string): string[] {
   const placeOf = (file: string): string => toSimulatedPath(path.resolve(base, file));
@@ -46,59 +46,62 @@ function compareWithNumbers(left: string, right: string): number {
   return withLongNumbers(left) < withLongNumbers(right) ? -1 : 1;
 }
 
-/** Returns the files that run before the command of `migrate`, and those that run after it. */
+/** Returns the files to run before and after the `migrate` command. */
 export function listSqlAroundCommand(base: string, { migrate, sql }: SqlOptions): [string[], string[]] {
   const list = (names: SqlOptions['sql'] = []): string[] => [names].flat().flatMap((name) => listSqlFiles(base, name));
   return [list(migrate?.sql), list(sql)];
 }
 
-/** A directory without migrations counts as one file if it has a schema of Prisma in several parts, or one and no SQL. */
+/**
+ * Lists the SQL files to run. A directory without Prisma migrations is returned as a single entry if it contains a
+ * multi-file Prisma schema, or a single-file schema and no SQL.
+ */
 export function listSqlFiles(base: string, name: string): string[] {
   const all = listFiles(base, name).filter((file) => !DOWN_FOLDER.test(path.posix.relative(name, file)));
   const files = all.filter((file) => file === name || (file.endsWith('.sql') && !isDownFile(file, all)));
   const hasMigrations = files.some((file) => file.endsWith('/migration.sql'));
   if (!hasMigrations && listSchemaParts(base, name).length > Math.min(files.length, 1)) return [name];
-  // Prisma compares the names of its folders as texts, so a date without a time can follow one with a time.
+  // Prisma sorts folder names as plain strings, so a name with only a date can follow one with a full timestamp.
   if (hasMigrations) return files.sort();
-  if (files.length > 0) return inOrderOfFlyway(files);
+  if (files.length > 0) return inFlywayOrder(files);
   throw new ScenarioError(
-    `the directory ${name} has no .sql files: for migrations in code, expected \`migrate\``,
+    `the directory ${name} has no .sql files: if your migrations are code, use \`migrate\``,
     undefined,
   );
 }
 
-function isOfPrisma(file: string): boolean {
+function isPrismaFile(file: string): boolean {
   return file.endsWith('.prisma');
 }
 
-/** A generated client has a copy of the whole schema, below the original. */
+/** Lists the files in a Prisma schema, skipping the copies that generated clients keep in subfolders. */
 function listSchemaParts(base: string, name: string): string[] {
-  const all = listFiles(base, name).filter(isOfPrisma);
+  const all = listFiles(base, name).filter(isPrismaFile);
   const [, ...copies] = all
     .filter((file) => /^\s*datasource\s/m.test(fs.readFileSync(path.resolve(base, file), 'utf8')))
     .sort((left, right) => left.split('/').length - right.split('/').length);
   return all.filter((file) => !copies.includes(file));
 }
 
-/** Returns the files on which the SQL of a result of `listSqlFiles` depends. */
+/** Returns the files that an entry from `listSqlFiles` depends on. */
 function listSources(base: string, name: string): string[] {
   const schema = listSchemaParts(base, name);
   return schema.length === 0 ? [name] : [...schema, findEngineManifest(base, schema[0]!)];
 }
 
-/** Flyway runs `V1` before `V1.1`, in any folders, and repeatable files last. Other files keep their places. */
-function inOrderOfFlyway(files: readonly string[]): string[] {
-  const isOfFlyway = (file: string): boolean => FLYWAY_NAME.test(path.posix.basename(file));
+/** Sorts Flyway files by version across folders, with repeatable ones last. Other files keep their positions. */
+function inFlywayOrder(files: readonly string[]): string[] {
+  const isFlywayFile = (file: string): boolean => FLYWAY_NAME.test(path.posix.basename(file));
   const keyOf = (file: string): string => {
     const name = path.posix.basename(file);
     // A version starts with a digit, which comes before `R`.
     return FLYWAY_NAME.exec(name)![1]?.replaceAll('_', '.') ?? name;
   };
-  const sorted = files.filter(isOfFlyway).sort((left, right) => compareWithNumbers(keyOf(left), keyOf(right)));
-  return files.map((file) => (isOfFlyway(file) ? sorted.shift()! : file));
+  const sorted = files.filter(isFlywayFile).sort((left, right) => compareWithNumbers(keyOf(left), keyOf(right)));
+  return files.map((file) => (isFlywayFile(file) ? sorted.shift()! : file));
 }
 
-/** Whether a file undoes a migration. A name such as `2-cool-down.sql` does so only beside the file that it undoes. */
+/** Whether a file is a down migration. A name like `2-cool-down.sql` only counts if a matching up file exists. */
 function isDownFile(file: string, all: readonly string[]): boolean {
   if (DOWN_NAMES.some((pattern) => pattern.test(path.posix.basename(file)))) return true;
   const [, start, separator] = /^(.*)([_-])down\.sql$/i.exec(file) ?? [];
@@ -119,7 +122,7 @@ export function withIncludes(base: string, files: readonly string[]): Set<string
   return all;
 }
 
-/** Returns the SQL before a down section, or that for a schema of Prisma. Returns undefined if the file runs as it is. */
+/** Strips a file's down section, or converts a Prisma schema to SQL. Returns undefined if neither is needed. */
 export function extractSql(base: string, file: string): string | undefined {
   const schema = listSchemaParts(base, file);
   if (schema.length > 0) return translateSchema(base, schema);

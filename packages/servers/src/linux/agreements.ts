@@ -1,8 +1,8 @@
-/** The option `agree`: checks that the nodes of a cluster print no lines that contradict each other. */
+/** Implements the `agree` option, which checks that a cluster's nodes never print contradictory lines. */
 import type { DeviceHost } from '@barksim/services/internal';
 import { ContractError } from '@barksim/sim-core';
 
-/** The first line with a key. */
+/** The first line printed for a given key. */
 interface Claim {
   readonly node: string;
   readonly value: string;
@@ -11,15 +11,15 @@ interface Claim {
 
 export class Agreements {
   readonly #patterns: readonly (readonly [name: string, pattern: RegExp])[];
-  /** For each run: by group, check and key. */
+  /** Each run's claims, indexed by group, check and key. */
   readonly #claims = new WeakMap<object, Map<string, Claim>>();
 
-  /** Throws ContractError if a pattern has other groups than `key` and `value`, or no `key`. */
+  /** Throws ContractError unless each pattern's named groups are `key` and, optionally, `value`. */
   constructor(patterns: Readonly<Record<string, RegExp>>) {
     this.#patterns = Object.entries(patterns).map(([name, pattern]) => [name, readPattern(name, pattern)]);
   }
 
-  /** Returns the check of the lines that one life of a node prints. */
+  /** Returns a function that checks each line a node prints during one boot. */
   watch({ name: node, place, probe }: DeviceHost, run: object): (line: string) => void {
     if (!this.#claims.has(run)) this.#claims.set(run, new Map());
     const claims = this.#claims.get(run)!;
@@ -33,15 +33,16 @@ export class Agreements {
         const claim = { node, value: value ?? node, text: match![0] };
         if (!claims.has(id)) claims.set(id, claim);
         const first = claims.get(id)!;
-        const expected = `all lines with one key ${value === undefined ? 'come from one node' : 'have one value'}`;
-        const seen = `${node} prints "${claim.text}", but ${first.node} has printed "${first.text}"`;
+        const requirement = value === undefined ? 'come from the same node' : 'have the same value';
+        const expected = `all lines with the same key ${requirement}`;
+        const seen = `${node} prints "${claim.text}", but ${first.node} printed "${first.text}"`;
         probe.always(claim.value === first.value, name, expected, seen);
       }
     };
   }
 }
 
-/** Returns a pattern that keeps no position between lines. */
+/** Validates a pattern and removes the flags that would carry `lastIndex` over from line to line. */
 function readPattern(name: string, pattern: RegExp): RegExp {
   if (pattern instanceof RegExp) {
     const flags = pattern.flags.replaceAll(/[gy]/g, '');
@@ -49,6 +50,7 @@ function readPattern(name: string, pattern: RegExp): RegExp {
     if (['key', 'key,value'].includes(groups.sort().join())) return new RegExp(pattern, flags);
   }
   throw new ContractError(
-    String.raw`invalid pattern of '${name}' in agree: expected a regular expression with the group key, and optionally value, such as /leads term (?<key>\d+)/`,
+    `invalid pattern for '${name}' in agree: expected a regular expression with a group named key ` +
+      String.raw`and an optional group named value, such as /leads term (?<key>\d+)/`,
   );
 }

@@ -1,10 +1,10 @@
 /**
- * Reads and writes the JSON lines of programs with 64-bit integers. Messages can't hold a bigint, so an integer that is
- * too large for a number becomes `{ $integer: digits }`.
+ * Reads and writes JSON lines that may contain 64-bit integers. Messages can't hold a bigint, so an integer that is too
+ * large for a number becomes `{ $integer: digits }`.
  */
 import { parseExactJson } from '@barksim/checkers/internal';
 
-/** Returns undefined unless the line is an object. */
+/** Parses a line as a JSON object. Returns undefined for anything else. */
 export function parseObject(line: string): Record<string, any> | undefined {
   if (!line.trimStart().startsWith('{')) return undefined;
   try {

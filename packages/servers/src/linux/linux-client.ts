@@ -1,4 +1,4 @@
-/** A Linux program as the client of a cluster. It prints its history as Jepsen's events, in lines of JSON. */
+/** Runs a Linux program as a cluster's client. The program prints its history as Jepsen-style JSON events. */
 import { stub, type DeviceHost, type NodeProcess } from '@barksim/services/internal';
 import { checkArguments, ScenarioError, type Micros, type OperationId } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
@@ -11,12 +11,12 @@ import { checkAssertion } from './sdk-assertions.ts';
 const EXAMPLE = '{"process":1,"type":"invoke","f":"write","value":7}';
 
 /**
- * Runs a Linux program that uses a cluster, for example through gRPC. Faults never stop it. It prints a line such as
- * `{"process":1,"type":"invoke","f":"write","value":7}` before each operation. Afterward, it prints the type `ok`,
- * `fail` if the operation has certainly had no effect, or else `info`. Checks such as `linearizable` judge this
- * history.
+ * Runs a Linux program that talks to a cluster, for example over gRPC. Faults never stop it. Before each operation, it
+ * must print a line such as `{"process":1,"type":"invoke","f":"write","value":7}`. Afterward, it prints another line
+ * with the type `ok` (succeeded), `fail` (definitely had no effect) or `info` (unknown outcome). Checks such as
+ * `linearizable` then verify this history.
  *
- * Throws ScenarioError if an option is invalid. A missing program or a malformed event is an error of the run.
+ * Throws ScenarioError if an option is invalid. A missing program or a malformed event is reported at run time.
  *
  * @example
  * import { linuxClient } from 'barksim/servers';
@@ -41,7 +41,7 @@ export function linuxClient(options: LinuxProgramOptions): NodeProcess {
 class PrintedHistory {
   readonly variesBootTime = true;
   readonly #host: DeviceHost;
-  /** By the `process` of the events. */
+  /** Operations in progress, keyed by the event's `process` field. */
   readonly #open = new Map<unknown, { readonly id: OperationId; readonly f: string; readonly atMicros: Micros }>();
 
   constructor(host: DeviceHost) {
@@ -55,7 +55,7 @@ class PrintedHistory {
       throw new ScenarioError(`${this.#host.name} prints ${line}: expected ${expected}`, undefined);
   }
 
-  /** This and the next methods return what was expected of a wrong event. */
+  /** Records an event. If it is invalid, returns a description of what was expected, as do the methods below. */
   #read(line: string): string | undefined {
     if (!line.includes('"process"') || !line.includes('"type"')) return undefined;
     const event = parseObject(line);
@@ -65,7 +65,7 @@ class PrintedHistory {
 
   #invoke({ process, f, key, value }: Record<string, unknown>): string | undefined {
     if (typeof f !== 'string') return `the name of the operation in "f", as in ${EXAMPLE}`;
-    if (this.#open.has(process)) return 'the end of its last operation first. Give each thread its own "process"';
+    if (this.#open.has(process)) return 'its previous operation to complete first. Give each thread its own "process"';
     if (f === 'cas' && !Array.isArray(value)) return 'the old and the new value, as in "value":[3,5]';
     const values = f === 'cas' && Array.isArray(value) ? { expected: value[0], value: value[1] } : { value };
     const fields = Object.entries({ f, key, ...values }).filter(([, each]) => each !== undefined);
@@ -75,12 +75,13 @@ class PrintedHistory {
   }
 
   #complete({ process, type, value = null, error }: Record<string, unknown>): string | undefined {
-    const [{ history }, open] = [this.#host, this.#open.get(process)];
+    const { history } = this.#host;
+    const open = this.#open.get(process);
     if (type !== 'ok' && type !== 'fail' && type !== 'info') return 'the type invoke, ok, fail or info';
-    if (open === undefined) return `an "invoke" of this process first, such as ${EXAMPLE}`;
-    // Late lines would make a correct history look impossible.
+    if (open === undefined) return `an "invoke" from this process first, such as ${EXAMPLE}`;
+    // Buffered output would make a correct history look impossible.
     if (type === 'ok' && open.atMicros === this.#host.monotonicMicros())
-      return 'its "invoke" before the request, but both lines came at once. Flush the output after each line';
+      return 'its "invoke" before the request, but both lines arrived together. Flush the output after each line';
     this.#open.delete(process);
     if (type === 'ok') history.ok(open.id, open.f === 'cas' ? value !== false : value);
     else history[type === 'fail' ? 'fail' : 'unknown'](open.id, typeof error === 'string' ? error : type);

@@ -1,4 +1,4 @@
-/** A Linux program of the user: its options, and its files on this machine. */
+/** Validates the options for a user's Linux program, and finds its files on this machine. */
 import path from 'node:path';
 import { ARGUMENTS, baseDirectoryOf, digestOf, ENVIRONMENT, findFile, type Environment } from '@barksim/processes';
 import { checkArguments, rememberCaller, ScenarioError } from '@barksim/sim-core';
@@ -10,13 +10,13 @@ import { hashOfFile, isFile, isProjectFile, openRepository } from '../supervised
 import { SDK_ENVIRONMENT } from './sdk-assertions.ts';
 
 export interface LinuxProgramOptions {
-  /** The program: a name on the PATH, or a path. A relative path starts at the package of the scenario. */
+  /** The program to run: a name on the PATH, or a path. Relative paths start from the scenario's package. */
   readonly command: string;
-  /** Command-line arguments. The program runs in `/data`, so a file of the project needs an absolute path. */
+  /** Command-line arguments. The program runs in `/data`, so use absolute paths for project files. */
   readonly args?: readonly string[] | ((place: ServerPlace) => readonly string[]);
   /** Environment variables. The program sees no others, except `PATH`, `TZ`, `LC_ALL` and one for assertions. */
   readonly env?: Environment | ((place: ServerPlace) => Environment);
-  /** The files in its working directory `/data` at the start of a run: texts by relative path. */
+  /** Files to create in the working directory, `/data`, at the start of a run. Maps relative paths to contents. */
   readonly files?: Readonly<Record<string, string>> | ((place: ServerPlace) => Readonly<Record<string, string>>);
 }
 
@@ -33,12 +33,12 @@ export const PROGRAM_OPTIONS: s.Entries<LinuxProgramOptions> = {
   env: s.orFunction(ENVIRONMENT),
   files: s.orFunction(FILES),
 };
-/** Debian has some servers in these folders, which are not on the PATH of ordinary users. */
+/** Debian installs some servers in these folders, which aren't on a regular user's PATH. */
 const SERVER_FOLDERS = ['/usr/local/sbin', '/usr/sbin'];
 
-/** Where a scenario names a program. */
+/** The place in the user's code that defines a program. */
 export interface Caller {
-  /** The folder at which relative paths start. */
+  /** The base folder for relative paths. */
   readonly base: string;
   readonly locate: () => string | undefined;
 }
@@ -47,7 +47,7 @@ export function callerOf(callee: Function): Caller {
   return { base: baseDirectoryOf(callee), locate: rememberCaller(callee) };
 }
 
-/** Throws ContractError if the project lacks the program. Only the result reads the files of the program. */
+/** Returns a function that creates the setup lazily. Throws ContractError if a relative `command` doesn't exist. */
 export function describeProgram(
   options: LinuxProgramOptions,
   access: Pick<Launch, 'port' | 'hasStreams'>,
@@ -57,7 +57,7 @@ export function describeProgram(
   const ownFile = command.includes('/') && !path.isAbsolute(command) ? findFile('program', command, base) : undefined;
   const repository = withoutGuards(() => openRepository(base));
   return () => ({
-    // A change of a program of the project invalidates its server recordings.
+    // Changing a program in the project invalidates its server recordings.
     digest: digestOf('linux', access.port, ownFile === undefined ? identify(command, base) : hashOfFile(ownFile)),
     project: base,
     prepare: () => ({
@@ -90,9 +90,7 @@ function launchAt(
   return { ...launch, digest };
 }
 
-/**
- * Returns a word of the command, or the hash of the project's file that it names. That is the same in each checkout.
- */
+/** Replaces the path of a project file with its hash, which is the same in every checkout. Keeps other words. */
 function identify(word: string, base: string): string {
   return isProjectFile(base, word) ? hashOfFile(word) : word;
 }

@@ -1,4 +1,4 @@
-/** Any Linux program as a real server. barksim knows nothing of its protocol. */
+/** Runs any Linux program as a real server, without knowing anything about its protocol. */
 import { stripVTControlCharacters } from 'node:util';
 import type { Duration } from '@barksim/authoring';
 import { DURATION, toMicros } from '@barksim/authoring/internal';
@@ -13,30 +13,30 @@ import { RaftLines, type ReadRaftView } from './raft-lines.ts';
 import { checkAssertion } from './sdk-assertions.ts';
 
 export interface LinuxServerOptions extends LinuxProgramOptions, Pick<ProcessOptions, 'onError'> {
-  /** The port for clients. The boot has ended once the program listens on it. Its other ports work too. */
+  /** The client port. The program counts as started once it listens on it. It may use other ports too. */
   readonly port: number;
   /**
-   * The time between the first starts of two nodes, for a member that can only join a cluster with a leader.
-   * Default: 0.
+   * The delay between one node's first start and the next one's. Use it if members can only join a cluster that already
+   * has a leader. Default: 0.
    */
   readonly stagger?: Duration;
   /**
-   * Patterns for the lines that the nodes of a group print, by the name of their check. Lines with the same group `key`
-   * must have the same group `value`. Without that group, they must come from the same node.
+   * Patterns to match against the nodes' output, keyed by check name. Lines that capture the same `key` must capture
+   * the same `value`. If the pattern has no `value` group, they must come from the same node.
    */
   readonly agree?: Readonly<Record<string, RegExp>>;
   /**
-   * For `raftKit`, if the program prints no `barksim-raft` lines. Gets each printed line, and its own last result since
-   * the program started. Returns the node's whole Raft state as of that line, or nothing if the line says nothing about
-   * it.
+   * Extracts the Raft state for `raftKit` from a program that doesn't print `barksim-raft` lines. It is called with
+   * each output line and its own previous result since the program started. Return the node's full Raft state as of
+   * that line, or nothing if the line is irrelevant.
    */
   readonly raftView?: ReadRaftView;
 }
 
-/** A test waits only for the ports that are open after ten seconds. */
+/** The latest allowed start. A test only waits for ports that open within ten seconds. */
 const MAX_DELAY_MICROS = 9 * SECOND;
 
-/** In Rust, Java and Python, the process outlives such a thread. */
+/** Matches an uncaught error in a background thread, which doesn't end the process in Rust, Java or Python. */
 const FAILED_THREAD = /^(?:thread (?!'main').* panicked at |Exception in thread (?!"main"))/;
 
 const OPTIONS = s.object<LinuxServerOptions>(
@@ -44,7 +44,7 @@ const OPTIONS = s.object<LinuxServerOptions>(
     ...PROGRAM_OPTIONS,
     port: s.port,
     stagger: DURATION,
-    agree: s.anObject('patterns by the names of their checks'),
+    agree: s.anObject('patterns by check name'),
     raftView: s.callable('a function from a printed line to { term, role, … }'),
     onError: s.anything,
   },
@@ -53,9 +53,9 @@ const OPTIONS = s.object<LinuxServerOptions>(
 
 /**
  * Runs an installed Linux program unchanged, on virtual time and on the simulated network. The program must
- * stay in the foreground and use TCP or UDP over IPv4. It may need a system call that barksim refuses.
+ * stay in the foreground and use TCP or UDP over IPv4. Not every system call is supported.
  *
- * Throws ScenarioError if an option is invalid. A missing program is an error of the first run.
+ * Throws ScenarioError if an option is invalid. A missing program is reported on the first run.
  *
  * @example
  * import { linuxServer } from 'barksim/servers';
@@ -103,8 +103,9 @@ function protocolOf({ agree = {}, stagger, raftView }: LinuxServerOptions): Crea
   };
 }
 
-/** Only the wording of a line says so, and the program may recover. */
+/** Reports only a warning, because the sole evidence is a log line's wording and the program may recover. */
 function warnOfFailedThread(host: DeviceHost, line: string): void {
-  const [subject, seen] = ['has a thread that ends with an error', `${host.name} prints ${line}`];
+  const subject = 'has a thread that ends with an error';
+  const seen = `${host.name} prints ${line}`;
   host.report({ rule: 'process/no-crash', subject, expected: 'no error ends a thread', seen, isWarning: true });
 }

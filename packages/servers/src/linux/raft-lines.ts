@@ -1,15 +1,15 @@
-/** Turns the lines that a Linux program prints into its view for `raftKit` (docs/reference/raft-kit.md). */
+/** Turns a Linux program's output into the state that `raftKit` checks (docs/reference/raft-kit.md). */
 import type { RaftView } from '@barksim/authoring/raft';
 import type { DeviceHost } from '@barksim/services/internal';
 import { ScenarioError } from '@barksim/sim-core';
 
-/** See the option `raftView` of `linuxServer`. */
+/** See the `raftView` option of `linuxServer`. */
 export type ReadRaftView = (line: string, previous: RaftView | undefined) => RaftView | null | undefined;
 
-/** A logger may put its own text in front. */
+/** The pattern isn't anchored, because a logger may add a prefix. */
 const RAFT_LINE = /(?<![\w/-])barksim-raft (.*)/;
 
-/** Follows one life of a node. */
+/** Tracks a node's Raft state during one boot. */
 export class RaftLines {
   readonly #host: DeviceHost;
   readonly #readView: ReadRaftView | undefined;
@@ -59,13 +59,13 @@ export class RaftLines {
   #parse(json: string): RaftView | undefined {
     try {
       const view = JSON.parse(json);
-      // Go prints these for an empty slice and a string that was never set.
+      // Go prints '' for an unset string and null for a nil slice.
       for (const field of ['votedFor', 'leader']) if (view[field] === '') view[field] = null;
       for (const field of ['voters', 'outgoing', 'learners'])
         if (view.members?.[field] === null) view.members[field] = [];
       return view.log === null ? { ...view, log: [] } : view;
     } catch {
-      // A crash may cut a line short, and the kit doesn't need every one.
+      // A crash may cut a line short, and the kit doesn't need every line.
       if (!this.#host.probe.isUndisturbed()) return undefined;
       throw new ScenarioError(
         `${this.#host.name} prints "barksim-raft ${json}": expected one JSON object on the rest of the line, ` +

@@ -1,6 +1,7 @@
 /**
- * Reads the assertions of Antithesis's open SDKs. Outside of that service, an SDK writes a line of JSON for each to the file
- * that a variable names (https://antithesis.com/docs/using_antithesis/sdk/fallback/).
+ * Reads assertions from the open-source Antithesis SDKs. When running outside Antithesis, an SDK writes each assertion
+ * as a JSON line to the file named by an environment variable
+ * (https://antithesis.com/docs/using_antithesis/sdk/fallback/).
  */
 import type { DeviceHost } from '@barksim/services/internal';
 import { REPORT_FILE } from '../supervised/launch.ts';
@@ -11,7 +12,7 @@ export const SDK_ENVIRONMENT: Readonly<Record<string, string>> = { ANTITHESIS_SD
 interface Assertion {
   readonly assert_type: 'always' | 'sometimes' | 'reachability';
   readonly message: string;
-  /** False for an entry of the catalog, which only says that the program has the assertion. */
+  /** False for a catalog entry, which only declares that the assertion exists. */
   readonly hit: boolean;
   /** False for `Unreachable` and `AlwaysOrUnreachable`. */
   readonly must_hit: boolean;
@@ -20,7 +21,7 @@ interface Assertion {
   readonly details?: unknown;
 }
 
-/** Ignores all other lines, such as the events and the guidance of an SDK. */
+/** Checks the assertion on a line. Ignores all other lines, such as SDK events and guidance. */
 export function checkAssertion({ name, probe }: Pick<DeviceHost, 'name' | 'probe'>, line: string): void {
   const assertion = readAssertion(line);
   if (assertion === undefined) return;

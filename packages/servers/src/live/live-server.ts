@@ -1,6 +1,6 @@
 /**
- * The bridge from real clients to a real server under the supervisor, for migrations and for `barksim record`. It opens no
- * real port or socket: the caller accepts the connections.
+ * Connects real clients to a supervised server, for migrations and `barksim record`. It doesn't open any ports or
+ * sockets, so the caller must accept the connections.
  */
 import type net from 'node:net';
 import { MILLISECOND, SECOND, type Micros } from '@barksim/sim-core';
@@ -9,30 +9,30 @@ import type { PreparedServer } from '../supervised/launch.ts';
 import type { ServerLink } from '../supervised/server-link.ts';
 import { StandaloneServer } from '../supervised/standalone-server.ts';
 
-/** Follows one connection. It sees the bytes before their receiver does. */
+/** Observes the bytes on one connection before they are delivered. */
 export interface Tap {
-  /** It may use the link. */
+  /** Called with the client's bytes. It is safe to use the link here. */
   fromClient?(bytes: string): void;
-  /** Changes the bytes of the client before the server gets them. */
+  /** Rewrites the client's bytes before they reach the server. */
   adaptInput?(bytes: string): string;
   fromServer?(bytes: string): void;
-  /** Changes the bytes of the server before the client gets them. */
+  /** Rewrites the server's bytes before they reach the client. */
   adaptOutput?(bytes: string): string;
-  /** The server has closed the connection. */
+  /** Called when the server closes the connection. */
   onClose?(): void;
-  /** Returns the request, login or greeting that the client waits for, if any. */
+  /** Describes the request, login or greeting that the client is waiting on, if any. */
   describeRunning?(): string | undefined;
 }
 
 /**
- * `wall`: the server has the time of this machine. `virtual`: its clock moves only with `passTime`, and while a client
- * waits for it. The same requests then leave the same files.
+ * With `wall`, the server uses this machine's time. With `virtual`, its clock only advances on `passTime` and while a
+ * client is waiting, so the same requests always produce the same files.
  */
 export type LiveClock = 'wall' | 'virtual';
 
-/** Images are built on the virtual clock. With their seed, a server would draw ids that its image already has. */
+/** Images are built on the virtual clock. Reusing that seed would generate ids that are already in the image. */
 const SEEDS: Readonly<Record<LiveClock, number>> = { virtual: 0, wall: 1 };
-/** Timers of Node.js overflow after 24 days. */
+/** Node.js timers overflow after 24 days. */
 const MAX_DELAY_MICROS = 3_600 * SECOND;
 
 export function wallMillis(): number {
@@ -41,7 +41,7 @@ export function wallMillis(): number {
 
 export class LiveServer {
   readonly link: ServerLink;
-  /** Called when the server fails while it serves its clients. `check` then throws the error. */
+  /** Called when the server fails while serving clients. `check` then throws the error. */
   onError: (() => void) | undefined = undefined;
   readonly #server: StandaloneServer;
   readonly #clock: LiveClock;
@@ -49,7 +49,7 @@ export class LiveServer {
   #wallMicros = Math.round(wallMillis() * MILLISECOND);
   #timer: NodeJS.Timeout | undefined = undefined;
   #isClosed = false;
-  /** Set once the server does not work any more. */
+  /** Set once the server has failed. */
   #error: unknown = undefined;
 
   /** Boots the server. The caller must close it. */
@@ -60,7 +60,7 @@ export class LiveServer {
     this.link = this.#server.link;
   }
 
-  /** Has the file `log` with the output of the server, and room for files of the caller. */
+  /** The directory containing the server's `log` file. The caller may put its own files there too. */
   get directory(): string {
     return this.#server.directory;
   }
@@ -69,42 +69,42 @@ export class LiveServer {
     return this.#taps.size > 0;
   }
 
-  /** A request that the server has not ended. */
+  /** A description of a request that is still in progress, if any. */
   get running(): string | undefined {
     return [...this.#taps.values()].flatMap((tap) => tap.describeRunning?.() ?? [])[0];
   }
 
-  /** Takes over the connection of a client. */
+  /** Connects a client's socket to the server. */
   serve(client: net.Socket, tap: Tap): void {
     this.#taps.set(client, tap);
     client.on('error', () => {}).on('close', () => this.#taps.delete(client));
     this.#useLink(() => this.#connect(client, tap));
   }
 
-  /** Throws the error that has ended the connections of the clients, if any. */
+  /** Throws the error that caused the clients to be disconnected, if any. */
   check(): void {
     if (this.#error !== undefined) throw this.#error;
   }
 
-  /** Moves the clock of the next request. */
+  /** Advances the time that the server sees on the next request. */
   passTime(micros: Micros): void {
     this.#server.passTime(micros);
   }
 
-  /** Moves the clock of the server until the condition holds. Throws ServerError if it never does. */
+  /** Advances the server's clock until the condition holds. Throws ServerError on timeout. */
   waitUntil(isDone: () => boolean): void {
     this.check();
     this.#server.waitUntil(isDone, 'has stopped replying');
     this.#followWallClock();
   }
 
-  /** Returns the files that the server leaves. */
+  /** Shuts the server down and returns its data directory as an image. */
   shutDown(signal: NodeJS.Signals): Image {
     this.check();
     return this.#server.shutDown(signal);
   }
 
-  /** Kills the server, ends its connections, and removes its directory. */
+  /** Kills the server, closes its connections, and removes its directory. */
   close(): void {
     this.#isClosed = true;
     clearTimeout(this.#timer);
@@ -131,7 +131,7 @@ export class LiveServer {
     client.on('close', () => this.#useLink(() => this.link.close(connection)));
   }
 
-  /** Keeps an error for later, because nobody could catch it in the listener of a socket. */
+  /** Calls `use` and saves any error for `check`, because errors thrown in a socket listener can't be caught. */
   #useLink(use: () => void): void {
     if (this.#isClosed) return;
     clearTimeout(this.#timer);

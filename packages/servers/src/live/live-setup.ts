@@ -1,4 +1,4 @@
-/** The field `live` of a real server's node: all that is needed to start it as a `LiveServer`. */
+/** Describes how to start a real server as a `LiveServer`. This is stored in the node's `live` field. */
 import path from 'node:path';
 import type { PreparedServer } from '../supervised/launch.ts';
 
@@ -11,7 +11,7 @@ export interface LiveDatabaseSetup {
   /** Only for MongoDB, which checks passwords. */
   readonly user?: string | undefined;
   readonly password?: string | undefined;
-  /** The image leaves out these files of `sql` or `documents`. Their paths are absolute. */
+  /** Builds the image without the given `sql` or `documents` files, which must be absolute paths. */
   prepare(skippedFiles: readonly string[]): PreparedServer;
 }
 
@@ -21,7 +21,7 @@ export interface LiveRedisSetup {
   prepare(): PreparedServer;
 }
 
-/** Returns the paths of an option, which are relative to `base`, without the skipped ones. */
+/** Removes the skipped files from an option's paths, which are relative to `base`. */
 export function withoutSkipped(
   files: string | readonly string[] | undefined,
   base: string,

@@ -1,11 +1,11 @@
-/** TLS for the real clients of PostgreSQL. */
+/** TLS support for real PostgreSQL clients. */
 import type net from 'node:net';
 import type { SecureContext } from 'node:tls';
 import { offerTls } from '../process/postgres-tls.ts';
 
 let context: Promise<SecureContext | undefined> | undefined;
 
-/** Like `offerTls`. The certificate is the self-signed one of the mail server. */
+/** Calls `offerTls` with the mail server's self-signed certificate. */
 export async function offerLiveTls(client: net.Socket, serve: (plain: net.Socket) => void): Promise<void> {
   context ??= import('smtp-server').then(({ SMTPServer }) => new SMTPServer({ logger: false }).secureContext.get('*'));
   offerTls(

@@ -10,8 +10,9 @@ export interface LoadBalancerOptions {
 }
 
 /**
- * A load balancer for HTTP/1.1 and WebSockets, like nginx in front of a service of Kubernetes. `target` is a group and
- * its port. The instances take turns, except those that a deploy is replacing or that refuse connections. Port 80.
+ * A load balancer for HTTP/1.1 and WebSockets, like nginx in front of a Kubernetes service. `target` is a group name
+ * and a port. Requests are distributed round-robin, skipping instances that are being redeployed or refuse connections.
+ * It listens on port 80 by default.
  *
  * @example
  * import { nodeProcess } from 'barksim';

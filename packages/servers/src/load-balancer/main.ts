@@ -1,4 +1,4 @@
-/** The program of a simulated load balancer. */
+/** The simulated load balancer's entry point. */
 import { readSettings } from '../process/settings.ts';
 import { startLoadBalancer } from './server.ts';
 

@@ -3,7 +3,7 @@ import { lookup } from 'node:dns/promises';
 import net from 'node:net';
 
 const CONNECT_TIMEOUT_MILLIS = 1_000;
-/** An instance that has not accepted a connection comes last for this long. */
+/** After a failed connection attempt, an instance is tried last for this long. */
 const PENALTY_MILLIS = 1_000;
 
 export class Rotation {
@@ -20,7 +20,7 @@ export class Rotation {
 
   /** Connects to the next instance that accepts. Rejects if none does. */
   async connect(): Promise<net.Socket> {
-    // The name of a group leaves out the instances that a deploy is replacing.
+    // Looking up a group name omits the instances that are being redeployed.
     const found = await lookup(this.#group, { all: true });
     const addresses = found.map(({ address }) => address).toSorted();
     const first = this.#turn++ % addresses.length;

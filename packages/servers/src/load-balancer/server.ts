@@ -1,6 +1,6 @@
 /**
- * A load balancer for HTTP/1.1 and WebSockets. Like nginx without `keepalive`, it opens a connection for each request, and
- * answers 502 if that fails. Unlike nginx, it never repeats a request that it has sent, so that a lost one shows.
+ * A load balancer for HTTP/1.1 and WebSockets. Like nginx without `keepalive`, it opens a connection per request and
+ * responds with 502 if that fails. Unlike nginx, it never resends a request, so lost requests aren't hidden.
  */
 import http from 'node:http';
 import type { Socket } from 'node:net';
@@ -8,13 +8,13 @@ import { pipeline, type Duplex } from 'node:stream';
 import { Rotation } from './rotation.ts';
 
 export interface LoadBalancerSettings {
-  /** The name of the group, and the port of its instances. */
+  /** The group to forward requests to. Its instances listen on `groupPort`. */
   readonly group: string;
   readonly groupPort: number;
   readonly port: number;
 }
 
-/** As in nginx. */
+/** These timeouts match nginx's defaults. */
 const READ_TIMEOUT_MILLIS = 60_000;
 const KEEP_ALIVE_MILLIS = 75_000;
 
@@ -51,14 +51,14 @@ function forward(request: http.IncomingMessage, response: http.ServerResponse, u
   outgoing.on('error', (error) => fail(response, 502, error));
   outgoing.on('response', (incoming) => {
     response.writeHead(incoming.statusCode!, endToEnd(incoming.headers)).flushHeaders();
-    // Breaks the connection of the client if the response is cut off.
+    // This destroys the client's connection if the response is cut off.
     pipeline(incoming, response, () => {});
   });
   response.on('close', () => outgoing.destroy());
   request.pipe(outgoing);
 }
 
-/** Leaves out the headers that are about one connection. */
+/** Removes hop-by-hop headers. */
 function endToEnd(headers: http.IncomingHttpHeaders): http.IncomingHttpHeaders {
   const { connection: _connection, 'keep-alive': _keepAlive, ...others } = headers;
   return others;

@@ -1,4 +1,4 @@
-/** The clients of Maelstrom's workloads. As in Maelstrom, each belongs to one node, and never repeats a request. */
+/** Clients for Maelstrom workloads. As in Maelstrom, each client is bound to one node and never retries a request. */
 import {
   MILLISECOND,
   program,
@@ -13,11 +13,11 @@ import type { RuntimeProbe } from '@barksim/sim-core';
 import { DEFINITE_CODES, describeBody, type Body, type Envelope } from './protocol.ts';
 import type { Workload } from './workloads.ts';
 
-/** The time that replicas get to converge after the last fault, as in Maelstrom. */
+/** How long replicas have to converge after the last fault, as in Maelstrom. */
 export const SETTLING_MICROS: Micros = 10 * SECOND;
-/** A story follows a value through all messages and logs, where a small one would also stand by chance. */
+/** Values start high because stories search for them in messages and logs, where small numbers appear by chance. */
 const FIRST_VALUE = 70_000;
-/** Most programs have replied to `init` by then. */
+/** When clients send their first request. Most programs have replied to `init` by then. */
 const START_MICROS: Micros = 50 * MILLISECOND;
 const MAX_PAUSES = [MILLISECOND, 400 * MILLISECOND, 800 * MILLISECOND];
 
@@ -29,18 +29,20 @@ export interface ClientState {
     readonly timer: TimerId;
     readonly isLast: boolean;
   } | null;
-  /** The operation that has succeeded after the faults, and so has ended the work of this client. */
+  /** The operation that succeeded after the faults ended. Once this is set, the client is done. */
   lastId: OperationId | null;
-  /** Why its last request has failed. */
+  /** Why the last request failed. */
   problem: string;
 }
 
-/** The faults end at `loadMicros`. */
+/** Returns the client program for a workload whose faults end at `loadMicros`. */
 export function clientOf(workload: Workload, loadMicros: Micros): Program<ClientState, Envelope> {
   const { operations, finalRead, timeoutMicros = 5 * SECOND } = workload;
 
   function ask(state: ClientState, node: Node<Envelope>): void {
-    const [{ random }, nowMicros, servers] = [node, node.clock.monotonic(), node.group('n')];
+    const { random } = node;
+    const nowMicros = node.clock.monotonic();
+    const servers = node.group('n');
     const isLast = nowMicros >= loadMicros;
     const isFinalRead = isLast && finalRead !== undefined;
     if (isFinalRead && nowMicros < loadMicros + SETTLING_MICROS) return void node.after(SETTLING_MICROS, 'ask');
@@ -69,11 +71,11 @@ export function clientOf(workload: Workload, loadMicros: Micros): Program<Client
       if (isLast) state.lastId = id;
     } else if (Object.hasOwn(resultsOfErrors, body['code'])) node.history.ok(id, resultsOfErrors[body['code']]);
     else node.history[DEFINITE_CODES.includes(body['code']) ? 'fail' : 'unknown'](id, describeBody(body));
-    goOn(state, node, body['type'] === 'error' ? seen : '');
+    scheduleNext(state, node, body['type'] === 'error' ? seen : '');
   }
 
-  /** `problem` is empty after a success. */
-  function goOn(state: ClientState, node: Node<Envelope>, problem: string): void {
+  /** Schedules the next request, unless the client is done. `problem` is empty after a success. */
+  function scheduleNext(state: ClientState, node: Node<Envelope>, problem: string): void {
     if (workload.neverFails && (node.probe as RuntimeProbe).isUndisturbed())
       node.probe.always(problem === '', 'each request succeeds', 'without faults, no request fails', problem);
     state.current = null;
@@ -83,7 +85,7 @@ export function clientOf(workload: Workload, loadMicros: Micros): Program<Client
 
   return program<ClientState, Envelope>({
     start(node) {
-      // A campaign in which one type of request never succeeds is no pass.
+      // A campaign must not pass if one type of request never succeeds.
       for (const type of Object.keys(operations)) (node.probe as RuntimeProbe).declareCheck(checkOfReplies(type));
       node.after(START_MICROS, 'ask');
       return { requestCount: 0, current: null, lastId: null, problem: '' };
@@ -94,7 +96,7 @@ export function clientOf(workload: Workload, loadMicros: Micros): Program<Client
       timeout(state, node) {
         const { id, request } = state.current!;
         node.history.unknown(id, 'no reply');
-        goOn(
+        scheduleNext(
           state,
           node,
           `${describeBody(request)} gets no reply. Does the node reply to init, set in_reply_to, and flush each line?`,

@@ -4,7 +4,7 @@ import { program, SECOND, type Micros, type Node, type Program } from '@barksim/
 import { formatJson } from '../linux/json-lines.ts';
 import { ERROR_CODES, type Body, type Envelope } from './protocol.ts';
 
-/** A *version* of a store is a number of its writes. */
+/** A key-value store. Version N is its state after the first N writes. */
 interface Store {
   readonly writes: { readonly key: unknown; readonly value: unknown; readonly atMicros: Micros }[];
   /** The last version that each client has seen. */
@@ -42,9 +42,11 @@ function service(consistency: Consistency): Program<Store, Envelope> {
   });
 }
 
-/** A request that changes nothing in an old version may take effect there. */
+/** Handles a request. It may be served from a stale version if it wouldn't change that version. */
 function serve(store: Store, { src, body }: Envelope, consistency: Consistency, { random, clock }: Node): Body {
-  const [{ writes }, { key = null }, atMicros] = [store, body, clock.monotonic()];
+  const { writes } = store;
+  const { key = null } = body;
+  const atMicros = clock.monotonic();
   const tryAt = (version: number) => {
     const known = writes.findLast((write, at) => at < version && isDeepStrictEqual(write.key, key))?.value;
     const { reply, value = known } = apply(body, known);
@@ -56,7 +58,7 @@ function serve(store: Store, { src, body }: Envelope, consistency: Consistency, 
   return result.reply;
 }
 
-/** `known` is undefined for a key that does not exist. The result has a value if the request writes one. */
+/** Applies a request to the `known` value (undefined for a missing key). Returns the reply and any new value. */
 function apply(request: Body, known: unknown): { readonly reply: Body; readonly value?: unknown } {
   const { type, value = null, from = null, to = null, create_if_not_exists: creates = false } = request;
   const error = (code: number, text: string) => ({ reply: { type: 'error', code, text } });

@@ -1,4 +1,4 @@
-/** Runs an unchanged program for Maelstrom, the workbench of the Gossip Glomers challenges, with one of its workloads. */
+/** Runs a workload against an unmodified program written for Maelstrom, the Gossip Glomers test harness. */
 import {
   defineScenario,
   group,
@@ -29,12 +29,12 @@ export interface MaelstromOptions {
   readonly name: string;
   /** One of `MAELSTROM_WORKLOADS`. */
   readonly workload: string;
-  /** Relative paths start at the working directory. */
+  /** The program to test. Relative paths start from the working directory. */
   readonly program: LinuxProgramOptions;
   readonly nodeCount: number | undefined;
   /** Default: partitions, if there are several nodes. */
   readonly faults: readonly OutageKind[] | undefined;
-  /** The length of the requests and the faults. */
+  /** How long to send requests and inject faults. */
   readonly loadMicros: Micros | undefined;
 }
 
@@ -51,7 +51,7 @@ export function maelstromScenario(options: MaelstromOptions): Scenario {
   const workload = WORKLOADS[options.workload]!;
   const { name, program, nodeCount = workload.nodeCount, faults = nodeCount > 1 ? ['partition'] : [] } = options;
   if (nodeCount === 1 && faults.includes('partition'))
-    throw new ScenarioError('one node cannot have a partition: expected more --nodes, or other --faults', undefined);
+    throw new ScenarioError('cannot partition a single node: increase --nodes or choose other --faults', undefined);
   const loadMicros = options.loadMicros ?? workload.loadMicros ?? 10 * SECOND;
   const settlingMicros = workload.finalRead === undefined ? 0 : SETTLING_MICROS;
   const node = programNode(() => setupOf(program), workload.introduce);
@@ -75,9 +75,9 @@ export function maelstromScenario(options: MaelstromOptions): Scenario {
       draw: (streams) => drawMinorityOutages(streams, { members, kinds: faults, endMicros: loadMicros }),
       simplifications: [(plan) => withHalfLoad(plan, settlingMicros)],
     },
-    // A program may well need no other node.
+    // The default partitions may have no effect, since some programs never talk to other nodes.
     rules: { disable: options.faults === undefined ? ['faults/take-effect'] : [] },
-    // The clients keep their times if the shrinker ends the faults earlier.
+    // Clients keep their schedule even if the shrinker ends the faults earlier.
     recoversWithin: loadMicros + MINUTE,
     checks: [
       // Unlike eventually(), this lets the shrinker shorten the run.
@@ -88,7 +88,10 @@ export function maelstromScenario(options: MaelstromOptions): Scenario {
   });
 }
 
-/** A replay names the program again, so it is installed. Any change of its files counts, also in `~/go/bin`. */
+/**
+ * Treats every file as part of the project, so that changing the program invalidates its recordings even if it is in
+ * `~/go/bin`. This is safe because the user supplies the program again for a replay.
+ */
 function setupOf(program: LinuxProgramOptions): ServerSetup {
   const caller = { base: process.cwd(), locate: () => undefined };
   return { ...describeProgram(program, { port: NO_PORT, hasStreams: true }, caller)(), project: '/' };
@@ -112,7 +115,7 @@ function findStandstill({ n: nodes, c: clients }: Views): { seen: string } | und
   const waiting = clients.find(({ state }) => state.lastId === null);
   if (waiting === undefined) return undefined;
   const { name } = nodes[clients.indexOf(waiting) % nodes.length]!;
-  return { seen: `no request of ${waiting.name}, a client of ${name}, succeeds: ${waiting.state.problem}` };
+  return { seen: `no request from ${waiting.name}, a client of ${name}, succeeds: ${waiting.state.problem}` };
 }
 
 function checkFinalReads(finalRead: NonNullable<Workload['finalRead']>): Check {

@@ -1,6 +1,6 @@
 /**
- * A program for Maelstrom as a node of the engine. It has no sockets, and so needs no simulated process: each line of its
- * standard output is a message.
+ * Runs a Maelstrom program as a node. Each line on its stdout is a message, so it doesn't need sockets or a simulated
+ * process.
  */
 import type { PlacedProgram } from '@barksim/authoring/protocols';
 import { DEFAULT_START_MILLIS } from '@barksim/processes';
@@ -19,16 +19,16 @@ import { SupervisedRecording } from '../supervised/server-recording.ts';
 import type { ServerExit, ServerReply } from '../supervised/supervisor-messages.ts';
 import { describeBody, programNarrator, PROTOCOL_CHECK, shorten, type Body, type Envelope } from './protocol.ts';
 
-/** The client that introduces a node to its cluster, after each boot. */
+/** The client that sends a node its setup requests after each boot. */
 const INTRODUCER = 'c0';
 const SYNC_MICROS: Micros = MILLISECOND;
 
 export interface ProgramState {
-  /** The type of the introduction that has no reply yet, such as `init`. */
+  /** The type of the setup request that is awaiting a reply, such as `init`. */
   awaited: string | null;
 }
 
-/** Returns the requests that a node gets after `init`, and before any other one. */
+/** Returns the setup requests to send to a node after `init` and before any client request. */
 export type Introduce = (nodes: readonly string[]) => Body[];
 
 const lives = new WeakMap<ProgramState, Life>();
@@ -41,7 +41,7 @@ const KIND: NodeKind<ProgramState> = {
   features: [],
   isBlackBox: true,
   isUnconfined: true,
-  // The state is barksim's own, and the program's memory is opaque.
+  // There is nothing to show: this state belongs to barksim, and the program's memory is opaque.
   inspector: { stateOf: () => undefined },
 };
 
@@ -79,9 +79,9 @@ class Life {
   readonly #nodeNames: readonly string[];
   readonly #clients: readonly string[];
   readonly #link: ServerLink;
-  /** Those that are not sent yet. */
+  /** Setup requests that haven't been sent yet. */
   readonly #introductions: Body[] = [];
-  /** The requests of clients that have arrived before the end of the introductions. */
+  /** Client requests that arrived before setup finished. */
   readonly #early: Envelope[] = [];
   #unfinishedLine = '';
   #inputCount = 0;
@@ -118,7 +118,7 @@ class Life {
   }
 
   receive(message: Envelope): void {
-    // The handler of `init` may itself wait for a service.
+    // Only client requests are held back, because the `init` handler may be waiting for a service.
     if (this.state.awaited === null || !this.#clients.includes(message.src)) this.#write(message);
     else this.#early.push(message);
     this.#endEvent();
@@ -155,7 +155,7 @@ class Life {
     const refuse = (expected: string): void =>
       this.#probe.always(false, PROTOCOL_CHECK, expected, `${this.#name} prints ${JSON.stringify(shorten(line))}`);
     if (typeof body !== 'object' || body === null)
-      return refuse('each line of the standard output is JSON with src, dest and body. Logs go to the standard error');
+      return refuse('each line on stdout is JSON with src, dest and body. Logs go to stderr');
     if (!names.includes(src) || !names.includes(dest)) return refuse(`src and dest are among ${names.join(', ')}`);
     if (dest !== INTRODUCER) this.#host.send(this.#nodeNames.indexOf(dest), { type: 'message', src, body } as Envelope);
     else if (this.state.awaited !== null && body.in_reply_to === this.#introductionId) this.#endIntroduction(body);
@@ -176,7 +176,8 @@ class Life {
   }
 
   #endEvent(): void {
-    const [host, { exit, wakeMicros }] = [this.#host, this.#link];
+    const host = this.#host;
+    const { exit, wakeMicros } = this.#link;
     if (exit !== undefined) this.#reportExit(exit);
     if (this.#timer !== undefined) host.cancelTimer(this.#timer);
     if (wakeMicros !== null)

@@ -1,33 +1,33 @@
-/** The messages of Maelstrom: https://github.com/jepsen-io/maelstrom/blob/main/doc/protocol.md */
+/** Maelstrom's message format: https://github.com/jepsen-io/maelstrom/blob/main/doc/protocol.md */
 import type { Narrator } from '@barksim/sim-core';
 import { formatJson } from '../linux/json-lines.ts';
 
 export type Body = Readonly<Record<string, any>>;
 
-/** The engine needs all types before a run, and a program may invent any. So the real one is in the body. */
+/** Wraps a Maelstrom message. The engine needs to know all message types up front, so the real type is in `body`. */
 export interface Envelope {
   readonly type: 'message';
-  /** A node that forwards a request may keep the name of its client. */
+  /** The sender. A node that forwards a request may keep the original client's name. */
   readonly src: string;
   readonly body: Body;
 }
 
 export const ERROR_CODES = { notSupported: 10, keyDoesNotExist: 20, preconditionFailed: 22 } as const;
 
-/** After these errors, an operation has certainly had no effect. */
+/** Error codes that mean the operation definitely had no effect. */
 export const DEFINITE_CODES: readonly number[] = [1, 10, 11, 12, 14, 20, 21, 22, 30];
 
-/** The name of the check that a program keeps to this protocol. */
+/** The name of the check that verifies that a program follows this protocol. */
 export const PROTOCOL_CHECK = 'maelstrom/protocol';
 
 const SHOWN_LENGTH = 120;
 
-/** Drops a last word or number that the cut may have split. */
+/** Truncates a string, dropping the last word or number because it may have been cut in half. */
 export function shorten(text: string): string {
   return text.length > SHOWN_LENGTH ? `${text.slice(0, SHOWN_LENGTH).replace(/\b\w{1,20}$/, '')}…` : text;
 }
 
-/** Such as `write {"key":1,"value":7}`. */
+/** Formats a message body, for example as `write {"key":1,"value":7}`. */
 export function describeBody({ type = 'message', msg_id: _id, in_reply_to: _request, ...fields }: Body): string {
   return shorten(Object.keys(fields).length === 0 ? String(type) : `${type} ${formatJson(fields)}`);
 }
@@ -38,7 +38,7 @@ export const narrator: Narrator<unknown, Envelope> = {
   node: () => '',
 };
 
-/** The memory of a program is opaque, so a story has only what it receives and sends. */
+/** Describes only what a program receives and sends, because its memory is opaque. */
 export const programNarrator: Narrator<unknown, Envelope> = {
   ...narrator,
   event({ node, header, lines }) {

@@ -1,4 +1,4 @@
-/** The requests and checks of https://github.com/jepsen-io/maelstrom/blob/main/doc/workloads.md */
+/** Requests and checks for https://github.com/jepsen-io/maelstrom/blob/main/doc/workloads.md */
 import { linearizable, SECOND, uniqueResults, type Check, type Micros, type RandomStream } from '@barksim/authoring';
 import type { Finding } from '@barksim/authoring/internal';
 import { casRegister } from '@barksim/authoring/protocols';
@@ -7,13 +7,13 @@ import type { Introduce } from './program-node.ts';
 import { ERROR_CODES, type Body } from './protocol.ts';
 
 interface Operation {
-  /** Returns the fields of a request, and those of its operation in the history. No other request gets `unique`. */
+  /** Returns the fields to send and the fields to record in the history. `unique` differs for every request. */
   readonly draw?: (random: RandomStream, unique: number, nowMicros: Micros) => [request: Body, recorded: Body];
   /** Describes a valid reply. */
   readonly reply: string;
   readonly isValid?: (reply: Body, request: Body) => boolean;
   readonly resultOf?: (reply: Body) => unknown;
-  /** The errors that tell a result, by their code. */
+  /** Maps error codes that really are results, such as "key does not exist", to those results. */
   readonly resultsOfErrors?: Readonly<Record<number, unknown>>;
 }
 
@@ -21,26 +21,26 @@ export interface Workload {
   readonly nodeCount: number;
   /** Default: 1. */
   readonly clientsPerNode?: number;
-  /** Whether a node may refuse all requests. In the end, its clients then try the others. */
+  /** Whether a node may reject all requests. If so, its clients try other nodes once the faults have ended. */
   readonly mayHaveLeader?: true;
-  /** Whether each request must succeed, until the first fault. */
+  /** Whether every request must succeed until the first fault. */
   readonly neverFails?: true;
-  /** By the type of the request. */
+  /** The operations, keyed by request type. */
   readonly operations: Readonly<Record<string, Operation>>;
   /** Default: 5 s, as in Maelstrom. */
   readonly timeoutMicros?: Micros;
-  /** The length of the requests and the faults. Default: 10 s. */
+  /** How long to send requests and inject faults. Default: 10 s. */
   readonly loadMicros?: Micros;
   readonly introduce?: Introduce;
   readonly checks?: readonly Check[];
-  /** Set if reads may be stale, until each node gets a last one. `seen` follows the name of the node. */
+  /** Checks one last read on each node, for workloads that allow stale reads. `seen` is appended to the node name. */
   readonly finalRead?: {
     readonly name: string;
     check(result: any, writes: readonly OperationRecord[]): Finding | undefined;
   };
 }
 
-/** With so few values, a compare-and-set often succeeds. */
+/** The range of values is small, so that compare-and-set often succeeds. */
 const MAX_VALUE = 4;
 /** The clients move on to a new key after this time, so that open operations do not slow the checker down. */
 const KEY_MICROS: Micros = 10 * SECOND;
@@ -103,7 +103,7 @@ export const WORKLOADS: Readonly<Record<string, Workload>> = {
     clientsPerNode: 2,
     mayHaveLeader: true,
     timeoutMicros: SECOND,
-    // The Raft of Maelstrom's tutorial needs up to 4 s for an election.
+    // The Raft implementation in Maelstrom's tutorial takes up to 4 s to elect a leader.
     loadMicros: 30 * SECOND,
     operations: {
       read: {
@@ -119,7 +119,9 @@ export const WORKLOADS: Readonly<Record<string, Workload>> = {
       },
       cas: {
         draw(random, _unique, nowMicros) {
-          const [key, from, to] = [keyAt(nowMicros), random.int(0, MAX_VALUE), random.int(0, MAX_VALUE)];
+          const key = keyAt(nowMicros);
+          const from = random.int(0, MAX_VALUE);
+          const to = random.int(0, MAX_VALUE);
           return [
             { key, from, to },
             { key, expected: from, value: to },
@@ -133,7 +135,7 @@ export const WORKLOADS: Readonly<Record<string, Workload>> = {
   },
 };
 
-/** Returns the neighbors of each node in a square, which is Maelstrom's default topology. */
+/** Returns each node's neighbors in a square grid, which is Maelstrom's default topology. */
 function gridOf(nodes: readonly string[]): Record<string, string[]> {
   const side = Math.ceil(Math.sqrt(nodes.length));
   const distance = (one: number, other: number): number =>

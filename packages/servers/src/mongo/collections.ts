@@ -1,9 +1,9 @@
-/** Reads all collections of a database. */
+/** Reads all collections in a database. */
 import type { Row } from '@barksim/services/internal';
 import { asText, isDocument, scalarText, type BsonDocument, type BsonValue } from '@barksim/wire/mongo';
 import type { Monitor } from './monitor.ts';
 
-/** Leaves out views and the collections of the system. Returns the reason if the documents cannot be read now. */
+/** Skips views and system collections. Returns the reason as a string if the documents can't be read right now. */
 export function readCollections(monitor: Monitor, database: string): Map<string, BsonDocument[]> | string {
   const listed = monitor.list(database, { listCollections: 1, nameOnly: true, filter: { type: { $ne: 'view' } } });
   if (typeof listed === 'string') return listed;
@@ -17,7 +17,7 @@ export function readCollections(monitor: Monitor, database: string): Map<string,
   return collections;
 }
 
-/** Returns a document for a snapshot. An ObjectId becomes its text, and so equals a reference that is stored as a string. */
+/** Converts a document to a snapshot row. ObjectIds become strings, so they match references stored as strings. */
 export function rowOf(document: BsonDocument): Row {
   return Object.fromEntries(Object.entries(document).map(([name, value]) => [name, cellOf(value!)]));
 }

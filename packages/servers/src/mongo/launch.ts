@@ -1,4 +1,4 @@
-/** Where MongoDB is installed, and the settings with which it runs. */
+/** How to find and launch MongoDB. */
 import type { Installation, Product } from '../supervised/installation.ts';
 import type { Launch } from '../supervised/launch.ts';
 import { withDefaults, type MongoOptions } from './options.ts';
@@ -18,19 +18,19 @@ const FLAGS = [
   '--bind_ip=0.0.0.0',
   '--nounixsocket',
   '--quiet',
-  // barksim reads the messages.
+  // barksim needs to parse the messages.
   '--networkMessageCompressors=disabled',
   '--wiredTigerCacheSizeGB=0.25',
-  // The journal would add 200 MB to the image.
+  // With the default settings, the journal would add 200 MB to the image.
   '--wiredTigerEngineConfigString=log=(file_max=1MB,prealloc=false),eviction=(threads_min=1,threads_max=1)',
 ];
 
 const PARAMETERS: MongoOptions['settings'] = {
-  // The transaction of a crashed client blocks its documents for this long. MongoDB's own default is 60.
+  // A crashed client's transaction locks its documents for this long. MongoDB's default is 60.
   transactionLifetimeLimitSeconds: 10,
-  // No other member could take over meanwhile.
+  // Shut down immediately, since there is no other member to hand over to.
   shutdownTimeoutMillisForSignaledShutdown: 0,
-  // These make a boot and a login fast, and keep the server quiet between commands.
+  // These speed up startup and login, and keep the server idle between commands.
   diagnosticDataCollectionEnabled: false,
   enableFlowControl: false,
   replWriterThreadCount: 1,
@@ -39,7 +39,7 @@ const PARAMETERS: MongoOptions['settings'] = {
 };
 
 const PARAMETERS_SINCE_8: MongoOptions['settings'] = {
-  // It only concerns secondaries. After an election, its thread waits in a loop without a system call.
+  // This feature only affects secondaries, and its thread busy-waits without a system call after an election.
   featureFlagReduceMajorityWriteLatency: false,
   tcmallocEnableBackgroundThread: false,
 };

@@ -1,4 +1,4 @@
-/** The program that builds an image of MongoDB. */
+/** The entry point for building a MongoDB image. */
 import { buildImage } from '../images/migration.ts';
 import { MONGO_MIGRATION } from './migration-protocol.ts';
 

@@ -1,13 +1,13 @@
 /**
- * A driver connects to the members that `hello` lists, whatever its URL says. An image serves nodes of any name, so its
- * member has a local address. The relay puts the name of the node in its place.
+ * Drivers connect to the members listed by `hello`, regardless of their URL. An image must work for any node name, so
+ * it lists a loopback address, which the relay replaces with the node's name.
  */
 import { Framer } from '@barksim/wire';
 import { findMessageEnd, readMessage, replaceReply } from '@barksim/wire/mongo';
 
 export const MEMBER_HOST = '127.0.0.1';
 
-/** Returns a function that changes the output of one connection. It passes on whole messages. */
+/** Returns a function that rewrites one connection's output, buffering it until a message is complete. */
 export function renamingMember(name: string): (bytes: string) => string {
   const framer = new Framer(findMessageEnd);
   return (bytes) => framer.split(bytes).reduce((output, message) => output + rename(message, name), '');

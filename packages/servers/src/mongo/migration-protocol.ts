@@ -1,4 +1,4 @@
-/** Creates the replica set and the user, follows a migration command, and inserts the documents. */
+/** Creates the replica set and the user, monitors the migration command, and inserts the documents. */
 import {
   commandOf,
   describeCommand,
@@ -21,7 +21,7 @@ export interface ImageContent extends Pick<CompleteOptions, 'port' | 'database' 
 }
 
 const NAMESPACE_EXISTS = 48;
-/** A command has at most 16 MB. */
+/** Inserts are batched because a command is limited to 16 MB. */
 const DOCUMENTS_PER_INSERT = 100;
 
 export const MONGO_MIGRATION: MigrationProtocol<ImageContent> = {
@@ -31,7 +31,7 @@ export const MONGO_MIGRATION: MigrationProtocol<ImageContent> = {
     if (replicaSet !== false) run(monitor, 'admin', { replSetInitiate: { _id: replicaSet, members } });
     server.waitUntil(() => monitor.isPrimary());
     if (user === undefined) return;
-    // The URL chooses between them with `authSource`.
+    // Create the user in both databases, since a URL can select either one with `authSource`.
     for (const source of new Set(['admin', database]))
       run(monitor, source, { createUser: user, pwd: password, roles: [{ role: 'root', db: 'admin' }] });
   },
@@ -67,10 +67,9 @@ function run(monitor: Monitor, database: string, command: BsonDocument): void {
   throw new Error(`mongoServer() cannot run ${describeCommand(commandOf(command))}: ${describeResult(reply)}`);
 }
 
-/** Some tools fail without printing the error of the server. */
+/** Describes a failed command, because some tools fail without printing the server's error. */
 function explainFailure(command: MongoCommand, reply: BsonDocument, output: string): string {
-  if (command.role === 'login')
-    return ' Its login has failed: give mongoServer() the `user` and `password` of its URL.';
+  if (command.role === 'login') return ' Its login failed: give mongoServer() the `user` and `password` from its URL.';
   if (output.includes(errorOf(reply)!.message)) return '';
-  return ` The last command that has failed: ${describeCommand(command)} -> ${describeResult(reply)}.`;
+  return ` The last command that failed: ${describeCommand(command)} -> ${describeResult(reply)}.`;
 }

@@ -1,4 +1,4 @@
-/** Answers the checks of a scenario that are queries of MongoDB. */
+/** Runs a scenario's MongoDB query checks. */
 import { describeResult, documentsOf, errorOf, type BsonDocument } from '@barksim/wire/mongo';
 import type { CheckAnswer, CheckQuery } from '../sessions/query-checks.ts';
 import { ONE_BATCH, type Monitor } from './monitor.ts';
@@ -6,7 +6,7 @@ import type { MongoChecks } from './options.ts';
 import { listCollections, listFields } from './query-names.ts';
 import { parseQuery, type Aggregation } from './shell-query.ts';
 
-/** The codes for a server that shuts down or steps down, and for a query that a client has killed or whose collection is dropped. */
+/** Error codes for a shutdown, a step-down, a killed query or a dropped collection. */
 const UNAVAILABLE = new Set([91, 134, 175, 189, 246, 10_107, 11_600, 11_601, 11_602, 13_435, 13_436]);
 
 /** Throws ContractError if a query is invalid. */
@@ -23,16 +23,16 @@ function checkQueryOf(text: string): CheckQuery<Aggregation> {
 
 export class CheckReader {
   /**
-   * Whether clients wait for the journal. Checks then see a write when its client gets the reply, so that a violation names
-   * the write that has caused it.
+   * Whether clients wait for the journal. If so, checks see a write at the moment it is acknowledged, so a violation is
+   * attributed to the write that caused it.
    */
   isMajority: boolean;
-  /** Whether each collection and field of the checks has existed at some time. A key is such as `the field jobs.due`. */
+  /** Whether each collection and field that the checks read has ever existed. Keys look like `the field jobs.due`. */
   readonly hasExisted: Map<string, boolean>;
   readonly #monitor: Monitor;
   readonly #database: string;
 
-  /** `previous` is the reader of the node's last life. */
+  /** `previous` is the reader from before the node restarted. */
   constructor(monitor: Monitor, database: string, isMajority: boolean, previous: CheckReader | undefined) {
     this.hasExisted = new Map(previous?.hasExisted);
     this.#monitor = monitor;
@@ -45,7 +45,7 @@ export class CheckReader {
     const error = reply && errorOf(reply);
     if (reply === undefined || UNAVAILABLE.has(error?.code ?? 0)) return { type: 'no-reply' };
     if (error !== undefined) {
-      // A query that the server can plan has failed because of the documents.
+      // If the server can plan the query, the failure must have been caused by the data.
       const isValid = errorOf(this.#ask({ ...query, explain: true }) ?? {}) === undefined;
       return { type: isValid ? 'data' : 'invalid', problem: `fails with ${describeResult(reply)}` };
     }

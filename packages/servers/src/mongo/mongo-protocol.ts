@@ -1,4 +1,4 @@
-/** Watches one life of a MongoDB server: its commands and transactions, and the checks of the scenario. */
+/** Tracks a MongoDB server's commands and transactions during one boot, and runs the scenario's checks. */
 import type { DeviceHost, Row, Tables } from '@barksim/services/internal';
 import { MILLISECOND, SECOND, type Micros } from '@barksim/sim-core';
 import {
@@ -26,15 +26,15 @@ export interface WatchedMongo extends CheckedServer<Aggregation> {
   readonly isReplicaSet: boolean;
 }
 
-/** The server aborts a transaction without a message, so the monitor asks this often about the old ones. */
+/** How often the monitor polls old transactions, which the server may abort without notice. */
 const SWEEP_MICROS: Micros = SECOND;
 const OPEN_TRANSACTIONS = [
   { $currentOp: { allUsers: true, idleSessions: true } },
   { $project: { lsid: 1, txnNumber: '$transaction.parameters.txnNumber' } },
 ];
-/** A long query reads the clock often, which takes virtual time. The clock of the server then runs ahead. */
+/** How long the monitor waits for a reply. Long queries take virtual time because they often read the clock. */
 const MONITOR_PATIENCE_MICROS: Micros = 20 * MILLISECOND;
-/** Their collections belong to the server. */
+/** The server's internal databases. */
 const SYSTEM_DATABASES = ['config', 'local'];
 
 export class MongoProtocol implements Protocol {
@@ -48,7 +48,7 @@ export class MongoProtocol implements Protocol {
   readonly #link: ServerLink;
   readonly #host: DeviceHost;
   readonly #monitor: Monitor;
-  /** The sessions of explicit transactions, by their key. They outlast their connections. */
+  /** The sessions for explicit transactions, by transaction key. They can outlive their connections. */
   readonly #transactions = new Map<string | undefined, MongoSession>();
   #nextSweepMicros: Micros = 0;
 
@@ -66,7 +66,7 @@ export class MongoProtocol implements Protocol {
     this.watch = new DatabaseWatch(checks, host, previous);
   }
 
-  /** Many threads poll. A command may sleep many times, so there is no slack while one runs. */
+  /** Slack lets the many polling threads share ticks. It is off during a command, which may sleep many times. */
   get timerSlackMicros(): Micros {
     return this.isServing() ? 0 : 500 * MILLISECOND;
   }
@@ -94,7 +94,7 @@ export class MongoProtocol implements Protocol {
       onCommand,
       onReply,
       onUnacknowledged: (command) => this.#begin(command, own).end(command, {}),
-      // The packet with a document is traced before the client reads it.
+      // Note secrets here, because the packet is traced before the client reads it.
       onSecret: (value) => this.#host.probe.noteSecret(value),
     });
     return {
@@ -107,7 +107,7 @@ export class MongoProtocol implements Protocol {
       onClose: () => {
         isClosed = true;
         for (const [command, session] of running) session.end(command, undefined);
-        this.watch.tellBatches();
+        this.watch.reportBatches();
         this.watch.sessions.delete(own);
       },
     };
@@ -120,11 +120,11 @@ export class MongoProtocol implements Protocol {
   }
 
   afterInput(): Micros | undefined {
-    this.watch.tellBatches();
+    this.watch.reportBatches();
     this.watch.runDueChecks();
     // The server has timers of its own, so this runs often enough.
     if (this.#host.monotonicMicros() >= this.#nextSweepMicros) this.#closeAbortedTransactions();
-    this.watch.tellBatches();
+    this.watch.reportBatches();
     for (const [key, session] of this.#transactions) {
       if (session.transaction !== undefined) continue;
       this.#transactions.delete(key);
@@ -141,7 +141,7 @@ export class MongoProtocol implements Protocol {
     return [...documents.map((document) => formatValue(document, LONG)), `(${countDocuments(documents.length)})`];
   }
 
-  /** The collections of other databases than that of the options have its name in front. */
+  /** Reads all collections. Those outside the configured database are prefixed with their database's name. */
   readTables(): Tables | string {
     const tables = new Map<string, readonly Row[]>();
     for (const database of new Set([this.#database, ...this.watch.checks.usedDatabases])) {
@@ -159,7 +159,7 @@ export class MongoProtocol implements Protocol {
     return session;
   }
 
-  /** Returns the session of the command. `own` is that of its connection. */
+  /** Starts tracking a command and returns its session. `own` is the connection's session. */
   #begin(command: MongoCommand, own: MongoSession): MongoSession {
     const { role, collection, database, transaction, body } = command;
     if (collection !== '' && !SYSTEM_DATABASES.includes(database)) this.watch.checks.usedDatabases.add(database);

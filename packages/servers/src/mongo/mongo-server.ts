@@ -16,10 +16,10 @@ import { checkMongoOptions, withDefaults, type MongoOptions } from './options.ts
 import { describeMongo } from './setup.ts';
 
 /**
- * The real MongoDB 7 or 8, on virtual time. Port 27017. It is a replica set with one member, so transactions and change
- * streams work with a URL such as `mongodb://db/shop`. It must be installed, and runs only on Linux.
+ * Runs a real MongoDB 7 or 8 server on virtual time, on port 27017 by default. It is a single-member replica set, so
+ * transactions and change streams work with a URL such as `mongodb://db/shop`. Requires Linux with MongoDB installed.
  *
- * Throws ScenarioError if an option is invalid. A missing server or a failing migration is an error of the first run.
+ * Throws ScenarioError if an option is invalid. A missing server or a failing migration is reported on the first run.
  *
  * @example
  * import { mongoServer } from 'barksim/servers';
@@ -30,12 +30,13 @@ import { describeMongo } from './setup.ts';
  * });
  */
 export function mongoServer(options: MongoOptions = {}): NodeProcess {
-  const [base, locate] = [baseDirectoryOf(mongoServer), rememberCaller(mongoServer)];
+  const base = baseDirectoryOf(mongoServer);
+  const locate = rememberCaller(mongoServer);
   const checks = checkArguments(locate, () => {
     checkMongoOptions(options);
     checkInstallationOptions(MONGO, options);
     findDatabaseFiles(options, base);
-    for (const name of [options.documents ?? []].flat()) findRowsFile('file of documents', name, base);
+    for (const name of [options.documents ?? []].flat()) findRowsFile('documents file', name, base);
     const { always, eventually } = options;
     return withoutGuards(() => ({ always: checkQueriesOf(always), eventually: checkQueriesOf(eventually) }));
   });

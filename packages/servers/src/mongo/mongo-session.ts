@@ -1,4 +1,4 @@
-/** Follows one explicit transaction, or the other commands of one connection. */
+/** Tracks either one explicit transaction or a connection's non-transactional commands. */
 import type { SentBatch } from '@barksim/wire';
 import {
   accessOf,
@@ -15,9 +15,9 @@ import { ClientSession, type BatchEnd } from '../sessions/client-session.ts';
 const UNANSWERED = { result: 'no reply, because the connection has closed', accesses: [], hasEffect: true };
 
 export class MongoSession extends ClientSession<MongoCommand> {
-  /** The command that has begun the explicit transaction. */
+  /** The command that started the explicit transaction. */
   opening: MongoCommand | undefined = undefined;
-  /** Oldest first. A driver repeats a commit on another connection while the first one still runs. */
+  /** Commands in progress, oldest first. A driver may retry a running commit on another connection. */
   readonly #commands = new Set<MongoCommand>();
 
   get running(): MongoCommand | undefined {
@@ -36,7 +36,7 @@ export class MongoSession extends ClientSession<MongoCommand> {
     if (command === this.opening) this.transaction!.isExplicit = true;
   }
 
-  /** `reply` is undefined if the connection has closed before it. */
+  /** Records the end of a command. `reply` is undefined if the connection closed first. */
   end(command: MongoCommand, reply: BsonDocument | undefined): void {
     const { name, role } = command;
     const isFailed = reply === undefined || errorOf(reply) !== undefined;
@@ -56,7 +56,8 @@ export class MongoSession extends ClientSession<MongoCommand> {
 }
 
 function describeEnd(command: MongoCommand, reply: BsonDocument): ReturnType<BatchEnd['describe']> {
-  const [documents, access] = [documentsOf(reply), accessOf(command, reply)];
+  const documents = documentsOf(reply);
+  const access = accessOf(command, reply);
   const isFailed = errorOf(reply) !== undefined;
   return {
     result: describeResult(reply),

@@ -1,4 +1,4 @@
-/** A connection of barksim itself, for setups, checks and the debugger. */
+/** barksim's own MongoDB connection, used for setup, checks and the debugger. */
 import {
   asDocument,
   asNumber,
@@ -15,13 +15,13 @@ import type { ServerLink } from '../supervised/server-link.ts';
 export const ONE_BATCH = { batchSize: 1_000_000 };
 
 export interface MonitorOptions {
-  /** Lets the clock of the server run. Without it, a reply must come at once. */
+  /** Advances the server's clock until `isDone` returns true. If omitted, replies must be immediate. */
   readonly waitUntil?: (isDone: () => boolean) => unknown;
-  /** Gets the values of secret fields. */
+  /** Called with the value of each secret field. */
   readonly onSecret?: (value: string) => void;
 }
 
-/** Runs a command on a connection of its own, so that no earlier one holds it up. Ignores the reply. */
+/** Runs a command on a new connection, so that earlier commands can't delay it. Ignores the reply. */
 export function sendCommand(link: ServerLink, database: string, command: BsonDocument): void {
   const connection = link.connect({ onData: () => link.close(connection), onClose() {} });
   link.send(connection, encodeMessage({ ...command, $db: database }));
@@ -39,7 +39,7 @@ export class Monitor {
     this.#options = options;
   }
 
-  /** Returns undefined if the server does not reply in time, or still works on an earlier command. */
+  /** Runs a command. Returns undefined if the server doesn't reply in time or is still busy with an earlier one. */
   ask(database: string, command: BsonDocument): BsonDocument | undefined {
     const { connection, conversation } = (this.#open ??= this.#connect());
     if (conversation.pending.length > 0) return undefined;
@@ -51,16 +51,16 @@ export class Monitor {
     return this.#reply;
   }
 
-  /** Returns the documents of a command with a cursor, or the reason why not all of them can be read. */
+  /** Runs a cursor command and returns all its documents, or a string explaining why they can't be read. */
   list(database: string, command: BsonDocument): BsonDocument[] | string {
     const reply = this.ask(database, { ...command, cursor: ONE_BATCH });
     if (reply === undefined) return 'no reply: the server is starting, or a collection is locked';
     if (errorOf(reply) !== undefined) return describeResult(reply);
-    if (asNumber(asDocument(reply['cursor'])['id']) !== 0) return 'the result has more than 16 MB';
-    return documentsOf(reply) ?? 'the result has a deprecated type of BSON';
+    if (asNumber(asDocument(reply['cursor'])['id']) !== 0) return 'the result is larger than 16 MB';
+    return documentsOf(reply) ?? 'the result contains a deprecated BSON type';
   }
 
-  /** Whether the server accepts writes. A member of a replica set must elect itself first. */
+  /** Whether the server accepts writes. A replica set member must elect itself first. */
   isPrimary(): boolean {
     return Array.isArray(this.list('admin', { listCollections: 1, nameOnly: true, filter: { name: '' } }));
   }

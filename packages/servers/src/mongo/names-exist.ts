@@ -1,4 +1,4 @@
-/** The rule `database/names-exist`. It only warns, because a check may look for a field that only a bug writes. */
+/** The `database/names-exist` rule. It only warns, because a check may look for a field that only a bug writes. */
 import type { EndRule } from '@barksim/authoring/internal';
 import { WARNING_MICROS } from '@barksim/services/internal';
 import { findRelay } from '../relay/real-server.ts';
@@ -16,7 +16,9 @@ export const NAMES_EXIST: EndRule = {
       rule: NAMES_EXIST.rule,
       subject: `${group} never has ${name}`,
       expected: 'the collections and fields that checks read exist at some time',
-      seen: `a check reads ${name}, which ${view.nameOf(node)} never has. If the name is misspelled, the check tests nothing`,
+      seen:
+        `a check reads ${name}, which never exists in ${view.nameOf(node)}. ` +
+        'If the name is misspelled, the check tests nothing',
       isWarning: true,
       node,
       dueMicros: durationMicros + WARNING_MICROS,

@@ -1,28 +1,24 @@
-/** The options of `mongoServer`. */
+/** Options for `mongoServer`. */
 import { ContractError } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
 import { DATABASE_OPTIONS, type DatabaseOptions } from '../images/database-options.ts';
 
-/**
- * Queries by the name of their property, written as in `mongosh`. The property holds if its query returns no documents.
- */
+/** Queries in `mongosh` syntax, keyed by property name. A property holds if its query returns no documents. */
 export type MongoChecks = Readonly<Record<string, string>>;
 
 export interface MongoOptions extends DatabaseOptions {
-  /** The user in the URLs of clients. It exists in `admin` and in `database`. A URL without a user works too. */
+  /** The user that clients log in as. It is created in `admin` and `database`. URLs without a user work too. */
   readonly user?: string;
-  /** The password of `user`. Clients must have the same one. */
+  /** The password for `user`. It must match the one that clients send. */
   readonly password?: string;
-  /** The database that gets the migration, the documents and the checks. Default: `test`. */
+  /** The database used for `migrate`, `documents` and the checks. Default: `test`. */
   readonly database?: string;
   /**
-   * The name of the replica set, which has one member. Default: `rs0`. `false`: a standalone server, without
-   * transactions.
+   * The name of the single-member replica set, or `false` for a standalone server, which doesn't support transactions.
+   * Default: `rs0`.
    */
   readonly replicaSet?: string | false;
-  /**
-   * Files of Extended JSON, such as `{ "accounts": [{ "balance": 100 }] }`. They are inserted once, after `migrate`.
-   */
+  /** Extended JSON files to insert once, after `migrate`. They look like `{ "accounts": [{ "balance": 100 }] }`. */
   readonly documents?: string | readonly string[];
   /** Parameters for `--setParameter`, such as `{ ttlMonitorSleepSecs: 1 }`. */
   readonly settings?: Readonly<Record<string, string | number | boolean>>;

@@ -1,4 +1,4 @@
-/** Finds the collections and fields that a query reads. MongoDB accepts any name, also a misspelled one. */
+/** Finds the collections and fields that a query reads. MongoDB accepts any name, even a misspelled one. */
 import { asDocument, asDocuments, asText, type BsonDocument, type BsonValue } from '@barksim/wire/mongo';
 import type { Aggregation } from './shell-query.ts';
 
@@ -12,7 +12,10 @@ function collectionsOfStage({ $lookup, $graphLookup, $unionWith, $facet }: BsonD
   return [asText(from ?? coll ?? $unionWith), ...stages.flatMap(collectionsOfStage)];
 }
 
-/** Returns the fields of the leading filters, and of a `$group` right after them. Later stages may read computed ones. */
+/**
+ * Returns the fields read by the leading `$match` stages and by a `$group` directly after them. Later stages are
+ * ignored because they may read computed fields.
+ */
 export function listFields([{ $match, $group } = {}, ...later]: readonly BsonDocument[]): string[] {
   if ($match === undefined) return fieldsOfExpression($group);
   return [...fieldsOfFilter(asDocument($match)), ...listFields(later)];

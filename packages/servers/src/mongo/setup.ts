@@ -1,4 +1,4 @@
-/** Builds the image of a MongoDB server: the replica set and the user, then the user's migration and documents. */
+/** Builds a MongoDB image: creates the replica set and the user, then runs the migration and inserts documents. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { ScenarioError } from '@barksim/sim-core';
@@ -13,10 +13,10 @@ import { launchOf, MONGO } from './launch.ts';
 import type { ImageContent } from './migration-protocol.ts';
 import { withDefaults, type MongoOptions } from './options.ts';
 
-/** The replies have the time, an ObjectId and a UUID. */
+/** Commands whose replies contain the time, an ObjectId and a UUID. */
 const SELF_TEST = [{ hello: 1 }, { startSession: 1 }, { sleep: 1, secs: 20, lock: 'none' }, { echo: 'awake' }];
 
-/** `base` is the directory that the paths of the options are relative to. */
+/** Returns the server's setup. Paths in the options are relative to `base`. */
 export function describeMongo(options: MongoOptions, base: string): ServerSetup {
   const { port, database, replicaSet, user, password, documents = [] } = withDefaults(options);
   const collections = [documents].flat().flatMap((file) => readDocuments(base, file));
@@ -35,7 +35,7 @@ export function describeMongo(options: MongoOptions, base: string): ServerSetup 
   return describeDatabase(recipe, options, base);
 }
 
-/** The server creates its files at its first boot. */
+/** Runs the self-test and returns an empty image, since the server creates its files on first boot. */
 function initialize(installation: Installation): Image {
   const launch = launchOf(installation, { replicaSet: false, settings: { enableTestCommands: true } });
   runSelfTest(launch, new Map(), SELF_TEST.map((command) => encodeMessage({ ...command, $db: 'admin' })).join(''));
@@ -46,12 +46,13 @@ function readDocuments(base: string, file: string): ImageContent['collections'] 
   try {
     const content = JSON.parse(fs.readFileSync(path.resolve(base, file), 'utf8')) as BsonValue;
     if (!isDocument(content)) throw new Error('it is not an object');
-    // No collection has a `$` in its name.
+    // Collection names can't contain `$`, so this key is never a collection.
     const { $comment: _, ...collections } = content;
-    // This finds invalid values.
+    // Encoding throws if a value is invalid.
     encodeDocument(collections);
     return Object.entries(collections).map(([name, documents]) => {
-      if (!Array.isArray(documents) || !documents.every(isDocument)) throw new Error(`${name} is no list of documents`);
+      if (!Array.isArray(documents) || !documents.every(isDocument))
+        throw new Error(`${name} is not a list of documents`);
       return [name, documents];
     });
   } catch (error) {

@@ -1,24 +1,24 @@
-/** Reads the queries of checks and of the debugger. They are JavaScript, as in `mongosh`, and each becomes a pipeline. */
+/** Converts `mongosh`-style queries from checks and the debugger into aggregation pipelines. */
 import { types } from 'node:util';
 import vm from 'node:vm';
 import { ContractError } from '@barksim/sim-core';
 import { commandOf, encodeDocument, type BsonDocument } from '@barksim/wire/mongo';
 
-/** The command for a query. */
+/** The `aggregate` command that runs a query. */
 export type Aggregation = { readonly aggregate: string; readonly pipeline: readonly BsonDocument[] };
 
 const EXPECTED = 'find, findOne, countDocuments or aggregate, such as db.accounts.find({ balance: { $lt: 0 } })';
-/** MongoDB applies the options of `find` in this order, whatever the order of the calls is. */
+/** MongoDB applies `find` options in this order, regardless of the order of the calls. */
 const OPTION_STAGES = ['$sort', '$skip', '$limit', '$project'];
 
-/** Throws ContractError unless the text is a query that only reads. */
+/** Parses a query. Throws ContractError unless it is valid and read-only. */
 export function parseQuery(text: string): Aggregation {
   try {
     const cursor: unknown = vm.runInNewContext(text, { ...GLOBALS });
-    if (!(cursor instanceof Cursor)) throw new Error('it is no query');
+    if (!(cursor instanceof Cursor)) throw new Error('it is not a query');
     const query = JSON.parse(JSON.stringify(cursor.toAggregation(), toExtendedJson)) as Aggregation;
-    if (commandOf(query).role !== 'read') throw new Error('it writes');
-    // This finds invalid values.
+    if (commandOf(query).role !== 'read') throw new Error('it modifies data');
+    // Encoding throws if a value is invalid.
     encodeDocument(query);
     return query;
   } catch (error) {
@@ -27,7 +27,7 @@ export function parseQuery(text: string): Aggregation {
 }
 
 function toExtendedJson(name: string, value: unknown): unknown {
-  // JSON would drop the condition.
+  // `JSON.stringify` would silently drop the condition.
   if (value === undefined || typeof value === 'function') throw new Error(`${name} has no value`);
   if (typeof value === 'number' && !Number.isFinite(value)) return { $numberDouble: String(value) };
   return types.isRegExp(value) ? { $regularExpression: { pattern: value.source, options: value.flags } } : value;
@@ -71,7 +71,7 @@ function getCollection(aggregate: string): object {
   };
 }
 
-/** Returns a function that works with and without `new`. It needs an argument, because a query has no clock. */
+/** Returns a constructor that works with or without `new`. It requires an argument, since queries have no clock. */
 function constructorOf(field: string, example: string): (value?: string | number) => BsonDocument {
   return function (value) {
     if (value === undefined) throw new Error(`a value is missing, as in ${example}`);
@@ -89,6 +89,6 @@ const GLOBALS = {
   Decimal128: constructorOf('$numberDecimal', "Decimal128('9.99')"),
   ISODate: date,
   Date: Object.assign(date, { now: date }),
-  // It has `random`.
+  // `Math.random` would make queries nondeterministic.
   Math: undefined,
 };

@@ -4,7 +4,7 @@ import { ServerError } from '../supervised/server-error.ts';
 import { Monitor } from '../sessions/sql/monitor.ts';
 import { MYSQL_DIALECT } from './dialect.ts';
 
-/** A monitor for a server outside of a run. It may write, and waits for each reply. */
+/** An admin session for use outside a run. Unlike a plain monitor, it can write and it waits for each reply. */
 export class Administrator {
   readonly #server: LiveServer;
   readonly #monitor: Monitor;
@@ -22,7 +22,7 @@ export class Administrator {
   /** Returns the rows of the last statement. Throws ServerError if a statement fails. */
   run<Row extends readonly (string | null)[]>(sql: string): Row[] {
     const { error, results } = this.attempt(sql);
-    if (error !== undefined) throw new ServerError(`MySQL refuses a statement of barksim: ${error.message}`);
+    if (error !== undefined) throw new ServerError(`MySQL rejected a statement from barksim: ${error.message}`);
     return results.at(-1)!.rows as Row[];
   }
 }

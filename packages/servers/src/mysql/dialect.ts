@@ -1,4 +1,4 @@
-/** The queries and error numbers with which barksim watches MariaDB and MySQL. Both get the same ones. */
+/** The queries and error numbers that barksim uses to monitor both MariaDB and MySQL. */
 import type { IdVariant } from '@barksim/services/internal';
 import { MILLISECOND, SECOND } from '@barksim/sim-core';
 import type { SqlStatement } from '@barksim/wire';
@@ -17,25 +17,27 @@ import { readRowLockWaits } from './row-locks.ts';
 
 /** The errors for a missing database, column, table or function, and for a table that has just changed. */
 const UNDEFINED_OBJECT = ['1046', '1049', '1054', '1146', '1305', '1412'];
-/** The errors that rows cause: too many of them, SIGNAL, an overflow, and invalid JSON. */
+/** Errors caused by the data: too many rows, SIGNAL, overflow and invalid JSON. */
 const DATA_ERRORS = ['1172', '1242', '1644', '1690', '3141'];
 
-/** The settings for clients do not apply to the monitor. MariaDB skips the comment, and MySQL executes it. */
+/** Overrides the settings meant for clients. MySQL executes the versioned comment, while MariaDB skips it. */
 const MONITOR_SETTINGS = `set session transaction isolation level repeatable read, read only;
   set autocommit = 1, lock_wait_timeout = 1, wait_timeout = 31536000 /*!80000 , information_schema_stats_expiry = 0 */`;
 
-/** This misses the locks whose names the server computes. */
+/** Matches `get_lock` with a literal or a parameter. It misses lock names that the server computes. */
 const GET_LOCK = /\bget_lock\s*\(\s*(?:'((?:[^']|'')+)'|\$(\d+))\s*,/gi;
-/** MySQL refuses a longer name. */
+/** MySQL rejects longer lock names. */
 const MAX_LOCK_NAME_LENGTH = 64;
 
 const IN_DATABASE = "table_schema = database() and database() <> 'mysql'";
 const LIST_TABLES = `select table_name, concat('select * from \`', replace(table_name, '\`', '\`\`'), '\`'), table_name
   from information_schema.tables where ${IN_DATABASE} and table_type in ('BASE TABLE', 'SYSTEM VERSIONED') order by 1`;
 const COUNTERS = `select table_name, column_name, data_type, coalesce(auto_increment, 1) as next_id
-  from (select table_name, column_name, data_type from information_schema.columns where ${IN_DATABASE} and extra like '%auto_increment%') c
+  from (select table_name, column_name, data_type from information_schema.columns \
+where ${IN_DATABASE} and extra like '%auto_increment%') c
   join (select table_name, auto_increment from information_schema.tables where ${IN_DATABASE}) t using (table_name)`;
-const LIST_ID_COLUMNS = `with ids as (select table_name as owner, column_name as name, next_id < ${IDS_PER_RANGE} as is_unshifted from (${COUNTERS}) n)
+const LIST_ID_COLUMNS = `with ids as (select table_name as owner, column_name as name, \
+next_id < ${IDS_PER_RANGE} as is_unshifted from (${COUNTERS}) n)
   select owner, name, owner as target, is_unshifted from ids union
   select table_name, column_name, owner, is_unshifted from information_schema.key_column_usage
   join ids on (referenced_table_name, referenced_column_name) = (owner, name) where ${IN_DATABASE} order by 1, 2, 3`;
@@ -49,20 +51,22 @@ export const MYSQL_DIALECT: Dialect<MysqlConversation> = {
   ],
   encodeQuery,
   headStartMicros: 10 * SECOND,
-  // The server listens some time before it accepts connections.
+  // The server starts listening a while before it accepts connections.
   isReady: (monitor) => monitor.ask('do 1') !== undefined,
   refusal: encodeRefusal(1040, 'Too many connections'),
   terminateSession({ connection, pid = 0 }, link, monitor) {
-    // The monitor may still wait for an earlier reply.
+    // The monitor may still be waiting for an earlier reply.
     if (monitor.ask(`kill ${pid}`) === undefined) link.close(connection);
   },
   patienceMicros: 100 * MILLISECOND,
   deadlockCode: '1213',
-  // MariaDB hides that a user is unknown: it answers as for one of its accounts, some of which need a Unix socket.
+  // MariaDB hides unknown users by responding as it would for a real account, which may require a Unix socket (1698).
   loginOptions: { 1045: 'user', 1698: 'user', 1049: 'database' },
-  causeOf: ({ code }) =>
-    DATA_ERRORS.includes(code) ? 'data' : UNDEFINED_OBJECT.includes(code) ? 'missing' : 'invalid',
-  databaseOfWaits: 'mysql',
+  causeOf({ code }) {
+    if (DATA_ERRORS.includes(code)) return 'data';
+    return UNDEFINED_OBJECT.includes(code) ? 'missing' : 'invalid';
+  },
+  waitMonitorDatabase: 'mysql',
   findWaits: (monitor, waiting, all) =>
     findRowLockWaits(monitor, all)?.concat(waiting.flatMap((session) => findAdvisoryWaits(monitor, session))),
   locksNamedBy,
@@ -106,7 +110,7 @@ function findLocks(monitor: Asker, names: readonly string[]): AdvisoryLock[] | u
   return holders?.flatMap((holder, at) => (holder === null ? [] : { key: keys[at]!, holder: Number(holder) }));
 }
 
-/** Leaves the columns with smaller types, which have no room. */
+/** Moves each auto-increment counter to its own range. Skips types smaller than `int`, which would overflow. */
 function shiftIds(monitor: Asker, variant: IdVariant): void {
   const counters = monitor.ask(`${COUNTERS} where data_type in ('int', 'bigint') order by 1`)?.results[0]?.rows ?? [];
   const changes = counters.map(([table, , , nextId], at) => {

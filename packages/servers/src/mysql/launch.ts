@@ -1,4 +1,4 @@
-/** Where MariaDB or MySQL is installed, and the settings with which it runs. */
+/** How to find and launch MariaDB or MySQL. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { ScenarioError } from '@barksim/sim-core';
@@ -9,8 +9,8 @@ import { DEFAULT_PORT, type MysqlOptions } from './options.ts';
 
 type Settings = NonNullable<MysqlOptions['settings']>;
 
-/** MariaDB counts its versions from here, and MySQL has not got here. */
-const FIRST_VERSION_OF_MARIADB = 10;
+/** Major versions from 10 up are MariaDB, and lower ones are MySQL. */
+const FIRST_MARIADB_VERSION = 10;
 
 export const MYSQL: Product = {
   name: 'MySQL or MariaDB',
@@ -25,7 +25,7 @@ export const MYSQL: Product = {
   },
 };
 
-/** The simulation depends on these. */
+/** Settings that users can't change, because the simulation depends on them. */
 const FIXED: Settings = {
   datadir: '/data',
   socket: '/tmp/mysql.sock',
@@ -33,16 +33,16 @@ const FIXED: Settings = {
   bind_address: '0.0.0.0',
   skip_name_resolve: true,
   innodb_use_native_aio: false,
-  // Only this report says at any moment who waits for whom.
+  // The InnoDB status report is our only up-to-date source of lock waits.
   innodb_status_output_locks: true,
-  // The error of a timeout does not say whether its transaction goes on.
+  // A lock timeout error doesn't say whether the transaction was rolled back.
   innodb_rollback_on_timeout: false,
 };
 
-/** These make a boot fast, and keep the server quiet between queries. */
+/** Defaults that speed up startup and keep the server idle between queries. */
 const DEFAULTS: Settings = {
   character_set_server: 'utf8mb4',
-  // As in MySQL by default. Without this log, other sessions see a commit before its sync.
+  // This is MySQL's default. Without the binary log, other sessions see a commit before it is synced.
   log_bin: 'binlog',
   sync_binlog: 1,
   binlog_format: 'ROW',
@@ -57,26 +57,26 @@ const DEFAULTS: Settings = {
   innodb_purge_threads: 1,
   innodb_read_io_threads: 1,
   innodb_write_io_threads: 2,
-  // No other thread runs meanwhile. With 0, MariaDB would spin forever.
+  // Spinning is pointless when only one thread runs at a time, but 0 would make MariaDB spin forever.
   innodb_sync_spin_loops: 1,
 };
 
-const DEFAULTS_OF_MARIADB: Settings = {
+const MARIADB_DEFAULTS: Settings = {
   ssl: false,
   aria_pagecache_buffer_size: '1M',
   innodb_temp_data_file_path: 'ibtmp1:3M:autoextend',
 };
 
-const DEFAULTS_OF_MYSQL: Settings = {
+const MYSQL_DEFAULTS: Settings = {
   tls_version: '',
   mysqlx: 'OFF',
   innodb_log_writer_threads: false,
-  // As in MariaDB, pages stay in memory until the log needs their room.
+  // As in MariaDB, don't flush dirty pages until the redo log runs out of space.
   innodb_idle_flush_pct: 0,
   innodb_max_dirty_pages_pct_lwm: 0,
 };
 
-/** Returns the settings that keep the files small, because each run restores them. They also apply to their creation. */
+/** Returns settings that keep the data files small, since every run restores them. Initialization uses them too. */
 export function fileSettingsOf(installation: Installation): Settings {
   return {
     innodb_buffer_pool_size: '16M',
@@ -88,20 +88,20 @@ export function fileSettingsOf(installation: Installation): Settings {
   };
 }
 
-/** A version decides which of the two servers an error asks for. */
+/** Narrows the product to MySQL or MariaDB by version, so that errors suggest installing the right one. */
 export function productOf(version: number | undefined): Product {
   if (version === undefined) return MYSQL;
-  const { conda, ...ofMariaDb } = MYSQL.packages;
-  return version < FIRST_VERSION_OF_MARIADB
+  const { conda, ...mariaDbPackages } = MYSQL.packages;
+  return version < FIRST_MARIADB_VERSION
     ? { ...MYSQL, name: 'MySQL', packages: { conda: conda! } }
-    : { ...MYSQL, name: 'MariaDB', packages: ofMariaDb };
+    : { ...MYSQL, name: 'MariaDB', packages: mariaDbPackages };
 }
 
 export function isMariaDb({ major }: Installation): boolean {
-  return major >= FIRST_VERSION_OF_MARIADB;
+  return major >= FIRST_MARIADB_VERSION;
 }
 
-/** Returns the path of a program that belongs to the server. Throws ScenarioError if it is missing. */
+/** Returns the path of a tool that ships with the server. Throws ScenarioError if it is missing. */
 export function toolOf({ name, major, binary }: Installation, tool: string): string {
   const files = ['bin', 'scripts'].map((folder) => path.join(fs.realpathSync(binary), '../..', folder, tool));
   const found = files.find((file) => fs.existsSync(file));
@@ -112,19 +112,19 @@ export function toolOf({ name, major, binary }: Installation, tool: string): str
   );
 }
 
-/** Throws ContractError if the user may not change one of the settings. */
+/** Throws ContractError if the user tries to change a fixed setting. */
 export function checkSettings(settings: Settings = {}): void {
   refuseFixedSettings(settings, [...Object.keys(FIXED), 'port']);
 }
 
-/** The server reads no file with settings, because those of the machine belong to its own databases. */
+/** Converts settings to arguments. Disables option files, which belong to the machine's own databases. */
 export function argumentsOf(settings: Settings): string[] {
   const spell = (value: Settings[string]): string => String(typeof value === 'boolean' ? Number(value) : value);
   return ['--no-defaults', ...Object.entries(settings).map(([name, value]) => `--${name}=${spell(value)}`)];
 }
 
 export function launchOf(installation: Installation, { settings, port = DEFAULT_PORT }: MysqlOptions = {}): Launch {
-  const defaults = { ...DEFAULTS, ...(isMariaDb(installation) ? DEFAULTS_OF_MARIADB : DEFAULTS_OF_MYSQL) };
+  const defaults = { ...DEFAULTS, ...(isMariaDb(installation) ? MARIADB_DEFAULTS : MYSQL_DEFAULTS) };
   return {
     installation,
     args: argumentsOf({ ...fileSettingsOf(installation), ...defaults, ...settings, ...FIXED, port }),

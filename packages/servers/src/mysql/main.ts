@@ -1,15 +1,15 @@
-/** The program that builds an image of MariaDB or MySQL. */
+/** The entry point for building a MariaDB or MySQL image. */
 import { buildImage } from '../images/migration.ts';
 import type { LiveServer } from '../live/live-server.ts';
 import { followMigration } from '../sessions/sql/follow-migration.ts';
 import { Administrator } from './administrator.ts';
 import { MYSQL_DIALECT, quoteText } from './dialect.ts';
 
-/** By the number of an error. */
+/** Advice for the user, by error number. */
 const ADVICE: Readonly<Record<string, string>> = {
-  1007: ' barksim has created the database: write CREATE DATABASE IF NOT EXISTS.',
-  1049: ' The database does not exist: name it in the option `database` of mysqlServer().',
-  1273: ' MySQL and MariaDB have different collations: choose the server with the option `version`.',
+  1007: ' barksim already created the database: use CREATE DATABASE IF NOT EXISTS.',
+  1049: ' The database does not exist: set it in the `database` option of mysqlServer().',
+  1273: ' MySQL and MariaDB have different collations: choose the server with the `version` option.',
 };
 
 await buildImage({
@@ -20,7 +20,7 @@ await buildImage({
   stopSignal: 'SIGTERM',
 });
 
-/** The server gets each login without its password, so the accounts that the steps have created must have none. */
+/** Clears the passwords of accounts created by the steps, because barksim strips the password from every login. */
 function clearPasswords(server: LiveServer): void {
   const administrator = new Administrator(server);
   const accounts = "select user, host from user where host <> 'localhost' and authentication_string <> ''";

@@ -10,14 +10,14 @@ import { checkSettings, MYSQL } from './launch.ts';
 import { checkMysqlOptions, DEFAULT_DATABASE, DEFAULT_PORT, type MysqlOptions } from './options.ts';
 import { describeMysql } from './setup.ts';
 
-/** Ends the sessions of a client that has lost its power. Linux takes two hours. */
+/** TCP keepalive ends the sessions of clients that lost power. The Linux default is two hours. */
 const KEEP_ALIVE_MILLIS = 10_000;
 
 /**
- * The real MariaDB or MySQL, on virtual time. Port 3306. The user `root` connects with any password. The
- * server must be installed, and runs only on Linux.
+ * Runs a real MariaDB or MySQL server on virtual time, on port 3306 by default. The `root` user can connect with any
+ * password. Requires Linux with the server installed.
  *
- * Throws ScenarioError if an option is invalid. A missing server or a failing migration is an error of the first run.
+ * Throws ScenarioError if an option is invalid. A missing server or a failing migration is reported on the first run.
  *
  * @example
  * import { mysqlServer } from 'barksim/servers';
@@ -31,7 +31,8 @@ const KEEP_ALIVE_MILLIS = 10_000;
  * });
  */
 export function mysqlServer(options: MysqlOptions = {}): NodeProcess {
-  const [base, locate] = [baseDirectoryOf(mysqlServer), rememberCaller(mysqlServer)];
+  const base = baseDirectoryOf(mysqlServer);
+  const locate = rememberCaller(mysqlServer);
   checkArguments(locate, () => {
     checkMysqlOptions(options);
     checkInstallationOptions(MYSQL, options);

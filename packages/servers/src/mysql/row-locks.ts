@@ -1,16 +1,16 @@
 /**
- * Finds who waits for whom in the report of SHOW ENGINE INNODB STATUS. It lists ten locks of each transaction at most. Only
- * stories and messages use the result.
+ * Extracts lock waits from the output of SHOW ENGINE INNODB STATUS, which lists at most ten locks per transaction. The
+ * result is only used in stories and messages.
  *
- * The tables of locks are no alternative. MariaDB refreshes them only after 100 ms without a reader, and MySQL needs its
- * performance schema, which makes each boot slow.
+ * We can't query the lock tables instead. MariaDB only refreshes them after 100 ms without a reader, and MySQL needs
+ * the performance schema for them, which slows down every boot.
  */
 import type { LockWait } from '../sessions/sql/dialect.ts';
 
-/** A lock on an entry of an index, on the gap before it, or on both. */
+/** A lock on an index entry, the gap before it, or both. */
 interface RowLock {
   readonly session: number;
-  /** The file, the page, and the number in the page. */
+  /** Identifies the entry by tablespace, page and heap number. */
   readonly entry: string;
   readonly isWaiting: boolean;
   readonly isShared: boolean;
@@ -21,7 +21,7 @@ interface RowLock {
 
 export function readRowLockWaits(report: string): LockWait[] {
   const locks = report.split('\n---TRANSACTION ').slice(1).flatMap(readLocks);
-  // The report has the lock for which a transaction waits twice.
+  // Deduplicate, because the report lists each awaited lock twice.
   const wanted = new Map(locks.filter(({ isWaiting }) => isWaiting).map((lock) => [lock.session, lock]));
   return [...wanted].flatMap(([waiter, lock]) => {
     const holders = new Set(locks.filter((other) => blocks(other, lock)).map(({ session }) => session));
@@ -48,7 +48,7 @@ function readLocks(transaction: string): RowLock[] {
     });
 }
 
-/** The rules are in the manual of MySQL, "InnoDB Locking". */
+/** Whether `held` conflicts with `wanted`. See "InnoDB Locking" in the MySQL manual. */
 function blocks(held: RowLock, wanted: RowLock): boolean {
   if (held.session === wanted.session || held.entry !== wanted.entry || held.isWaiting || held.isInsert) return false;
   return wanted.isInsert ? held.coversGap : held.coversEntry && !(held.isShared && wanted.isShared);

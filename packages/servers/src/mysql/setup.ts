@@ -1,4 +1,4 @@
-/** Builds the image of MariaDB or MySQL: its system tables, the users, then the user's migration and SQL files. */
+/** Builds a MariaDB or MySQL image: creates the system tables and users, then runs the migration and SQL files. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { encodeLogin, encodeQuery } from '@barksim/wire/mysql';
@@ -16,7 +16,7 @@ import { ADMINISTRATOR, DEFAULT_DATABASE, DEFAULT_PORT, type MysqlOptions } from
 
 const SELF_TEST = "select now(6), rand(), uuid(), connection_id(), sleep(20); select concat('aw', 'ake'), sysdate(6)";
 
-/** `base` is the directory that the paths of the options are relative to. */
+/** Returns the server's setup. Paths in the options are relative to `base`. */
 export function describeMysql(options: MysqlOptions, base: string): ServerSetup {
   const { user = 'root', database = DEFAULT_DATABASE } = options;
   const [before, after] = listSqlAroundCommand(base, options);
@@ -34,7 +34,7 @@ export function describeMysql(options: MysqlOptions, base: string): ServerSetup 
       const read = (file: string) => extractSql(base, file) ?? fs.readFileSync(path.resolve(base, file));
       const stepOf = (file: string) => ({ name: file, args: clientOf(installation, database), input: read(file) });
       return [
-        { name: 'the creation of the user and the database', args: clientOf(installation, 'mysql'), input: start },
+        { name: 'creating the user and the database', args: clientOf(installation, 'mysql'), input: start },
         ...before.map(stepOf),
         ...migration,
         ...after.map(stepOf),
@@ -53,7 +53,7 @@ function variablesOf(user: string, database: string): Record<string, string> {
   };
 }
 
-/** The server's own client knows the commands of dumps, such as DELIMITER. */
+/** Returns the command line for the server's own client, which understands dump commands such as DELIMITER. */
 function clientOf(installation: Installation, database: string): string[] {
   const [tool, noTls] = isMariaDb(installation) ? ['mariadb', '--skip-ssl'] : ['mysql', '--ssl-mode=DISABLED'];
   const settings = { host: '127.0.0.1', port: MIGRATION_PORT, user: ADMINISTRATOR, database };

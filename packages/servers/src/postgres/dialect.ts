@@ -1,4 +1,4 @@
-/** The queries and error codes with which barksim watches PostgreSQL. */
+/** The queries and error codes that barksim uses to monitor PostgreSQL. */
 import type { IdVariant } from '@barksim/services/internal';
 import { encodeLogin, encodeMessage, PostgresConversation } from '@barksim/wire/postgres';
 import type { Asker, Dialect } from '../sessions/sql/dialect.ts';
@@ -6,26 +6,29 @@ import { IDS_PER_RANGE } from '../sessions/sql/tables.ts';
 
 /** The errors for a missing table, column, schema or function. */
 const UNDEFINED_OBJECT = ['42P01', '42703', '3F000', '42883'];
-/** The classes of errors that rows cause: too many of them, invalid data such as a division by zero, and `raise`. */
+/** Error classes caused by the data: too many rows, data exceptions such as division by zero, and `raise`. */
 const DATA_ERROR = /^(?:21|22|P0)/;
 
-/** The functions that take a lock beyond the end of the transaction. This misses locks that only SQL functions take. */
+/** Matches calls that take a session-level advisory lock. It misses locks taken inside SQL functions. */
 const SESSION_LOCK = /pg_(?:try_)?advisory_lock/i;
 const HELD_LOCKS = `select pid, case objsubid when 1 then (classid::int8 << 32 | objid::int8)::text
-  else '(' || classid::int4 || ', ' || objid::int4 || ')' end from pg_locks where locktype = 'advisory' and granted order by 1, 2`;
+  else '(' || classid::int4 || ', ' || objid::int4 || ')' end \
+from pg_locks where locktype = 'advisory' and granted order by 1, 2`;
 
-/** A partitioned table has the rows of its partitions. The tables of extensions are left out. */
+/** Lists all tables except those owned by extensions. Partitions are read through their parent table. */
 const LIST_TABLES = `select case nspname when 'public' then '' else nspname || '.' end || relname,
   format('select * from %s %I.%I', case relkind when 'r' then 'only' end, nspname, relname), c.oid
   from pg_class c join pg_namespace n on n.oid = relnamespace
   where relkind in ('r', 'p') and not relispartition and nspname !~ '^(pg_|information_schema$)'
-  and not exists (select from pg_depend where classid = 'pg_class'::regclass and objid = c.oid and deptype = 'e') order by 1`;
+  and not exists (select from pg_depend where classid = 'pg_class'::regclass and objid = c.oid and deptype = 'e') \
+order by 1`;
 const LIST_ID_COLUMNS = `with ids as (select refobjid as owner, refobjsubid as number,
     (pg_sequence_last_value(seqrelid) < ${IDS_PER_RANGE})::int as is_unshifted
     from pg_depend join pg_sequence on seqrelid = objid where classid = 'pg_class'::regclass and refobjsubid > 0)
   select attrelid, attname, owner::regclass::text, is_unshifted from pg_attribute join (
     select owner as holder, number, owner, is_unshifted from ids union
-    select conrelid, conkey[array_position(confkey, number::int2)], owner, is_unshifted from pg_constraint join ids on confrelid = owner
+    select conrelid, conkey[array_position(confkey, number::int2)], owner, is_unshifted \
+from pg_constraint join ids on confrelid = owner
   ) c on (attrelid, attnum) = (holder, number) order by 1, 2, 3`;
 
 export const POSTGRES_DIALECT: Dialect = {
@@ -35,7 +38,7 @@ export const POSTGRES_DIALECT: Dialect = {
       user: 'postgres',
       database,
       application_name: 'barksim',
-      // It must not hold up the clients, and the timeouts that they set do not apply to it.
+      // The monitor must not block clients, and their timeouts must not apply to it.
       default_transaction_read_only: 'on',
       default_transaction_isolation: 'repeatable read',
       lock_timeout: '1ms',
@@ -43,7 +46,7 @@ export const POSTGRES_DIALECT: Dialect = {
     }),
   ],
   encodeQuery: (sql) => encodeMessage('Q', `${sql}\0`),
-  // At SIGTERM, it would wait for its clients.
+  // On SIGTERM, PostgreSQL would wait for its clients to disconnect.
   stopSignal: 'SIGINT',
   waitsForClient: true,
   refusal: encodeMessage('E', 'SFATAL\0VFATAL\0C53300\0Msorry, too many clients already\0\0'),
@@ -52,7 +55,7 @@ export const POSTGRES_DIALECT: Dialect = {
   deadlockCode: '40P01',
   loginOptions: { '28000': 'user', '3D000': 'database' },
   causeOf({ code, position }) {
-    // An invalid literal has the same class, but also a position in the query.
+    // An invalid literal causes the same class of error, but that error includes a position in the query.
     if (DATA_ERROR.test(code) && position === undefined) return 'data';
     return UNDEFINED_OBJECT.includes(code) ? 'missing' : 'invalid';
   },
@@ -70,7 +73,10 @@ export const POSTGRES_DIALECT: Dialect = {
   shiftIds: shiftSequences,
 };
 
-/** Leaves the sequences that count down or have no room. The commit waits for no sync, so that it ends at once. */
+/**
+ * Moves each sequence to its own range, unless it counts down or would overflow. The commit is asynchronous, so it
+ * returns immediately.
+ */
 function shiftSequences(monitor: Asker, variant: IdVariant): void {
   monitor.ask(`set transaction read write; set local synchronous_commit = off;
     select setval(format('%I.%I', schemaname, sequencename), shifted::int8) from (

@@ -1,4 +1,4 @@
-/** Where PostgreSQL is installed, and the settings with which it runs. */
+/** How to find and launch PostgreSQL. */
 import { ContractError } from '@barksim/sim-core';
 import { refuseFixedSettings } from '../supervised/fixed-settings.ts';
 import type { Installation, Product } from '../supervised/installation.ts';
@@ -17,24 +17,24 @@ export const POSTGRES: Product = {
   readVersion: (output) => /PostgreSQL\) \d[\w.]*/.exec(output)?.[0].replace(')', ''),
 };
 
-/** The simulation depends on these. */
+/** Settings that users can't change, because the simulation depends on them. */
 const FIXED: Settings = {
   listen_addresses: '0.0.0.0',
   unix_socket_directories: '',
-  // A commit takes time in `fdatasync`. No sync reaches the real disk.
+  // Commits spend virtual time in `fdatasync`. Syncs never reach the real disk.
   fsync: 'on',
   wal_sync_method: 'fdatasync',
   recovery_init_sync_method: 'syncfs',
-  // The other kinds would outlast a crash.
+  // Other types of shared memory would survive a crash.
   dynamic_shared_memory_type: 'mmap',
   logging_collector: 'off',
   ssl: 'off',
 };
 
-/** They name real files, or are set elsewhere. */
+/** Settings that refer to real files or are set elsewhere. */
 const FORBIDDEN = ['port', 'data_directory', 'config_file', 'hba_file', 'ident_file', 'external_pid_file', 'io_method'];
 
-/** These make a boot fast, and keep the server quiet between queries. */
+/** Defaults that speed up startup and keep the server idle between queries. */
 const DEFAULTS: Settings = {
   shared_buffers: '16MB',
   max_wal_size: '1GB',
@@ -49,11 +49,11 @@ const DEFAULTS: Settings = {
   log_timezone: 'UTC',
 };
 
-/** Ends the sessions of a client that has lost its power. Managed databases take minutes, and Linux two hours. */
+/** TCP keepalive ends the sessions of clients that lost power. Managed databases typically wait minutes. */
 const DEFAULT_KEEP_ALIVE_SECONDS = 10;
-const KEEP_ALIVE_OF_LINUX_SECONDS = 7_200;
+const LINUX_KEEP_ALIVE_SECONDS = 7_200;
 
-/** Throws ContractError if the user may not change one of the settings. */
+/** Throws ContractError if the user tries to change a fixed setting. */
 export function checkSettings(settings: Settings = {}): void {
   refuseFixedSettings(settings, [...Object.keys(FIXED), ...FORBIDDEN]);
   if (!Number.isInteger(settings['tcp_keepalives_idle'] ?? 0))
@@ -61,13 +61,19 @@ export function checkSettings(settings: Settings = {}): void {
 }
 
 export function keepAliveMillisOf(settings: Settings = {}): number {
-  return 1_000 * (Number(settings['tcp_keepalives_idle'] ?? DEFAULT_KEEP_ALIVE_SECONDS) || KEEP_ALIVE_OF_LINUX_SECONDS);
+  return 1_000 * (Number(settings['tcp_keepalives_idle'] ?? DEFAULT_KEEP_ALIVE_SECONDS) || LINUX_KEEP_ALIVE_SECONDS);
 }
 
 export function launchOf(installation: Installation, { settings, port = 5432 }: PostgresOptions = {}): Launch {
-  // Only the first primary of a run waits for standbys. A migration has none.
-  const { synchronous_standby_names: _awaited, ...ofAll } = settings ?? {};
-  const all = { ...DEFAULTS, ...ofAll, ...FIXED, port, ...(installation.major >= 18 && { io_method: 'sync' }) };
+  // Only a run's initial primary waits for standbys. There are no standbys during a migration.
+  const { synchronous_standby_names: _awaited, ...sharedSettings } = settings ?? {};
+  const all = {
+    ...DEFAULTS,
+    ...sharedSettings,
+    ...FIXED,
+    port,
+    ...(installation.major >= 18 && { io_method: 'sync' }),
+  };
   const args = Object.entries(all).map(([name, value]) => `--${name}=${value}`);
   return { installation, args: ['-D', '.', ...args], port };
 }

@@ -1,4 +1,4 @@
-/** The program that builds an image of PostgreSQL. */
+/** The entry point for building a PostgreSQL image. */
 import { buildImage } from '../images/migration.ts';
 import { POSTGRES_MIGRATION } from './migration-protocol.ts';
 

@@ -1,4 +1,4 @@
-/** Follows the statements of a migration command, to explain why it has failed. */
+/** Tracks a migration's PostgreSQL statements in order to explain failures. */
 import type { SqlError } from '@barksim/wire';
 import type { MigrationProtocol } from '../images/migration-protocol.ts';
 import { offerLiveTls } from '../live/live-tls.ts';
@@ -13,8 +13,7 @@ export const POSTGRES_MIGRATION: MigrationProtocol = {
 
 function adviseOn({ message }: SqlError): string | undefined {
   if (/^role .* does not exist/.test(message))
-    return ' A dump needs no roles with `pg_dump --no-owner --no-privileges`.';
-  if (message.startsWith('unrecognized configuration'))
-    return ' It may be for a newer server: set the option `version`.';
+    return ' To create a dump without roles, use `pg_dump --no-owner --no-privileges`.';
+  if (message.startsWith('unrecognized configuration')) return ' It may need a newer server: set the `version` option.';
   return undefined;
 }

@@ -1,20 +1,21 @@
-/** The options of `postgresServer`. */
+/** Options for `postgresServer`. */
 import { ContractError } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
 import { SQL_OPTIONS, type SqlOptions } from '../images/database-options.ts';
 
 /** Paths are relative to the nearest directory with a `package.json` above the file that calls `postgresServer`. */
 export interface PostgresOptions extends SqlOptions {
-  /** A superuser besides `postgres`. Any password works. */
+  /** A superuser to create in addition to `postgres`. Any password works. */
   readonly user?: string;
-  /** The database that gets the schema and the checks. Default: `postgres`. */
+  /** The database in which migrations and checks run. Default: `postgres`. */
   readonly database?: string;
-  /** A schema to create in `database`, as its `search_path`. Prisma has it in its URL. Default: `public`. */
+  /** A schema to create in `database` and use as its `search_path`, like `?schema=` in Prisma. Default: `public`. */
   readonly schema?: string;
-  /** Settings of `postgresql.conf`, such as `{ max_connections: 20 }`. */
+  /** `postgresql.conf` settings, such as `{ max_connections: 20 }`. */
   readonly settings?: Readonly<Record<string, string | number | boolean>>;
   /**
-   * Accepts TLS from Node.js processes, as for `sslmode=require`. Linux programs must not ask for it. Default: false.
+   * Accepts TLS connections from Node.js processes, for example with `sslmode=require`. Linux programs must still
+   * connect without TLS. Default: false.
    */
   readonly tls?: boolean;
   /** Makes the first node of the group a primary, and the others its hot standbys. Default: false. */

@@ -13,10 +13,11 @@ import { describeReplicatedPostgres, REPLICATED_POSTGRES, ReplicatedPostgresProt
 import { describePostgres } from './setup.ts';
 
 /**
- * The real PostgreSQL 15 to 18, on virtual time. Port 5432. The user `postgres` connects without a password. It must be
- * installed, and runs only on Linux. A crash loses its unsynced writes, and it recovers from its log.
+ * Runs a real PostgreSQL server (15 to 18) on virtual time, on port 5432 by default. The `postgres` user can connect
+ * without a password. After a crash, the server loses its unsynced writes and recovers from its write-ahead log.
+ * Requires Linux with PostgreSQL installed.
  *
- * Throws ScenarioError if an option is invalid. A missing server or a failing migration is an error of the first run.
+ * Throws ScenarioError if an option is invalid. A missing server or a failing migration is reported on the first run.
  *
  * @example
  * import { postgresServer } from 'barksim/servers';
@@ -27,7 +28,8 @@ import { describePostgres } from './setup.ts';
  * });
  */
 export function postgresServer(options: PostgresOptions = {}): NodeProcess {
-  const [base, locate] = [baseDirectoryOf(postgresServer), rememberCaller(postgresServer)];
+  const base = baseDirectoryOf(postgresServer);
+  const locate = rememberCaller(postgresServer);
   checkArguments(locate, () => {
     checkPostgresOptions(options);
     checkInstallationOptions(POSTGRES, options);

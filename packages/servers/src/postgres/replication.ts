@@ -1,4 +1,4 @@
-/** A group of PostgreSQL servers as a primary and its hot standbys. All start from the same image, so none needs a backup. */
+/** Runs a PostgreSQL group as a primary with hot standbys. They share an image, so no base backup is needed. */
 import { digestOf } from '@barksim/processes';
 import {
   isLostMember,
@@ -18,17 +18,20 @@ import { SqlProtocol, type SqlServer } from '../sessions/sql/sql-protocol.ts';
 import type { PostgresOptions } from './options.ts';
 import { describePostgres } from './setup.ts';
 
-/** Unlike arguments, the settings of a file give way to `alter system`. */
+/** We use a config file because `alter system` can't override command-line arguments. */
 const CONFIG = 'replication.conf';
-/** The log that a standby streams has no statements to tell or to judge. */
-const OF_STANDBY: Session = {};
-/** A promotion may end after the statement that has asked for it. */
+/** Replication connections aren't tracked, since they carry no statements to report or check. */
+const REPLICATION_SESSION: Session = {};
+/** How often a standby's role is polled. A promotion may finish after the statement that requested it. */
 const ROLE_INTERVAL: Micros = SECOND;
-/** A watchdog of the user that is faster than this decides by itself. */
+/** How long barksim waits before promoting a standby, so that the user's own watchdog can act first. */
 const PROMOTION_DELAY: Micros = 5 * SECOND;
 const LOG_POSITION = "select greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0'";
 
-/** The first node is the primary. Only it waits for `synchronous_standby_names`: a promoted standby may be alone. */
+/**
+ * Makes the first node the primary. Only that node uses `synchronous_standby_names`, because a promoted standby may
+ * have no standbys of its own.
+ */
 export function describeReplicatedPostgres(options: PostgresOptions, base: string): ServerSetup {
   const awaited = options.settings?.['synchronous_standby_names'] ?? '';
   const setup = describePostgres(options, base);
@@ -42,7 +45,7 @@ export function describeReplicatedPostgres(options: PostgresOptions, base: strin
 function launchOfNode({ name, index, peers }: ServerPlace, port: number, awaited: string): NodeLaunch {
   const settings = {
     include: 'postgresql.conf',
-    // `synchronous_standby_names` knows a standby by this name.
+    // `synchronous_standby_names` identifies a standby by this name.
     cluster_name: name,
     wal_keep_size: '1GB',
     wal_retrieve_retry_interval: '1s',
@@ -59,7 +62,7 @@ function conninfoOf(primary: string, port: number): string {
   return `host=${primary} port=${port} user=postgres sslmode=disable gssencmode=disable`;
 }
 
-/** No other node takes over the clients of a standby, and commits may wait for it. */
+/** Only the primary may be lost. Nothing would take over a standby's clients, and commits may depend on it. */
 export const REPLICATED_POSTGRES: ReplicatedProgram = {
   listReplaceable: (group, { roster }) => (roster.groups[group]!.length > 1 ? [roster.groups[group]![0]!] : []),
 };
@@ -70,11 +73,11 @@ export class ReplicatedPostgresProtocol extends SqlProtocol {
   readonly #link: ServerLink;
   readonly #port: number;
   #nextRoleMicros: Micros = 0;
-  /** The node whose log a standby streams. */
+  /** The node that this standby replicates from. */
   #followed: string;
-  /** When a standby has noticed that no primary is left. */
+  /** When this standby noticed that there is no primary left. */
   #orphanedMicros: Micros | undefined = undefined;
-  /** The bytes of the log that such a standby has. */
+  /** The standby's WAL position in bytes. It is only tracked during a failover. */
   #logPosition = -1;
 
   constructor(server: SqlServer, link: ServerLink, host: DeviceHost, previous: Protocol | undefined) {
@@ -91,18 +94,18 @@ export class ReplicatedPostgresProtocol extends SqlProtocol {
     return this.#host.place.index > 0 && !this.watch.isPromoted;
   }
 
-  /** An idle standby wakes ten times a second, which would use up the work of a long wait. */
+  /** Without slack, an idle standby wakes ten times a second, which would exhaust the work budget in a long wait. */
   get timerSlackMicros(): Micros {
     return this.#isStandby && !this.watch.isServing ? ROLE_INTERVAL : 0;
   }
 
-  /** A commit of the primary may wait for the sync of a standby. */
+  /** A standby always counts as serving, because commits on the primary may be waiting for its syncs. */
   override isServing(): boolean {
     return this.#isStandby || super.isServing();
   }
 
   override openSession(client: string): Session {
-    return this.#host.place.peers.includes(client) ? OF_STANDBY : super.openSession(client);
+    return this.#host.place.peers.includes(client) ? REPLICATION_SESSION : super.openSession(client);
   }
 
   override afterInput(isTick: boolean): Micros | undefined {
@@ -114,12 +117,12 @@ export class ReplicatedPostgresProtocol extends SqlProtocol {
     return Math.min(wakeMicros ?? Infinity, this.#nextRoleMicros);
   }
 
-  /** Whether this is the standby of a lost member. */
+  /** Whether this is a standby whose primary is permanently lost. */
   isFailingOver(): boolean {
     return this.#isStandby && isLostMember(this.#host.stateOf(this.#followed));
   }
 
-  /** A snapshot joins the rows of a group, and would have each one several times. */
+  /** Standbys report no tables, because a snapshot merges the whole group's rows and would contain duplicates. */
   override readTables(variant: IdVariant): Tables | string {
     return this.#isStandby ? {} : super.readTables(variant);
   }
@@ -132,7 +135,7 @@ export class ReplicatedPostgresProtocol extends SqlProtocol {
     this.#host.probe.note('is now a primary');
   }
 
-  /** Does the work of a manager such as Patroni: the standby with the longest log takes over, and the others follow it. */
+  /** Acts like Patroni: the standby with the longest log takes over, and the others follow it. */
   #failOver(): void {
     const members = this.#listRemaining();
     const primary = members.find((each) => !each.#isStandby);
@@ -150,7 +153,8 @@ export class ReplicatedPostgresProtocol extends SqlProtocol {
       this.#monitor.ask(sql, (isDone) => this.#link.runUntil(isDone, ROLE_INTERVAL)) !== undefined;
     const change = `alter system set primary_conninfo = '${conninfoOf(primary, this.#port)}'`;
     if (!run(change) || !run('select pg_reload_conf()')) return;
-    [this.#followed, this.#orphanedMicros] = [primary, undefined];
+    this.#followed = primary;
+    this.#orphanedMicros = undefined;
     this.#host.probe.note(`is now a standby of ${primary}`);
   }
 

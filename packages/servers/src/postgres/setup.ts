@@ -1,4 +1,4 @@
-/** Builds the image of a PostgreSQL server: `initdb`, then the user's migration and SQL files. */
+/** Builds a PostgreSQL image by running `initdb`, then the user's migration and SQL files. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { encodeLogin, encodeMessage } from '@barksim/wire/postgres';
@@ -20,7 +20,7 @@ const INITDB_OPTIONS = [
   '--encoding=UTF8',
   '--no-locale',
   '--no-sync',
-  // Each run restores the first segment of the log, so it is small.
+  // Keep WAL segments small, because every run restores the first one.
   '--wal-segsize=1',
 ];
 const TRUST_ALL_NODES = 'host all all all trust\nhost replication all all trust\n';
@@ -29,7 +29,7 @@ const SELF_TEST =
   encodeMessage('Q', 'select now(), random(), gen_random_uuid(), pg_backend_pid(), pg_sleep(20)\0') +
   encodeMessage('Q', "select 'aw' || 'ake', clock_timestamp()\0");
 
-/** `base` is the directory that the paths of the options are relative to. */
+/** Returns the server's setup. Paths in the options are relative to `base`. */
 export function describePostgres(options: PostgresOptions, base: string): ServerSetup {
   const sqlFiles = listSqlAroundCommand(base, options);
   const recipe: ImageRecipe = {
@@ -56,7 +56,7 @@ function variablesOf({ user = 'postgres', database = 'postgres' }: PostgresOptio
     PGDATABASE: database,
     // Some clients require TLS by default.
     PGSSLMODE: 'disable',
-    // For those that ask for it anyway. No real host is in reach.
+    // Some clients use TLS anyway. This is safe because they can't reach any real host.
     NODE_TLS_REJECT_UNAUTHORIZED: '0',
     PGCLIENTENCODING: 'UTF8',
   };
@@ -95,21 +95,20 @@ function listSteps(
       : { name: file, args: [...psql, '--file', '-'], input };
   };
   const [before, after] = sqlFiles;
+  const setup: MigrationStep[] = [];
+  if (user !== 'postgres') setup.push(asAdministrator(`create user ${quoteName(user)} superuser`));
+  if (database !== 'postgres')
+    setup.push(asAdministrator(`create database ${quoteName(database)} owner ${quoteName(user)}`));
+  if (schema !== undefined) {
+    setup.push(asAdministrator(`create schema if not exists ${quoteName(schema)}`, database));
+    setup.push(asAdministrator(`alter database ${quoteName(database)} set search_path = ${quoteName(schema)}`));
+  }
   return [
-    ...(user === 'postgres' ? [] : [asAdministrator(`create user ${quoteName(user)} superuser`)]),
-    ...(database === 'postgres'
-      ? []
-      : [asAdministrator(`create database ${quoteName(database)} owner ${quoteName(user)}`)]),
-    ...(schema === undefined
-      ? []
-      : [
-          asAdministrator(`create schema if not exists ${quoteName(schema)}`, database),
-          asAdministrator(`alter database ${quoteName(database)} set search_path = ${quoteName(schema)}`),
-        ]),
+    ...setup,
     ...before.map(stepOf),
     ...migration,
     ...after.map(stepOf),
-    // The log that `initdb` writes depends on the locales of the machine. Runs must not.
+    // Start a new WAL segment, because what `initdb` wrote depends on the machine's locales.
     asAdministrator('select pg_switch_wal()'),
   ];
 }

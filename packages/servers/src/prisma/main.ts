@@ -1,8 +1,8 @@
-/** The program that prints the SQL for a schema of Prisma. Its arguments are the module of the engine, and the files. */
+/** Prints the SQL for a Prisma schema. The arguments are the engine module, followed by the schema files. */
 import fs from 'node:fs';
 import { pathToFileURL } from 'node:url';
 
-/** Only the types of the DOM have it. */
+/** TypeScript only declares this global in its DOM types. */
 declare const WebAssembly: any;
 
 async function startEngine(file: string): Promise<any> {
@@ -11,7 +11,7 @@ async function startEngine(file: string): Promise<any> {
   const { exports } = new WebAssembly.Instance(module, { './schema_engine_bg.js': bindings });
   bindings['__wbg_set_wasm'](exports);
   exports['__wbindgen_start']?.();
-  // The engine demands a database, but compares two schemas without it, in their own dialect.
+  // The engine requires a database adapter, but never uses it to diff schemas. The dialect comes from the schema.
   const names = { provider: 'sqlite', adapterName: 'barksim' };
   const methods = ['queryRaw', 'executeRaw', 'executeScript', 'startTransaction', 'dispose'];
   const database = {

@@ -1,18 +1,18 @@
 /** How the servers can fail, beyond what happens to their node and network. */
 
-/** For each failure, how often it occurs: 0 for never, 1 for always. The seed of the run decides when. */
+/** The probability of each failure, from 0 (never) to 1 (always). The run's seed decides when they occur. */
 export interface ServerFailures {
-  /** Share of the connections that the server resets at once. It then refuses connections for one second. */
+  /** The fraction of connections that the server resets immediately. It then refuses connections for one second. */
   readonly refuse?: number;
-  /** Share of the replies from which on a connection gets nothing more, although it stays open. */
+  /** The fraction of replies that stall. The connection stays open, but the server sends nothing more on it. */
   readonly stall?: number;
-  /** Share of the replies that are up to two seconds late. */
+  /** The fraction of replies that are delayed by up to two seconds. */
   readonly delay?: number;
-  /** Share of the replies of which the server sends only a part. It then closes the connection. */
+  /** The fraction of replies that are cut short. The server then closes the connection. */
   readonly truncate?: number;
 }
 
-/** Draws whether a failure occurs. */
+/** Randomly decides whether a failure occurs. */
 export function occurs(share = 0): boolean {
   return share > 0 && Math.random() < share;
 }

@@ -1,4 +1,4 @@
-/** Accepts connections, and plants the failures that all servers have in common. */
+/** Accepts connections and injects the failures that all servers support. */
 import net from 'node:net';
 import { occurs, type ServerFailures } from './failures.ts';
 import { offerTls } from './postgres-tls.ts';
@@ -15,16 +15,16 @@ export interface PortOptions {
 export interface ListenOptions extends PortOptions {
   /** The idle time after which TCP probes a client. Default: never. */
   readonly keepAliveMillis?: number;
-  /** Whether the server can still reply after its peer has ended its output. Default: the connection then closes. */
+  /** Whether the server can still reply after its peer half-closes the connection. Default: false. */
   readonly allowHalfOpen?: boolean;
-  /** Whether a client can ask for TLS as those of PostgreSQL do. */
+  /** Whether clients can upgrade to TLS with PostgreSQL's SSLRequest message. */
   readonly offersTls?: boolean | undefined;
 }
 
 /** Handles the bytes of one connection. */
 export interface Session {
   onInput(bytes: Buffer): void;
-  /** These two are called only with `allowHalfOpen`. */
+  /** `onEnd` and `onReset` are only called if `allowHalfOpen` is set. */
   onEnd?(): void;
   onReset?(): void;
   onClose?(): void;
@@ -35,7 +35,7 @@ export class Connection {
   readonly #socket: net.Socket;
   readonly #failures: ServerFailures;
   #isStalled = false;
-  /** Replies wait behind a late one. */
+  /** A delayed reply, followed by the replies queued behind it. */
   readonly #waiting: Buffer[] = [];
 
   constructor(socket: net.Socket, failures: ServerFailures) {
@@ -43,7 +43,7 @@ export class Connection {
     this.#failures = failures;
   }
 
-  /** The other end, with its address in IPv4. */
+  /** The peer's IPv4 address and port. */
   get peer(): { readonly address: string; readonly port: number } {
     const { remoteAddress = '0.0.0.0', remotePort = 0 } = this.#socket;
     return { address: remoteAddress.replace('::ffff:', ''), port: remotePort };
@@ -67,13 +67,13 @@ export class Connection {
     }
   }
 
-  /** Closes the connection after the replies that were sent. */
+  /** Closes the connection after flushing the replies already written. */
   close(): void {
     if (this.#socket.connecting) this.#socket.destroy();
     else this.#socket.end();
   }
 
-  /** Tells a peer that still sends that `close` has ended both directions. */
+  /** Resets a closed connection, so that a peer that keeps sending learns that both directions are closed. */
   reset(): void {
     const socket = this.#socket;
     if (socket.allowHalfOpen && socket.writableFinished) socket.resetAndDestroy();
@@ -103,10 +103,10 @@ export function listen(
   return server.listen(port);
 }
 
-/** Passes the bytes and the end of a connection to its session. */
+/** Forwards a socket's events to its session. */
 export function feedSession(socket: net.Socket, session: Session): void {
   socket.on('data', (bytes: Buffer) => session.onInput(bytes));
-  // A client that resets its connection is gone like one that closes it.
+  // Errors need no handling, because a 'close' event always follows.
   socket.on('error', () => {});
   if (socket.allowHalfOpen) socket.on('end', () => session.onEnd?.()).on('error', () => session.onReset?.());
   socket.on('close', () => session.onClose?.());

@@ -1,11 +1,11 @@
-/** Ends the TLS of a client in front of PostgreSQL, so that barksim can read its statements. Also runs in a simulation. */
+/** Terminates TLS in front of PostgreSQL so that barksim can read statements. Also used inside simulations. */
 import type net from 'node:net';
 import type { SecureContext } from 'node:tls';
 
-/** The message SSLRequest. No other first message of a client is shorter. */
+/** The SSLRequest message, which is the shortest message that a client can start with. */
 const TLS_REQUEST = Buffer.from('0000000804d2162f', 'hex');
 
-/** Calls `serve` once the client has sent its first bytes, with a socket that has the plain ones. */
+/** Waits for the client's first bytes, then calls `serve` with a plaintext socket. */
 export function offerTls(client: net.Socket, serve: (plain: net.Socket) => void, secureContext?: SecureContext): void {
   let start = Buffer.alloc(0);
   const onData = (bytes: Buffer): void => {
@@ -17,7 +17,7 @@ export function offerTls(client: net.Socket, serve: (plain: net.Socket) => void,
       return client.unshift(start);
     }
     client.write('S');
-    // Most servers have no use for this module, and each boot would load it.
+    // Load the module lazily, because most servers don't need it and it would slow down every boot.
     const { TLSSocket } = process.getBuiltinModule('node:tls');
     serve(new TLSSocket(client, { isServer: true, secureContext }));
   };

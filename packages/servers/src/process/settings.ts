@@ -1,4 +1,4 @@
-/** Settings of a server that runs as a simulated process. They are in an environment variable. */
+/** The environment variable that passes settings to a server's simulated process. */
 export const SETTINGS_VARIABLE = 'BARKSIM_SERVER';
 
 export function readSettings<Settings>(): Settings {

@@ -1,4 +1,4 @@
-/** Where Redis is installed, and the arguments with which it runs. */
+/** How to find and launch Redis. */
 import path from 'node:path';
 import { digestOf } from '@barksim/processes';
 import { cached } from '../supervised/cache.ts';
@@ -18,13 +18,13 @@ export const REDIS: Product = {
   readVersion: (output) => /\w+ server v=\d[\w.]*/.exec(output)?.[0].replace('server v=', ''),
 };
 
-/** On arm64, Redis looks for a bug of old kernels in `/proc/self/smaps`, and exits if it cannot. */
+/** On arm64, Redis reads `/proc/self/smaps` to check for an old kernel bug, and exits if it can't. */
 const WITHOUT_KERNEL_TEST = ['--ignore-warnings', 'ARM64-COW-BUG'];
 const EMPTY: Image = new Map();
 const SELF_TEST =
   'TIME\r\nSADD set a b c d e f g h\r\nSPOP set 4\r\nSET key 1 EX 25\r\nBLPOP none 20\r\nPTTL key\r\nECHO awake\r\n';
 
-/** `base` is the directory of a relative `binary`. */
+/** Returns the server's setup. A relative `binary` is resolved against `base`. */
 export function describeRedis(
   choice: InstallationOptions,
   base: string,
@@ -40,7 +40,7 @@ export function describeRedis(
         ...(binary && { binary: path.resolve(base, binary) }),
       });
       const basic = ['--port', String(port), '--bind', '0.0.0.0', '--protected-mode', 'no', ...WITHOUT_KERNEL_TEST];
-      // The file says that this program has passed the test.
+      // The cache entry only records that this binary passed the self-test.
       cached(nameOfImage('redis', installation), () => {
         runSelfTest({ installation, args: basic, port }, EMPTY, SELF_TEST);
         return packImage(EMPTY);

@@ -6,9 +6,7 @@ import type { Protocol } from '../relay/protocol.ts';
 import type { ServerLink } from '../supervised/server-link.ts';
 import { tablesOfKeys } from './tables.ts';
 
-/**
- * Returns a Lua script that lists `{ database, key, type, contents }` for the keys with an expiry, or those without.
- */
+/** Returns a Lua script that lists `{ database, key, type, contents }` for either expiring or persistent keys. */
 const scriptForKeys = (isExpiring: boolean): string =>
   `
   local reads = { string = { 'MGET' }, list = { 'LRANGE', 0, -1 }, set = { 'SMEMBERS' }, hash = { 'HGETALL' },

@@ -14,11 +14,11 @@ import { createProtocol } from './redis-protocol.ts';
 import { followRole, withReplicas, type WatchedRedis } from './replication.ts';
 
 export interface RedisOptions extends Partial<PortOptions>, InstallationOptions {
-  /** When writes are durable: before the reply, at most a second later, or not at all. Default: `always`. */
+  /** When writes become durable: before the reply, at most a second later, or not at all. Default: `always`. */
   readonly persistence?: 'always' | 'everysec' | 'never';
   /** Makes the first node of the group a primary, and the others its replicas. Default: false. */
   readonly replication?: boolean;
-  /** Settings of `redis.conf`, such as `{ 'min-replicas-to-write': 1 }`. */
+  /** `redis.conf` settings, such as `{ 'min-replicas-to-write': 1 }`. */
   readonly settings?: Readonly<Record<string, string | number | boolean>>;
 }
 
@@ -34,12 +34,12 @@ const OPTIONS = s.object<RedisOptions>({
 });
 
 const FIXED_SETTINGS = ['port', 'bind', 'dir', 'daemonize', 'requirepass', 'appendonly', 'appendfsync', 'replicaof'];
-/** The default of `tcp-keepalive`. */
+/** Redis's default for `tcp-keepalive`. */
 const KEEP_ALIVE_MILLIS = 300_000;
 
 /**
- * The real Redis 7 or 8, on virtual time. Port 6379. It accepts any user and password. It must be installed, and runs
- * only on Linux. By default, a crash loses nothing that the server has confirmed.
+ * Runs a real Redis 7 or 8 server on virtual time, on port 6379 by default. It accepts any user and password. With the
+ * default `persistence`, acknowledged writes survive a crash. Requires Linux with Redis installed.
  *
  * @example
  * import { redisServer } from 'barksim/servers';
@@ -65,7 +65,7 @@ export function redisServer(options: RedisOptions = {}): NodeProcess {
 function describeForSentinels({ settings = {} }: RedisOptions): WatchedRedis {
   const isPromotable = Number(settings['replica-priority'] ?? settings['slave-priority'] ?? 1) > 0;
   const awaited = Number(settings['min-replicas-to-write'] ?? settings['min-slaves-to-write'] ?? 0);
-  return { leastToFailOver: isPromotable ? awaited + 2 : Infinity };
+  return { minSizeForFailover: isPromotable ? awaited + 2 : Infinity };
 }
 
 function checkOptions(options: RedisOptions): void {

@@ -1,4 +1,4 @@
-/** A group of real Redis servers as a primary and its replicas. */
+/** Runs a Redis group as a primary with replicas. */
 import { digestOf } from '@barksim/processes';
 import { type DeviceHost } from '@barksim/services/internal';
 import { ValueSplitter } from '@barksim/wire';
@@ -6,9 +6,9 @@ import type { ServerPlace, ServerSetup } from '../supervised/launch.ts';
 import type { Protocol } from '../relay/protocol.ts';
 import type { ServerLink } from '../supervised/server-link.ts';
 
-/** A server writes its role into this file, and so keeps it through a crash. */
+/** Redis saves its role in this file, so the role survives a crash. */
 const CONFIG = 'redis.conf';
-/** Sentinels use these commands too. */
+/** Matches the commands that change a server's role, which Sentinels use too. */
 const CHANGES_ROLE = /slaveof|replicaof/i;
 
 export interface ReplicatedProtocol extends Protocol {
@@ -16,10 +16,10 @@ export interface ReplicatedProtocol extends Protocol {
   isReplica(): boolean;
 }
 
-/** A group of Redis servers, as far as its Sentinels depend on it. */
+/** Information about a Redis group that its Sentinels need. */
 export interface WatchedRedis {
-  /** The least size of the group with which a replica takes over from a lost primary, and accepts writes. */
-  readonly leastToFailOver: number;
+  /** The minimum group size at which a replica can take over from a lost primary and accept writes. */
+  readonly minSizeForFailover: number;
 }
 
 interface Role {
@@ -28,7 +28,7 @@ interface Role {
   readonly isInSync: boolean;
 }
 
-/** Gives each node a file with these lines. Redis needs its name as the first argument. */
+/** Gives each node a config file with the given lines. Redis requires the file name as its first argument. */
 export function withConfigFile(setup: ServerSetup, listLines: (place: ServerPlace) => readonly string[]): ServerSetup {
   return {
     digest: digestOf(setup.digest, CONFIG),
@@ -40,7 +40,7 @@ export function withConfigFile(setup: ServerSetup, listLines: (place: ServerPlac
   };
 }
 
-/** The first node is the primary. */
+/** Makes the first node the primary and the others its replicas. */
 export function withReplicas(setup: ServerSetup, port: number): ServerSetup {
   return withConfigFile(setup, ({ index, peers, addresses }) => [
     // By default, the primary waits five seconds for further replicas.
@@ -49,7 +49,7 @@ export function withReplicas(setup: ServerSetup, port: number): ServerSetup {
   ]);
 }
 
-/** Tells when the server gets another role. Before any fault, a replica is ready once it has the data of its primary. */
+/** Reports role changes. Until the first fault, a replica only counts as ready once it has synced with its primary. */
 export function followRole(protocol: Protocol, link: ServerLink, host: DeviceHost, port: number): ReplicatedProtocol {
   let role: Role | undefined;
   let mayHaveChanged = false;
@@ -68,16 +68,17 @@ export function followRole(protocol: Protocol, link: ServerLink, host: DeviceHos
     afterInput() {
       const current = mayHaveChanged ? askRole(link, host) : undefined;
       if (current === undefined) return undefined;
-      if (current.primary !== role?.primary) tellRole(host, current);
-      [role, mayHaveChanged] = [current, false];
+      if (current.primary !== role?.primary) reportRole(host, current);
+      role = current;
+      mayHaveChanged = false;
       return undefined;
     },
-    // A snapshot joins the rows of a group, and would have each one several times.
+    // Replicas report no tables, because a snapshot merges the whole group's rows and would contain duplicates.
     readTables: (variant) => (role?.primary === undefined ? protocol.readTables!(variant) : {}),
   };
 }
 
-/** Returns undefined while the server is busy. */
+/** Returns the server's role, or undefined if the server is busy. */
 function askRole(link: ServerLink, host: DeviceHost): Role | undefined {
   let reply = '';
   const connection = link.connect({ onData: (bytes) => void (reply += bytes), onClose() {} });
@@ -88,7 +89,7 @@ function askRole(link: ServerLink, host: DeviceHost): Role | undefined {
   return { primary: host.nameOf(address!) ?? address, isInSync: state === 'connected' };
 }
 
-function tellRole({ probe }: DeviceHost, { primary }: Role): void {
+function reportRole({ probe }: DeviceHost, { primary }: Role): void {
   if (primary === undefined) probe.sometimes('database/promotion');
   probe.note(
     primary === undefined ? 'is now a primary' : `is now a replica of ${primary}, whose data replaces its own`,

@@ -14,11 +14,11 @@ import { withConfigFile, type ReplicatedProtocol, type WatchedRedis } from './re
 export interface SentinelOptions extends InstallationOptions {
   /** The port on which the Sentinels listen. Default: 26379. */
   readonly port?: number;
-  /** The name by which clients ask for the primary. Default: `mymaster`. */
+  /** The name that clients use to look up the primary. Default: `mymaster`. */
   readonly name?: string;
   /**
-   * As for `SENTINEL SET`. Default: `down-after-milliseconds` 1500, `failover-timeout` 3000, and a majority as
-   * `quorum`.
+   * `SENTINEL SET` options. By default, `down-after-milliseconds` is 1500, `failover-timeout` is 3000, and `quorum` is
+   * a majority.
    */
   readonly settings?: Readonly<Record<string, string | number>>;
 }
@@ -37,14 +37,14 @@ const OPTIONS = s.object<SentinelOptions>({
   binary: s.nonBlank('a path'),
 });
 
-/** Redis has 30 seconds and three minutes, which most runs would not reach. */
+/** Redis defaults to 30 seconds and three minutes, which is longer than most runs. */
 const DEFAULT_SETTINGS = { 'down-after-milliseconds': 1_500, 'failover-timeout': 3_000 };
-/** The final check waits two minutes for a failover. */
+/** Failure detection must be at least this fast, because the final check only waits two minutes for a failover. */
 const MAX_DOWN_MILLIS = 60_000;
 
 /**
- * The real Redis Sentinel. It watches the group `target`, such as `'redis'` or `'redis:6380'`, and promotes a replica
- * when the primary fails. Port 26379. Redis must be installed, and runs only on Linux.
+ * Runs a real Redis Sentinel, on port 26379 by default. It monitors the `target` group, such as `'redis'` or
+ * `'redis:6380'`, and promotes a replica when the primary fails. Requires Linux with Redis installed.
  *
  * @example
  * import { redisSentinel, redisServer } from 'barksim/servers';
@@ -52,7 +52,8 @@ const MAX_DOWN_MILLIS = 60_000;
  * const nodes = { redis: [2, redisServer({ replication: true })], sentinel: [3, redisSentinel('redis')] };
  */
 export function redisSentinel(target: string, options: SentinelOptions = {}): NodeProcess {
-  const [base, locate] = [baseDirectoryOf(redisSentinel), rememberCaller(redisSentinel)];
+  const base = baseDirectoryOf(redisSentinel);
+  const locate = rememberCaller(redisSentinel);
   const watched = checkArguments(locate, () => {
     s.checkOptions(options, OPTIONS, 'redisSentinel()');
     checkInstallationOptions(REDIS, options);
@@ -84,16 +85,17 @@ export function redisSentinel(target: string, options: SentinelOptions = {}): No
   return Object.assign(server, describeReplacements(watched, options));
 }
 
-/** The Sentinels replace the primary. No other node takes over the clients of a replica. */
+/** Allows the primary or a Sentinel to be lost, but not a replica, because nothing would take over its clients. */
 function describeReplacements(target: Target, { settings }: SentinelOptions): ReplicatedProgram {
   const { quorum = 1, 'down-after-milliseconds': downMillis = 0 } = settings ?? {};
   return {
     listReplaceable(group, { roster, programs }) {
-      const [sentinels, servers = []] = [roster.groups[group]!, roster.groups[target.group]];
-      const { leastToFailOver = Infinity } = (programs[target.group] ?? {}) as Partial<WatchedRedis>;
+      const sentinels = roster.groups[group]!;
+      const servers = roster.groups[target.group] ?? [];
+      const { minSizeForFailover = Infinity } = (programs[target.group] ?? {}) as Partial<WatchedRedis>;
       const canAgree = Number(quorum) <= sentinels.length && Number(downMillis) <= MAX_DOWN_MILLIS;
       return [
-        ...(canAgree && servers.length >= leastToFailOver ? [servers[0]!] : []),
+        ...(canAgree && servers.length >= minSizeForFailover ? [servers[0]!] : []),
         ...(sentinels.length > 2 ? sentinels : []),
       ];
     },
@@ -103,10 +105,10 @@ function describeReplacements(target: Target, { settings }: SentinelOptions): Re
 function parseTarget(target: string): Target {
   const [, group, port = '6379'] = (typeof target === 'string' && /^([^:/]+)(?::(\d+))?$/.exec(target)) || [];
   if (group !== undefined) return { group, port: Number(port) };
-  throw new ContractError("invalid target of redisSentinel(): expected the name of a group, such as 'redis'");
+  throw new ContractError("invalid target for redisSentinel(): expected the name of a group, such as 'redis'");
 }
 
-/** The Sentinels know all nodes from the start, as after a restart. To discover them would take ten seconds. */
+/** Returns a Sentinel's config lines. They list all nodes up front, because discovery would take ten seconds. */
 function listConfig(
   { index, peers, hosts, addresses }: ServerPlace,
   target: Target,
@@ -129,17 +131,17 @@ function idOf(index: number): string {
   return String(index + 1).padStart(40, '0');
 }
 
-/** A program knows only the names of other groups. Their kind shows once all nodes have booted. */
+/** Whether the target isn't a replicated Redis group. This can only be checked after all nodes have booted. */
 function isWrongTarget(host: DeviceHost, target: Target): boolean {
   return host.probe.isUndisturbed() && protocolOf(listStates(host, target)[0]!)?.replicationPort !== target.port;
 }
 
-/** A Sentinel has the field `failover-state` from its candidacy on. */
+/** Whether this Sentinel is running a failover. It reports `failover-state` as soon as it becomes a candidate. */
 function leadsFailover(link: ServerLink): boolean {
   return query(link, 'SENTINEL MASTERS\r\nQUIT').some((line) => line.includes('failover-state'));
 }
 
-/** Whether a former primary is still to be demoted, or a lost one to be replaced. */
+/** Whether a former primary still needs to be demoted, or a lost one needs to be replaced. */
 function lacksOnePrimary(states: readonly ProcessState[]): boolean {
   const primaries = states.filter(isLivePrimary).length;
   return primaries > 1 || (primaries === 0 && states.some(isLostMember));

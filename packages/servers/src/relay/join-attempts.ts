@@ -1,6 +1,6 @@
 /**
- * Decides whether a member has exited because its peers were still starting. An operator would start the members in order,
- * or have systemd or Kubernetes start them again. In a simulation, they all start at once.
+ * Decides whether a member exited only because its peers were still starting. In production, an operator would start
+ * members in order, or systemd or Kubernetes would restart them. In a simulation, they all start together.
  */
 import { isSignalCode } from '../supervised/server-error.ts';
 
@@ -8,11 +8,11 @@ const MAX_RETRIES = 30;
 
 export class JoinAttempts {
   #retries = 0;
-  /** The newest connection that this boot has opened to another node. */
+  /** The most recent outbound connection since the server booted. */
   #last: { readonly socket: number; state: 'connecting' | 'connected' | 'refused' } | undefined = undefined;
   #hasServed = false;
 
-  /** Otherwise, only the time of the exit suggests its cause. */
+  /** Whether the last connection was refused. If not, the exit's timing is the only sign of a failed join. */
   get wasRefused(): boolean {
     return this.#last?.state === 'refused';
   }
@@ -29,14 +29,14 @@ export class JoinAttempts {
     if (this.#last?.socket === socket && this.#last.state === 'connecting') this.#last.state = state;
   }
 
-  /** Call this when the server gets bytes at its main port. */
+  /** Call this when the server receives bytes on its main port. */
   noteClient(): void {
     this.#hasServed = true;
   }
 
   /**
-   * Call this after an exit before any fault, or in the first boot. Returns whether the exit is a failed join rather
-   * than a crash. Some programs open their main port before they join.
+   * Returns whether an exit counts as a failed join rather than a crash. Only call this before any fault or during the
+   * first boot. Note that some programs open their main port before they join.
    */
   excuseExit(code: number, hasListened: boolean): boolean {
     if (code === 0 || isSignalCode(code)) return false;

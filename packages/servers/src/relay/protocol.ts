@@ -1,69 +1,69 @@
-/** The part of a relay that differs between the servers. It sees only the connections to the main port. */
+/** The server-specific part of a relay. It only sees connections to the main port. */
 import type { DataSource, DeviceHost } from '@barksim/services/internal';
 import type { Micros } from '@barksim/sim-core';
 import type { ServerLink } from '../supervised/server-link.ts';
 
-/** Sees the bytes of one connection. */
+/** Observes the bytes on one connection. */
 export interface Session {
   onData?(bytes: string): void;
   onClose?(): void;
   onInput?(bytes: string): void;
-  /** Changes the bytes of the client, after `onInput` has seen them. */
+  /** Rewrites the client's bytes after `onInput` has seen them. */
   adaptInput?(bytes: string): string;
-  /** Changes the bytes of the server, after `onData` has seen them. */
+  /** Rewrites the server's bytes after `onData` has seen them. */
   adaptOutput?(bytes: string): string;
 }
 
 export interface Protocol extends Partial<DataSource> {
-  /** A sync takes up to this long. Default: 1 ms. */
+  /** The maximum duration of a sync. Default: 1 ms. */
   readonly maxSyncMicros?: Micros;
-  /** Makes the server end its sessions and shut down. Default: SIGTERM. */
+  /** The signal that makes the server end its sessions and shut down. Default: SIGTERM. */
   readonly stopSignal?: NodeJS.Signals | undefined;
   /**
-   * Whether the server sends nothing before the client does. It then gets a connection only with its first bytes, so the
-   * probes of `waitFor` cost no session.
+   * Whether the client always speaks first. If so, a connection only reaches the server with its first bytes, so
+   * `waitFor` probes don't create sessions.
    */
   readonly waitsForClient?: boolean | undefined;
   /**
-   * The first boot of a run starts this much earlier, at most by a minute, so that the server is ready when its clients
-   * start. It reaches no other node meanwhile.
+   * Starts the first boot this much earlier (up to a minute), so that the server is ready when its clients start. The
+   * server can't reach other nodes during this time.
    */
   readonly headStartMicros?: Micros | undefined;
   /**
-   * For a server that polls. Its timers may fire late by an eighth of the time since its last input, and at most by this much.
-   * Several of them then share one event.
+   * The maximum delay for a polling server's timers, which lets several of them share one event. The delay is also
+   * limited to an eighth of the time since the last input.
    */
   readonly timerSlackMicros?: Micros;
-  /** The first boot of a run starts this much later. */
+  /** Delays the first boot by this long. */
   readonly startDelayMicros?: Micros;
   /** See `ServerLink.boot`. */
   readonly variesBootTime?: boolean;
   /** Whether the server may exit and restart while its peers start, without that counting as a crash. */
   readonly retriesJoin?: boolean;
-  /** The error that a new connection gets from a server without a free slot. */
+  /** The error sent to a new client when the server is at its connection limit. */
   readonly refusal?: string;
   /**
-   * Whether the boot has ended. Until then, the main port of the node stays closed, and syncs take no time. It is
-   * called once the server listens on its main port, and may use the link. Default: true.
+   * Returns whether the server has finished booting. Until then, the node's main port stays closed and syncs are
+   * instant. This is only called once the server is listening on its main port, and it may use the link. Default: true.
    */
   isReady?(): boolean;
-  /** Whether a client waits for a reply. Otherwise, a slow sync is no slow commit. Default: true. */
+  /** Whether a client is waiting for a reply. Only then does a slow sync count as a slow commit. Default: true. */
   isServing?(): boolean;
-  /** Follows a connection of the node `client`. */
+  /** Starts tracking a connection from the node named `client`. */
   openSession?(client: string): Session;
-  /** Default: closes the connection. */
+  /** Ends a client's session. By default, the relay just closes the connection. */
   terminateSession?(connection: number, session?: Session): void;
-  /** Runs after each input to a ready server, and may use the link. Returns the monotonic time of its next call. */
+  /** Runs after each input to a ready server, and may use the link. Returns the monotonic time to call it again. */
   afterInput?(isTick: boolean): Micros | undefined;
-  /** Gets each line of the output. Returns true to keep it out of the node's log. */
+  /** Called with each output line. Returns true to keep the line out of the node's log. */
   takesLine?(line: string): boolean;
-  /** Gets each line of the output and of the reports. See `Launch.showsOutput`. */
+  /** Called with each line of output and each line in the report file. See `Launch.showsOutput`. */
   onLine?(line: string): void;
-  /** Returns the lines of the result. */
+  /** Runs a debugger query and returns the result as lines. */
   query?(link: ServerLink, text: string): string[];
 }
 
-/** `previous` is the protocol of the node's last life in this run. `run` is the same object for all nodes. */
+/** `previous` is the protocol from before the node restarted. `run` is an object shared by all nodes in the run. */
 export type CreateProtocol<P extends Protocol = Protocol> = (
   link: ServerLink,
   host: DeviceHost,

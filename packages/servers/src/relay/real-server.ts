@@ -1,4 +1,4 @@
-/** A real server as a group of a scenario. */
+/** Wraps a real server for use in a scenario's `nodes`. */
 import { FAULT_DEFINITIONS, type NodeKind } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
 import { emitInProcess, findDevice, type ProcessState } from '@barksim/processes';
@@ -12,22 +12,22 @@ import { Relay } from './relay.ts';
 import { watchMoments } from './server-moments.ts';
 
 export interface Recipe extends Pick<ProcessOptions, 'onError'>, Pick<NodeKind, 'isBlackBox'> {
-  /** Its port is the main port. */
+  /** Options for the main port. */
   readonly listening: ListenOptions;
-  /** Runs before the first run, and so not for commands that only list scenarios. */
+  /** Creates the setup. It is called lazily, so commands that only list scenarios skip it. */
   readonly describe: () => ServerSetup;
   readonly createProtocol?: CreateProtocol;
-  /** The data on which the protocol depends. */
+  /** Any options that affect the protocol's behavior. */
   readonly protocolOptions?: unknown;
-  /** Whether a text looks like a query for this kind of server. Set it if the protocol has `query`. */
+  /** Whether a string looks like a query for this kind of server. Set it if the protocol has `query`. */
   readonly isQuery?: (text: string) => boolean;
-  /** Whether the server gets the faults of databases. */
+  /** Whether database faults apply to the server. */
   readonly isDatabase?: boolean;
 }
 
 const SUPPORTED_DISK_FAULTS = ['partial-sync', 'torn-write', 'reordered-writes', 'sync-lies', 'slow-disk'];
 const DISK_FAULTS = FAULT_DEFINITIONS.filter(({ family }) => family === 'disks').map(({ kind }) => kind);
-/** A server has real files, and finds other nodes in `/etc/hosts`. */
+/** Faults that can't be applied, because a real server uses real files and resolves names through `/etc/hosts`. */
 const UNSUPPORTED_FAULTS = [
   ...DISK_FAULTS.filter((kind) => !SUPPORTED_DISK_FAULTS.includes(kind)),
   'crash-and-wipe',
@@ -36,7 +36,7 @@ const UNSUPPORTED_FAULTS = [
 
 type Traits = Pick<Recipe, 'isQuery' | 'isDatabase' | 'isBlackBox'>;
 
-/** Servers with the same traits share their kind. */
+/** Servers with the same traits share one `NodeKind`. */
 const kinds: { readonly traits: Traits; readonly kind: NodeKind<ProcessState> }[] = [];
 
 export function realServer(recipe: Recipe): NodeProcess {
@@ -60,13 +60,13 @@ export function realServer(recipe: Recipe): NodeProcess {
   });
 }
 
-/** Even with a cached image, `prepare` starts a program and unpacks some megabytes. */
+/** Memoizes `prepare`, which starts a program and unpacks several megabytes even if the image is cached. */
 export function preparedOnce(setup: ServerSetup): ServerSetup {
   let prepared: PreparedServer | undefined;
   return { ...setup, prepare: () => (prepared ??= setup.prepare()) };
 }
 
-/** Returns the relay of the last life of a node, or undefined if the node is not a real server. */
+/** Returns the relay for a node's latest boot, or undefined if the node is not a real server. */
 export function findRelay(state: ProcessState): Relay | undefined {
   const device = findDevice(state);
   return device instanceof Relay ? device : undefined;

@@ -1,4 +1,4 @@
-/** Passes bytes between the simulated sockets of a node and its real server, and carries out the faults of databases. */
+/** Passes bytes between a node's simulated sockets and its real server, and applies database faults. */
 import type { Device } from '@barksim/processes';
 import {
   databaseLoadOf,
@@ -21,7 +21,7 @@ import type { CreateProtocol, Protocol, Session } from './protocol.ts';
 import { MomentLog } from './server-moments.ts';
 import { ThreadFaults } from './thread-faults.ts';
 
-/** The work of a real server, as the number of events that would take as long. */
+/** The cost of real server operations, as the number of simulation events that would take the same time. */
 export const EVENTS_PER_BOOT = 200;
 const EVENTS_PER_SESSION = 20;
 const EVENTS_PER_INPUT = 2;
@@ -29,15 +29,15 @@ const EVENTS_PER_INPUT = 2;
 /** See `Protocol.timerSlackMicros`. */
 const SILENCE_PER_SLACK = 8;
 
-/** A server may open its port at one address after the other. */
+/** How long a server has to bind another address after opening its main port on 127.0.0.1. */
 const NEXT_ADDRESS_MICROS: Micros = 2 * SECOND;
 
 const lastRelays = new WeakMap<SupervisedRecording, Relay>();
 
-/** A simulated socket that has a connection of the server. */
+/** A simulated socket, paired with one of the server's connections. */
 interface Socket {
   readonly connection: number;
-  /** Whether it was accepted at the main port. */
+  /** Whether the socket was accepted on the main port. */
   readonly isClient: boolean;
   readonly session?: Session | undefined;
 }
@@ -50,40 +50,40 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   readonly #recording: SupervisedRecording;
   readonly #threads: ThreadFaults;
   readonly #link: ServerLink;
-  /** Lives that ended in a failed join don't count. */
-  readonly #isFirstLife: boolean;
-  /** Whether an earlier life has listened on the main port. */
+  /** Whether this is the node's first boot, not counting failed joins. */
+  readonly #isFirstBoot: boolean;
+  /** Whether the server listened on the main port during an earlier boot. */
   readonly #hasListenedBefore: boolean;
   readonly #sockets = new Map<number, Socket>();
   readonly #closedSockets = new Set<number>();
-  /** The clients that the server does not know yet. See `Protocol.waitsForClient`. */
+  /** Clients that haven't been passed to the server yet. See `Protocol.waitsForClient`. */
   readonly #silentClients = new Map<number, Endpoint>();
   readonly #openPorts = new Set<number>();
   readonly #actions: RelayAction[] = [];
   readonly #joins: JoinAttempts;
-  /** Whether this life has ended in a failed join. */
+  /** Whether this boot ended in a failed join. */
   #hasFailedToJoin = false;
-  /** Set while the server waits for a late start. */
+  /** The scheduled boot time, while a delayed start is pending. */
   #bootMicros: Micros | undefined = undefined;
   #outboundCount = 0;
-  /** A server that has opened its main port at 127.0.0.1 must open it for other nodes by then. */
+  /** The deadline for a server that listens on 127.0.0.1 to open its main port to other nodes too. */
   #loopbackEndMicros: Micros = Infinity;
   #isReady = false;
-  /** Syncs take no time meanwhile, so that the changes are complete before the first step. */
+  /** Syncs are instant while ids are being shifted, so that the shift finishes before the first step. */
   #isShiftingIds = false;
   /** Whether the current input has started a sync that `slow-commits` delays. */
   #hasSlowSync = false;
   #isStopping = false;
   #hasExited = false;
   #hasPrinted = false;
-  /** The clocks of the server are this far behind those of the node, during its head start. */
+  /** How far the server's clocks lag behind the node's during the head start. */
   #lagMicros: Micros = 0;
   #lastMicros: Micros = -Infinity;
-  /** The time of the last input other than a tick, or of the end of the boot. */
+  /** When the last non-tick input arrived, or when the boot finished. */
   #lastInputMicros: Micros = 0;
   readonly #bootSeed: number;
   readonly #syncRandom: RandomStream;
-  /** Stays the same until a sync has used it. Other requests, such as the queries of checks, then change no sync. */
+  /** The next sync's duration. It is kept until a sync uses it, so that check queries don't affect sync times. */
   #nextSyncMicros: Micros | undefined = undefined;
 
   /** `port` is the main port. */
@@ -106,7 +106,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     const previous = lastRelays.get(this.#recording);
     const isRejoining = previous !== undefined && previous.#hasFailedToJoin;
     this.#joins = isRejoining ? previous.#joins : new JoinAttempts();
-    this.#isFirstLife = previous === undefined || isRejoining;
+    this.#isFirstBoot = previous === undefined || isRejoining;
     this.#hasListenedBefore = previous !== undefined && previous.missingPort === undefined;
     this.protocol = createProtocol(this.#link, host, previous?.protocol, this.#recording.run);
     const { startDelayMicros = 0 } = this.protocol;
@@ -115,7 +115,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     lastRelays.set(this.#recording, this);
   }
 
-  /** The main port, unless the server has listened on it in this run. */
+  /** The main port if the server has never listened on it in this run, and undefined otherwise. */
   get missingPort(): number | undefined {
     const isListening = this.#link.isListening && !this.#hasFailedToJoin;
     return this.#hasListenedBefore || isListening ? undefined : this.#port;
@@ -126,7 +126,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     if (this.#bootMicros !== undefined) return this.#waitForBoot(input, this.#bootMicros);
     this.#host.probe.countWork(EVENTS_PER_INPUT);
     if (input.type !== 'tick' || !this.#isReady) this.#endSilence();
-    this.#carryOut(input);
+    this.#dispatch(input);
     this.#checkLoopback();
     const isReady = this.#checkReady();
     const protocolMicros = isReady ? this.protocol.afterInput?.(input.type === 'tick') : undefined;
@@ -165,7 +165,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     return this.protocol.isFailingOver?.() ?? false;
   }
 
-  #carryOut(input: RelayInput): void {
+  #dispatch(input: RelayInput): void {
     const link = this.#link;
     switch (input.type) {
       case 'boot':
@@ -195,7 +195,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
 
   #boot(): void {
     this.#host.probe.countWork(EVENTS_PER_BOOT);
-    this.#lagMicros = this.#isFirstLife ? (this.protocol.headStartMicros ?? 0) : 0;
+    this.#lagMicros = this.#isFirstBoot ? (this.protocol.headStartMicros ?? 0) : 0;
     this.#joins.noteBoot();
     this.#link.boot(this.#bootSeed, this.protocol.variesBootTime);
     this.#link.runUntil(() => this.#checkReady(), this.#lagMicros);
@@ -214,7 +214,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     return this.#isReady;
   }
 
-  /** The members of a cluster may need their other ports to become ready. */
+  /** Holds back only the main port until the server is ready, since members may need the others to form a cluster. */
   #openNewPorts(): void {
     for (const port of this.#link.ports) {
       if (this.#openPorts.has(port) || (port === this.#port && !this.#isReady)) continue;
@@ -232,7 +232,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     if ((this.#link.wakeMicros ?? Infinity) <= this.#host.monotonicMicros()) this.#link.tick();
   }
 
-  /** Late timers fire before an input, so that it finds the server up to date. */
+  /** Fires overdue timers, so that the server is up to date when it handles an input. */
   #endSilence(): void {
     this.#lastInputMicros = this.#host.monotonicMicros();
     if (this.protocol.timerSlackMicros !== undefined) this.#tickIfDue();
@@ -260,7 +260,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
 
   #noteFailedJoin({ code, log }: ServerExit): void {
     const subject = `exits with code ${code} while its peers start, and is started again`;
-    const seen = `its last line is "${log.split('\n').at(-1)}". If it only could not join yet, accept this warning`;
+    const seen = `its last line is "${log.split('\n').at(-1)}". If it simply couldn't join yet, accept this warning`;
     this.#host.probe.note(subject);
     if (!this.#joins.wasRefused)
       this.#host.report({ rule: 'process/no-crash', subject, expected: 'a member starts', seen, isWarning: true });
@@ -268,10 +268,10 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     this.#host.expectExit();
   }
 
-  /** The node ends and restarts like any process, unless its setup may be the cause. */
+  /** Lets the node exit and restart like any process, but throws if the exit suggests a configuration error. */
   #exit(exit: ServerExit): void {
     const isUndisturbed = this.#host.probe.isUndisturbed();
-    const mayJoin = this.protocol.retriesJoin === true && (isUndisturbed || (this.#isFirstLife && !this.#isReady));
+    const mayJoin = this.protocol.retriesJoin === true && (isUndisturbed || (this.#isFirstBoot && !this.#isReady));
     if (mayJoin && this.#joins.excuseExit(exit.code, this.#isReady)) this.#noteFailedJoin(exit);
     else if (!this.#isReady && isUndisturbed) throw startFailureOf(this.#serverName, exit, this.#link.refusedCalls);
     this.#hasExited = true;
@@ -283,7 +283,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     return `${this.#host.name}: ${this.#recording.serverName}`;
   }
 
-  /** Reports keep the last writes of a process, and only the start of each. */
+  /** Prints each line separately, because reports only keep the beginning of each write. */
   #print(lines: string): void {
     this.#hasPrinted = true;
     for (const line of lines.match(/.+/g) ?? []) {
@@ -349,7 +349,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   #receiverOf(socket: number, session?: Session): Receiver {
     return {
       onData: (bytes, connection) => {
-        // A program that never reads learns only in this way that its peer is gone.
+        // This is the only way for a program that never reads to learn that its peer is gone.
         if (this.#closedSockets.delete(socket)) this.#link.reset(connection);
         this.moments.noteOutput(this.#sockets.get(socket)?.isClient === true, bytes);
         session?.onData?.(bytes);
@@ -410,7 +410,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     return reply;
   }
 
-  /** The request has the effects of all faults by now. */
+  /** Sends a request to the server, after all faults have been applied to it. */
   #askServer(request: ServerRequest): ServerReply {
     const reply = this.#recording.exchange(request);
     this.moments.noteRequest(request.monotonicMicros, reply.hasSynced && request.syncMicros);
@@ -424,12 +424,14 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
       rule: 'process/no-refused-call',
       subject,
       expected: 'a real server needs only the system calls that barksim supports',
-      seen: `the call fails, so ${this.#host.name} may not behave as on a real machine. Look for a setting that avoids it`,
+      seen:
+        `the call fails, so ${this.#host.name} may not behave as it would on a real machine. ` +
+        'Look for a setting that avoids it',
       isWarning: true,
     });
   }
 
-  /** Each reading is later than the one before, as for simulated processes. */
+  /** Reads the server's clocks. As in simulated processes, readings are strictly increasing. */
   #readClock(): ServerClock {
     const host = this.#host;
     const nowMicros = host.monotonicMicros();

@@ -1,23 +1,23 @@
-/** The moments of a real server at which triggers start faults. docs/reference/clusters.md lists them. */
+/** Tracks the real server events that can fire a trigger. They are listed in docs/reference/clusters.md. */
 import { stripVTControlCharacters } from 'node:util';
 import type { ProcessState } from '@barksim/processes';
 import { kindOfLine, type Micros, type Moments } from '@barksim/sim-core';
 
-const OF_TRAFFIC = ['server/answers', 'server/sends', 'server/sends-during-sync', 'server/syncs'] as const;
+const TRAFFIC_MOMENTS = ['server/answers', 'server/sends', 'server/sends-during-sync', 'server/syncs'] as const;
 
 interface Occurrence {
-  readonly name: (typeof OF_TRAFFIC)[number] | 'prints';
-  /** Tells the occurrences of a moment apart. */
+  readonly name: (typeof TRAFFIC_MOMENTS)[number] | 'prints';
+  /** Distinguishes different occurrences of the same moment. */
   readonly detail: string;
 }
 
-/** The moments of a server in one life. */
+/** Records a server's moments during one boot. */
 export class MomentLog {
   readonly occurrences: Occurrence[] = [];
   #syncEndMicros: Micros = -Infinity;
   #isSyncing = false;
 
-  /** Call this for each request, before its outputs. `syncMicros` is the length of a sync that has started in it. */
+  /** Call this for each request, before its outputs. `syncMicros` is the duration of the sync it started, if any. */
   noteRequest(nowMicros: Micros, syncMicros: Micros | undefined): void {
     if (syncMicros !== undefined) {
       this.#syncEndMicros = Math.max(this.#syncEndMicros, nowMicros + syncMicros);
@@ -26,7 +26,7 @@ export class MomentLog {
     this.#isSyncing = nowMicros < this.#syncEndMicros;
   }
 
-  /** The size stands for the type of a message: a vote, an entry and a snapshot seldom have that of a heartbeat. */
+  /** Uses size as a proxy for message type, since votes, entries and snapshots rarely match a heartbeat's size. */
   noteOutput(isAtMainPort: boolean, { length }: string): void {
     const detail = String(Math.round(4 * Math.log2(length)));
     this.occurrences.push({ name: isAtMainPort ? 'server/answers' : 'server/sends', detail });
@@ -49,7 +49,7 @@ export function watchMoments(findLog: (state: ProcessState) => MomentLog | undef
     };
   };
   return {
-    ...Object.fromEntries(OF_TRAFFIC.map((name) => [name, () => watch(name)])),
+    ...Object.fromEntries(TRAFFIC_MOMENTS.map((name) => [name, () => watch(name)])),
     'prints:TEXT': (text) =>
       watch('prints', (colored) => {
         const line = stripVTControlCharacters(colored);

@@ -1,4 +1,4 @@
-/** Carries out the faults `stalled-threads` and `batched-inputs`, in one life of a server. */
+/** Applies the `stalled-threads` and `batched-inputs` faults during one boot of a server. */
 import {
   formatDuration,
   MILLISECOND,
@@ -10,14 +10,14 @@ import {
 import type { Exchange } from '../supervised/server-link.ts';
 import type { ServerReply, ServerRequest } from '../supervised/supervisor-messages.ts';
 
-/** Shorter stalls are too many for a story. */
-const TOLD_STALL_MICROS: Micros = 100 * MILLISECOND;
+/** Shorter stalls are too frequent to show in a story. */
+const MIN_SHOWN_STALL_MICROS: Micros = 100 * MILLISECOND;
 
 export class ThreadFaults {
   readonly #exchange: Exchange;
   readonly #probe: RuntimeProbe;
   readonly #random: RandomStream;
-  /** Set while inputs wait. */
+  /** When the current batch of inputs will be delivered, if one is pending. */
   #wakeMicros: Micros | undefined = undefined;
 
   constructor(exchange: Exchange, probe: RuntimeProbe, random: RandomStream) {
@@ -41,7 +41,7 @@ export class ThreadFaults {
     const reply = this.#exchange({ ...request, stalls: { ppm: stalling.ppm, maxMicros: stalling.maxMicros } });
     for (const { call, micros } of reply.stalls ?? []) {
       this.#probe.sometimes('effect/stalled-threads');
-      if (micros >= TOLD_STALL_MICROS)
+      if (micros >= MIN_SHOWN_STALL_MICROS)
         this.#probe.note(`a thread stalls for ${formatDuration(micros)} before ${call}()`);
     }
     return reply;

@@ -1,4 +1,4 @@
-/** Follows the session of one client, and tells its statements by transaction. */
+/** Tracks one client's session and reports its statements, grouped by transaction. */
 import { formatDuration, MILLISECOND, type Micros } from '@barksim/sim-core';
 import type { DeviceHost } from '@barksim/services/internal';
 import {
@@ -12,46 +12,46 @@ import {
   type StatementFact,
 } from '@barksim/wire';
 
-/** A statement outside of BEGIN and COMMIT is a transaction of its own. */
+/** A transaction. A statement outside BEGIN and COMMIT counts as its own transaction. */
 export interface Transaction {
-  /** Counts the transactions of all clients in the run, from 1. Not the id that the server gives it. */
+  /** A sequence number across all clients, starting at 1. This is not the server's transaction id. */
   readonly number: number;
-  /** On the monotonic clock of the server. */
+  /** The start time on the server's monotonic clock. */
   readonly startedAtMicros: Micros;
-  /** Whether it has more than one batch. */
+  /** Whether the transaction spans more than one batch. */
   isExplicit: boolean;
   hasWrites: boolean;
-  /** Undefined until a batch has ended. */
+  /** Describes the most recently completed batch, if any. */
   lastFact?: () => StatementFact;
-  /** The explicit transactions that have committed writes since it began. */
+  /** The explicit transactions that committed writes while this one was open. */
   readonly overlapping: SqlSession[];
 }
 
-/** How a transaction has ended, for the violation that follows. */
+/** Describes how a transaction ended, in case it causes a violation. */
 export interface TransactionEnd {
-  /** Such as `transaction 7 of app1 commits`. */
+  /** For example, `transaction 7 of app1 commits`. */
   readonly text: string;
   readonly about: readonly SessionSubject[];
 }
 
-/** The end of a batch: the statements or the command that get one reply. */
+/** The outcome of a batch, which is a command or a group of statements with a single reply. */
 export interface BatchEnd {
   /** Whether the session has no open transaction afterwards. */
   readonly isOver: boolean;
-  /** Whether it is an explicit commit, and has succeeded. */
+  /** Whether the batch is a successful explicit commit. */
   readonly isCommit: boolean;
   readonly isFailed: boolean;
   readonly hasWrites: boolean;
-  /** Set if it is certain that other sessions see the same data afterwards. No checks run then. */
+  /** Set if the batch definitely didn't change what other sessions see, so checks can be skipped. */
   readonly changesNothing?: boolean;
-  /** Whether stories leave it out, because drivers send it by themselves. */
+  /** Whether stories omit the batch because drivers send it automatically. */
   readonly isDetail: boolean;
   describe(): Pick<StatementFact, 'result' | 'returned' | 'accesses' | 'hasEffect'>;
 }
 
 export interface SessionEvents {
   nextTransactionNumber(): number;
-  /** Only for explicit transactions. */
+  /** Called when an explicit transaction commits writes. */
   onCommitOfWrites(session: SqlSession): void;
   onTransactionEnd(describe: () => TransactionEnd): void;
   onClose(session: ClientSession): void;
@@ -59,7 +59,7 @@ export interface SessionEvents {
 
 const MAX_OVERLAPPING = 2;
 
-/** A subclass reads the protocol, and calls `beginBatch`, `endBatch` and `close`. */
+/** Subclasses parse the wire protocol and call `beginBatch`, `endBatch` and `close`. */
 export abstract class ClientSession<Batch extends object = object> {
   /** The name of the client's node. */
   readonly client: string;
@@ -67,8 +67,8 @@ export abstract class ClientSession<Batch extends object = object> {
   transaction: Transaction | undefined = undefined;
   /** The sessions whose locks the current batch waits for. */
   blockers: readonly ClientSession[] = [];
-  /** The batches that have ended since the last `tellBatches`. Those of a lower rank have ended earlier. */
-  readonly untold: { readonly rank: number; readonly fact: () => SessionFact; readonly isDetail: boolean }[] = [];
+  /** Batches completed since the last `reportBatches`. A lower rank means that the batch finished earlier. */
+  readonly unreported: { readonly rank: number; readonly fact: () => SessionFact; readonly isDetail: boolean }[] = [];
   readonly #host: DeviceHost;
   readonly #events: SessionEvents;
   readonly #arrivalMicros = new WeakMap<object, Micros>();
@@ -96,32 +96,32 @@ export abstract class ClientSession<Batch extends object = object> {
       : { ...subject, sql: this.asSent(running).sql };
   }
 
-  tellBatches(): void {
-    for (const { fact, isDetail } of this.untold.splice(0)) tell(this.#host, fact, isDetail);
+  reportBatches(): void {
+    for (const { fact, isDetail } of this.unreported.splice(0)) report(this.#host, fact, isDetail);
   }
 
-  /** `error` is the reason that the server has given. */
+  /** Ends the session. `error` is the reason given by the server, if any. */
   close(error?: string): void {
-    this.tellBatches();
+    this.reportBatches();
     const { subject: session, transaction } = this;
     const fact = (): SessionFact => ({ type: 'session-end', session, ...(error !== undefined && { error }) });
-    if (transaction !== undefined || error !== undefined) tell(this.#host, fact);
+    if (transaction !== undefined || error !== undefined) report(this.#host, fact);
     this.#events.onClose(this);
     this.#events.onTransactionEnd(() => describeEnd(fact()));
   }
 
-  /** Tells what the server was doing for this session when it crashed. `host` is that of its next life. */
-  tellCrash(host: DeviceHost): void {
+  /** Reports what this session was doing when the server crashed. `host` belongs to the restarted server. */
+  reportCrash(host: DeviceHost): void {
     const { subject: session, transaction, running } = this;
     if (running !== undefined || transaction !== undefined)
-      tell(host, () => ({ type: 'session-lost', session, ...(running && { batch: this.asSent(running) }) }));
+      report(host, () => ({ type: 'session-lost', session, ...(running && { batch: this.asSent(running) }) }));
   }
 
-  /** Tells that the running batch has begun to wait for these sessions. */
-  tellWait(blockers: readonly ClientSession[]): void {
+  /** Reports that the running batch is now blocked by these sessions. */
+  reportWait(blockers: readonly ClientSession[]): void {
     const { subject: session, running } = this;
     if (running === undefined) return;
-    tell(this.#host, () => ({
+    report(this.#host, () => ({
       type: 'lock-wait',
       session,
       batch: this.asSent(running),
@@ -129,14 +129,15 @@ export abstract class ClientSession<Batch extends object = object> {
     }));
   }
 
-  /** A further call for the same batch has no effect. */
+  /** Records the start of a batch. Calling it again for the same batch has no effect. */
   beginBatch(batch: Batch): void {
     if (!this.#arrivalMicros.has(batch)) this.#arrivalMicros.set(batch, this.#host.monotonicMicros());
     this.transaction ??= this.#begin();
   }
 
   #begin(): Transaction {
-    const [number, startedAtMicros] = [this.#events.nextTransactionNumber(), this.#host.monotonicMicros()];
+    const number = this.#events.nextTransactionNumber();
+    const startedAtMicros = this.#host.monotonicMicros();
     return { number, startedAtMicros, isExplicit: false, hasWrites: false, overlapping: [] };
   }
 
@@ -156,13 +157,14 @@ export abstract class ClientSession<Batch extends object = object> {
       batch: this.asSent(batch),
       ...end.describe(),
       isFailed,
-      // A faster statement has not waited for a lock or a sync.
+      // Round down, since a sub-millisecond statement is unlikely to have waited for a lock or a sync.
       tookMicros: tookMicros - (tookMicros % MILLISECOND),
     });
     transaction.lastFact = fact;
-    // One end can unblock other sessions at the same instant. The replies arrive in the order of the connections.
+    // Replies arrive in connection order, so rank them to put a batch before the ones it unblocked.
     const freesLocks = isOver || isFailed;
-    this.untold.push({ rank: !hasWaited ? 0 : freesLocks ? 1 : 2, fact, isDetail });
+    const rankAfterWait = freesLocks ? 1 : 2;
+    this.unreported.push({ rank: hasWaited ? rankAfterWait : 0, fact, isDetail });
     if (!isOver) return;
     this.transaction = this.running && this.#begin();
     if (end.changesNothing === true) return;
@@ -172,7 +174,7 @@ export abstract class ClientSession<Batch extends object = object> {
   }
 }
 
-function tell({ probe }: DeviceHost, fact: () => SessionFact, isDetail = false): void {
+function report({ probe }: DeviceHost, fact: () => SessionFact, isDetail = false): void {
   probe.noteFact(fact, describeWithTime, isDetail);
 }
 
@@ -181,7 +183,7 @@ function describeWithTime(fact: SessionFact): string {
   return describeSessionFact(fact) + (isSlow ? ` [after ${formatDuration(fact.tookMicros)}]` : '');
 }
 
-/** Returns the `about` of a violation that names these sessions. */
+/** Returns the `about` field for a violation that involves these sessions. */
 export function aboutSessions(sessions: readonly SqlSession[]): SessionSubject[] {
   return sessions.map((session) => ({ type: 'session', ...session }));
 }
@@ -190,7 +192,7 @@ function describeEnd(fact: SessionFact): TransactionEnd {
   return { text: describeSessionFact(fact), about: aboutSessions([fact.session]) };
 }
 
-/** A race needs two transactions. The story of a violation tells those that it is about. */
+/** Describes a commit along with overlapping transactions, so that the story shows both sides of a race. */
 function describeCommit(session: SqlSession, { overlapping }: Transaction): TransactionEnd {
   const others = overlapping.slice(-MAX_OVERLAPPING);
   const overlap = others.length === 0 ? '' : `; it overlaps with ${others.map(nameSession).join(' and ')}`;

@@ -1,11 +1,11 @@
-/** The sessions and checks of one life of a database. The built-in rules find it in the field `watch` of a protocol. */
+/** Holds a database's sessions and checks during one boot. Built-in rules find it in the protocol's `watch` field. */
 import { SECOND, type Micros } from '@barksim/sim-core';
 import type { DeviceHost } from '@barksim/services/internal';
 import type { Protocol } from '../relay/protocol.ts';
 import type { ClientSession, SessionEvents, TransactionEnd } from './client-session.ts';
 import type { QueryChecks } from './query-checks.ts';
 
-/** Checks also run this often without a commit, because a query may depend on the time. */
+/** Checks run at this interval even without commits, because a query may depend on the time. */
 const CHECK_INTERVAL: Micros = SECOND;
 
 /** An advisory lock that a session holds. */
@@ -16,13 +16,13 @@ export interface HeldLock {
 }
 
 export class DatabaseWatch<Session extends ClientSession = ClientSession, Query = never> {
-  /** The protocol adds each session. Its `close` removes it. */
+  /** The open sessions. The protocol adds them, and they remove themselves when they close. */
   readonly sessions = new Set<Session>();
   readonly checks: QueryChecks<Query>;
   locks: readonly HeldLock[] = [];
-  /** Whether the server was a standby, and has become a primary. */
+  /** Whether the server was promoted from standby to primary. */
   isPromoted = false;
-  /** For the constructor of each session. */
+  /** The callbacks to pass to each session's constructor. */
   readonly events: SessionEvents = {
     nextTransactionNumber: () => (this.#transactionCount += 1),
     onTransactionEnd: (describe) => void (this.#describeLastEnd = describe),
@@ -35,18 +35,18 @@ export class DatabaseWatch<Session extends ClientSession = ClientSession, Query 
   #transactionCount = 0;
   /** Set if a transaction has ended since the last checks. */
   #describeLastEnd: (() => TransactionEnd) | undefined = undefined;
-  /** The end after which a check has got no reply. It is the cause of what the next checks find. */
+  /** The last transaction whose checks got no reply. A later violation is attributed to it. */
   #describeUncheckedEnd: (() => TransactionEnd) | undefined = undefined;
   #nextCheckMicros: Micros = 0;
 
-  /** `previous` is the protocol of the node's last life. */
+  /** `previous` is the protocol from before the node restarted. */
   constructor(checks: QueryChecks<Query>, host: DeviceHost, previous: Protocol | undefined) {
     this.checks = checks;
     this.#host = host;
     const last = watchOf(previous);
     if (last === undefined) return;
     this.#transactionCount = last.#transactionCount;
-    for (const session of last.sessions) session.tellCrash(host);
+    for (const session of last.sessions) session.reportCrash(host);
   }
 
   /** The monotonic time at which `runDueChecks` must be called again. */
@@ -59,20 +59,22 @@ export class DatabaseWatch<Session extends ClientSession = ClientSession, Query 
     return this.#describeLastEnd !== undefined;
   }
 
-  /** Whether a client waits for the end of a batch. */
+  /** Whether a client is waiting for a batch to finish. */
   get isServing(): boolean {
     return [...this.sessions].some(({ running }) => running !== undefined);
   }
 
-  /** Tells a commit before the statements that have waited for its locks. */
-  tellBatches(): void {
-    const sessions = [...this.sessions].filter(({ untold }) => untold.length > 0);
-    for (const session of sessions.sort((a, b) => a.untold[0]!.rank - b.untold[0]!.rank)) session.tellBatches();
+  /** Reports completed batches, putting each commit before the statements that waited for its locks. */
+  reportBatches(): void {
+    const sessions = [...this.sessions].filter(({ unreported }) => unreported.length > 0);
+    for (const session of sessions.sort((a, b) => a.unreported[0]!.rank - b.unreported[0]!.rank))
+      session.reportBatches();
   }
 
-  /** Returns whether the checks were due. `mayHaveCommitted` is about commits in the middle of a batch. */
+  /** Runs the checks if due, and returns whether they ran. Set `mayHaveCommitted` if a batch may commit midway. */
   runDueChecks(mayHaveCommitted = false): boolean {
-    const [describeCause, nowMicros] = [this.#describeLastEnd, this.#host.monotonicMicros()];
+    const describeCause = this.#describeLastEnd;
+    const nowMicros = this.#host.monotonicMicros();
     if (describeCause === undefined && !mayHaveCommitted && nowMicros < this.#nextCheckMicros) return false;
     this.#describeLastEnd = undefined;
     this.#nextCheckMicros = nowMicros + CHECK_INTERVAL;

@@ -1,4 +1,4 @@
-/** The properties of a database that are judged at the end of a run. */
+/** Database properties that are checked at the end of a run. */
 import { nameSession, type SessionSubject } from '@barksim/wire';
 import type { Check, NodeView } from '@barksim/authoring';
 import { checkOf, type EndRule } from '@barksim/authoring/internal';
@@ -12,11 +12,11 @@ import type { CheckedServer, CheckQuery } from './query-checks.ts';
 
 type Groups = Readonly<Record<string, NodeView | readonly NodeView[]>>;
 
-/** Returns what has been open since this time or earlier, on the clock of the server. */
+/** Finds a transaction or lock that has been open since at least `sinceMicros` on the server's clock. */
 type FindOpen = (watch: DatabaseWatch, sinceMicros: Micros, nowMicros: Micros) => Open | undefined;
 
 interface Open {
-  /** Follows the name of the group in the title. */
+  /** The part of the finding's title that follows the group name. */
   readonly subject: string;
   readonly seen: string;
   readonly about?: readonly SessionSubject[];
@@ -30,7 +30,7 @@ const DATABASE_RULES: readonly EndRule[] = [
 
 const AFTER_PROMOTION = '. Another node has been promoted. If only its data counts, query it in `finalCheck` instead';
 
-/** A misspelled table or database must not give a pass. Faults may keep a program from creating its tables. */
+/** Keeps a misspelled table or database from passing. Skips runs with faults, which may prevent table creation. */
 const CHECKS_SEE_CLIENTS: Check = checkOf({
   name: 'checks/run',
   isChecked: 'eventually',
@@ -41,15 +41,15 @@ const CHECKS_SEE_CLIENTS: Check = checkOf({
   },
 });
 
-/** Adds the built-in rules and the checks of `eventually` to a real server whose protocol has a `watch`. */
+/** Adds the built-in rules and the `eventually` checks to a real server whose protocol has a `watch`. */
 export function withDatabaseProperties(server: NodeProcess, { always, eventually }: CheckedServer): NodeProcess {
   const checks = Object.entries(eventually).map(([name, query]) => checkOfQuery(name, query));
   if (Object.keys({ ...always, ...eventually }).length > 0) checks.unshift(CHECKS_SEE_CLIENTS);
-  // An open transaction is the cause if requests wait for it, so these rules come first.
+  // These rules come first, because an open transaction is the root cause of any requests it blocks.
   return Object.assign(server, { endRules: [...DATABASE_RULES, ...server.endRules], checks });
 }
 
-/** Returns the check of a query in `eventually`, for all servers that have it. A known bug may replace a server. */
+/** Checks an `eventually` query on every server that defines it, since a known bug may swap out the server. */
 function checkOfQuery(name: string, { expected, about }: CheckQuery): Check {
   return checkOf({
     name,
@@ -59,7 +59,7 @@ function checkOfQuery(name: string, { expected, about }: CheckQuery): Check {
     check(groups: Groups) {
       const servers = listServers(groups).filter(({ watch }) => watch.checks.problemsAtTheEnd.has(name));
       const promoted = servers.filter(({ watch }) => watch.isPromoted);
-      // A problem of the new primary matters most. The other servers count too, because clients may still use them.
+      // A problem on the new primary matters most. The other servers count too, because clients may still use them.
       for (const { node, watch } of new Set([...promoted, ...servers])) {
         const problem = node.isUp ? watch.checks.problemsAtTheEnd.get(name) : `${node.name} is down`;
         const advice = promoted.length > 0 && !watch.isPromoted ? AFTER_PROMOTION : '';
@@ -70,7 +70,7 @@ function checkOfQuery(name: string, { expected, about }: CheckQuery): Check {
   });
 }
 
-/** Leaves out a lost member, whose data no client sees. */
+/** Lists the database servers, except for permanently lost members, whose data no client can see. */
 function listServers(groups: Groups): { node: NodeView; watch: DatabaseWatch }[] {
   const nodes = Object.values(groups).flat();
   return nodes.flatMap((node) => {
@@ -93,8 +93,9 @@ function endRule(rule: Rule, expected: string, findOpen: FindOpen, onlyWarns = f
       const clockMicros = view.monotonicClockOf(node);
       const found = findOpen(watch, durationMicros + clockMicros - view.nowMicros, clockMicros);
       if (found === undefined) return [];
-      const [subject, seen] = [`${group} ${found.subject}`, `in ${view.nameOf(node)}, ${found.seen}`];
-      // A commit on a replaced primary may wait for its standby forever, with or without a client that needs it.
+      const subject = `${group} ${found.subject}`;
+      const seen = `in ${view.nameOf(node)}, ${found.seen}`;
+      // A commit on a replaced primary may wait for its standby forever, even if no client depends on it.
       const isReplaced = !watch.isPromoted && groups[group]!.some((id) => findWatch(view.stateOf(id))?.isPromoted);
       const isWarning = onlyWarns || isReplaced;
       const dueMicros = durationMicros + (isWarning ? WARNING_MICROS : limitMicros);
@@ -105,7 +106,7 @@ function endRule(rule: Rule, expected: string, findOpen: FindOpen, onlyWarns = f
 
 function findOpenTransaction({ sessions }: DatabaseWatch, sinceMicros: Micros, nowMicros: Micros): Open | undefined {
   const open = [...sessions].filter(({ transaction }) => (transaction?.startedAtMicros ?? Infinity) <= sinceMicros);
-  // The cause is a session that waits for no other one.
+  // The root cause is a session that isn't blocked by another one.
   const session = open.find(({ blockers }) => blockers.length === 0) ?? open[0];
   if (session === undefined) return undefined;
   const { transaction, running, blockers } = session;
@@ -117,10 +118,12 @@ function findOpenTransaction({ sessions }: DatabaseWatch, sinceMicros: Micros, n
   if (running === undefined) {
     const fact = transaction!.lastFact?.();
     const last = [fact?.batch.sql, fact?.result].filter(Boolean).join(' -> ');
-    const seen = `${name} has been open for ${age}, and is idle after: ${last}${effect}. End it with COMMIT or ROLLBACK on every path`;
+    const seen =
+      `${name} has been open for ${age}, and is idle after: ${last}${effect}. ` +
+      'End it with COMMIT or ROLLBACK on every path';
     return { subject: 'has an idle transaction', seen, about };
   }
-  const doing = blockers.length === 0 ? 'still runs' : `waits for a lock of ${namesOf(blockers)}`;
+  const doing = blockers.length === 0 ? 'is still running' : `waits for a lock held by ${namesOf(blockers)}`;
   const seen = `${name} ${doing} after ${age}: ${session.asSent(running).sql}${effect}`;
   return { subject: 'has a statement that does not end', seen, about };
 }
@@ -128,7 +131,8 @@ function findOpenTransaction({ sessions }: DatabaseWatch, sinceMicros: Micros, n
 function findHeldLock({ locks }: DatabaseWatch, sinceMicros: Micros, nowMicros: Micros): Open | undefined {
   const lock = locks.find((each) => each.sinceMicros <= sinceMicros);
   if (lock === undefined) return undefined;
-  const held = `${lock.session.client} has held the advisory lock ${lock.key} for ${formatMicros(nowMicros - lock.sinceMicros)}`;
+  const age = formatMicros(nowMicros - lock.sinceMicros);
+  const held = `${lock.session.client} has held the advisory lock ${lock.key} for ${age}`;
   const seen = `${held}. Unlock it on the same connection, or disable this rule if a leader keeps the lock`;
   return { subject: 'has an advisory lock that stays held', seen };
 }

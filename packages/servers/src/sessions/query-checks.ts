@@ -1,13 +1,13 @@
-/** Runs the checks of a scenario that are queries. A check holds if its query returns no rows. */
+/** Runs a scenario's query checks. A check holds if its query returns no rows. */
 import { ScenarioError } from '@barksim/sim-core';
 import type { DeviceHost } from '@barksim/services/internal';
 import type { QuerySubject } from '@barksim/wire';
 import type { TransactionEnd } from './client-session.ts';
 
-/** The query of a check, in the language of its server. */
+/** A check's query, in the server's query language. */
 export interface CheckQuery<Query = unknown> {
   readonly query: Query;
-  /** For the violation, such as `no rows from: select …`. */
+  /** The violation's `expected` text, such as `no rows from: select …`. */
   readonly expected: string;
   readonly about: QuerySubject;
 }
@@ -16,11 +16,14 @@ export interface CheckedServer<Query = unknown> {
   readonly database: string;
   readonly always: Readonly<Record<string, CheckQuery<Query>>>;
   readonly eventually: Readonly<Record<string, CheckQuery<Query>>>;
-  /** Returns the line of the scenario. */
+  /** Returns the source location where the scenario defines the server. */
   locate(): string | undefined;
 }
 
-/** `missing`: a client may still create what the query names. `data`: the rows cause it. `invalid`: the query is wrong. */
+/**
+ * Why a query failed: it refers to something that a client may still create (`missing`), the rows caused an error
+ * (`data`), or the query itself is wrong (`invalid`).
+ */
 export type ErrorCause = 'missing' | 'data' | 'invalid';
 
 export type CheckAnswer =
@@ -28,7 +31,7 @@ export type CheckAnswer =
   | { readonly type: 'rows'; readonly rows: string }
   /** The query returns no rows, but only because its collection does not exist. */
   | { readonly type: 'absent'; readonly problem: string }
-  /** `problem` is such as `fails with error 42601: …`. */
+  /** `problem` looks like `fails with error 42601: …`. */
   | { readonly type: ErrorCause; readonly problem: string };
 
 /** `problem` says what is wrong. A check is undecided if its query has not run. */
@@ -38,13 +41,13 @@ interface Outcome {
 }
 
 export class QueryChecks<Query> {
-  /** For each check of `eventually`: what was wrong when it last ran. */
+  /** The problem, if any, that each `eventually` check found when it last ran. */
   readonly problemsAtTheEnd = new Map<string, string | undefined>();
   /** The databases in which clients have run statements. */
   readonly usedDatabases = new Set<string>();
-  /** Whether a query of the last `run` has got no reply. */
+  /** Whether any query went unanswered in the last call to `run`. */
   hasMissedReply = false;
-  /** The errors of the checks whose tables did not exist when they last ran. */
+  /** Errors from checks whose tables didn't exist when they last ran. */
   readonly #missing = new Map<string, string>();
   readonly #server: CheckedServer<Query>;
   readonly #answer: (query: Query) => CheckAnswer;
@@ -55,7 +58,7 @@ export class QueryChecks<Query> {
     this.#answer = answer;
     this.#host = host;
     for (const name of Object.keys(server.always)) host.probe.declareCheck(name);
-    // A run must not pass because it ends while the server recovers.
+    // A run must not pass just because it ends while the server is recovering.
     for (const name of Object.keys(server.eventually))
       this.problemsAtTheEnd.set(name, `${host.name} is still starting`);
   }
@@ -65,8 +68,8 @@ export class QueryChecks<Query> {
   }
 
   /**
-   * Runs all checks. Those of `eventually` run too, because observers must not change a run, and so cannot query the server.
-   * `describeCause` tells the transaction that has just ended.
+   * Runs all checks, including the `eventually` ones. Their observers can't query the server later, because that would
+   * change the run. `describeCause` describes the transaction that just ended.
    */
   run(describeCause: (() => TransactionEnd) | undefined): void {
     const { always, eventually } = this.#server;
@@ -87,16 +90,17 @@ export class QueryChecks<Query> {
     const { database, locate } = this.#server;
     const [used] = this.usedDatabases;
     if (!this.isEmpty && used !== undefined && !this.usedDatabases.has(database)) {
-      const problem = `the checks of ${this.#host.name} run in the database "${database}", but its clients use "${used}"`;
+      const { name: node } = this.#host;
+      const problem = `the checks on ${node} run in the database "${database}", but its clients use "${used}"`;
       throw new ScenarioError(`${problem}: expected the same name in \`database\` and in their URL`, locate());
     }
-    // Without any client, other rules say better what is wrong.
+    // If no client ever ran a statement, other rules explain the problem better.
     if (used !== undefined) for (const [name, problem] of this.#missing) this.#refuse(name, problem);
   }
 
   #ask(name: string, query: Query): Outcome {
     const answer = this.#answer(query);
-    const subject = `the query of the check in ${this.#host.name}`;
+    const subject = `the check's query in ${this.#host.name}`;
     if (answer.type !== 'no-reply') this.#missing.delete(name);
     switch (answer.type) {
       case 'no-reply':

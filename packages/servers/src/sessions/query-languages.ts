@@ -1,11 +1,11 @@
-/** Tells for which kind of server a user has typed a query in the debugger. */
+/** Detects which kind of server a debugger query is meant for. */
 import { looksLikeSql } from '@barksim/wire';
 
 export function looksLikeMongoQuery(text: string): boolean {
   return /^db\s*[.[]/.test(text);
 }
 
-/** A command may be any word, so only the languages of other databases are ruled out. */
+/** Any word could be a Redis command, so this only rules out the other databases' languages. */
 export function looksLikeRedisCommand(text: string): boolean {
   return !looksLikeSql(text) && !looksLikeMongoQuery(text);
 }

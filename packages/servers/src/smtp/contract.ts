@@ -1,6 +1,6 @@
 /** The options and ports that the mail server shares with scenarios. */
 
-/** The port of `GET /mails`. */
+/** The HTTP port that serves `GET /mails`. */
 export const MAILS_PORT = 8025;
 
 export const DEFAULT_SMTP_PORT = 587;
@@ -8,8 +8,8 @@ export const DEFAULT_SMTP_PORT = 587;
 export interface SmtpOptions {
   /** Default: 587. */
   readonly port?: number;
-  /** Whether connections start with TLS. If not, the server offers STARTTLS. Default: whether the port is 465. */
+  /** Whether connections start with TLS. If not, the server offers STARTTLS. Default: true only on port 465. */
   readonly secure?: boolean;
-  /** Whether it offers a login. nodemailer then refuses to send with an empty user or password. Default: true. */
+  /** Whether the server offers AUTH. If so, nodemailer refuses to send with empty credentials. Default: true. */
   readonly login?: boolean;
 }

@@ -1,6 +1,6 @@
-/** A mail that `smtpServer` has accepted. Its parts are decoded. A missing part is an empty string. */
+/** An email accepted by `smtpServer`. Its parts are decoded, and missing parts are empty strings. */
 export interface Mail {
-  /** The address of the sender, without a name. */
+  /** The sender's address, without a display name. */
   readonly from: string;
   /** The addresses of all recipients, including Cc and Bcc. */
   readonly to: readonly string[];

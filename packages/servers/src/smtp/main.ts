@@ -1,4 +1,4 @@
-/** The program of `smtpServer`. */
+/** The entry point for `smtpServer`. */
 import { readSettings } from '../process/settings.ts';
 import { startSmtp } from './server.ts';
 

@@ -1,4 +1,4 @@
-/** A mail server that delivers nothing. It keeps its mails in memory, without their attachments. */
+/** A mail server that stores emails in memory, without attachments, instead of delivering them. */
 import http from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { callbackify } from 'node:util';
@@ -33,7 +33,7 @@ export function createServer(
       onMail(await readMail(stream, session));
     }),
   });
-  // The errors of single connections arrive here.
+  // Ignore errors from individual connections.
   server.on('error', () => {});
   return server;
 }

@@ -6,17 +6,17 @@ import { serverProcess } from '../process/server-process.ts';
 import { DEFAULT_SMTP_PORT, MAILS_PORT, type SmtpOptions } from './contract.ts';
 import type { Mail } from './mail.ts';
 
-/** The field `live` of a mail server's node. */
+/** Describes how to start the mail server for real clients. This is stored in the node's `live` field. */
 export interface LiveSmtpSetup {
   readonly kind: 'smtp';
   readonly port: number;
-  /** Returns a function that takes over the connection of a real client. */
+  /** Starts the server and returns a function that serves a real client's connection. */
   start(onMail: (mail: Mail) => void): Promise<(client: net.Socket) => void>;
 }
 
 /**
- * A mail server that accepts any login and any recipient. Port 587. `http://NODE:8025/mails` has its mails as JSON,
- * oldest first. It is a stub: faults disturb its connections, but it never loses a mail.
+ * A mail server that accepts any login and any recipient, on port 587 by default. `http://NODE:8025/mails` returns the
+ * received emails as JSON, oldest first. It is a stub, so faults affect its connections but it never loses an email.
  *
  * @example
  * import { smtpServer } from 'barksim/servers';
@@ -28,7 +28,7 @@ export function smtpServer(options: SmtpOptions = {}): NodeProcess {
     const schema = s.object<SmtpOptions>({ port: s.port, secure: s.trueOrFalse, login: s.trueOrFalse });
     s.checkOptions(options, schema, 'smtpServer()');
     if (options.port === MAILS_PORT)
-      throw new ContractError(`smtpServer() lists its mails at port ${MAILS_PORT}: expected another port for SMTP`);
+      throw new ContractError(`smtpServer() lists emails on port ${MAILS_PORT}: use another port for SMTP`);
   });
   const live: LiveSmtpSetup = {
     kind: 'smtp',

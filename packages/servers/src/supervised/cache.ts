@@ -1,6 +1,6 @@
 /**
- * The files that barksim builds once for real servers: its parts in C, and images of data directories. Only their owner can
- * read them, because an image has the user's seed data. Each file ends with the SHA-256 of its content.
+ * Caches the native binaries and data directory images that real servers need. Only the owner can read the files,
+ * because images contain the user's seed data. Each file ends with a SHA-256 checksum.
  */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
@@ -12,13 +12,13 @@ import { isDiskFull, isSystemError, ServerError } from './server-error.ts';
 
 const CHECKSUM_BYTES = 32;
 
-/** Returns the content of a file in the cache. If the file is missing or damaged, `build` gives the content. */
+/** Returns a cached file's contents, calling `build` to create them if the file is missing or corrupt. */
 export function cached(name: string, build: () => Buffer): Buffer {
   const directory = openCache('servers');
   const file = path.join(directory, name);
   const known = inCache(directory, () => {
     const content = readIntact(file);
-    // Before the slow build.
+    // Check permissions now, rather than failing after a slow build.
     if (content === undefined) fs.accessSync(directory, fs.constants.W_OK | fs.constants.X_OK);
     return content;
   });
@@ -32,18 +32,18 @@ export function cached(name: string, build: () => Buffer): Buffer {
   return stored;
 }
 
-/** Creates a folder of the cache, and returns its path. Throws ScenarioError if it cannot be used. */
+/** Creates a cache folder and returns its path. Throws ScenarioError if it can't be used. */
 export function openCache(folder: 'servers' | 'builds'): string {
   const directory = findCache(folder);
   inCache(directory, () => {
     fs.mkdirSync(directory, { recursive: true, mode: 0o700 });
-    // The owner could replace the supervisor or a build, which are code.
+    // Another owner could replace the supervisor or a build with their own code.
     if (fs.statSync(directory).uid !== process.getuid!()) throw unusableCache(directory, 'it belongs to another user');
   });
   return directory;
 }
 
-/** Calls `use`, and explains the errors of the file system. */
+/** Calls `use`, and turns file system errors into helpful messages. */
 function inCache<Result>(directory: string, use: () => Result): Result {
   try {
     return use();
@@ -70,7 +70,7 @@ function readIntact(file: string): Buffer | undefined {
   }
 }
 
-/** Returns the content that the file has afterwards. Several workers may build it at once, and all use the first result. */
+/** Stores a file and returns its final contents. If several workers build it concurrently, the first one wins. */
 function store(file: string, content: Buffer): Buffer {
   const unfinished = `${file}.${process.pid}-${threadId}`;
   try {

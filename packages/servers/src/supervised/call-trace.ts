@@ -1,23 +1,23 @@
-/** With the variable BARKSIM_TRACE_CALLS, the system calls of each server and run go to a file in that folder. */
+/** If BARKSIM_TRACE_CALLS is set to a folder, writes system call traces there, one file per server and run. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { threadId } from 'node:worker_threads';
 import { ScenarioError } from '@barksim/sim-core';
 import type { ServerRequest } from './supervisor-messages.ts';
 
-/** In the directory of the server, because its user may be unable to write to the folder. */
+/** The supervisor traces to this file in the server's directory, since it may not have access to the trace folder. */
 const SOURCE = 'trace';
 const THREAD = `${process.pid}.${threadId}`;
 
 let fileCount = 0;
 
 export class CallTrace {
-  /** The supervisor starts in the data directory. */
+  /** The path is relative to the data directory, where the supervisor starts. */
   readonly supervisorOptions = ['--trace', `../${SOURCE}`];
   readonly #prefix: string;
   #file = '';
 
-  /** Returns undefined unless the variable is set. */
+  /** Returns a node's trace, or undefined if tracing is off. */
   static of(node: string): CallTrace | undefined {
     const folder = process.env['BARKSIM_TRACE_CALLS'];
     return folder ? new CallTrace(path.resolve(folder, node)) : undefined;
@@ -27,13 +27,13 @@ export class CallTrace {
     this.#prefix = prefix;
   }
 
-  /** Starts the file of a run. Its name has the seed of the first boot, which equal runs share. */
+  /** Starts a run's trace file. The name includes the first boot's seed, so identical runs are easy to pair up. */
   begin(boot: ServerRequest): void {
     fileCount += 1;
     this.#file = `${this.#prefix}-${boot.argument}-${THREAD}.${fileCount}.txt`;
   }
 
-  /** Moves the new lines from the directory of the server to the file. */
+  /** Moves new lines from the server's directory to the trace file. */
   collect(directory: string): void {
     const source = path.join(directory, SOURCE);
     this.#append(fs.readFileSync(source));

@@ -1,9 +1,9 @@
 import { ContractError } from '@barksim/sim-core';
 
-/** Servers accept several spellings of a name. */
+/** Normalizes a setting's name, since servers accept several spellings. */
 const normalize = (name: string): string => name.toLowerCase().replaceAll('-', '_');
 
-/** Throws ContractError if the option `settings` of a server has one of the names on which the simulation depends. */
+/** Throws ContractError if `settings` tries to change a setting that the simulation depends on. */
 export function refuseFixedSettings(settings: object, fixedNames: readonly string[]): void {
   const given = Object.keys(settings).map(normalize);
   const name = fixedNames.find((each) => given.includes(normalize(each)));

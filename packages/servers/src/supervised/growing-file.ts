@@ -1,15 +1,15 @@
 import fs from 'node:fs';
 
-/** Follows a file to which a server appends lines. */
+/** Tails a file that a server appends lines to. */
 export class GrowingFile {
   #readBytes = 0;
 
-  /** Call this when the file is empty again. */
+  /** Call this after the file has been truncated. */
   rewind(): void {
     this.#readBytes = 0;
   }
 
-  /** Returns the new lines. An unfinished one waits for its end, unless the server has ended. */
+  /** Returns the new lines. An incomplete last line is held back, unless the server has exited. */
   readLines(descriptor: number, hasEnded: boolean): string {
     const { size } = fs.fstatSync(descriptor);
     if (size < this.#readBytes) this.rewind();

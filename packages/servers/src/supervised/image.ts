@@ -10,7 +10,7 @@ import { giveToServer, removeTree } from './server-directory.ts';
 /** Files and directories by name. */
 export type Image = ReadonlyMap<string, Uint8Array | Image>;
 
-/** Leaves out sockets, which have no content. */
+/** Reads a directory into an image, skipping sockets. */
 export function captureImage(directory: string): Image {
   const kept = fs.readdirSync(directory, { withFileTypes: true }).filter((entry) => !entry.isSocket());
   const entries = kept.map((entry): [string, Uint8Array | Image] => {
@@ -23,8 +23,8 @@ export function captureImage(directory: string): Image {
 const FILE_MODE = fs.constants.S_IFREG | 0o600;
 
 /**
- * Makes the directory equal to the image, and follows no link that a server has left. Each file gets its number as its
- * modification time, so only those that were changed or replaced are written again.
+ * Makes the directory match the image, without following any symlinks the server left behind. Each file's modification
+ * time is set to its index, so that only changed or replaced files need rewriting next time.
  */
 export function restoreImage(directory: string, image: Image, files = { count: 0 }): void {
   if (fs.lstatSync(directory, { throwIfNoEntry: false })?.isDirectory() !== true) {
@@ -43,17 +43,17 @@ export function restoreImage(directory: string, image: Image, files = { count: 0
 function restoreFile(file: string, content: Uint8Array, number: number): void {
   const status = fs.lstatSync(file, { throwIfNoEntry: false });
   if (status?.mtimeMs === number * 1_000 && status.mode === FILE_MODE) return;
-  // ext4 writes a file to the disk at once if it is truncated and written again.
+  // Remove the file first, because ext4 immediately flushes a file that is truncated and rewritten.
   if (status !== undefined) removeTree(file);
   fs.writeFileSync(file, content, { mode: 0o600, flag: 'wx' });
   giveToServer(file);
   fs.utimesSync(file, number, number);
 }
 
-/** Newer versions of V8 write what older ones cannot read. */
+/** Includes V8's serialization version, because older versions can't read newer formats. */
 const IMAGE_FORMAT = `2 ${v8.serialize(0)[1]}`;
 
-/** Returns the name of an image in the cache. The supervisor counts too: an image is built and self-tested under it. */
+/** Returns an image's cache file name. It also depends on the supervisor used to build and self-test the image. */
 export function nameOfImage(prefix: string, { identity }: Installation, inputs: readonly unknown[] = []): string {
   return `${prefix}-${digestOf(IMAGE_FORMAT, nameOfSupervisor(), identity, inputs)}.image`;
 }
@@ -63,7 +63,7 @@ export function packImage(image: Image): Buffer {
 }
 
 export function unpackImage(packed: Buffer): Image {
-  // gzip ends with the unpacked size. With room to spare, zlib fills one buffer, and has no chunks to join.
+  // The gzip trailer holds the unpacked size. A slightly larger buffer saves zlib from concatenating chunks.
   const chunkSize = packed.readUInt32LE(packed.length - 4) + zlib.constants.Z_MIN_CHUNK;
   return v8.deserialize(zlib.gunzipSync(packed, { chunkSize })) as Image;
 }

@@ -1,4 +1,4 @@
-/** Finds the program of a real server on this machine. */
+/** Finds a real server's executable on this machine. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -7,7 +7,7 @@ import { ContractError, ScenarioError } from '@barksim/sim-core';
 import { SERVER_USER } from './server-directory.ts';
 import { quoteLines } from './server-error.ts';
 
-/** The names of a package in Debian, Fedora and conda-forge. A missing name means that there is no such package. */
+/** A package's name in Debian, Fedora and conda-forge, where available. */
 interface PackageNames {
   readonly apt?: string;
   readonly dnf?: string;
@@ -16,41 +16,41 @@ interface PackageNames {
 
 /** How to find a server. */
 export interface Product {
-  /** Such as `PostgreSQL`. */
+  /** The display name, such as `PostgreSQL`. */
   readonly name: string;
-  /** The names of its program, in the order of preference. */
+  /** Possible executable names, in order of preference. */
   readonly programs: readonly string[];
-  /** The environment variable with the path of the program. */
+  /** The environment variable that overrides the executable's path. */
   readonly variable: string;
   readonly packages: PackageNames;
   /** The supported major versions. */
   readonly versions: readonly number[];
   /** Returns the folders in which distributions install a version, if they are not on the PATH. */
   foldersOf(version: number): readonly string[];
-  /** Returns the name and the version in the output of `--version`, such as `PostgreSQL 16.4`. */
+  /** Extracts the name and version from `--version` output, such as `PostgreSQL 16.4`. */
   readVersion(output: string): string | undefined;
 }
 
-/** Chooses among the installed programs of a server. */
+/** Options that select which installation of a server to use. */
 export interface InstallationOptions {
-  /** The major version. Default: the one on the PATH, or else the newest one in the usual folders. */
+  /** The major version. By default, barksim uses the one on the PATH, then the newest one in the usual folders. */
   readonly version?: number;
-  /** The path of the server's program. Default: a variable such as `BARKSIM_POSTGRES`, or else barksim searches. */
+  /** The path to the executable. By default, barksim checks a variable such as `BARKSIM_POSTGRES`, then searches. */
   readonly binary?: string;
 }
 
 export interface Installation {
-  /** Such as `PostgreSQL 16.4`. */
+  /** The name and version, such as `PostgreSQL 16.4`. */
   readonly name: string;
   readonly major: number;
   readonly binary: string;
-  /** Changes if the program is replaced. */
+  /** A string that changes when the executable is replaced. */
   readonly identity: string;
 }
 
-/** In the home folder. It has an environment for each server from conda-forge. */
+/** The folder in the home directory that holds one conda environment per server. */
 const CONDA_FOLDER = '.barksim';
-/** Of the output of a program that does not run. */
+/** How many lines of output to show if the executable fails to run. */
 const SHOWN_LINES = 5;
 
 /** Throws ContractError if an option is invalid. */
@@ -66,9 +66,7 @@ export function findInstallation(product: Product, options: InstallationOptions)
   const { name, variable, packages } = product;
   const program = product.programs.join(' or ');
   if (process.platform !== 'linux')
-    refuse(
-      `the real ${name} runs only on Linux. Use a dev container: \`npx barksim init --devcontainer\` writes its file`,
-    );
+    refuse(`the real ${name} runs only on Linux. Use a dev container: \`npx barksim init --devcontainer\` sets one up`);
   const versions = options.version === undefined ? product.versions : [options.version];
   const wanted = `${name} ${versions.length === 1 ? versions[0] : `${versions[0]} to ${versions.at(-1)}`}`;
   const given = options.binary ?? (process.env[variable] || undefined);
@@ -91,10 +89,9 @@ export function findInstallation(product: Product, options: InstallationOptions)
     refuse(`${source} is ${given}, which is not ${wanted}${but}: expected the path of the program ${program}`);
   }
   const how = others.size === 0 ? installCommand(packages) : condaCommand(packages.conda, options.version);
-  const remedy = `Install it: ${how}. If it is in another place, set ${variable} to the path of ${program}`;
-  return refuse(
-    `the scenario needs ${wanted}, which is not installed${but && `${but} ${others.size === 1 ? 'is' : 'are'}`}. ${remedy}`,
-  );
+  const remedy = `Install it: ${how}. If it is installed elsewhere, set ${variable} to the path of ${program}`;
+  const installed = but && `${but} ${others.size === 1 ? 'is' : 'are'}`;
+  return refuse(`the scenario needs ${wanted}, which is not installed${installed}. ${remedy}`);
 }
 
 export function installCommand({ apt, dnf, conda }: PackageNames): string {
@@ -109,29 +106,30 @@ function condaFolders({ conda }: PackageNames, versions: readonly number[]): str
   return parents.flatMap((parent) => names.map((name) => path.join(parent, name, 'bin')));
 }
 
-/** The command installs the server where `findInstallation` looks for it. */
+/** Returns a command that installs the server where `findInstallation` looks for it. */
 function condaCommand(name: string | undefined, version?: number): string {
-  if (name === undefined) return 'download it from its makers';
-  // Servers of root run as the user nobody, who cannot enter the home folder of root.
+  if (name === undefined) return 'download it from the official website';
+  // Under root, servers run as the user nobody, who can't access root's home folder.
   const folder = process.getuid?.() === 0 ? '/opt' : `~/${CONDA_FOLDER}`;
   // Each version has its own folder, because the command replaces what is there.
   const target = version === undefined ? `${name} ${name}` : `${name}-${version} ${name}=${version}`;
   return `micromamba create -c conda-forge -p ${folder}/${target}`;
 }
 
-/** `place` is a program, or a folder with programs. */
+/** Lists the candidate executables at `place`, which may be a file or a folder. */
 function listPrograms({ programs }: Product, place: string): string[] {
-  // `statSync` throws for a folder on the PATH that this user may not enter.
+  // `statSync` throws for a folder on the PATH that this user can't access.
   const isFile = (file: string): boolean => fs.existsSync(file) && fs.statSync(file).isFile();
   return [place, ...programs.map((program) => path.join(place, program))].filter(isFile);
 }
 
-/** Returns why the user of servers cannot run a program, with a remedy. Undefined if that user can. */
+/** Explains why `SERVER_USER` can't run a program and how to fix it. Returns undefined if there is no problem. */
 export function findAccessProblem(binary: string, reinstall?: string): string | undefined {
   const canRun = (user: typeof SERVER_USER): boolean =>
     spawnSync('/bin/sh', ['-c', 'test -x "$0"', binary], { ...user, cwd: '/', env: {} }).status === 0;
   if (canRun(SERVER_USER)) return undefined;
-  if (!canRun({})) return `${binary} is not executable. Allow it with \`chmod a+x\`, in a folder that allows programs`;
+  if (!canRun({}))
+    return `${binary} is not executable. Run \`chmod a+x\` on it, and check that its folder allows executables`;
   const install = reinstall === undefined ? '' : `: ${reinstall}`;
   return (
     `the user nobody cannot run ${binary}, and servers run as that user when barksim runs as root. ` +
@@ -139,7 +137,10 @@ export function findAccessProblem(binary: string, reinstall?: string): string | 
   );
 }
 
-/** Runs the program as the user of servers. Returns a problem and its remedy if it cannot run, or undefined if it is another one. */
+/**
+ * Identifies an executable by running `--version` as `SERVER_USER`. Returns an error message if it doesn't run, or
+ * undefined if it is a different product.
+ */
 function examine(product: Product, file: string): Installation | string | undefined {
   const binary = path.resolve(file);
   const options = { ...SERVER_USER, cwd: '/', env: {}, encoding: 'utf8' } as const;
@@ -147,8 +148,10 @@ function examine(product: Product, file: string): Installation | string | undefi
   const name = product.readVersion(stdout ?? '');
   if (name === undefined && status === 0) return undefined;
   if (name === undefined) {
-    const how = error?.message ?? `\`--version\` ends with ${signal ?? `code ${status}`}`;
-    const remedy = `Install it again, with its libraries: ${installCommand(product.packages)}. Or set ${product.variable} to another build`;
+    const how = error?.message ?? `\`--version\` exits with ${signal ?? `code ${status}`}`;
+    const remedy =
+      `Reinstall it with its libraries: ${installCommand(product.packages)}. ` +
+      `Or set ${product.variable} to another build`;
     const output = stderr ? `. It prints:${quoteLines(stderr.trim().split('\n').slice(0, SHOWN_LINES))}` : '';
     return (
       findAccessProblem(binary, product.packages.conda && condaCommand(product.packages.conda)) ??

@@ -6,62 +6,64 @@ import type { Installation } from './installation.ts';
 
 export type { ServerPlace };
 
-/** A server may append lines for barksim to this file. They do not mix with its output. */
+/** A file where a server can append lines for barksim, separately from its output. */
 export const REPORT_FILE = '/tmp/barksim-reports';
 
-/** The main port of a program that is no server. Its boot ends at once. */
+/** The main port for a program that isn't a server. Such a program counts as booted immediately. */
 export const NO_PORT = 0;
 
-/** The number of the connection that stands for the standard input and output. */
+/** The connection number that represents stdin and stdout. */
 export const STANDARD_STREAMS: number = 2 ** 30 - 1;
 
-/** The working directory of a server is `/data`, which has the files of its image. */
+/** How to launch a server. It runs in `/data`, which contains the files from its image. */
 export interface Launch {
   readonly installation: Installation;
   readonly args: readonly string[];
-  /** In addition to `SERVER_ENVIRONMENT`. */
+  /** Variables to set in addition to `SERVER_ENVIRONMENT`. */
   readonly env?: Environment;
-  /** The main port: the one on which the server listens for clients. */
+  /** The main port, on which the server listens for clients. */
   readonly port: number;
-  /** Whether its replies have what it prints, which then is the output of its node, and the lines of `REPORT_FILE`. */
+  /** Whether replies include the server's output, which becomes the node's output, and the `REPORT_FILE` lines. */
   readonly showsOutput?: boolean;
-  /** Whether it has the connection `STANDARD_STREAMS`. It then prints only to its standard error. */
+  /** Whether stdin and stdout use the `STANDARD_STREAMS` connection. If so, only stderr counts as output. */
   readonly hasStreams?: boolean;
-  /** The top of the user's repository, in which git decides what the program sees. */
+  /** The root of the user's repository. Git-ignored files in it are hidden from the program. */
   readonly repository?: string | undefined;
 }
 
-/** The additions of one node to the launch and the image of its group. */
+/** One node's additions to its group's launch settings and image. */
 export interface NodeLaunch {
   readonly args?: readonly string[];
   readonly env?: Environment;
-  /** Texts by relative path. They are written before the first boot of a run. */
+  /** File contents by relative path. They are written before a run's first boot. */
   readonly files?: Readonly<Record<string, string>>;
-  /** Stands for the other fields in a server recording. Set it if they have paths that differ between machines. */
+  /** Replaces the other fields when matching a server recording. Set it if they contain machine-specific paths. */
   readonly digest?: string;
 }
 
 export interface PreparedServer {
   readonly launch: Launch;
   readonly image: Image;
-  /** Set if building the image again may give other content. */
+  /** Set if rebuilding the image may produce different contents. */
   readonly imageDigest?: string;
 }
 
 /** A server as a scenario defines it. */
 export interface ServerSetup {
-  /** A digest of the options and files that decide its replies. It needs no installed server. */
+  /** A digest of the options and files that determine the replies. It doesn't require the server to be installed. */
   readonly digest: string;
   /**
-   * A digest of the files that its migration sees. Undefined without an installed server, so that server recordings
-   * still play.
+   * A digest of the files visible to the migration. Undefined if the server isn't installed, so that server recordings
+   * can still be replayed.
    */
   readonly sources?: string | undefined;
-  /** The folder whose files count as a part of the program, if it reads them. */
+  /** Any file that the program reads in this folder counts as part of the program. */
   readonly project?: string;
-  /** Finds the program, and builds the image unless the cache has it. Throws ScenarioError if that fails. */
+  /** Finds the executable and builds the image, unless it is cached. Throws ScenarioError on failure. */
   prepare(): PreparedServer;
-  /** Depends only on its argument, the options and the project. It needs no installed server. */
+  /**
+   * Returns one node's additions. They may depend on `place`, the options and the project, but not the installation.
+   */
   forNode?(place: ServerPlace): NodeLaunch;
 }
 

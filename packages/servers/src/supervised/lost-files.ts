@@ -1,4 +1,4 @@
-/** A boot empties the temporary folders. That explains the losses of a store that keeps its data there. */
+/** Reports temporary files wiped by a restart, to explain data loss in a store that keeps its data there. */
 import fs from 'node:fs';
 import path from 'node:path';
 import type { DeviceHost } from '@barksim/services/internal';
@@ -40,7 +40,7 @@ export function reportLostFiles(host: DeviceHost, { paths, hasData }: LostFiles)
   });
 }
 
-/** Follows no links, and skips folders that it cannot read. */
+/** Lists files recursively, skipping symlinks and unreadable folders. */
 function listFiles(root: string, folder: string): string[] {
   try {
     return fs.readdirSync(root + folder, { withFileTypes: true }).flatMap((entry) => {

@@ -1,4 +1,4 @@
-/** The simulated process of a real server. It has the sockets, and passes their bytes to its device, the relay. */
+/** The simulated process that fronts a real server. It owns the sockets and passes their bytes to the relay. */
 import type dgram from 'node:dgram';
 import net from 'node:net';
 import { Connection, feedSession, listen, type ListenOptions, type Session } from '../process/listen.ts';
@@ -9,15 +9,15 @@ const relay = Reflect.get(process, Symbol.for('barksim.device')) as (input: Rela
 const settings = readSettings<ListenOptions>();
 const connections = new Map<number, Connection>();
 const udpSockets = new Map<number, dgram.Socket>();
-/** The times of the pending ticks. Timers are never cleared: barksim would take them for timeouts. */
+/** The times of pending ticks. Timers are never cleared, because barksim would then mistake them for timeouts. */
 const ticks = new Set<number>();
 let acceptedCount = 0;
 
 function pass(input: RelayInput): void {
-  for (const action of relay(input)) carryOut(action);
+  for (const action of relay(input)) dispatch(action);
 }
 
-function carryOut(action: RelayAction): void {
+function dispatch(action: RelayAction): void {
   switch (action.type) {
     case 'listen':
       return void acceptAt(action.port);
@@ -42,7 +42,7 @@ function carryOut(action: RelayAction): void {
   }
 }
 
-/** The option `failures` is only for the main port. */
+/** Listens on a port. The `failures` option only applies to the main port. */
 function acceptAt(port: number): net.Server {
   return listen(port === settings.port ? settings : { ...settings, port, failures: {} }, (connection) => {
     const socket = (acceptedCount += 1);
@@ -52,10 +52,10 @@ function acceptAt(port: number): net.Server {
   });
 }
 
-/** A port stays open until the node ends. The supervisor drops what no socket of the server receives. */
+/** Returns a UDP socket that stays open until the node stops. The supervisor drops datagrams for closed ports. */
 function udpSocketAt(port: number): dgram.Socket {
   if (!udpSockets.has(port)) {
-    // Most servers have no use for this module, and each boot would load it.
+    // Load the module lazily, because most servers don't need it and it would slow down every boot.
     const socket = process.getBuiltinModule('node:dgram').createSocket('udp4', (bytes, from) => {
       pass({
         type: 'datagram',

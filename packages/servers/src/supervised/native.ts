@@ -1,6 +1,6 @@
 /**
- * Finds or compiles the parts in C, whose sources are in `native/`: the supervisor, and the library that confines
- * migration commands and recorded commands.
+ * Finds or compiles the C components in `native/`: the supervisor, and the library that confines migration commands and
+ * recorded commands.
  */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -17,26 +17,26 @@ import { withServerDirectory } from './server-directory.ts';
 export const LIBRARY = 'confine.so';
 
 interface Part {
-  /** In `native/`. */
+  /** The source folder inside `native/`. */
   readonly folder: string;
-  /** Returns the arguments of each run of the compiler. `units` are the C files, except for the vDSO. */
+  /** Returns the arguments for each compiler invocation. `units` lists all C files except the vDSO's. */
   listSteps(units: readonly string[], output: string): string[][];
   /** Whether a shipped file works on this machine. */
   isUsable(file: string): boolean;
 }
 
-/** A processor, by its name in Node.js, and a compiler for it. */
+/** An architecture, named as in `process.arch`, and a compiler that targets it. */
 export interface Target {
   readonly arch: string;
   readonly compiler: string;
 }
 
-/** The dynamic linker of glibc, for each supported processor. */
+/** The path of glibc's dynamic linker on each supported architecture. */
 const LINKERS: Readonly<Record<string, string>> = {
   x64: '/lib64/ld-linux-x86-64.so.2',
   arm64: '/lib/ld-linux-aarch64.so.1',
 };
-/** The exit code of the supervisor without arguments. */
+/** The supervisor's exit code when it is run without arguments. */
 const USAGE_CODE = 2;
 const SUPERVISOR_OPTIONS = ['-O1', '-iquote.', '-D_GNU_SOURCE', '-Wl,-z,now'];
 const VDSO_OPTIONS = ['-O2', '-iquote.', '-shared', '-fPIC', '-nostdlib', '-fno-stack-protector', '-s'];
@@ -48,7 +48,7 @@ const supervisorWith = (options: readonly string[]): Part => ({
     [...VDSO_OPTIONS, VDSO_LINKING, '-o', path.join(path.dirname(output), 'vdso.so'), 'vdso/vdso.c'],
     [...SUPERVISOR_OPTIONS, ...options, '-Xassembler', `-I${path.dirname(output)}`, '-o', output, ...units],
   ],
-  // It needs glibc too. The linker runs a file that is not executable, such as one from a package.
+  // Running it through the linker checks for glibc, and works even if packaging dropped the executable bit.
   isUsable: (file) => spawnSync(LINKERS[process.arch]!, [file], { env: {} }).status === USAGE_CODE,
 });
 const SUPERVISOR = supervisorWith(['-s']);
@@ -56,7 +56,7 @@ const SUPERVISOR = supervisorWith(['-s']);
 const CONFINE: Part = {
   folder: 'confine',
   listSteps: (units, output) => [['-O2', '-shared', '-fPIC', '-o', output, ...units, '-ldl']],
-  // It needs a libc like the one that it was built with.
+  // The library needs a libc that is compatible with the one it was built against.
   isUsable(file) {
     const env = { LD_PRELOAD: `./${path.basename(file)}`, BARKSIM_CONFINE_MODE: 'probe' };
     return spawnSync('/bin/sh', ['-c', ':'], { cwd: path.dirname(file), env, encoding: 'utf8' }).stdout === 'loaded\n';
@@ -65,14 +65,14 @@ const CONFINE: Part = {
 
 const built = projectMap<Part, Buffer>();
 
-/** Returns the program. Throws ScenarioError if it is not shipped for this system and cannot be compiled. */
+/** Returns the supervisor binary. Throws ScenarioError if there is no prebuilt one and it can't be compiled. */
 export function findSupervisor(): Buffer {
   if (process.platform === 'linux' && process.arch in LINKERS) return find(SUPERVISOR);
-  const remedy = 'Use a dev container: `npx barksim init --devcontainer` writes its file';
+  const remedy = 'Use a dev container: `npx barksim init --devcontainer` sets one up';
   throw new ScenarioError(`real servers run only on Linux, on x86-64 and arm64. ${remedy}`, undefined);
 }
 
-/** Returns the program with further options of the compiler, such as those of sanitizers. */
+/** Compiles the supervisor with extra compiler options, such as sanitizer flags. */
 export function compileSupervisor(options: readonly string[]): Buffer {
   return compile(supervisorWith(options), ownTarget());
 }
@@ -82,14 +82,14 @@ export function nameOfSupervisor(): string {
   return nameOf(SUPERVISOR, process.arch);
 }
 
-/** Copies the library into the directory of a server, whose user may be unable to read the original. */
+/** Copies the library into a server's directory, because the server's user may not be able to read the original. */
 export function copyLibrary(directory: string): void {
   const file = path.join(directory, LIBRARY);
   fs.writeFileSync(file, find(CONFINE));
   fs.chmodSync(file, 0o755);
 }
 
-/** Compiles all parts into `built/` of a copy of `native/`. Throws ScenarioError if that fails. */
+/** Compiles all components into the `built/` folder in a copy of `native/`. Throws ScenarioError on failure. */
 export function shipNativeParts(native: string, target: Target = ownTarget()): void {
   fs.mkdirSync(path.join(native, 'built'), { recursive: true });
   for (const part of [SUPERVISOR, CONFINE])
@@ -135,8 +135,7 @@ function compile(part: Part, { compiler }: Target): Buffer {
 function runCompiler(compiler: string, args: readonly string[], cwd: string): void {
   const { error, status, stderr } = spawnSync(compiler, args, { cwd, encoding: 'utf8' });
   if (status === 0) return;
-  const problem =
-    error === undefined ? `${compiler} has failed:\n${stderr.trim()}\n` : `${compiler} is not installed. `;
+  const problem = error === undefined ? `${compiler} failed:\n${stderr.trim()}\n` : `${compiler} is not installed. `;
   const command = installCommand({ apt: 'gcc libc6-dev', dnf: 'gcc', conda: 'gcc' });
   throw new ScenarioError(
     `real servers need some C code, which barksim compiles once, but ${problem}Install a compiler: ${command}`,

@@ -1,6 +1,6 @@
 /**
- * The project's files that a program sees, and those that it has read. Its server recording holds while these stay the
- * same.
+ * Tracks which project files a program can see and which ones it has read. A server recording stays valid as long as
+ * those files don't change.
  */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
@@ -18,12 +18,12 @@ import {
 import { declareEnvFiles, listVisibleEnvFiles } from '@barksim/processes/env-files';
 import type { Launch } from './launch.ts';
 
-/** By relative path. */
+/** File hashes by relative path. */
 export type FileHashes = Readonly<Record<string, string>>;
 
 const MAX_BYTES = 1 << 28;
 
-/** Returns the repository of a package that git keeps, and masks the values of the settings files in it. */
+/** Returns the package's git repository, unless git ignores the package. Also masks the values in its env files. */
 export function openRepository(base: string): string | undefined {
   const real = fs.realpathSync(base);
   const repository = standingOf(real, real) === 'kept' ? findRepository(real) : undefined;
@@ -32,14 +32,14 @@ export function openRepository(base: string): string | undefined {
 }
 
 /**
- * Returns the files and folders that are not in git. The command, an argument or a variable leads into those shown.
- * `ignored` leaves out `.git` and the folders that are only empty.
+ * Lists the files and folders that aren't in git. They are `shown` if the command, an argument or a variable points
+ * into them, and `hidden` otherwise. `ignored` lists only what git ignores, without `.git` and empty folders.
  */
 export function listLocalFiles(launch: Launch): { hidden: string[]; shown: string[]; ignored: string[] } {
   const { repository, installation, args, env = {} } = launch;
   if (repository === undefined) return { hidden: [], shown: [], ignored: [] };
   const words = [installation.binary, ...args, ...Object.values(env)];
-  // A word may have several paths, as a class path or a shell command does.
+  // One word may contain several paths, as in a class path or a shell command.
   const parts = words.flatMap((word = '') => [word, ...word.split(/[\s:=,;'"*]/)]);
   const named = parts.filter((part) => path.isAbsolute(part)).flatMap((part) => [part, path.dirname(part)]);
   const real = named.filter((file) => fs.existsSync(file)).map((file) => fs.realpathSync(file));
@@ -55,14 +55,14 @@ export function hashProjectFiles(project: string, files: Iterable<string>): File
   return Object.fromEntries(entries.filter(([, hash]) => hash !== undefined));
 }
 
-/** A missing file does not count, because a failure also replays in a checkout without a build. */
+/** Whether any file has changed. Missing files don't count, so that failures replay in an unbuilt checkout. */
 export function hasChangedFile(project: string, hashes: FileHashes): boolean {
   return Object.entries(hashes).some(
     ([name, hash]) => (hashIfReadable(project, path.resolve(project, name)) ?? hash) !== hash,
   );
 }
 
-/** A failure file may name any path. The files of `/proc` have no size, and reading some of them blocks. */
+/** Hashes a path from an untrusted failure file. Zero-size files aren't read, since those in `/proc` may block. */
 function hashIfReadable(project: string, file: string): string | undefined {
   try {
     if (!isProjectFile(project, file)) return undefined;

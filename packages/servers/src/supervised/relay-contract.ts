@@ -1,19 +1,19 @@
 /**
- * The messages between the simulated process of a real server and its relay. The process numbers the sockets that it
- * accepts from 1, and the relay numbers outbound ones from -1 downward. Bytes have one character each.
+ * Messages between a real server's simulated process and its relay. The process numbers accepted sockets up from 1, and
+ * the relay numbers outbound sockets down from -1. Bytes are stored as Latin-1 strings.
  */
 import type { Micros } from '@barksim/sim-core';
 
-/** The event of `process` that starts the fault `terminated-sessions`. */
+/** The `process` event that triggers the `terminated-sessions` fault. */
 export const TERMINATE_SESSIONS = 'terminate-sessions';
 
 export interface Endpoint {
-  /** Of IPv4. */
+  /** An IPv4 address. */
   readonly address: string;
   readonly port: number;
 }
 
-/** In either direction. `port` is that of the server. */
+/** An incoming or outgoing datagram. `port` is always the server's port. */
 export interface Datagram {
   readonly port: number;
   readonly peer: Endpoint;

@@ -1,23 +1,24 @@
-/** Tests whether a program runs deterministically under the supervisor. Builds differ in where they get time and randomness. */
+/** Tests that a server is deterministic under the supervisor, since builds differ in how they read time and entropy. */
 import { ScenarioError, SECOND } from '@barksim/sim-core';
 import type { Image } from './image.ts';
 import type { Launch } from './launch.ts';
 import { StandaloneServer } from './standalone-server.ts';
 
-/** Far longer than the test takes in wall-clock time. */
+/** The test's virtual duration, which is far longer than it takes in wall-clock time. */
 const DURATION_MICROS = 30 * SECOND;
 
-/** The input of one connection. It asks for times and random values, waits for 20 s, and then gets the reply `awake`. */
+/** Input for one connection. It must request times and random values, sleep for 20 s, and then echo `awake`. */
 export type SelfTest = string;
 
 /** Throws ScenarioError unless two runs of the test get the same replies, on virtual time. */
 export function runSelfTest(launch: Launch, image: Image, test: SelfTest): void {
-  const [first, second] = [record(launch, image, test), record(launch, image, test)];
+  const first = record(launch, image, test);
+  const second = record(launch, image, test);
   if (first === second && first.includes('awake')) return;
   const { name, binary } = launch.installation;
-  const problem = first === second ? 'does not follow the virtual clock' : 'replies differently in two equal runs';
+  const problem = first === second ? 'does not follow the virtual clock' : 'replies differently in two identical runs';
   throw new ScenarioError(
-    `${name} (${binary}) ${problem}, so barksim cannot use it: expected a build of a distribution`,
+    `${name} (${binary}) ${problem}, so barksim cannot use it. Install the build from your Linux distribution`,
     undefined,
   );
 }

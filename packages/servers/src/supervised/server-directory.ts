@@ -1,4 +1,4 @@
-/** The temporary directory of a real server: its data, its pipes and its log. Only its owner can enter it. */
+/** Manages the temporary directory for a real server's data, pipes and log. Only its owner can access it. */
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -7,19 +7,19 @@ import { ScenarioError } from '@barksim/sim-core';
 import { isDiskFull, isSystemError, ServerError } from './server-error.ts';
 
 const PREFIX = 'barksim-server-';
-/** A program that fails for lack of space may first remove what it was writing, such as a whole database. */
+/** With less free space than this, the disk counts as full. A program may have deleted its files before failing. */
 const NEARLY_FULL = { bytes: 16 << 20, files: 500 };
 /** The pipe from which the supervisor reads. */
 export const REQUESTS = 'requests';
 
-/** Options for `spawn`. PostgreSQL refuses to run as root, so servers then run as the user nobody. */
+/** Options for `spawn`. If barksim runs as root, servers run as nobody, because PostgreSQL refuses to run as root. */
 export const SERVER_USER: { readonly uid?: number; readonly gid?: number } =
   process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {};
 
-/** The whole environment of a server. Nothing of the user's may change a run. */
+/** A server's base environment. Nothing is inherited, so the user's environment can't affect a run. */
 export const SERVER_ENVIRONMENT = { PATH: '/usr/bin:/bin', TZ: 'UTC', LC_ALL: 'C' };
 
-/** Returns the variables for a command of the user. Those such as PGSERVICE belong to the user's own databases. */
+/** Returns the environment for a user's command, minus variables like PGSERVICE that point to real databases. */
 export function inheritedVariables(): NodeJS.ProcessEnv {
   return Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^PG[A-Z]/.test(name)));
 }
@@ -38,7 +38,10 @@ export function removeTree(file: string): void {
   fs.rmdirSync(file);
 }
 
-/** For a large directory of `createServerDirectory`. It takes the id of its remover, so it is stale only after that one. */
+/**
+ * Removes a large server directory in the background. It is first renamed after the removing process, so that it
+ * doesn't look stale while that process is running.
+ */
 export function removeInBackground(directory: string): void {
   const script = `taken="$1$$$2"; mv "$0" "$taken" && exec rm -rf "$taken"`;
   const args = [directory, path.join(directory, '..', PREFIX), directory.slice(directory.lastIndexOf('-'))];
@@ -47,7 +50,7 @@ export function removeInBackground(directory: string): void {
     .unref();
 }
 
-/** Also removes the directories of earlier runs that were killed together with their supervisor. */
+/** Creates a server directory, and cleans up any that were left behind by killed supervisors. */
 export function createServerDirectory(): string {
   return inTemporaryFolder(() => {
     removeStaleDirectories();
@@ -67,7 +70,7 @@ export function withServerDirectory<Result>(use: (directory: string) => Result):
   }
 }
 
-/** Calls `use`, which writes to the temporary folder, itself or through a program. Explains the errors of that folder. */
+/** Calls `use`, and turns errors caused by a full or unusable temporary folder into helpful messages. */
 export function inTemporaryFolder<Result>(use: () => Result): Result {
   try {
     return use();
@@ -96,12 +99,12 @@ function removeStaleDirectories(): void {
   for (const name of fs.readdirSync(os.tmpdir())) {
     const [, pid] = new RegExp(`^${PREFIX}(\\d+)-\\w{6}$`).exec(name) ?? [];
     const directory = path.join(os.tmpdir(), name);
-    // A process of another container seems to have ended.
+    // Check the pipe too, because a process in another container doesn't appear to be running.
     if (pid === undefined || isRunning(Number(pid)) || hasReader(path.join(directory, REQUESTS))) continue;
     try {
       removeTree(directory);
     } catch {
-      // It belongs to another user.
+      // The directory belongs to another user.
     }
   }
 }

@@ -1,10 +1,10 @@
-/** Puts the data directory of a real server on the disk of its node. `native/supervisor/disk/journal.h` has the model. */
+/** Connects a real server's data directory to its node's simulated disk. See `native/supervisor/disk/journal.h`. */
 import type { RuntimeProbe } from '@barksim/sim-core';
 import type { ExternalFiles, ExternalSyncs } from '@barksim/sim-core/internal';
 import type { Exchange } from './server-link.ts';
 import { NO_CLOCK, type ServerReply, type ServerRequest } from './supervisor-messages.ts';
 
-/** Serves one life of the node, and the power losses until the next one. */
+/** Handles the disk for one boot of a node, and any power losses before the next boot. */
 export class ServerDisk {
   readonly #exchange: Exchange;
   readonly #probe: RuntimeProbe;
@@ -16,12 +16,13 @@ export class ServerDisk {
     this.#syncs = probe.attachFiles(filesBehind(exchange));
   }
 
-  /** Sends a request, and applies the faults of the disk to the syncs that start in it. */
+  /** Sends a request, applying disk faults to any syncs that it starts. */
   exchange(request: ServerRequest): ServerReply {
     const syncLies = this.#syncs.drawLie();
-    // The syncs of a boot take no time.
-    const [extraMicros, heldMicros] =
-      request.syncMicros === 0 ? [0, 0] : [this.#syncs.extraSyncMicros, this.#syncs.heldSyncMicros];
+    // Syncs are instant during boot.
+    const isInstant = request.syncMicros === 0;
+    const extraMicros = isInstant ? 0 : this.#syncs.extraSyncMicros;
+    const heldMicros = isInstant ? 0 : this.#syncs.heldSyncMicros;
     const syncMicros = request.syncMicros + extraMicros + heldMicros;
     const isAffected = syncLies || syncMicros !== request.syncMicros;
     const reply = this.#exchange(isAffected ? { ...request, syncMicros, ...(syncLies && { syncLies }) } : request);

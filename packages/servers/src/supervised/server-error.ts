@@ -1,4 +1,4 @@
-/** Errors of a real server, and of the machine that it runs on. They are never a verdict. */
+/** Errors from a real server or the machine it runs on. They never count as violations. */
 import os from 'node:os';
 import { ScenarioError } from '@barksim/sim-core';
 import { OutsideError } from '@barksim/sim-core/internal';
@@ -6,16 +6,16 @@ import { maskText } from '@barksim/wire';
 import type { ServerExit } from './supervisor-messages.ts';
 
 const SHOWN_INPUT_LENGTH = 200;
-/** The exit codes that stand for a fatal signal. */
+/** The range of exit codes that indicate a fatal signal. */
 const SIGNAL_CODES = { first: 129, last: 192 };
 
 /** The exit code of a program that Linux or its dynamic linker cannot load. */
 const NOT_LOADED_CODE = 127;
 
-/** The server does not work. This is an error of the harness. */
+/** A harness error that means the server itself isn't working. */
 export class ServerError extends OutsideError {
   override readonly name = 'ServerError';
-  /** The cause is not in the code that has asked the server. */
+  /** The stack trace is omitted, because the calling code isn't the cause. */
   override readonly stack = `${this.name}: ${this.message}`;
 }
 
@@ -23,20 +23,20 @@ export function isSystemError(error: unknown): error is NodeJS.ErrnoException {
   return typeof (error as NodeJS.ErrnoException | undefined)?.errno === 'number';
 }
 
-/** Compares numbers, because some versions of Node.js have no name for EDQUOT. */
+/** Whether the error is ENOSPC or EDQUOT. Compares numbers, since some Node.js versions have no name for EDQUOT. */
 export function isDiskFull(error: unknown): boolean {
   const { ENOSPC, EDQUOT } = os.constants.errno;
   return isSystemError(error) && [ENOSPC, EDQUOT].includes(-error.errno!);
 }
 
-/** Adds the possible causes to a problem. */
+/** Creates a ServerError that includes any unsupported system calls and the end of the log. */
 export function failureOf(problem: string, log: string, refusedCalls: ReadonlySet<string>): ServerError {
   const calls =
-    refusedCalls.size === 0 ? '' : `. barksim does not support its calls of ${[...refusedCalls].join(', ')}`;
+    refusedCalls.size === 0 ? '' : `. barksim does not support its calls to ${[...refusedCalls].join(', ')}`;
   return new ServerError(problem + calls + (log === '' ? '' : `. Its log ends with:${quoteLines(log.split('\n'))}`));
 }
 
-/** Returns the error for a server that cannot be started. `problem` ends with a remedy. */
+/** Returns the error for a server that cannot be started. `problem` should end with a suggested fix. */
 export function unstartable(problem: string, log: string, refusedCalls: ReadonlySet<string>): ScenarioError {
   return new ScenarioError(maskText(failureOf(problem, log, refusedCalls).message), undefined);
 }
@@ -51,8 +51,9 @@ export function startFailureOf(name: string, { code, log }: ServerExit, refusedC
 }
 
 export function onlyLoopback(name: string, port: number): ScenarioError {
-  const problem = `${name} listens on 127.0.0.1:${port}, which no other node can reach, because each is a machine of its own`;
-  return new ScenarioError(`${problem}. Let it listen on 0.0.0.0, and give it the names of its peers`, undefined);
+  const problem =
+    `${name} listens on 127.0.0.1:${port}, which no other node can reach, ` + 'because each node is a separate machine';
+  return new ScenarioError(`${problem}. Make it listen on 0.0.0.0, and give it the names of its peers`, undefined);
 }
 
 export function isSignalCode(code: number): boolean {
@@ -63,18 +64,18 @@ function adviseExit(code: number, refusedCalls: ReadonlySet<string>): string {
   if (code === 0) return 'It must stay in the foreground';
   if (code === NOT_LOADED_CODE)
     return 'Install the libraries or the interpreter that it needs, where every user can read them';
-  if (isSignalCode(code)) return 'A signal has ended it. Check that it runs on this machine, or use another build';
+  if (isSignalCode(code)) return 'It was killed by a signal. Check that it runs on this machine, or use another build';
   return `Check its options in the scenario${refusedCalls.size > 0 ? ', or use another build' : ''}`;
 }
 
-/** Returns the output of a program for an error message. The command line prints such lines as lines. */
+/** Quotes a program's output for an error message. The CLI preserves line breaks in this format. */
 export function quoteLines(lines: readonly string[]): string {
   return lines.map((line) => `\n  | ${line.replaceAll('\t', '  ')}`).join('');
 }
 
-/** Returns the start of the printable parts of a client's bytes, for an error message. */
+/** Summarizes a client's bytes for an error message, by keeping the first printable characters. */
 export function summarizeInput(bytes: string): string {
   const text = bytes.replace(/[^ -~]+/g, ' ').trim();
-  // The mask recognizes the start of a credential only before this mark.
+  // Masking only recognizes a truncated credential if it ends with this ellipsis.
   return text.length > SHOWN_INPUT_LENGTH ? `${text.slice(0, SHOWN_INPUT_LENGTH)}…` : text;
 }

@@ -1,4 +1,4 @@
-/** The connections of a real server, in one life of its node. */
+/** Manages a real server's connections during one boot of its node. */
 import os from 'node:os';
 import { MILLISECOND, type Micros } from '@barksim/sim-core';
 import { NO_PORT, STANDARD_STREAMS } from './launch.ts';
@@ -17,7 +17,7 @@ import {
 export type Exchange = (request: ServerRequest) => ServerReply;
 type Order = Pick<ServerRequest, 'operation' | 'connection' | 'argument' | 'bytes'>;
 
-/** If its methods use the link, the server gets those requests after the current one. */
+/** Receives a connection's output. Requests made from these callbacks are queued behind the current request. */
 export interface Receiver {
   onData(bytes: string, connection: number): void;
   onClose(): void;
@@ -29,35 +29,35 @@ export interface LinkOptions {
   readonly identity: Identity;
   /** The main port. */
   readonly port: number;
-  /** Gets the standard output. See `Launch.hasStreams`. */
+  /** Receives stdout. See `Launch.hasStreams`. */
   readonly standardOutput?: Receiver;
-  /** Starts a connection to another node, which ends with `establish` or `close`. Default: it is refused. */
+  /** Starts connecting to another node, followed later by `establish` or `close`. By default, this is refused. */
   readonly connectOut?: (connection: number, peer: Endpoint) => Receiver;
 }
 
-/** The ports from which the connections of barksim itself come. */
+/** The source ports for barksim's own connections. */
 const LOCAL_PORTS = { first: 20_000, count: 10_000 };
 const BOOT_SPREAD_MICROS: Micros = 20 * MILLISECOND;
-const DEAF: Receiver = { onData() {}, onClose() {} };
+const NULL_RECEIVER: Receiver = { onData() {}, onClose() {} };
 
 export class ServerLink {
   /** The monotonic time at which the server needs a `tick`. */
   wakeMicros: Micros | null = null;
   exit: ServerExit | undefined = undefined;
-  /** Those on which the server has begun to listen. */
+  /** The TCP ports that the server has started listening on. */
   readonly ports = new Set<number>();
-  /** The same for UDP. */
+  /** The UDP ports that the server has bound. */
   readonly udpPorts = new Set<number>();
-  /** The system calls of the server that the supervisor does not know. */
+  /** The unsupported system calls that the server has made. */
   readonly refusedCalls = new Set<string>();
   readonly #options: LinkOptions;
   readonly #receivers = new Map<number, Receiver>();
-  /** The first one is in progress. */
+  /** The request queue. The first entry is in progress. */
   readonly #orders: Order[] = [];
   #connectionCount = 0;
-  /** That of the last request. */
+  /** The clock reading sent with the last request. */
   #clock: ServerClock | undefined = undefined;
-  /** `boot` or `runUntil` has moved the clock of the server to this time. */
+  /** The time to which `boot` or `runUntil` has advanced the server's clock. */
   #earliestMicros = -Infinity;
 
   constructor(options: LinkOptions) {
@@ -76,14 +76,14 @@ export class ServerLink {
   }
 
   /**
-   * Also starts a server again that has exited. Many programs seed their random numbers with the time. With `variesTime`,
-   * nodes that boot in the same instant read different ones, as on real machines.
+   * Starts or restarts the server. With `variesTime`, nodes that boot at the same instant see slightly different times,
+   * as real machines do. This matters because many programs use the time as their random seed.
    */
   boot(seed: number, variesTime = false): void {
     if (variesTime) this.#earliestMicros = this.#options.readClock().monotonicMicros + (seed % BOOT_SPREAD_MICROS);
     this.exit = undefined;
     for (const each of [this.ports, this.udpPorts, this.#receivers]) each.clear();
-    this.#receivers.set(STANDARD_STREAMS, this.#options.standardOutput ?? DEAF);
+    this.#receivers.set(STANDARD_STREAMS, this.#options.standardOutput ?? NULL_RECEIVER);
     this.#request({ operation: 'boot', argument: seed, bytes: encodeIdentity(this.#options.identity) });
   }
 
@@ -91,7 +91,7 @@ export class ServerLink {
     this.#request({ operation: 'tick' });
   }
 
-  /** Moves the clock of the server ahead of that of its node, by at most `maxMicros`. Returns the last `isDone()`. */
+  /** Runs the server ahead of its node's clock until `isDone`. Returns false if that takes more than `maxMicros`. */
   runUntil(isDone: () => boolean, maxMicros: Micros): boolean {
     const endMicros = this.nowMicros + maxMicros;
     while (!isDone()) {
@@ -102,7 +102,7 @@ export class ServerLink {
     return true;
   }
 
-  /** Returns the number of the new connection. By default, it comes from the node itself. */
+  /** Opens a connection and returns its number. By default, the peer is the node itself. */
   connect(receiver: Receiver, port = this.#options.port, peer = this.#localPeer()): number {
     const connection = this.#connectionCount;
     this.#connectionCount += 1;
@@ -111,12 +111,12 @@ export class ServerLink {
     return connection;
   }
 
-  /** Lets a `connect` of the server succeed. */
+  /** Completes the server's pending `connect` call. */
   establish(connection: number): void {
     this.#request({ operation: 'connected', connection });
   }
 
-  /** The receiver has the reply when this returns, unless the server sleeps before it. */
+  /** Sends bytes. The reply is delivered before this returns, unless the server sleeps first. */
   send(connection: number, bytes: string): void {
     this.#request({ operation: 'send', connection, bytes });
   }
@@ -125,25 +125,30 @@ export class ServerLink {
     this.#request({ operation: 'datagram', argument: datagram.port, bytes: encodeDatagram(datagram) });
   }
 
-  /** Ends the input, or refuses a `connect` of the server. The server may still reply, and then closes its end. */
+  /** Half-closes a connection, or refuses the server's pending `connect`. The server can still reply. */
   close(connection: number): void {
     this.#request({ operation: 'close', connection });
   }
 
-  /** The next call of the server on this connection fails. */
+  /** Resets a connection, so that the server's next call on it fails. */
   reset(connection: number): void {
     this.#request({ operation: 'close', connection, argument: 1 });
   }
 
-  /** Signals the process that serves a connection, or else the main process. */
+  /** Signals the process that serves `connection`, or the main process if it is omitted. */
   signal(name: NodeJS.Signals, connection?: number): void {
     this.#request({ operation: 'signal', connection, argument: os.constants.signals[name] });
   }
 
-  /** Returns a link that goes on from here through another exchange. Only `runUntil` moves its clock. */
+  /** Returns a link that continues from this state through another exchange. Only `runUntil` advances its clock. */
   branch(exchange: Exchange): ServerLink {
     const clock = { ...this.#clock!, syncMicros: 0 };
-    const link = new ServerLink({ ...this.#options, exchange, readClock: () => clock, connectOut: () => DEAF });
+    const link = new ServerLink({
+      ...this.#options,
+      exchange,
+      readClock: () => clock,
+      connectOut: () => NULL_RECEIVER,
+    });
     link.#connectionCount = this.#connectionCount;
     link.#clock = clock;
     for (const port of this.ports) link.ports.add(port);
@@ -161,7 +166,7 @@ export class ServerLink {
     }
   }
 
-  /** All requests get the same shape, which keeps the code that reads them fast. */
+  /** Adds the time to a request. All requests have the same object shape, so V8 can optimize their readers. */
   #addClock({ operation, connection, argument, bytes }: Order): ServerRequest {
     const { monotonicMicros, wallMicros, syncMicros } = this.#readClock();
     return { operation, connection, argument, bytes, monotonicMicros, wallMicros, syncMicros };
@@ -192,7 +197,7 @@ export class ServerLink {
   #connectOut(connection: number, peer: Endpoint): Receiver {
     if (this.#options.connectOut !== undefined) return this.#options.connectOut(connection, peer);
     this.close(connection);
-    return DEAF;
+    return NULL_RECEIVER;
   }
 
   #localPeer(): Endpoint {

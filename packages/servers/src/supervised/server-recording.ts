@@ -1,6 +1,6 @@
 /**
- * The requests that one node has made to its real server during a run, and the replies. The state of a server follows from
- * its requests. So a saved recording can replace the server, and repeating the requests restores any of its states.
+ * Records one node's requests to its real server during a run, along with the replies. The requests fully determine the
+ * server's state, so a saved recording can stand in for the server, and replaying them restores any earlier state.
  */
 import { constants } from 'node:buffer';
 import zlib from 'node:zlib';
@@ -13,24 +13,24 @@ import { hasChangedFile, hashProjectFiles, type FileHashes } from './project-fil
 import { ServerError, summarizeInput } from './server-error.ts';
 import type { Exchange } from './server-link.ts';
 import { SupervisedServer } from './supervised-server.ts';
-import { hasShapeOfReply, type ServerReply, type ServerRequest } from './supervisor-messages.ts';
+import { isValidReply, type ServerReply, type ServerRequest } from './supervisor-messages.ts';
 
 interface Entry {
   readonly request: ServerRequest;
   readonly reply: ServerReply;
 }
 
-/** A recording in a failure file, as compressed JSON. Of each request, it has only a hash. */
+/** A recording as stored in a failure file, in compressed JSON. Requests are only stored as hashes. */
 interface SavedRecording {
   readonly digest: string;
   readonly sources?: string | undefined;
-  /** Such as `PostgreSQL 16.4`. */
+  /** The server's name and version, such as `PostgreSQL 16.4`. */
   readonly server: string | undefined;
   readonly files?: FileHashes | undefined;
   readonly entries: readonly (readonly [request: string, reply: ServerReply])[];
 }
 
-/** By setup and node. The oldest comes first. */
+/** The running servers, keyed by setup and node, oldest first. */
 const instances = new Map<string, Instance>();
 const MAX_UNUSED_INSTANCES = 12;
 
@@ -39,38 +39,38 @@ onProjectChange(() => {
   instances.clear();
 });
 
-/** The state that the recordings of one run share. */
+/** State shared by all recordings in a run. */
 interface RunLog {
-  /** The entries of all recordings, in the order of the run. `isPlayed`: the reply is that of a failure file. */
+  /** All recordings' entries in chronological order. `isPlayed` means that the reply came from a failure file. */
   readonly entries: (Entry & { readonly recording: SupervisedRecording; readonly isPlayed: boolean })[];
   readonly serverRecordings: Set<SupervisedRecording>;
-  /** Set once the run has asked a real server. No saved recording replies from then on. */
+  /** Set once the run has used a real server. Saved recordings are ignored from then on. */
   isLive: boolean;
 }
 
 const runLogs = new WeakMap<object, RunLog>();
 
 /**
- * A saved recording may be forged, and a client may put its replies into requests. So no real server gets a request
- * until the real servers have confirmed all earlier replies of the run, also those of other nodes.
+ * A saved recording could be forged, and a client might copy its replies into new requests. So before a real server
+ * receives a request, all earlier replies in the run, on every node, are verified against the real servers.
  */
 export class SupervisedRecording implements ServerRecording {
   readonly #prepare: () => PreparedServer;
-  /** Of the setup, with the additions of the node. */
+  /** A digest of the setup and the node's additions. */
   readonly #digest: string;
   readonly #sources: string | undefined;
   readonly #node: string;
-  /** Of `instances`. */
+  /** This node's key in `instances`. */
   readonly #key: string;
   readonly #run: RunLog;
   readonly #entries: Entry[] = [];
   readonly #saved: SavedRecording['entries'];
   readonly #project: string | undefined;
   readonly #savedFiles: FileHashes | undefined;
-  /** The name of the server that has given the replies. */
+  /** The name of the server that produced the replies. */
   #server: string | undefined;
 
-  /** Returns the recording of a node. Reports mask the secrets of its program from then on. */
+  /** Returns a node's recording, and registers the program's secrets so that reports mask them. */
   static open(probe: RuntimeProbe, setup: ServerSetup, place: ServerPlace): SupervisedRecording {
     return probe.openServerRecording((saved, run) => {
       probe.maskSecrets(setup.forNode?.(place).env ?? {});
@@ -79,7 +79,8 @@ export class SupervisedRecording implements ServerRecording {
   }
 
   constructor(setup: ServerSetup, place: ServerPlace, saved: string | undefined, run: object) {
-    const [node, additions] = [place.name, setup.forNode?.(place) ?? {}];
+    const node = place.name;
+    const additions = setup.forNode?.(place) ?? {};
     this.#prepare = () => addNodeLaunch(setup.prepare(), additions);
     this.#digest = `${setup.digest} ${additions.digest ?? shortHash(JSON.stringify(additions))}`;
     this.#node = node;
@@ -88,15 +89,18 @@ export class SupervisedRecording implements ServerRecording {
     this.#run = runLogs.get(run)!;
     this.#run.serverRecordings.add(this);
     const recording = saved === undefined ? undefined : withoutGuards(() => decode(saved, node));
-    const [project, files] = [(this.#project = setup.project), (this.#savedFiles = recording?.files)];
-    const isStale = project !== undefined && files !== undefined && withoutGuards(() => hasChangedFile(project, files));
+    const { project } = setup;
+    const files = recording?.files;
+    this.#project = project;
+    this.#savedFiles = files;
     this.#sources = setup.sources ?? recording?.sources;
-    this.#saved =
-      recording?.digest === this.#digest && recording.sources === this.#sources && !isStale ? recording.entries : [];
+    const isStale = project !== undefined && files !== undefined && withoutGuards(() => hasChangedFile(project, files));
+    const isSameSetup = recording?.digest === this.#digest && recording.sources === this.#sources;
+    this.#saved = isSameSetup && !isStale ? recording.entries : [];
     this.#server = recording?.server;
   }
 
-  /** The same object for all recordings of a run. */
+  /** An object that identifies the run, shared by all its recordings. */
   get run(): object {
     return this.#run;
   }
@@ -118,7 +122,7 @@ export class SupervisedRecording implements ServerRecording {
     return reply;
   };
 
-  /** Calls `use` with the server as it is now. Its requests are not part of the run. */
+  /** Calls `use` with the server in its current state. Requests made this way don't affect the run. */
   branch<Result>(use: (exchange: Exchange) => Result): Result {
     const instance = this.#catchUp();
     instance.owner = undefined;
@@ -146,7 +150,8 @@ export class SupervisedRecording implements ServerRecording {
   }
 
   #hashFiles(): FileHashes | undefined {
-    const [project, instance] = [this.#project, instances.get(this.#key)];
+    const project = this.#project;
+    const instance = instances.get(this.#key);
     if (project === undefined || instance?.owner !== this) return this.#savedFiles;
     return withoutGuards(() => hashProjectFiles(project, instance.server.readFiles));
   }
@@ -157,7 +162,7 @@ export class SupervisedRecording implements ServerRecording {
     return hash !== undefined && hash === hashOf(request) ? reply : undefined;
   }
 
-  /** Returns the real server, after all servers of the run have got all their requests so far. */
+  /** Replays the run so far on every real server that is behind, and returns this node's server. */
   #catchUp(): Instance {
     const serverRecordings = [...this.#run.serverRecordings].filter((recording) => !recording.#isCaughtUp());
     if (serverRecordings.length === 0) return instances.get(this.#key)!;
@@ -180,26 +185,26 @@ export class SupervisedRecording implements ServerRecording {
     return known?.owner === this && known.entries.length === this.#entries.length;
   }
 
-  /** Returns a real server that has got no request. */
+  /** Returns a real server in its initial state. */
   #reset(): Instance {
     const known = instances.get(this.#key);
     try {
       if (known?.server.isUsable === true) return known.reset();
     } catch (error) {
-      // No run depends on a server that was killed while it was idle.
+      // The server was killed while idle. No run depends on it, so just replace it.
       if (!(error instanceof ServerError)) throw error;
     }
     return withoutGuards(() => replaceInstance(this.#key, this.#node, this.#prepare()));
   }
 
   #staleFor({ name }: Instance): StaleRecordingError {
-    const problem = `the failure file has the replies of ${this.#server ?? 'another server'} for ${this.#node}`;
+    const problem = `the failure file has replies from ${this.#server ?? 'another server'} for ${this.#node}`;
     const remedy = 'Use the same build, or remove `serverRecordings` from the file to run its plan with this one';
     return new StaleRecordingError(`${problem}, and the installed ${name} replies differently. ${remedy}`);
   }
 }
 
-/** A test file may have many scenarios, and a server takes much memory. `used` are the keys of the current run. */
+/** Closes the oldest unused servers to save memory across scenarios. `used` lists the current run's keys. */
 function closeOldInstances(used: readonly string[]): void {
   const unused = [...instances].filter(([key]) => !used.includes(key));
   for (const [key, { server }] of unused.slice(0, -MAX_UNUSED_INSTANCES)) {
@@ -217,19 +222,19 @@ function replaceInstance(key: string, node: string, prepared: PreparedServer): I
 }
 
 interface ServedEntry extends Entry {
-  /** The hash of the system calls so far. It differs between machines, so no recording has it. */
+  /** A hash of the system calls so far. It differs between machines, so it isn't saved in recordings. */
   readonly history: number;
 }
 
-/** A real server, which serves one run after the other. */
+/** A real server that is reused from one run to the next. */
 class Instance {
   readonly name: string;
   readonly server: SupervisedServer;
-  /** The recording whose requests it has got. */
+  /** The recording whose requests this server has received. */
   owner: SupervisedRecording | undefined = undefined;
-  /** Since the last reset. */
+  /** The requests and replies since the last reset. */
   entries: ServedEntry[] = [];
-  /** Those of the run before, as long as this run has made the same requests. */
+  /** The previous run's entries, kept for as long as this run makes the same requests. */
   #earlier: readonly ServedEntry[] = [];
   readonly #node: string;
   readonly #trace: CallTrace | undefined;
@@ -249,7 +254,10 @@ class Instance {
     return this;
   }
 
-  /** Campaigns run each failing seed and a sample of the others twice. Every byte of the server must be the same then. */
+  /**
+   * Sends a request, and checks that the reply is identical if the previous run made the same requests. Campaigns rely
+   * on this when they run each failing seed, and a sample of the others, twice.
+   */
   exchange(request: ServerRequest): ServerReply {
     if (this.entries.length === 0) this.#trace?.begin(request);
     const reply = this.server.exchange(request);
@@ -264,13 +272,14 @@ class Instance {
   nondeterministic(): ServerError {
     const last = this.entries.length - 1;
     const first = this.entries.findIndex(({ history }, at) => history !== (this.#earlier[at]?.history ?? history));
-    const problem = `it replies differently to ${this.#describeRequest(last)} in two equal runs of ${this.#node}`;
-    const origin = first < 0 || first === last ? '' : `. Its system calls differ since ${this.#describeRequest(first)}`;
-    const cause = 'It may read the real machine, such as a file that changes, or random numbers of the processor';
+    const problem = `it replies differently to ${this.#describeRequest(last)} in two identical runs of ${this.#node}`;
+    const origin =
+      first < 0 || first === last ? '' : `. Its system calls first differ at ${this.#describeRequest(first)}`;
+    const cause = 'It may depend on the real machine, for example on a changing file or hardware random numbers';
     return new ServerError(`${this.name} is not deterministic: ${problem}${origin}. ${cause}`);
   }
 
-  /** Names the last input up to an entry, and the time of the entry on the clock of the node. */
+  /** Describes an entry by the most recent input and its time on the node's clock. */
   #describeRequest(index: number): string {
     const requests = this.entries.slice(0, index + 1).map(({ request }) => request);
     const input = requests.findLast(({ operation }) => operation === 'send' || operation === 'boot');
@@ -285,7 +294,7 @@ function decode(text: string, node: string): SavedRecording {
     const recording = JSON.parse(json.toString()) as SavedRecording;
     if (isSavedRecording(recording)) return recording;
   } catch {
-    // It is not compressed JSON, or it lacks a list or an object.
+    // The data isn't compressed JSON, or has the wrong structure.
   }
   throw new ScenarioError(
     `the recording of ${node} is broken: restore the failure file, or remove its \`serverRecordings\``,
@@ -296,7 +305,7 @@ function decode(text: string, node: string): SavedRecording {
 function isSavedRecording({ digest, sources = '', server = '', files = {}, entries }: SavedRecording): boolean {
   return (
     [digest, sources, server, ...Object.values(files)].every((each) => typeof each === 'string') &&
-    entries.every(([hash, reply]) => typeof hash === 'string' && hasShapeOfReply(reply))
+    entries.every(([hash, reply]) => typeof hash === 'string' && isValidReply(reply))
   );
 }
 

@@ -1,4 +1,4 @@
-/** A real server under the supervisor, outside of any simulation. Its clock moves only when the caller moves it. */
+/** Runs a supervised server outside any simulation. Its clock only advances when the caller advances it. */
 import { DEFAULT_START_MILLIS } from '@barksim/processes';
 import { HOUR, MILLISECOND, SECOND, type Micros } from '@barksim/sim-core';
 import type { Image } from './image.ts';
@@ -9,26 +9,26 @@ import { ServerLink } from './server-link.ts';
 import { SupervisedServer } from './supervised-server.ts';
 import { encodeIdentity, type Identity, type ServerReply, type ServerRequest } from './supervisor-messages.ts';
 
-/** The dates in an image are before the start of a run. */
+/** The initial wall-clock time, chosen so that dates in an image precede the start of a run. */
 const START_MICROS = DEFAULT_START_MILLIS * MILLISECOND - HOUR;
 /** The virtual time that a boot or a shutdown may take. */
 const PATIENCE_MICROS = 120 * SECOND;
-/** Unlike a server, a tool never rests. */
+/** The CPU time limit for tools. It is high because, unlike a server, a tool never goes idle. */
 const TOOL_PROCESSOR_MILLIS = 600_000;
 const IDENTITY: Identity = { name: 'server', addresses: { server: '10.0.0.1' } };
 
 interface StandaloneOptions {
   readonly seed?: number;
-  /** Default: a clock that starts before the start of a run. */
+  /** Returns the wall-clock time. By default, the clock starts an hour before a run would. */
   readonly readWallMicros?: () => number;
 }
 
-/** Its methods and its link throw ServerError if the server fails, or ScenarioError if it refuses to start. */
+/** The methods and the link throw ServerError if the server fails, or ScenarioError if it doesn't start. */
 export class StandaloneServer {
   readonly link: ServerLink;
   readonly #server: SupervisedServer;
   readonly #name: string;
-  /** MySQL listens before it has checked all its settings. */
+  /** Exits before the first reply count as startup failures, since MySQL listens before checking all its settings. */
   #hasReplied = false;
   #nowMicros: Micros = 0;
 
@@ -58,25 +58,25 @@ export class StandaloneServer {
     }
   }
 
-  /** Also has room for files of the caller. */
+  /** The server's temporary directory. The caller may put its own files there too. */
   get directory(): string {
     return this.#server.directory;
   }
 
-  /** Moves the clock of the next request. */
+  /** Advances the time that the server sees on the next request. */
   passTime(micros: Micros): void {
     this.#nowMicros = Math.max(this.#nowMicros, this.link.nowMicros) + micros;
   }
 
-  /** Runs the server until `isDone` returns true. In the error, `problem` follows the name of the server. */
+  /** Runs the server until `isDone` returns true. On timeout, throws with the server's name followed by `problem`. */
   waitUntil(isDone: () => boolean, problem: string): void {
     if (!this.link.runUntil(isDone, PATIENCE_MICROS)) this.#server.fail(problem);
   }
 
-  /** Returns the files that the server leaves. */
+  /** Shuts the server down and returns its data directory as an image. */
   shutDown(signal: NodeJS.Signals): Image {
     this.link.signal(signal);
-    this.waitUntil(() => this.link.exit !== undefined, `does not end at ${signal}`);
+    this.waitUntil(() => this.link.exit !== undefined, `does not exit on ${signal}`);
     return this.#server.captureImage();
   }
 
@@ -95,14 +95,14 @@ export class StandaloneServer {
         reply.exit!,
         new Set([...this.link.refusedCalls, ...(reply.refusedCalls ?? [])]),
       );
-    if (hasFailed) this.#server.fail('has failed');
+    if (hasFailed) this.#server.fail('failed');
     return reply;
   }
 }
 
 /**
- * Runs a tool that creates the files of a server in `/data`, and returns them. Under the supervisor, they are the same each
- * time, so a seed does not depend on the cache. Throws ScenarioError if the tool fails.
+ * Runs a tool that creates a server's files in `/data`, and returns them. The supervisor makes the result
+ * deterministic, so runs don't depend on the state of the cache. Throws ScenarioError if the tool fails.
  */
 export function runTool(server: Installation, [binary, ...args]: readonly string[], image: Image = new Map()): Image {
   const installation = { ...server, binary: binary! };
@@ -118,7 +118,8 @@ export function runTool(server: Installation, [binary, ...args]: readonly string
       reply = tool.exchange({ operation: 'tick', ...clockAt(reply.wakeMicros) });
     if (reply.exit?.code !== 0)
       tool.failToStart(
-        `cannot create its files with ${binary}. Check that its installation is complete, and that every user can read it`,
+        `cannot create its files with ${binary}. ` +
+          'Check that its installation is complete, and that every user can read it',
       );
     return tool.captureImage();
   } finally {

@@ -1,6 +1,7 @@
 /**
- * A real server under the supervisor of `native/supervisor/`. Requests and replies go through two named pipes, which unlike
- * sockets can be read synchronously. The supervisor kills the server and removes its directory when the pipes close.
+ * Runs a real server under the supervisor in `native/supervisor/`. Requests and replies go through two named pipes,
+ * which, unlike sockets, can be read synchronously. When the pipes close, the supervisor kills the server and removes
+ * its directory.
  */
 import { spawn, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -44,11 +45,11 @@ const SHOWN_LOG_LINES = 25;
 
 export class SupervisedServer {
   readonly directory: string;
-  /** False after an error, and if a request was cut off because its run was terminated. */
+  /** False after an error, or if a request was cut off because its run was terminated. */
   isUsable = true;
   /** A hash of all system calls since the boot. */
   history = 0;
-  /** The paths of the machine that the server has looked up since its last reset. */
+  /** The host paths that the server has accessed since its last reset. */
   readonly readFiles = new Set<string>();
   readonly #listedFolders = new Set<string>();
   readonly #name: string;
@@ -64,19 +65,19 @@ export class SupervisedServer {
   readonly #descriptors: Descriptors;
   readonly #buffer = Buffer.alloc(1 << 16);
   readonly #records = new Framer(findRecordEnd);
-  /** A server may sleep before it works on an input. */
+  /** The last input, for error messages. It is kept across requests because a server may sleep before handling it. */
   #lastInput: string | undefined = undefined;
   readonly #refusedCalls = new Set<string>();
-  /** The files that the data directory had at the first boot since the last reset. */
+  /** The files that were in the data directory at the first boot after the last reset. */
   #givenFiles: string[] | undefined = undefined;
 
-  /** Starts the supervisor, with these options of its own. The server itself starts with the request `boot`. */
+  /** Starts the supervisor with the given options. The server itself doesn't start until the `boot` request. */
   constructor(launch: Launch, image: Image, options: readonly string[] = []) {
     const supervisor = findSupervisor();
     this.#repository = launch.repository;
     const { hidden, shown, ignored } = listLocalFiles(launch);
     for (const file of shown.filter((each) => ignored.includes(each)))
-      announcePreparation(`using ${file} (not in git, so it may be stale: build it before each test, also in CI)`);
+      announcePreparation(`using ${file} (not in git, so it may be stale: build it before each test, including in CI)`);
     this.#hiddenFiles = new Set(hidden);
     this.#ignoredFiles = ignored.filter((file) => this.#hiddenFiles.has(file));
     this.#searchesDefaultPath = launch.env?.['PATH'] === undefined && isEnvScript(launch.installation.binary);
@@ -87,7 +88,7 @@ export class SupervisedServer {
     try {
       this.#descriptors = inTemporaryFolder(() => {
         restoreImage(this.#data, image);
-        furnish(this.directory, supervisor);
+        installSupervisor(this.directory, supervisor);
         const streams = launch.hasStreams === true ? ['--streams', String(STANDARD_STREAMS)] : [];
         return startSupervisor(this.directory, launch, [...options, ...streams, ...this.#visibilityOptions]);
       });
@@ -118,7 +119,9 @@ export class SupervisedServer {
     return captureImage(this.#data);
   }
 
-  /** Blocks until the server waits again. Throws ServerError if it spins, or if the supervisor or the disk fails. */
+  /**
+   * Sends a request and blocks until the server is idle. Throws ServerError on a spin, supervisor error or full disk.
+   */
   exchange(request: ServerRequest): ServerReply {
     this.isUsable = false;
     const lostFiles = request.operation === 'boot' && this.#showsOutput ? this.#findLostFiles() : undefined;
@@ -133,7 +136,7 @@ export class SupervisedServer {
     try {
       fs.writeFileSync(this.#descriptors.requests, encodeRequest(request));
     } catch {
-      // The supervisor has ended. Its last record may say why.
+      // The supervisor has exited. Its last record may say why.
     }
     const reply = this.#readReply();
     if (this.#showsOutput && reply.exit !== undefined) this.#explainExit(reply.exit.code);
@@ -143,16 +146,19 @@ export class SupervisedServer {
     return reply;
   }
 
-  /** Names what a failed program may have missed without asking for it. Python finds modules by listing folders. */
+  /**
+   * Points out hidden files that a failed program may have needed but never tried to open. Python, for example, finds
+   * modules by listing folders.
+   */
   #explainExit(code: number): void {
     if (code === 0 || isSignalCode(code)) return;
     for (const file of this.#ignoredFiles) if (this.#listedFolders.has(path.dirname(file))) announceHidden(file);
     if (!this.#searchesDefaultPath) return;
     const remedy = 'if it needs a virtual environment or another interpreter, set PATH in `env`';
-    announcePreparation(`${this.#name} gets the PATH ${SERVER_ENVIRONMENT.PATH}, and not your shell's (${remedy})`);
+    announcePreparation(`${this.#name} runs with the PATH ${SERVER_ENVIRONMENT.PATH}, not your shell's (${remedy})`);
   }
 
-  /** At the first boot, the temporary files are those of another run. */
+  /** Finds the files lost in a restart. Skips the first boot, when any temporary files are from an earlier run. */
   #findLostFiles(): LostFiles | undefined {
     if (this.#givenFiles !== undefined) return findLostFiles(this.directory, this.#givenFiles);
     this.#givenFiles = listDataFiles(this.directory);
@@ -163,7 +169,7 @@ export class SupervisedServer {
     for (const descriptor of Object.values(this.#descriptors)) fs.closeSync(descriptor);
   }
 
-  /** Like `close`, but blocks until the supervisor has removed its directory and ended. */
+  /** Like `close`, but blocks until the supervisor has removed its directory and exited. */
   closeAndWait(): void {
     const { requests, replies, log } = this.#descriptors;
     fs.closeSync(requests);
@@ -171,12 +177,12 @@ export class SupervisedServer {
     for (const descriptor of [replies, log]) fs.closeSync(descriptor);
   }
 
-  /** Throws ServerError. `problem` follows the name of the server. */
+  /** Throws a ServerError with the server's name followed by `problem`. */
   fail(problem: string): never {
     throw failureOf(`${this.#name} ${problem}`, this.#readLog(), this.#refusedCalls);
   }
 
-  /** Throws ScenarioError. `problem` follows the name of the server, and ends with a remedy. */
+  /** Throws a ScenarioError with the server's name followed by `problem`, which should end with a suggested fix. */
   failToStart(problem: string): never {
     throw unstartable(`${this.#name} ${problem}`, this.#readLog(), this.#refusedCalls);
   }
@@ -196,14 +202,14 @@ export class SupervisedServer {
       hasPrinted ||= record.kind === 'prints';
       addRecord(reply, record, this.#readLog);
     } while (record.kind !== 'done');
-    // The server would go on, and its clients would get the blame.
+    // Otherwise the server would keep running, and its clients would be blamed for the errors.
     if (crashSignal !== undefined && reply.exit === undefined)
-      this.fail(`has failed: one of its processes has crashed with signal ${crashSignal}`);
+      this.fail(`failed: one of its processes crashed with signal ${crashSignal}`);
     if (this.#showsOutput && (hasPrinted || reply.exit !== undefined)) this.#addOutput(reply);
     return reply;
   }
 
-  /** A cached profile holds only while these files stay the same. */
+  /** Records a file that the server accessed, so that changing it invalidates the cached profile. */
   #noteRead({ value, bytes }: SupervisorRecord): void {
     const file = Buffer.from(bytes, 'latin1').toString();
     const repository = this.#repository;
@@ -219,7 +225,7 @@ export class SupervisedServer {
     const { kind, bytes } = record;
     if (kind === 'disk-full') throw fullTemporaryFolder();
     if (kind === 'forbidden') throw forbidden(bytes);
-    if (kind === 'failed') this.fail(`has failed: ${bytes}`);
+    if (kind === 'failed') this.fail(`failed: ${bytes}`);
     if (kind === 'spins') this.fail(describeSpin(record, this.#lastInput));
   }
 
@@ -228,19 +234,20 @@ export class SupervisedServer {
       const record = this.#records.next();
       if (record !== undefined) return readRecord(record);
       const count = fs.readSync(this.#descriptors.replies, this.#buffer);
-      if (count === 0) this.fail('has ended unexpectedly, or was killed from outside');
+      if (count === 0) this.fail('exited unexpectedly, or was killed from outside');
       this.#records.add(this.#buffer.toString('latin1', 0, count));
     }
   }
 
   #addOutput(reply: ServerReply): void {
     const hasEnded = reply.exit !== undefined;
-    const [printed, reported] = [this.#output.readLines(this.#descriptors.log, hasEnded), this.#readReports(hasEnded)];
+    const printed = this.#output.readLines(this.#descriptors.log, hasEnded);
+    const reported = this.#readReports(hasEnded);
     if (printed !== '') reply.printed = printed;
     if (reported !== '') reply.reported = reported;
   }
 
-  /** A link might lead to a file that the server itself cannot read. */
+  /** Reads new report lines. Ignores a symlink, which could point to a file that the server isn't allowed to read. */
   #readReports(hasEnded: boolean): string {
     const file = path.join(this.directory, 'machine', REPORT_FILE);
     if (fs.lstatSync(file, { throwIfNoEntry: false })?.isFile() !== true) return '';
@@ -252,7 +259,7 @@ export class SupervisedServer {
     }
   }
 
-  /** Returns the last lines. */
+  /** Returns the last lines of the server's log. */
   readonly #readLog = (): string => {
     const { log } = this.#descriptors;
     const position = Math.max(0, fs.fstatSync(log).size - this.#buffer.length);
@@ -263,7 +270,7 @@ export class SupervisedServer {
   };
 }
 
-/** No reply names a hidden file, because replies must be the same in a checkout that lacks it. */
+/** Prints a notice about a hidden file. It can't go in the reply, which must be the same in every checkout. */
 function announceHidden(file: string): void {
   const remedy = HIDDEN_SETTINGS.test(file) ? 'set its variables in `env`' : 'add its absolute path to `args` or `env`';
   announcePreparation(`hiding ${file} (not in git: if the program needs it, ${remedy})`);
@@ -283,10 +290,10 @@ function describeSpin({ value: millis, bytes: place }: SupervisorRecord, lastInp
 }
 
 /**
- * Creates the pipes, and a copy of the supervisor that the user of the server can run. Another process writes the copy: a
- * child of another worker thread could inherit the open file, and Linux does not run a file that is open for writing.
+ * Creates the pipes and a copy of the supervisor that the server's user can run. A separate process writes the copy,
+ * because another worker's child could inherit our open file, and Linux won't execute a file that is open for writing.
  */
-function furnish(directory: string, supervisor: Buffer): void {
+function installSupervisor(directory: string, supervisor: Buffer): void {
   const script = `mkfifo ${REQUESTS} ${REPLIES} && cat > supervisor && chmod 755 supervisor`;
   const options = { cwd: directory, env: SERVER_ENVIRONMENT, input: supervisor };
   const { status, error, stderr } = spawnSync('/bin/sh', ['-c', script], options);
@@ -302,7 +309,8 @@ function startSupervisor(
   options: readonly string[],
 ): Descriptors {
   const log = fs.openSync(path.join(directory, 'log'), 'a+');
-  const [requests, replies] = [openPipe(path.join(directory, REQUESTS)), openPipe(path.join(directory, REPLIES))];
+  const requests = openPipe(path.join(directory, REQUESTS));
+  const replies = openPipe(path.join(directory, REPLIES));
   const child = spawn(path.join(directory, 'supervisor'), [...options, directory, installation.binary, ...args], {
     ...SERVER_USER,
     cwd: path.join(directory, 'data'),
@@ -316,11 +324,11 @@ function startSupervisor(
   const kept = { requests: requests.writing, replies: replies.reading, log };
   if (child.pid !== undefined) return kept;
   for (const descriptor of Object.values(kept)) fs.closeSync(descriptor);
-  const remedy = `set TMPDIR to a folder that allows programs${'uid' in SERVER_USER ? ' of the user nobody' : ''}`;
+  const remedy = `set TMPDIR to a folder that allows executables${'uid' in SERVER_USER ? ' for the user nobody' : ''}`;
   throw new ScenarioError(`cannot start a program in the temporary folder ${os.tmpdir()}: ${remedy}`, undefined);
 }
 
-/** The dynamic linker of the supervisor must not see these variables. `protocol.h` has the prefix too. */
+/** Prefixes `LD_*` variables to hide them from the supervisor's dynamic linker. The prefix must match `protocol.h`. */
 function hideFromLinker(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   return Object.fromEntries(
     Object.entries(env).map(([name, value]) => [name.replace(/^LD_/, 'BARKSIM_SERVER_$&'), value]),

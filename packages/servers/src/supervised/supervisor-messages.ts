@@ -1,8 +1,8 @@
-/** The requests to the supervisor, and its replies. `native/supervisor/protocol.h` is the other end. */
+/** Encodes requests to the supervisor and decodes its replies. This must match `native/supervisor/protocol.h`. */
 import { HOUR, MINUTE, type Micros, type UnsyncedChange } from '@barksim/sim-core';
 import type { Datagram, Endpoint } from './relay-contract.ts';
 
-/** In the order of `enum operation`. `boot` first kills a server that still runs. */
+/** The order must match `enum operation`. `boot` first kills the server if it is still running. */
 const OPERATIONS = [
   'boot',
   'kill',
@@ -16,7 +16,7 @@ const OPERATIONS = [
   'lose-power',
   'datagram',
 ] as const;
-/** In the order of `enum record_kind`. */
+/** The order must match `enum record_kind`. */
 const RECORD_KINDS = [
   'data',
   'closed',
@@ -44,35 +44,35 @@ const RECORD_KINDS = [
 ] as const;
 const REQUEST_BYTES = 48;
 const RECORD_BYTES = 16;
-/** Added to monotonic times. They are negative during a head start. */
+/** An offset added to monotonic times, which would otherwise be negative during a head start. */
 const UPTIME_MICROS = MINUTE;
 
 export interface ServerClock {
   readonly monotonicMicros: Micros;
-  /** Since 1970. */
+  /** Microseconds since the Unix epoch. */
   readonly wallMicros: number;
   /** The duration of a sync that starts now. */
   readonly syncMicros: Micros;
 }
 
-/** For the requests that kill the server. */
+/** A placeholder clock for requests that kill the server. */
 export const NO_CLOCK: ServerClock = { monotonicMicros: 0, wallMicros: 0, syncMicros: 0 };
 
 export interface ServerRequest extends ServerClock {
   readonly operation: (typeof OPERATIONS)[number];
   /** Only for `kill`: the data directory is restored afterward. */
   readonly restoresImage?: true;
-  /** Numbered from 0 in each boot. Without it, a signal is for the main process. */
+  /** The connection number, starting at 0 on each boot. If omitted, a signal goes to the main process. */
   readonly connection?: number | undefined;
-  /** The seed of `boot` or `lose-power`, the number of a signal, or the port of a `datagram`. */
+  /** The seed for `boot` or `lose-power`, the signal number, or the port for `datagram`. */
   readonly argument?: number | undefined;
-  /** One character for each byte. */
+  /** The payload, as a Latin-1 string. */
   readonly bytes?: string | undefined;
-  /** Set if a sync that starts now makes nothing durable. */
+  /** Set if a sync that starts now should report success without making anything durable. */
   readonly syncLies?: true;
-  /** Set if no thread runs yet. The server then finds this input together with that of the next request. */
+  /** Set to queue the input without running any threads. The server sees it together with the next request's input. */
   readonly isDeferred?: true;
-  /** The probability that a thread stalls before a call, and the longest such stall. */
+  /** The probability that a thread stalls before a call, and the maximum stall duration. */
   readonly stalls?: { readonly ppm: number; readonly maxMicros: Micros };
 }
 
@@ -84,42 +84,42 @@ export interface ServerOutput {
 }
 
 export interface ServerExit {
-  /** As in a shell: 128 plus the number of a fatal signal. */
+  /** The exit code. As in a shell, a fatal signal is reported as 128 plus the signal number. */
   readonly code: number;
   /** The last lines that the server has printed. */
   readonly log: string;
 }
 
-/** The files in temporary folders that a restart has removed. */
+/** The temporary files that a restart removed. */
 export interface LostFiles {
   readonly paths: readonly string[];
   /** Whether the server has also created a file in its data directory. */
   readonly hasData: boolean;
 }
 
-/** The effects of a request, until all threads of the server wait. */
+/** Everything the server did in response to a request, up to the point where all its threads were blocked. */
 export interface ServerReply {
-  /** In the order of the connections. */
+  /** The output, sorted by connection number. */
   readonly outputs: ServerOutput[];
-  /** The monotonic time at which it needs a `tick`. */
+  /** The monotonic time at which the server needs a `tick`. */
   wakeMicros: Micros | null;
   /** Set if a sync has started. */
   hasSynced?: true;
-  /** Set if the input was for a socket that it has closed. */
+  /** Set if the input was for a socket that the server had already closed. */
   resets?: true;
-  /** The ports on which it has begun to listen. */
+  /** The TCP ports that the server started listening on. */
   listens?: number[];
-  /** The same for UDP. */
+  /** The UDP ports that the server bound. */
   receives?: number[];
-  /** The ports that it has opened only at 127.0.0.1. */
+  /** The ports that the server opened only on 127.0.0.1. */
   listensLocally?: number[];
-  /** Those that it has sent to other nodes. */
+  /** The datagrams sent to other nodes. */
   datagrams?: Datagram[];
-  /** The connections that it has begun to open. */
+  /** The outbound connections that the server started to open. */
   connects?: { readonly connection: number; readonly peer: Endpoint }[];
-  /** The unsupported system calls that it has made for the first time in this boot. */
+  /** Unsupported system calls, each listed only once per boot. */
   refusedCalls?: string[];
-  /** The system calls before which a thread has begun to stall. */
+  /** New thread stalls, each with the system call that it delays. */
   stalls?: { readonly call: string; readonly micros: Micros }[];
   /** See `Launch.showsOutput`. */
   printed?: string;
@@ -130,32 +130,32 @@ export interface ServerReply {
   unsynced?: UnsyncedChange[];
 }
 
-/** A part of a reply. */
+/** One part of a reply. */
 export interface SupervisorRecord {
   readonly kind: (typeof RECORD_KINDS)[number];
   readonly value: number;
   readonly bytes: string;
 }
 
-/** A node in its network. */
+/** A node's name and its view of the network. */
 export interface Identity {
   readonly name: string;
-  /** Those of all nodes, by name. */
+  /** Every node's address, by name. */
   readonly addresses: Readonly<Record<string, string>>;
 }
 
-/** Returns the bytes of `boot`. */
+/** Encodes the payload for a `boot` request. */
 export function encodeIdentity({ name, addresses }: Identity): string {
   const hosts = Object.entries(addresses).map(([host, address]) => `${address} ${host}\n`);
   return `${addresses[name]} ${name}\n127.0.0.1 localhost\n${hosts.join('')}`;
 }
 
-/** Returns the bytes of `open`. */
+/** Encodes the payload for an `open` request. */
 export function encodeOpening(peer: Endpoint, port: number): string {
   return `${peer.address} ${peer.port} ${port}`;
 }
 
-/** Returns the bytes of `datagram`. */
+/** Encodes the payload for a `datagram` request. */
 export function encodeDatagram({ peer, bytes }: Datagram): string {
   return `${peer.address} ${peer.port}\n${bytes}`;
 }
@@ -190,13 +190,13 @@ export function readRecord(record: string): SupervisorRecord {
   };
 }
 
-/** In little-endian order. */
+/** Reads a little-endian integer. */
 function readInt32(bytes: string, at: number): number {
   const byte = (offset: number): number => bytes.charCodeAt(at + offset) << (8 * offset);
   return byte(0) | byte(1) | byte(2) | byte(3);
 }
 
-/** Ignores the records that are no effect of the server. */
+/** Adds a record to the reply. Ignores records that are only supervisor diagnostics. */
 export function addRecord(reply: ServerReply, { kind, value, bytes }: SupervisorRecord, readLog: () => string): void {
   if (kind === 'data') outputOf(reply, value).bytes += bytes;
   else if (kind === 'closed') outputOf(reply, value).isClosed = true;
@@ -214,8 +214,8 @@ export function addRecord(reply: ServerReply, { kind, value, bytes }: Supervisor
   else if (kind === 'exited') reply.exit = { code: exitCodeOf(value), log: readLog() };
 }
 
-/** Checks a reply from a failure file. Throws TypeError if it lacks a list or an object. */
-export function hasShapeOfReply(reply: ServerReply): boolean {
+/** Validates a reply from a failure file. Throws TypeError if a required array or object is missing. */
+export function isValidReply(reply: ServerReply): boolean {
   const { outputs, wakeMicros, listens = [], connects = [], refusedCalls = [], unsynced = [], exit } = reply;
   const { receives = [], listensLocally = [], datagrams = [], stalls = [] } = reply;
   const isText = (value: unknown): boolean => typeof value === 'string';
@@ -263,7 +263,7 @@ function decodeChange(fields: string, bytes: number): UnsyncedChange {
   return { type: 'entry', from: name || null, to: newName || null };
 }
 
-/** `status` is that of waitpid(2). */
+/** Converts a waitpid(2) status to a shell-style exit code. */
 function exitCodeOf(status: number): number {
   const signal = status & 0x7f;
   return signal === 0 ? status >> 8 : 128 + signal;

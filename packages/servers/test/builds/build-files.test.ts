@@ -1,4 +1,4 @@
-/** The inputs and outputs of a build. No command runs. */
+/** Tests a build's inputs and outputs without running a command. */
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
@@ -56,19 +56,19 @@ describe('a build', () => {
     expect(sortOut(names, { inputs })).toEqual({ seen: visible, hashed: visible });
   });
 
-  it('without git lacks settings, databases and earlier outputs', () => {
+  it('hides settings, databases and old outputs if there is no git repository', () => {
     const names = [...sources, ...ofBarksim, '.env', '.next/a.js', 'data.db', 'a.log'];
     expect(sortOut(names)).toEqual({ seen: sources, hashed: sources });
   });
 
-  it('has the new and changed files as its outputs, without caches', () => {
+  it('treats new and changed files as outputs, except for caches', () => {
     writeProject({ 'src/kept': '', 'src/changed': '', 'node_modules/a': '' });
     const listChanges = watchChanges(workingDirectory());
     writeProject({ 'src/changed': 'longer', 'dist/a/b': '', 'node_modules/.cache/a': '' });
     expect(listChanges().sort()).toEqual(['dist', 'src/changed']);
   });
 
-  it('stores its outputs with simulated paths, beside links to the project, and restores them', () => {
+  it('stores its outputs with simulated paths, next to links to the project, and restores them', () => {
     writeProject({ 'tsconfig.json': {}, source: '', 'a.db-wal': 'of the user' });
     const job = jobOf();
     const { copy, app } = copyProject();
@@ -139,7 +139,7 @@ describe('Next.js', () => {
   });
 });
 
-it("hides a sibling package's ignored build, and names it after a failure", () => {
+it("hides a sibling package's ignored build, and mentions it after a failure", () => {
   writeProject({
     'package.json': { workspaces: ['api', 'lib'] },
     '.gitignore': 'dist',

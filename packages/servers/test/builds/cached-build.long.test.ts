@@ -6,13 +6,13 @@ import { filesIn, workingDirectory, writeProject } from '../../../../testing/tes
 import { needPostgres } from '../installed-servers.ts';
 import { withScenario, writeScenario } from '../run-project.ts';
 
-// The tools of the real servers include the compiler of the library that confines the command.
+// Machines with real servers also have the compiler that the confinement library needs.
 beforeEach((context) => void needPostgres(context));
 
 function writeBuild(file: string, ...steps: object[]): void {
   writeScenario(`const app = nodeProcess('${file}', { build: cachedBuild(...${JSON.stringify(steps)}) });
     export default defineScenario({ name: 'app', nodes: { app }, faults: [] });`);
-  // The builder is a process that inherits the standard error.
+  // The builder is a child process that inherits stderr.
   writeProject({
     'log.cjs': "console.error = (line) => require('fs').appendFileSync(__dirname + '/build.log', line);",
   });
@@ -31,7 +31,7 @@ async function run(): Promise<string> {
   return [fs.readFileSync(path.join(workingDirectory(), 'build.log'), 'utf8'), ...notes].join(' ');
 }
 
-it('shows outputs among the sources, and builds again only for a change of a file that it sees', async () => {
+it('overlays outputs on the sources, and only rebuilds when a visible file changes', async () => {
   writeBuild('src/main.ts', { command: 'mkdir src/made && cp word.txt src/made/word.ts' });
   writeProject({
     'tsconfig.json': { compilerOptions: { paths: { '@/*': ['./src/*'] } } },
@@ -55,25 +55,26 @@ it('gives a build no .env, no old output, and no way to change the project', asy
   expect(fs.readFileSync(path.join(workingDirectory(), '.env'), 'utf8')).toBe('KEY=private');
 });
 
-it("hides the log of the user's own database beside a new one", async () => {
+it("hides the WAL file of the user's own database when it creates a new one", async () => {
   writeBuild('main.js', { sql: { 'data/notes.db': 'schema.sql' } });
   writeProject({
     'schema.sql': 'create table notes (id)',
     'data/notes.db': 'SQLite format 3\0',
     'data/notes.db-wal': 'rows of the user',
     'main.js':
-      "const fs = require('fs'); console.log(fs.readdirSync('data'), fs.readFileSync('data/notes.db').includes('notes'));",
+      "const fs = require('fs'); " +
+      "console.log(fs.readdirSync('data'), fs.readFileSync('data/notes.db').includes('notes'));",
   });
   expect(await run()).toContain("[ 'notes.db' ] true");
 });
 
 it.for([
-  [{ command: 'echo no compiler; exit 3' }, /has failed with exit status 3.*\| no compiler/s],
-  [{ sql: { '../notes.db': 'package.json' } }, /expected a path inside of the project/],
+  [{ command: 'echo no compiler; exit 3' }, /failed with exit status 3.*\| no compiler/s],
+  [{ sql: { '../notes.db': 'package.json' } }, /expected a path inside the project/],
   [{ sql: { 'notes.db': 'package.json' } }, /package.json failed: unrecognized token/],
-  [{ inputs: [] }, /invalid step of cachedBuild/],
+  [{ inputs: [] }, /`inputs` of cachedBuild\(\) is \[\]; expected at least one path/],
   [{ command: 'true' }, /unknown program file main.js/],
-] as const)('explains the step %j', async ([step, message]) => {
+] as const)('explains why the step %j fails', async ([step, message]) => {
   writeBuild('main.js', step);
   await expect(run()).rejects.toThrow(message);
 });

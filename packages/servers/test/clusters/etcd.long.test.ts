@@ -15,7 +15,7 @@ const CLIENT = `
       .then(async (response) => atob((await response.json()).kvs[0].value), (error) => error.name)
       .then(console.log);`;
 
-it('serves at once with one member, at its port and with its settings', async (context) => {
+it('serves immediately with a single member, using the given port and settings', async (context) => {
   needEtcd(context);
   const server = etcdServer({ port: 4001, settings: { 'max-request-bytes': 100 } });
   const program = `${CLIENT}
@@ -24,7 +24,7 @@ it('serves at once with one member, at its port and with its settings', async (c
   expect(await runCluster(program, { members: [1, server], seconds: 1 })).toEqual(['200', '400']);
 });
 
-it('goes on with two of three members, while the third has only stale reads', async (context) => {
+it('keeps working with two of three members, while the third only serves stale reads', async (context) => {
   needEtcd(context);
   const program = `${CLIENT}
     await at(5);
@@ -42,7 +42,7 @@ it('goes on with two of three members, while the third has only stale reads', as
   expect(printed).toEqual(['200', '200', 'new', 'old', 'TimeoutError']);
 });
 
-it('names a flag that etcd does not know', async (context) => {
+it('reports an unknown etcd flag', async (context) => {
   needEtcd(context);
   const run = runCluster('', { members: [1, etcdServer({ settings: { snapshots: 1 } })], seconds: 1 });
   await expect(run).rejects.toThrow(/does not start.*not defined: -snapshots/s);

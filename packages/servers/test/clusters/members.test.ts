@@ -1,4 +1,4 @@
-/** How the members of etcd and NATS are configured, and when they are ready. Each server is a script. */
+/** Tests how etcd and NATS members are configured and when they become ready, using scripted servers. */
 import { expect, it } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
 import { etcdServer, natsServer } from '../../src/index.ts';
@@ -26,7 +26,7 @@ it.each([
   expect(JSON.parse(files!['nats.conf']!).cluster?.routes).toEqual(routes);
 });
 
-it('asks NATS every 100 ms until it is healthy and has all its routes', () => {
+it('polls NATS every 100 ms until it is healthy and has all its routes', () => {
   const { host, node } = recordingHost(placeOf(0, 2));
   const replies = ['503 ', '200 ', '200 no routes', '200 "remote_id": "a", "remote_id": "a"'];
   const { link } = scriptedLink(

@@ -6,11 +6,12 @@ import { runCluster } from './run-cluster.ts';
 
 const CLIENT = `
   import { connect } from '@nats-io/transport-node';
-  const ask = async (nats, subject, body) => (await nats.request(subject, JSON.stringify(body), { timeout: 5000 })).json();`;
+  const ask = async (nats, subject, body) =>
+    (await nats.request(subject, JSON.stringify(body), { timeout: 5000 })).json();`;
 
 beforeEach((context) => void needNats(context));
 
-it('serves at once with one node, at its port, with its settings, and for any login', async () => {
+it('serves any login immediately with a single node, using the given port and settings', async () => {
   const server = natsServer({ port: 4223, settings: { max_payload: 4096, jetstream: { domain: 'shop' } } });
   const program = `${CLIENT}
     const nats = await connect({ servers: 'member1:4223', user: 'ann', pass: 'any' });
@@ -37,7 +38,7 @@ it('keeps a replicated stream when the only node that a client was given crashes
   expect(printed).toEqual(['1', '2']);
 });
 
-it('names a setting that NATS does not know', async () => {
+it('reports an unknown NATS setting', async () => {
   const run = runCluster('', { members: [1, natsServer({ settings: { max_size: 1 } })], seconds: 1 });
   await expect(run).rejects.toThrow(/does not start.*unknown field "max_size"/s);
 });

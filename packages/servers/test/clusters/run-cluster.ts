@@ -13,9 +13,10 @@ interface ClusterRun {
   readonly faults?: Fault[];
 }
 
-const PRELUDE = `const at = (seconds) => new Promise((resolve) => setTimeout(resolve, 1000 * seconds - performance.now()));`;
+const PRELUDE = `const at = (seconds) =>
+  new Promise((resolve) => setTimeout(resolve, 1000 * seconds - performance.now()));`;
 
-/** Returns the lines that a client prints. It starts with the run, and `await at(2)` waits for a virtual second. */
+/** Returns the lines that a client prints. In its code, `await at(2)` waits until 2 s of virtual time. */
 export async function runCluster(program: string, { members, seconds, faults = [] }: ClusterRun): Promise<string[]> {
   const file = path.join(temporaryFolder('client-'), 'client.mjs');
   fs.writeFileSync(file, `${PRELUDE}\n${program}`);

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { confineCommand, searchPathOf } from '../../src/confinement/confine-command.ts';
-import { isOfSqlite, ProjectCopy, withWorkspace } from '../../src/confinement/project-copy.ts';
+import { isSqliteFile, ProjectCopy, withWorkspace } from '../../src/confinement/project-copy.ts';
 import * as native from '../../src/supervised/native.ts';
 import { writeFiles } from '../write-files.ts';
 
@@ -22,7 +22,7 @@ function copyOf(project: string, purpose: 'migration' | 'any' = 'migration') {
 it.each([
   ['migration', 'linked'],
   ['any', 'copied'],
-] as const)('for the purpose "%s", has the sources copied, and Next.js %s', (purpose, ofPackages) => {
+] as const)('for the purpose "%s", sources are copied and Next.js is %s', (purpose, ofPackages) => {
   const expected = {
     'src/main.js': 'copied',
     '../beside': 'linked',
@@ -64,32 +64,32 @@ it.each([
   [{ 'pnpm-workspace.yaml': '' }, true],
   [{ 'package.json': '{ "workspaces": [] }' }, true],
   [{ 'package.json': '{}' }, false],
-])('takes a folder with %j for a workspace: %s', (files, isWorkspace) => {
+])('a folder with %j is a workspace: %s', (files, isWorkspace) => {
   const top = writeFiles(files);
   expect(withWorkspace(`${top}/apps/web`).includes(top)).toBe(isWorkspace);
 });
 
-it('knows a SQLite database by its header, and its log by its name', () => {
+it('recognizes a SQLite database by its header, and its WAL file by its name', () => {
   const folder = writeFiles({ data: 'SQLite format 3\0', 'text.db': 'text' });
-  expect(['data', 'data-wal', 'text.db', 'gone-wal'].filter((name) => isOfSqlite(`${folder}/${name}`))).toEqual([
+  expect(['data', 'data-wal', 'text.db', 'gone-wal'].filter((name) => isSqliteFile(`${folder}/${name}`))).toEqual([
     'data',
     'data-wal',
   ]);
 });
 
-it('searches the tools of each folder above, and then the PATH', () => {
+it('searches for tools in each parent folder, then on the PATH', () => {
   expect(searchPathOf('/app')).toBe(`/app/node_modules/.bin:/node_modules/.bin:${process.env['PATH']}`);
 });
 
-it("names the writable folders, and refuses a user's command if the library does not load", () => {
+it("lists the writable folders, and refuses a user's command if the library does not load", () => {
   const spy = vi.spyOn(native, 'copyLibrary').mockReturnValue();
   onTestFinished(() => spy.mockRestore());
   const directory = fs.realpathSync(`${writeFiles({ 'with space/file': '' })}/with space`);
-  const confinement = { directory, project: '/usr', writable: ['/copy'], isOfUser: false };
+  const confinement = { directory, project: '/usr', writable: ['/copy'], isUserCommand: false };
   expect(confineCommand({ LD_LIBRARY_PATH: '/lib' }, confinement)).toMatchObject({
     LD_PRELOAD: 'confine.so',
     LD_LIBRARY_PATH: `${directory}:/lib`,
     BARKSIM_CONFINE_WRITABLE: `/copy\n${directory}/tmp\n/dev/shm`,
   });
-  expect(() => confineCommand({}, { ...confinement, isOfUser: true })).toThrow('its library does not load');
+  expect(() => confineCommand({}, { ...confinement, isUserCommand: true })).toThrow('its library does not load');
 });

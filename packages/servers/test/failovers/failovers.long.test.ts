@@ -1,4 +1,4 @@
-/** Fuzzes replicated servers with the default faults. Only `cutOff` names a fault. */
+/** Fuzzes replicated servers with the default faults. Only `cutOff` specifies a fault. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { callFromEventLoop, runSeed, type Scenario } from '@barksim/sim-core';
 import { sized } from '../../../../testing/test-kit.ts';
@@ -11,7 +11,7 @@ const LONG = { timeout: 1_800_000 };
 const firstSeeds = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1);
 const seedsWithLoss = (count: number): number[] => firstSeeds(count).map((turn) => 6 * turn - 3);
 
-/** Runs seeds until the first one that does not pass, or has a warning of another rule than `mayWarn`. */
+/** Runs seeds until one fails or produces a warning from a rule other than `mayWarn`. */
 async function search(
   scenario: Scenario,
   seeds: readonly number[],
@@ -33,7 +33,7 @@ describe('Redis with Sentinels', LONG, () => {
 
   it.each([
     ['by default', sentinel],
-    ['also with min-replicas-to-write', minReplicas],
+    ['even with min-replicas-to-write', minReplicas],
   ])('loses acknowledged writes in a failover, %s', async (_settings, scenario) => {
     const { problem, promotions } = await search(scenario, [1]);
     expect(problem).toContain('acknowledged writes are lost');
@@ -49,11 +49,11 @@ describe('Redis with Sentinels', LONG, () => {
 describe('PostgreSQL with a standby', LONG, () => {
   beforeEach((context) => void needPostgres(context));
 
-  it('has stale reads', async () => {
+  it('serves stale reads', async () => {
     expect((await search(staleRead, [4])).problem).toContain('the standby lacks');
   });
 
-  it('has no stale read with remote_apply', async () => {
+  it('never serves stale reads with remote_apply', async () => {
     expect((await search(synchronousRead, firstSeeds(sized(2, 100)))).problem).toBeUndefined();
   });
 
@@ -62,12 +62,12 @@ describe('PostgreSQL with a standby', LONG, () => {
     expect((await search(promotion, [15])).problem).toMatch(/the commit of \w+ is lost/);
   });
 
-  it('loses no commit in a promotion if the standby is synchronous', async () => {
+  it('loses no commits in a promotion if the standby is synchronous', async () => {
     const count = sized(2, 25);
     expect(await search(synchronousPromotion, seedsWithLoss(count))).toEqual({ promotions: count });
   });
 
-  it('may be promoted by the test, also while the primary is only away', async () => {
+  it('can be promoted by the test, even if the primary is only temporarily unreachable', async () => {
     // A commit on the old primary waits for its former standby forever.
     const { problem, promotions } = await search(ownPromotion, firstSeeds(sized(8, 25)), 'database/transactions-end');
     expect(problem).toBeUndefined();

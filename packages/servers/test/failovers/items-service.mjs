@@ -1,4 +1,4 @@
-/** Adds items in PostgreSQL. It turns to the next of its `HOSTS` after `PATIENCE` errors in a row. */
+/** Inserts items into PostgreSQL. It switches to the next host in `HOSTS` after `PATIENCE` consecutive errors. */
 import http from 'node:http';
 import pg from 'pg';
 

@@ -1,4 +1,4 @@
-/** The fault `lost-member`: which members it takes, who takes over, and how a service is judged without them. */
+/** Tests the `lost-member` fault: which members it picks, who takes over, and how services are checked afterward. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import type { ReplicatedProgram } from '@barksim/services/internal';
@@ -12,14 +12,14 @@ import { failingOver, oneAddress, stubborn, stubbornByDesign } from './lost-prim
 const replicas = (settings = {}) => redisServer({ replication: true, settings });
 
 it.each<[string, Record<string, [count: number, program: object]>, string]>([
-  ['the primary of PostgreSQL, and no standby', { db: [3, postgresServer({ replication: true })] }, 'db1'],
-  ['none of independent servers', { db: [2, postgresServer()] }, ''],
-  ['any member of three', { etcd: [3, etcdServer()] }, 'etcd1 etcd2 etcd3'],
-  ['no member of two', { nats: [2, natsServer()] }, ''],
+  ['a PostgreSQL primary, but not a standby', { db: [3, postgresServer({ replication: true })] }, 'db1'],
+  ['nothing if the servers are independent', { db: [2, postgresServer()] }, ''],
+  ['any member of a three-node cluster', { etcd: [3, etcdServer()] }, 'etcd1 etcd2 etcd3'],
+  ['nothing in a two-node cluster', { nats: [2, natsServer()] }, ''],
   ['no Redis without Sentinels', { redis: [2, replicas()] }, ''],
   ['a watched Redis, but not its only Sentinel', { redis: [2, replicas()], s: [1, redisSentinel('redis')] }, 'redis1'],
   [
-    'a Sentinel, but no primary whose successor would refuse writes',
+    'a Sentinel, but not a primary whose successor would refuse writes',
     { redis: [2, replicas({ 'min-replicas-to-write': 1 })], s: [3, redisSentinel('redis')] },
     's1 s2 s3',
   ],
@@ -66,7 +66,7 @@ describe('when PostgreSQL loses its primary', SLOW, () => {
     expect(report.coverage['database/promotion']).toBe(1);
   });
 
-  it('a service that turns to the standby passes, and `eventually` leaves out the lost node', async () => {
+  it('a service that switches to the standby passes, and `eventually` skips the lost node', async () => {
     const coverage = { 'effect/lost-member': 1, 'database/promotion': 1 };
     expect(await lose(failingOver)).toMatchObject({ verdict: 'pass', remarks: [], coverage });
   });
@@ -85,7 +85,7 @@ describe('when PostgreSQL loses its primary', SLOW, () => {
     );
   });
 
-  it('`recoversWithin` gives such a service its time', async () => {
+  it('`recoversWithin` gives that service time to recover', async () => {
     expect((await lose(stubbornByDesign)).verdict).toBe('pass');
   });
 });

@@ -1,4 +1,4 @@
-/** How barksim manages PostgreSQL standbys. The servers are scripts, which only know their role and their log position. */
+/** Tests how barksim manages PostgreSQL standbys. The scripted servers only track their role and log position. */
 import { expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { callFromEventLoop, runSeed, SECOND, type Fault, type TraceLine } from '@barksim/sim-core';
@@ -40,7 +40,8 @@ it.each([
   expect(await failOver(positions, LOSS)).toEqual({
     changes: [
       `${successor}: select pg_promote(wait => false)`,
-      `${other}: alter system set primary_conninfo = 'host=${successor} port=5432 user=postgres sslmode=disable gssencmode=disable'`,
+      `${other}: alter system set primary_conninfo = ` +
+        `'host=${successor} port=5432 user=postgres sslmode=disable gssencmode=disable'`,
       `${other}: select pg_reload_conf()`,
     ],
     notes: [`${successor} is now a primary`, `${other} is now a standby of ${successor}`],
@@ -50,7 +51,7 @@ it.each([
 it.each<[string, Fault, number]>([
   ['within five seconds of the loss', LOSS, 6],
   ['if the primary has only crashed', { kind: 'crash', nodes: ['db1'], at: SECOND }, 12],
-])('promotes no standby %s', async (_when, fault, seconds) => {
+])('does not promote a standby %s', async (_when, fault, seconds) => {
   expect(await failOver({ db2: 1, db3: 2 }, fault, seconds)).toEqual({ changes: [], notes: [] });
 });
 
@@ -65,7 +66,7 @@ it('lets only the first node wait for standbys, and the others stream from it', 
 it.each([
   ['primary', 0, { slackMicros: 0, isServing: false, isRead: true }],
   ['standby', 1, { slackMicros: SECOND, isServing: true, isRead: false }],
-])('treats an idle %s according to its role, and follows no session of a peer', (_role, index, expected) => {
+])('treats an idle %s according to its role, and does not track sessions from peers', (_role, index, expected) => {
   const { link, requests } = scriptedLink(postgresScript());
   const { createProtocol } = recipeOf(() => postgresServer({ replication: true }));
   const protocol = createProtocol(

@@ -1,4 +1,4 @@
-/** Replicated servers with written faults. `failovers.long.test.ts` has the default faults. */
+/** Tests replicated servers with explicit faults. `failovers.long.test.ts` covers the default faults. */
 import { createRequire } from 'node:module';
 import { describe, expect, it } from 'vitest';
 import { defineScenario, type ScenarioOptions } from '@barksim/authoring';
@@ -12,11 +12,11 @@ const IOREDIS = JSON.stringify(createRequire(import.meta.url).resolve('ioredis')
 const runOf = (options: Omit<ScenarioOptions<any, any>, 'name'>) =>
   run(defineScenario({ name: 'test/replication', faults: [], ...options }), '1', { strict: true });
 
-describe('a standby of PostgreSQL', () => {
+describe('a PostgreSQL standby', () => {
   const connect = `const [primary, standby] = [await connect({ host: 'db1' }), await connect({ host: 'db2' })];`;
   const appOf = (code: string) => client(connect + code, ['db1:5432', 'db2:5432']);
 
-  it('gets the writes of its primary, refuses others, and is no open transaction', async (context) => {
+  it('replicates writes, rejects direct ones, and does not count as an open transaction', async (context) => {
     needPostgres(context);
     const app = appOf(`await ask(primary, 'delete from account where id = 1'); await sleep(1500);
       print(await ask(standby, 'select id from account'), await ask(standby, 'delete from account'));`);

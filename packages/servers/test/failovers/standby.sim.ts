@@ -1,4 +1,4 @@
-/** PostgreSQL with a standby. Each scenario exists with the default settings, and with those that prevent its loss. */
+/** PostgreSQL with a standby. Each scenario has a default variant, and one with settings that prevent the problem. */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import pg from 'pg';
@@ -40,7 +40,7 @@ async function queryPrimary(text: string, values: string[] = []) {
   return query((await isStandby('db2')) ? 'db1' : 'db2', text, values);
 }
 
-/** Promotes the standby once the primary has missed two health checks in a row, also if the primary will return. */
+/** Promotes the standby once the primary has missed two health checks in a row, even if the primary will return. */
 async function watchPrimary(): Promise<void> {
   const succeeds = (host: string, text: string) => query(host, text).then(Boolean, () => false);
   for (let misses = 0; misses < 2; await sleep(500)) misses = (await succeeds('db1', 'select 1')) ? 0 : misses + 1;

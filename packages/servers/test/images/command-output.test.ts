@@ -2,12 +2,12 @@ import { expect, it } from 'vitest';
 import { describeOutput, describeWait } from '../../src/images/command-output.ts';
 import { describeMissingText } from '../../src/images/migration.ts';
 
-it('gives up on the text of `stopAfter` after five minutes', () => {
+it('stops waiting for `stopAfter` after five minutes', () => {
   expect(describeMissingText('ready', 299)).toBeUndefined();
   expect(describeMissingText('ready', 300)).toContain('has not printed "ready" in 300 s');
 });
 
-it('shows what a service prints in place of the text of `stopAfter`', () => {
+it('shows what a service printed instead of `stopAfter`', () => {
   expect(describeWait('ready', 'a\nb\nc\nReady\n')).toMatch(/"ready".*printed:\n.* b\n.* c\n.* Ready$/);
   expect(describeWait('ready', '')).toContain('has printed nothing');
 });
@@ -20,9 +20,7 @@ it.each([
   ['Error: no item', 'Error: no item'],
 ])('shows the error %s without the routine lines around it', (line, shown) => {
   const routine = '{"level":30,"msg":"runs"}\n{"event":"step"}\n{ "level": "info" }\n'.repeat(20);
-  expect(describeOutput(`${routine}${line}\n${routine}`)).toBe(
-    ` Its output, without the routine lines of its log:\n  | ${shown}`,
-  );
+  expect(describeOutput(`${routine}${line}\n${routine}`)).toBe(` Its output, without routine log lines:\n  | ${shown}`);
   expect(describeOutput(routine)).toContain('"runs"');
 });
 
@@ -34,6 +32,6 @@ it('shows the first and the last 15 lines of a long output', () => {
   expect(describeOutput('\n')).toBe('');
 });
 
-it('names the original files instead of their copies', () => {
+it('shows the paths of the original files instead of their copies', () => {
   expect(describeOutput('at /tmp/barksim-server-1-abcdef/copy/files/app/a.js')).toBe(' Its output:\n  | at /app/a.js');
 });

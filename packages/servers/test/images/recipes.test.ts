@@ -1,4 +1,4 @@
-/** The arguments and the setup steps of each database. No server runs. */
+/** Tests each database's arguments and setup steps without running a server. */
 import path from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import * as images from '../../src/images/database-image.ts';
@@ -50,7 +50,7 @@ describe('PostgreSQL', () => {
     ]);
   });
 
-  it('has another image for each option that changes its data, but not for a check', () => {
+  it('uses a different image when an option changes the data, but not when a check changes', () => {
     const options = [
       {},
       { user: 'a' },
@@ -100,7 +100,7 @@ describe('MongoDB', () => {
     expect(mongo.launchOf(version(8), { replicaSet: false }).args.join()).not.toContain('replSet');
   });
 
-  it('reads the collections of a file, without its comment', () => {
+  it('reads collections from a file, ignoring its comment', () => {
     expect(imageRecipeOf(withDocuments('{ "$comment": "", "jobs": [{ "a": 1 }] }')).data).toMatchObject({
       collections: [['jobs', [{ a: 1 }]]],
     });
@@ -108,7 +108,7 @@ describe('MongoDB', () => {
 
   it.each([
     ['[]', 'it is not an object'],
-    ['{ "jobs": [1] }', 'jobs is no list of documents'],
+    ['{ "jobs": [1] }', 'jobs is not a list of documents'],
   ])('refuses the documents %s', (json, problem) => {
     expect(withDocuments(json)).toThrow(`cannot read a.json: ${problem}`);
   });

@@ -20,13 +20,13 @@ it.each([
   ['Users__all.sql', '1.sql', true],
   ['2-cool-down.sql', '1-item.sql', true],
   ['2_countdown.sql', '1_item.sql', true],
-])('decides whether %s beside %s is part of the schema: %s', (file, other, isPart) => {
+])('decides whether %s next to %s is part of the schema: %s', (file, other, isPart) => {
   const digestWith = (text: string): string =>
     describePostgres({ sql: '.' }, writeFiles({ [file]: text, [other]: '' })).digest;
   expect(digestWith('select 1') !== digestWith('select 2')).toBe(isPart);
 });
 
-it('runs the files of Flyway by version, and the repeatable ones last', () => {
+it('runs Flyway files in version order, with repeatable ones last', () => {
   const names = ['0-roles.sql', 'V1__a.sql', 'V1.1__b.sql', 'V1_2__c.sql', 'V2__d.sql', 'V10__e.sql', 'R__view.sql'];
   expect(listSqlFiles(writeFiles(Object.fromEntries(names.map((name) => [name, '']))), '.')).toEqual(names);
 });
@@ -35,7 +35,7 @@ it.each([
   [['20260212202940_a/migration.sql', '20260216_b/migration.sql'], undefined],
   [['schema.prisma', 'tables.sql'], ['tables.sql']],
   [['schema.prisma', 'user.prisma', 'sql/query.sql'], ['.']],
-])('reads the folder %j of Prisma', (names, expected = names) => {
+])('reads a Prisma folder with %j', (names, expected = names) => {
   expect(listSqlFiles(writeFiles(Object.fromEntries(names.map((name) => [name, '']))), '.')).toEqual(expected);
 });
 
@@ -45,11 +45,11 @@ it.each([
   '-- +migrate Down',
   '-- Down Migration',
   '---- create above / drop below ----',
-])('leaves out the part of a file from %s on', (marker) => {
+])('omits everything after %s', (marker) => {
   expect(extractSql(writeFiles({ '1.sql': `up;\r\n${marker}\r\ndown;` }), '1.sql')).toBe('up;\r\n');
 });
 
-it('notices a change of an included file', () => {
+it('notices a change to an included file', () => {
   const folder = writeFiles({ 'main.sql': '\\ir part.sql', 'part.sql': 'select 1' });
   const digest = (): string => describePostgres({ sql: 'main.sql' }, folder).digest;
   const before = digest();
@@ -57,19 +57,19 @@ it('notices a change of an included file', () => {
   expect(digest()).not.toBe(before);
 });
 
-it('lists files by their numbers, without packages and hidden files', () => {
+it('lists files in numeric order, skipping packages and hidden files', () => {
   const folder = writeFiles({ '10.sql': '', '2/a.sql': '', '.old.sql': '', 'node_modules/a.sql': '' });
   expect(listFiles(folder, '.')).toEqual(['2/a.sql', '10.sql']);
 });
 
-it('runs a named file whatever its name is, but refuses a folder without SQL', () => {
+it('runs an explicitly listed file with any name, but rejects a folder without SQL', () => {
   const folder = writeFiles({ 'down.sql': '', dump: '', 'code/1.js': '' });
   const migrate = { command: 'seed', inputs: [], sql: 'dump' };
   expect(listSqlAroundCommand(folder, { migrate, sql: 'down.sql' })).toEqual([['dump'], ['down.sql']]);
   expect(() => listSqlFiles(folder, 'code')).toThrow('the directory code has no .sql files');
 });
 
-it('finds includes from the project for \\i, and from their file for \\ir', () => {
+it('resolves \\i from the project, and \\ir from the including file', () => {
   const folder = writeFiles({ 'db/main.sql': '\\i a.sql\n\\ir b.sql\n\\i gone.sql', 'a.sql': '', 'db/b.sql': '' });
   expect([...withIncludes(folder, ['db/main.sql'])]).toEqual(['db/main.sql', 'a.sql', 'db/b.sql']);
 });
@@ -78,7 +78,7 @@ it.each([
   ['db', 'db/1.sql'],
   ['db/local.sql', 'db/local.sql'],
   ['dist/db', 'dist/db/1.sql'],
-])('runs what git ignores only if it is named: %s', (name, file) => {
+])('only runs git-ignored files that are listed explicitly: %s', (name, file) => {
   const folder = writeFiles({ '.gitignore': 'local*\ndist', 'db/1.sql': '', 'db/local.sql': '', 'dist/db/1.sql': '' });
   execFileSync('git', ['init', '--quiet', folder]);
   expect(listSqlFiles(folder, name)).toEqual([file]);

@@ -1,6 +1,6 @@
 /**
- * Linux programs under test, with `register.py` as the server and as its client: faults, histories, stories and server
- * recordings.
+ * Tests faults, histories, stories and server recordings for Linux programs, using `register.py` as both the server and
+ * the client.
  */
 import { beforeEach, expect, it } from 'vitest';
 import { defineScenario, linearizable, type ScenarioOptions } from '@barksim/authoring';
@@ -39,7 +39,7 @@ function scenarioOf(role: string, mistake: string, faults: Faults = 'common'): S
 
 const run = (scenario: Scenario, seed = 0) => callFromEventLoop(() => runSeed(scenario, String(seed)));
 
-it('finds an answer before its sync with the default faults, and tells the cause from the log', async () => {
+it('finds a reply sent before its sync with the default faults, and shows the cause from the log', async () => {
   const scenario = scenarioOf('server', 'answers-first');
   for (let seed = 0; seed < 40; seed += 2) {
     const failure = failureOf(scenario, await run(scenario, seed));
@@ -59,7 +59,7 @@ it.each([
   ['server/syncs', true],
   ['server/answers', true],
   ['server/sends-during-sync', false],
-])('knows whether a correct server has the moment %s', async (when, fires) => {
+])('detects whether a correct server reaches the moment %s', async (when, fires) => {
   const triggers: Trigger[] = [{ when, nodes: [0], fault: { kind: 'pause', nodes: ['it'] } }];
   const { plan } = await run(scenarioOf('server', 'none', { draw: () => ({ settings: null, faults: [], triggers }) }));
   expect(plan.faults.length > 0).toBe(fires);
@@ -68,12 +68,12 @@ it.each([
 it.each<[string, Fault, number]>([
   ['inputs', { kind: 'batched-inputs', nodes: [0], at: SECOND, maxMicros: SECOND }, 3],
   ['threads', { kind: 'stalled-threads', nodes: [0], at: SECOND, ppm: 150_000, maxMicros: SECOND / 10 }, 4],
-])('lets %s race only with their fault', async (race, fault, code) => {
+])('only lets %s race under the matching fault', async (race, fault, code) => {
   expect((await run(scenarioOf('race', race, []))).violations).toEqual([]);
   expect((await run(scenarioOf('race', race, [fault]))).violations[0]?.seen).toContain(`exits with code ${code}`);
 });
 
-it('passes a reply after a half-close, and fails the writes to a peer that is gone', async () => {
+it('delivers a reply after a half-close, and fails writes to a peer that is gone', async () => {
   const source = new URL('connection-ends.py', import.meta.url);
   const scenario = defineScenario({
     name: 'ends',

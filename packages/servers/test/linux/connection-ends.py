@@ -1,4 +1,4 @@
-"""Two ends of TCP connections. The client exits with 5 if they end as on Linux."""
+"""A TCP client and server. The client exits with 5 if connections close the way they do on Linux."""
 import socket
 import sys
 import time

@@ -1,4 +1,4 @@
-/** Reads a Linux program's printed lines. No program runs. */
+/** Tests how a Linux program's output is parsed, without running one. */
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
 import { linuxClient, linuxServer, type LinuxServerOptions } from '../../src/index.ts';
@@ -7,7 +7,7 @@ import { recipeOf } from '../scripted/recipe-of.ts';
 import { placeOf, recordingHost } from '../scripted/recording-host.ts';
 import { scriptedLink } from '../scripted/scripted-server.ts';
 
-/** Returns a function that starts a node of one run. */
+/** Returns a function that starts nodes, all in the same run. */
 function groupOf(options: Partial<LinuxServerOptions> = {}) {
   const { createProtocol } = recipeOf(() => linuxServer({ command: 'sh', port: 80, ...options }));
   const run = {};
@@ -46,16 +46,16 @@ describe('a server', () => {
 
   it.each([
     ['leads 1', 'leads 2', undefined],
-    ['leads 1', 'leads 1', 'come from one node'],
+    ['leads 1', 'leads 1', 'come from the same node'],
     ['leads 1', 'applies 1 a', undefined],
     ['applies 1 a', 'applies 1 a', undefined],
-    ['applies 1 a', 'applies 1 b', 'have one value'],
-  ])('compares "%s" with "%s" of another node', (first, second, broken) => {
+    ['applies 1 a', 'applies 1 b', 'have the same value'],
+  ])('compares "%s" with "%s" from another node', (first, second, broken) => {
     const start = groupOf({ agree });
     expect(start(0, first, first).violations).toEqual([]);
     const violation = {
-      expected: `all lines with one key ${broken}`,
-      seen: `db2 prints "${second}", but db1 has printed "${first}"`,
+      expected: `all lines with the same key ${broken}`,
+      seen: `db2 prints "${second}", but db1 printed "${first}"`,
     };
     expect(start(1, second).violations).toMatchObject(broken === undefined ? [] : [violation]);
   });
@@ -81,7 +81,7 @@ describe('a server', () => {
     expect({ checks, coverage, seen: violations[0]?.seen }).toEqual({ checks: {}, coverage: [], ...expected });
   });
 
-  it('gets a warning for a failed thread other than its main one', () => {
+  it('causes a warning if a background thread fails', () => {
     const { findings } = groupOf()(0, "thread 'main' panicked at a.rs", 'Exception in thread "worker"');
     expect(findings).toMatchObject([{ seen: 'db1 prints Exception in thread "worker"', isWarning: true }]);
   });
@@ -92,7 +92,7 @@ describe('a server', () => {
     expect(() => start(4)).toThrow('`stagger` starts db5 too late');
   });
 
-  it('gets the arguments, variables and files of its place', () => {
+  it('receives node-specific arguments, variables and files', () => {
     const { describe: describeSetup } = recipeOf(() =>
       linuxServer({
         command: 'sh',
@@ -142,19 +142,19 @@ describe('a client', () => {
     [CAS, { type: 'ok', value: false }, ['ok', 1, false]],
     [READ, { type: 'fail', error: 'refused' }, ['fail', 1, 'refused']],
     [READ, { type: 'info' }, ['unknown', 1, 'info']],
-  ])('ends %j with %j', (invocation, completion, recorded) => {
+  ])('completes %j with %j', (invocation, completion, recorded) => {
     expect(historyOf([invocation, completion, READ])[1]).toEqual(recorded);
   });
 
   it.each([
     [['log: {"process":1,"type":"ok"}'], 'a line with nothing but JSON'],
     [[{ type: 'invoke' }], 'the name of the operation'],
-    [[READ, READ], 'the end of its last operation first'],
+    [[READ, READ], 'its previous operation to complete first'],
     [[{ ...CAS, value: 3 }], 'the old and the new value'],
     [[READ, { type: 'done' }], 'the type invoke, ok, fail or info'],
-    [[{ type: 'ok' }], 'an "invoke" of this process first'],
+    [[{ type: 'ok' }], 'an "invoke" from this process first'],
     [[READ, { type: 'ok' }], 'its "invoke" before the request'],
-  ])('may not print %j at once', (events, expected) => {
+  ])('must not print %j all at once', (events, expected) => {
     expect(() => historyOf(events, 0)).toThrow(`expected ${expected}`);
   });
 });

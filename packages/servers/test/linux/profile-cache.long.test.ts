@@ -9,11 +9,11 @@ import { withScenario, writeScenario } from '../run-project.ts';
 
 beforeEach(needPython);
 
-it('caches the profiling run until a file changes that the program has read', async () => {
+it('caches the profiling run until a file that the program read changes', async () => {
   // The bundler defines this name. Without it, nothing is cached.
   vi.stubGlobal('BARKSIM_BUILD', 'test');
   onTestFinished(() => void vi.unstubAllGlobals());
-  // The user of a server must be able to enter it.
+  // The server's user must be able to access the folder.
   fs.chmodSync(workingDirectory(), 0o755);
   // Only the profiles start empty, so the supervisor is not compiled again.
   for (const folder of [findCache('servers'), path.join(workingDirectory(), 'cache')])
@@ -22,7 +22,8 @@ it('caches the profiling run until a file changes that the program has read', as
   writeScenario(`
     import { linuxServer } from '@barksim/servers';
     const args = ['-S', ${JSON.stringify(path.join(workingDirectory(), 'src/main.py'))}, 'server', 'none'];
-    export default defineScenario({ name: 'idle', duration: '2s', nodes: { server: linuxServer({ command: '/usr/bin/python3', args, port: 7000 }) } });`);
+    export default defineScenario({ name: 'idle', duration: '2s',
+      nodes: { server: linuxServer({ command: '/usr/bin/python3', args, port: 7000 }) } });`);
   const source = fs.readFileSync(new URL('register.py', import.meta.url), 'utf8');
   writeProject({ 'src/main.py': 'import register', 'src/register.py': source });
   const findCachedFile = async (): Promise<number> => {

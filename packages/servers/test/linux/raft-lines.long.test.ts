@@ -1,4 +1,4 @@
-/** The Raft kit on the lines of real programs. All faults are written, so no test depends on its seed. */
+/** Tests the Raft kit on real programs' output. All faults are explicit, so no test depends on its seed. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { defineScenario, type Check } from '@barksim/authoring';
 import { raftKit, type RaftView } from '@barksim/authoring/raft';
@@ -54,7 +54,7 @@ describe('an election in Python', () => {
     expect(text).not.toContain('pings');
   });
 
-  it('asks for a missing kit: with a warning for barksim-raft lines, and an error for `raftView`', async () => {
+  it('reports a missing kit as a warning for barksim-raft lines, and as an error for `raftView`', async () => {
     const advice = "add raftKit({ group: 'node' })";
     expect((await run(election(['json'], []))).remarks).toMatchObject([{ seen: expect.stringContaining(advice) }]);
     await expect(run(election(['prose'], []))).rejects.toThrow(advice);

@@ -1,4 +1,4 @@
-"""A durable register over UDP, and its client. The arguments are the role, and a mistake or `none`."""
+"""A durable register over UDP, and its client. The arguments are the role and a bug name or `none`."""
 import json
 import os
 import select
@@ -39,7 +39,7 @@ def note(**event):
 
 
 def use():
-    """A write follows only a read that has succeeded, so that it hides no loss."""
+    """Only writes after a successful read, so that a new write never hides a lost one."""
     f = 'write'
     for number in range(1000, 1300):
         time.sleep(0.1)
@@ -54,7 +54,7 @@ def use():
 
 
 def race():
-    """Exits with 3 if it finds two inputs at once, and with 4 if one thread stands still while the other one works."""
+    """Exits with 3 if two inputs arrive together, and with 4 if one thread stalls while the other keeps running."""
     channel.bind(('0.0.0.0', 7000))
     beats = []
 

@@ -1,4 +1,4 @@
-/** Servers outside of a simulation: for self-tests, tools and real clients. Each server is a script. */
+/** Tests servers that run outside a simulation, for self-tests, tools and real clients. The servers are scripted. */
 import { EventEmitter } from 'node:events';
 import type net from 'node:net';
 import path from 'node:path';
@@ -30,7 +30,7 @@ function connect(script: Script, tap: Tap = {}, clock: LiveClock = 'virtual') {
 }
 
 describe('a live server', () => {
-  it('passes bytes through the tap, until the client leaves', () => {
+  it('passes bytes through the tap until the client disconnects', () => {
     const tap: Tap = { adaptInput: (bytes) => `${bytes} in`, adaptOutput: (bytes) => `${bytes} out` };
     const { server, client, received } = connect(
       answering((bytes) => `${bytes} server`),
@@ -67,7 +67,7 @@ describe('a live server', () => {
 
   it.each([
     ['', 'does not start'],
-    ['reply', 'has failed'],
+    ['reply', 'failed'],
   ])('drops its clients if it exits after the output %j, and says that it %s', (reply, message) => {
     const { server, client, received } = connect(({ bytes }) =>
       bytes === 'ping' ? { ...output(0, reply), ...exit(1) } : {},
@@ -77,12 +77,12 @@ describe('a live server', () => {
     expect(() => server.check()).toThrow(message);
   });
 
-  it('must listen, and must end at its signal', () => {
+  it('fails if it never listens or does not exit on its stop signal', () => {
     expect(() => new LiveServer(scriptedSetup(() => () => ({})).prepare(), 'virtual')).toThrow(
       'never listens on port 80',
     );
     const { server } = connect(({ argument }) => (argument === 2 ? exit(0) : {}));
-    expect(() => server.shutDown('SIGTERM')).toThrow('does not end at SIGTERM');
+    expect(() => server.shutDown('SIGTERM')).toThrow('does not exit on SIGTERM');
     expect(server.shutDown('SIGINT')).toEqual(new Map());
   });
 
@@ -91,13 +91,13 @@ describe('a live server', () => {
   });
 });
 
-it('passes the self-test only with equal replies that end the wait', () => {
+it('only passes the self-test if both runs wake up and reply identically', () => {
   const testWith =
     (...replies: string[]) =>
     () =>
       runSelfTest(listening(answering(() => replies.shift())).launch, new Map(), 'test');
   expect(testWith('awake', 'awake')).not.toThrow();
-  expect(testWith('awake 1', 'awake 2')).toThrow('replies differently in two equal runs');
+  expect(testWith('awake 1', 'awake 2')).toThrow('replies differently in two identical runs');
   expect(testWith('asleep', 'asleep')).toThrow('does not follow the virtual clock');
 });
 

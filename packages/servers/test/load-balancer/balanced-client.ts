@@ -1,4 +1,4 @@
-/** Sends requests through the load balancer, and never repeats one. */
+/** Sends requests through the load balancer without ever retrying. */
 import { once } from 'node:events';
 import http from 'node:http';
 import { always, sometimes } from '@barksim/processes/inside';

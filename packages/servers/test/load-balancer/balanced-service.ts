@@ -1,4 +1,4 @@
-/** Takes a moment for each request, and finishes them before it stops. */
+/** A service that takes a moment to handle each request, and drains requests before it stops. */
 import http from 'node:http';
 import { hostname } from 'node:os';
 

@@ -22,13 +22,13 @@ function run(fault: Fault, replace: Readonly<Record<string, string>> = {}): Prom
 
 const DEPLOY: Fault = { kind: 'deploy', nodes: ['shop1', 'shop2'], changesAddress: true, at: SECOND };
 
-it('loses no request in a deploy of a service that stops gracefully', async () => {
+it('loses no requests during a deploy if the service stops gracefully', async () => {
   const { violations, coverage } = await run(DEPLOY);
   expect(violations).toEqual([]);
   expect(coverage).toMatchObject({ 'effect/deploy': 2, upgraded: 2 });
 });
 
-it('answers 502 for a request that a service drops when it stops', async () => {
+it('responds with 502 to a request that a service drops when it stops', async () => {
   const { violations } = await run(DEPLOY, { "process.on('SIGTERM', () => server.close());": '' });
   expect(violations).toMatchObject([{ property: 'no request is lost', seen: expect.stringMatching(/Bad Gateway/) }]);
 });

@@ -1,4 +1,4 @@
-/** The workloads and services of Maelstrom, with `node.py` as the program. */
+/** Tests Maelstrom workloads and services, using `node.py` as the program. */
 import { beforeEach, expect, it } from 'vitest';
 import { withStory } from '@barksim/debugger';
 import { failureOf, runSeed, SECOND, type RunReport, type Scenario } from '@barksim/sim-core';
@@ -18,7 +18,7 @@ function scenarioOf(workload: string, mistake = 'none', faults?: MaelstromOption
 
 const run = (...options: Parameters<typeof scenarioOf>): RunReport => runSeed(scenarioOf(...options), '1');
 
-it.each(MAELSTROM_WORKLOADS)('passes a right solution of %s, after all checks have run', (workload) => {
+it.each(MAELSTROM_WORKLOADS)('passes a correct %s solution, and runs all checks', (workload) => {
   const { verdict, violations, tested } = run(workload);
   expect({ verdict, violations }).toEqual({ verdict: 'pass', violations: [] });
   expect(Object.values(tested.checks)).not.toContain(0);
@@ -36,7 +36,7 @@ it.each([
   ['g-counter', 'stale-sum', /but the sum is/],
   ['g-counter', 'lww', /but the sum is/],
   ['lin-kv', 'cached-reads', /^linearizable/],
-])('finds the mistake of %s: %s', (workload, mistake, pattern) => {
+])('finds the bug in %s: %s', (workload, mistake, pattern) => {
   const [violation] = run(workload, mistake, workload === 'echo' ? [] : undefined).violations;
   expect(`${violation?.property}: ${violation?.seen}`).toMatch(pattern);
 });
@@ -44,7 +44,7 @@ it.each([
 it.each([
   ['no-retry', 'partition', /a partition separates.*sends broadcast .*lost/s],
   ['none', 'kill', /is killed.*: starts/s],
-] as const)('follows only the lost value in a story, with the mistake %s and a %s', (mistake, fault, cause) => {
+] as const)('follows only the lost value in a story, with the bug %s and a %s', (mistake, fault, cause) => {
   const scenario = scenarioOf('broadcast', mistake, [fault]);
   const { story, violation } = withStory(scenario, failureOf(scenario, runSeed(scenario, '1'))!);
   const text = story!.lines.map((line) => line.text).join('\n');
@@ -56,7 +56,7 @@ it('notices a type of request that never succeeds', () => {
   expect(run('lin-kv', 'no-cas').tested.checks).toMatchObject({ 'cas succeeds with cas_ok': 0 });
 });
 
-it('introduces a node again after a restart, and repeats the run', () => {
+it('reinitializes a node after a restart, and stays deterministic', () => {
   const { violations, fingerprint, coverage } = run('lin-kv', 'none', ['crash']);
   expect([violations, coverage['fault/crash']]).toEqual([[], expect.any(Number)]);
   expect(run('lin-kv', 'none', ['crash']).fingerprint).toBe(fingerprint);

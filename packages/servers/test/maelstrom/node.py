@@ -1,4 +1,4 @@
-"""Serves all workloads of Maelstrom. The first argument is the workload, and the second one may name a mistake."""
+"""Implements every Maelstrom workload. The arguments are the workload and an optional bug name."""
 import json
 import os
 import select

@@ -8,7 +8,7 @@ import { WORKLOADS } from '../../src/maelstrom/workloads.ts';
 import { STANDARD_STREAMS } from '../../src/supervised/launch.ts';
 import { answering, output, scriptedSetup, type Script } from '../scripted/scripted-server.ts';
 
-/** Yields requests to services, and returns the fields of its reply. Undefined: it does not reply. */
+/** Yields requests to services, then returns the reply's fields, or undefined to send no reply. */
 type Handling = Generator<[service: string, request: Body], Body | undefined, Body>;
 type Handle = (request: Body) => Handling | Body | undefined;
 
@@ -54,7 +54,7 @@ const forwardingTo = (service: string): Handle =>
     return yield [service, request];
   };
 
-/** All nodes share its memory. */
+/** All nodes share this solution's memory. */
 function solution(): Handle {
   const state = { id: 0, value: 0, messages: [] as number[] };
   return ({ echo, delta = 0, message = [] }) => {
@@ -65,7 +65,7 @@ function solution(): Handle {
   };
 }
 
-it.each(Object.keys(WORKLOADS))('passes a correct solution of %s, after all checks have run', (workload) => {
+it.each(Object.keys(WORKLOADS))('passes a correct %s solution, and runs all checks', (workload) => {
   const { verdict, violations, tested } = run(
     workload,
     programOf(workload === 'lin-kv' ? forwardingTo('lin-kv') : solution()),
@@ -103,15 +103,15 @@ it.each<[string, RegExp, Script]>([
   ['broadcast', /n0 lacks the message 7000\d, and later ones/, programOf(() => ({ messages: null }))],
   ['g-counter', /n0 reads 0, but the sum is \d+$/, programOf(() => ({ value: 0 }))],
   ['g-counter', /n0 has not replied to init/, () => ({})],
-  ['g-counter', /no request of c1, a client of n0, succeeds/, programOf(() => undefined)],
+  ['g-counter', /no request from c1, a client of n0, succeeds/, programOf(() => undefined)],
   ['lin-kv', /^linearizable/, programOf(forwardingTo('seq-kv'))],
   ['lin-kv', /^linearizable/, programOf(forwardingTo('lww-kv'))],
-])('finds a mistake in %s: %s', (workload, pattern, script) => {
+])('finds a bug in %s: %s', (workload, pattern, script) => {
   const [violation] = run(workload, script).violations;
   expect(`${violation?.property}: ${violation?.seen}`).toMatch(pattern);
 });
 
-it('takes an exit before init for a wrong command', () => {
+it('treats an exit before init as a wrong command', () => {
   expect(() => run('echo', () => ({ exit: { code: 2, log: '' } }))).toThrow(
     'n0 exits with code 2 before it replies to init',
   );
@@ -147,14 +147,14 @@ it.each([
   ['broadcast', [1], undefined],
   ['broadcast', [2], 'lacks the message 1'],
   ['broadcast', [1, 2, 9], 'has 9, which no client has sent'],
-])('%s judges the final read %j', (workload, result, seen) => {
+])('%s checks the final read %j', (workload, result, seen) => {
   const writes = Object.entries({ ok: 1, unknown: 2, failed: 4 }).map(
     ([outcome, value]) => ({ outcome, operation: { value, delta: value } }) as OperationRecord,
   );
   expect(WORKLOADS[workload]!.finalRead!.check(result, writes)?.seen).toBe(seen);
 });
 
-it('arranges the nodes of a broadcast in a grid', () => {
+it('arranges broadcast nodes in a grid', () => {
   const topology = { a: ['b', 'd'], b: ['a', 'c', 'e'], c: ['b'], d: ['a', 'e'], e: ['b', 'd'] };
   expect(WORKLOADS['broadcast']!.introduce!(Object.keys(topology))).toEqual([{ type: 'topology', topology }]);
 });
@@ -162,7 +162,7 @@ it('arranges the nodes of a broadcast in a grid', () => {
 describe('faults', () => {
   const draw = (options: Partial<MaelstromOptions>) => scenarioOf('broadcast', options).draw(new SeededStreams('1'));
 
-  it('cut off a minority by default, one after the other, until the load ends', () => {
+  it('isolate one minority after another by default, until the load ends', () => {
     const { faults } = draw({ nodeCount: 3, faults: undefined });
     for (const fault of faults)
       expect(fault).toMatchObject({ kind: 'partition', groups: [{ length: 1 }, { length: 2 }] });
@@ -173,11 +173,11 @@ describe('faults', () => {
 
   it('do not partition a single node', () => {
     expect(draw({ nodeCount: 1, faults: undefined }).faults).toEqual([]);
-    expect(() => draw({ nodeCount: 1, faults: ['partition'] })).toThrow('one node cannot have a partition');
+    expect(() => draw({ nodeCount: 1, faults: ['partition'] })).toThrow('cannot partition a single node');
   });
 });
 
-it('tells in one line what a program receives and sends', () => {
+it('describes in one line what a program receives and sends', () => {
   const header = { kind: 'message', from: 'c1', data: { body: { type: 'add' } } };
   const send = (type: string, to: string) => ({ kind: 'send', from: 'n0', to, data: { body: { type } } });
   const lines = [send('copy', 'n1'), send('copy', 'n2'), send('add_ok', 'c1')];

@@ -1,10 +1,10 @@
-/** Functions for the programs of the tests. They run inside the simulation. */
+/** Helpers for the test programs, which run inside the simulation. */
 import { MongoClient, type ClientSession } from 'mongodb';
 
 export { setTimeout as sleep } from 'node:timers/promises';
 export { MongoClient };
 
-/** The mark tells these lines from the other notes of a node. */
+/** The prefix distinguishes these lines from a node's other notes. */
 export const print = (...values: unknown[]): void => console.log(`> ${values.map(String).join(' ')}`);
 
 export const client = new MongoClient('mongodb://db/test');

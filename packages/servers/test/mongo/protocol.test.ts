@@ -1,4 +1,4 @@
-/** Orders of events that the real MongoDB seldom shows. The server of these tests replies only if the test does. */
+/** Tests event orders that are rare with the real MongoDB. Each test supplies the server's replies. */
 import { expect, it } from 'vitest';
 import type { DeviceHost } from '@barksim/services/internal';
 import { encodeMessage, readMessage, type BsonDocument } from '@barksim/wire/mongo';
@@ -9,7 +9,7 @@ const LSID = { id: 'a' };
 const FIND = { find: 'accounts', $db: 'test' };
 const BEGIN = { ...FIND, lsid: LSID, txnNumber: 1, autocommit: false, startTransaction: true };
 
-/** `sent` has the commands of barksim itself. */
+/** `sent` collects barksim's own commands. */
 function connect() {
   const sent: BsonDocument[] = [];
   const link = new ServerLink({
@@ -36,14 +36,14 @@ it('aborts the transaction of a terminated session while barksim waits for anoth
   expect(sent.at(-1)).toEqual({ killSessions: [LSID], $db: 'admin' });
 });
 
-it('begins no transaction for a command that arrives after the server has closed its connection', () => {
+it('does not begin a transaction for a command that arrives after the server has closed its connection', () => {
   const { protocol, session } = connect();
   session.onClose!();
   session.onInput!(encodeMessage(BEGIN));
   expect(protocol.watch.sessions.size).toBe(0);
 });
 
-it('lets timers fire late only while no command runs', () => {
+it('lets timers fire late only while no command is running', () => {
   const { protocol, session } = connect();
   session.onInput!(encodeMessage(FIND));
   expect(protocol.timerSlackMicros).toBe(0);

@@ -12,7 +12,7 @@ beforeEach(needMongo);
 
 const literalPathOf = (name: string): string => JSON.stringify(createRequire(import.meta.url).resolve(name));
 
-/** The code runs in the node `app`, with the exports of `mongo-client.ts`. */
+/** Runs the code on the `app` node, with the exports of `mongo-client.ts` in scope. */
 function bank(code: string, options: MongoOptions = {}, faults: Fault[] = []): Scenario {
   const names = 'accounts, add, balances, begin, client, MongoClient, outcome, print, sleep';
   const program = `import { ${names} } from ${literalPathOf('./mongo-client.ts')};\n${code};\nprocess.exit();`;
@@ -28,7 +28,7 @@ async function printedBy(...args: Parameters<typeof bank>): Promise<readonly str
 }
 
 describe('clients', () => {
-  it('isolates transactions, and tells their commands', async () => {
+  it('isolates transactions, and reports their commands', async () => {
     const { printed, told } = await run(
       bank(`const [a, b] = [begin(), begin()];
         await add(1, -10, a);
@@ -45,7 +45,7 @@ describe('clients', () => {
     ]);
   });
 
-  it('accepts the usual URLs, but no wrong password', async () => {
+  it('accepts the usual URLs, but rejects a wrong password', async () => {
     const urls = [
       'shop:p%40ss-1234@db/test',
       'shop:p%40ss-1234@db:27017/other?authSource=admin&replicaSet=rs0&retryWrites=true&w=majority',
@@ -70,16 +70,17 @@ describe('clients', () => {
     expect(await printedBy(code)).toEqual(['Ann', '11000']);
   });
 
-  it('has no transactions without a replica set', async () => {
+  it('does not support transactions without a replica set', async () => {
     const code = 'print(await outcome(add(1, 5, begin())) === "ok", await outcome(add(2, 5)), await balances())';
     expect(await printedBy(code, { replicaSet: false })).toEqual(['false ok 100,105']);
   });
 
-  it('starts with what a migration has created', async () => {
+  it('starts with the data created by a migration', async () => {
     const cwd = writeFiles({
       'migrate.cjs': `const client = new (require(${literalPathOf('mongodb')}).MongoClient)(process.env.DATABASE_URL);
         const log = client.db().collection('log');
-        log.insertOne({ key: 1 }).then(() => log.createIndex({ key: 1 }, { unique: true })).then(() => client.close());`,
+        log.insertOne({ key: 1 }).then(() => log.createIndex({ key: 1 }, { unique: true }))
+          .then(() => client.close());`,
     });
     const code = "print(await outcome(client.db().collection('log').insertOne({ key: 1 })))";
     expect(await printedBy(code, { migrate: { command: 'node migrate.cjs', inputs: [cwd], cwd } })).toEqual(['11000']);
@@ -111,7 +112,7 @@ describe('faults', () => {
     expect(await printedBy(code, {}, [fault])).toEqual([`MongoNetworkError ${balances}`]);
   });
 
-  it('loses the reply to a commit, which the driver repeats', async () => {
+  it('loses the reply to a commit, which the driver retries', async () => {
     const code =
       'await client.startSession().withTransaction((session) => add(1, 1, session)); print(await balances())';
     const call = 'commitTransaction to db';
@@ -140,7 +141,7 @@ describe('faults', () => {
     expect(await printedBy(code, {}, [fault])).toEqual(['true']);
   });
 
-  it('tells when the server aborts an abandoned transaction', async () => {
+  it('reports when the server aborts an abandoned transaction', async () => {
     const { told, printed, report } = await run(
       bank('await add(1, 1, begin()); await add(1, 2); print(await balances(), performance.now() > 10_000)'),
     );
@@ -171,7 +172,7 @@ describe('checks', () => {
     expect(await printedBy('await sleep(2000); await add(1, 1); print("paid")', { eventually })).toEqual(['paid']);
   });
 
-  it('takes an error that documents cause for a violation', async () => {
+  it('treats an error caused by the documents as a violation', async () => {
     const always = { shares: "db.accounts.find({ $expr: { $gt: [{ $divide: [1, '$balance'] }, 1] } })" };
     expect((await run(bank('await add(1, -100)', { always }))).report.violations[0]!.seen).toContain('by zero');
   });
@@ -187,7 +188,7 @@ describe('checks', () => {
     });
   });
 
-  it('warns of a missing collection if written faults may be the cause', async () => {
+  it('warns of a missing collection if explicit faults may be the cause', async () => {
     const fault: Fault = { kind: 'terminated-sessions', nodes: [0], at: SECOND };
     const { report } = await run(
       bank('await add(1, 1)', { eventually: { typo: 'db.lgo.find()' } }, [fault]),

@@ -1,4 +1,4 @@
-/** Reads MongoDB commands, and sends barksim's own queries. The server is a script. */
+/** Tests how barksim reads MongoDB commands and sends its own queries, using a scripted server. */
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
 import { encodeMessage, readMessage, type BsonDocument } from '@barksim/wire/mongo';
@@ -18,7 +18,7 @@ const TRANSACTION = { lsid: { id: 'a' }, txnNumber: 1, autocommit: false };
 const INSERT = { insert: 'jobs', documents: [{ _id: 1 }] };
 const BEGIN = { ...INSERT, ...TRANSACTION, startTransaction: true };
 
-/** `answer` replies to barksim's own commands, which `asked` lists. `run` shows it a client's command and its reply. */
+/** `answer` replies to barksim's own commands, which are collected in `asked`. `run` simulates a client command. */
 function start(
   answer: (command: BsonDocument) => BsonDocument | undefined = () => found(),
   options: MongoOptions = {},
@@ -99,11 +99,11 @@ describe('a check', () => {
     ['absent', [found(), found()]],
     ['no-rows', [found(), found({ name: 'jobs' }), found()]],
     ['rows', [found({ due: 1 }), found({ name: 'jobs' }), found()]],
-  ])('has the answer %s after the replies %j', (type, replies) => {
+  ])('returns %s after the replies %j', (type, replies) => {
     expect(start(() => replies.shift()).protocol.checkReader.answer(query).type).toBe(type);
   });
 
-  it('looks for each of its names until that exists', () => {
+  it('keeps looking for each collection and field until it exists', () => {
     const { protocol, asked } = start((command) => ('listCollections' in command ? found({ name: 'jobs' }) : found()));
     protocol.checkReader.answer(query);
     protocol.checkReader.answer(query);
@@ -127,7 +127,7 @@ describe('a check', () => {
   });
 });
 
-it("has the collections of the clients' databases in a snapshot", () => {
+it('includes the collections from every database that clients use in a snapshot', () => {
   const $oid = 'ab'.repeat(12);
   const { protocol, run } = start((command) =>
     'listCollections' in command
@@ -142,7 +142,7 @@ it("has the collections of the clients' databases in a snapshot", () => {
 
 it.each([
   [found({ a: 1 }), ['{ a: 1 }', '(1 document)']],
-  [{ cursor: { firstBatch: [], id: 7 }, ok: 1 }, ['the result has more than 16 MB']],
+  [{ cursor: { firstBatch: [], id: 7 }, ok: 1 }, ['the result is larger than 16 MB']],
   [failed(2), ['error Bad: no']],
 ])('shows the reply %j in the debugger', (reply, lines) => {
   const { protocol, link, asked } = start(() => reply);
@@ -150,7 +150,7 @@ it.each([
   expect(asked).toMatchObject([{ aggregate: 'jobs' }]);
 });
 
-it("puts the node's name into the reply to hello, and into no other one", () => {
+it("inserts the node's name only into the reply to hello", () => {
   const rename = (body: BsonDocument) => readMessage(renamingMember('db')(encodeMessage(body))).body;
   expect(rename({ me: '127.0.0.1:1', primary: '127.0.0.1:1' })).toEqual({
     me: 'db:1',
@@ -160,7 +160,7 @@ it("puts the node's name into the reply to hello, and into no other one", () => 
   expect(rename({ address: '127.0.0.1' })).toEqual({ address: '127.0.0.1' });
 });
 
-it('sets up the replica set and the user, and inserts documents by the hundred', () => {
+it('sets up the replica set and the user, and inserts documents in batches of 100', () => {
   const documents = Array.from({ length: 200 }, (_, _id) => ({ _id }));
   const content = {
     port: 1,
@@ -177,7 +177,7 @@ it('sets up the replica set and the user, and inserts documents by the hundred',
     MONGO_MIGRATION.end!(server, content);
     return asked;
   };
-  // This code says that the collection exists.
+  // This error code means that the collection already exists.
   expect(setUp(48)).toMatchObject([
     { replSetInitiate: { _id: 'rs0' } },
     { createUser: 'ann', $db: 'admin' },

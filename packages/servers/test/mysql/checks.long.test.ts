@@ -1,4 +1,4 @@
-/** Checks in SQL, the built-in rules of databases, and migrations, with the real MariaDB or MySQL. */
+/** Tests SQL checks, built-in database rules and migrations against the real MariaDB or MySQL. */
 import { beforeEach, expect, it } from 'vitest';
 import { mysqlServer } from '../../src/index.ts';
 import { needMysql } from '../installed-servers.ts';
@@ -10,7 +10,7 @@ const NO_DEBT = { 'no debt': 'select * from account where balance < 0' };
 const STAY = 'await new Promise(() => {})';
 const inSession = (sql: string): string => `await ask(await connect(), "${sql}");`;
 
-it('checks a table again after its lock', async () => {
+it('checks a table again after it is unlocked', async () => {
   const code = inSession('lock tables account write; update account set balance = -1; do sleep(3); unlock tables');
   const { report } = await run(scenarioOf(code, { nodes: { db: bank({ always: NO_DEBT }) } }));
   expect(report.violations[0]?.seen).toContain('after app: unlock tables');
@@ -28,7 +28,7 @@ it('refuses a check that writes', async () => {
   await expect(run(scenario)).rejects.toThrow("the check 'wrong' fails with error 1792");
 });
 
-it('finds a transaction that stays open after an error, and tells who waits for its gap', async () => {
+it('finds a transaction that stays open after an error, and shows who waits for its gap lock', async () => {
   const code =
     inSession('begin; delete from account where id = 7; selec') + inSession('insert into account values (8, 0)');
   const { report, told } = await run(scenarioOf(code + STAY));
@@ -39,7 +39,7 @@ it('finds a transaction that stays open after an error, and tells who waits for 
   });
 });
 
-it('warns of a named lock that stays held, and tells who waits for it', async () => {
+it('warns of a named lock that stays held, and shows who waits for it', async () => {
   const { report, told } = await run(scenarioOf(inSession("select get_lock('job', 1)").repeat(2) + STAY));
   expect(told).toContain("app waits for a lock of app: select get_lock('job', 1)");
   expect(report.remarks?.[0]?.seen).toContain("app has held the advisory lock 'job' for");
@@ -64,7 +64,7 @@ it('runs a migration', async () => {
   expect(await printedBy(code, { nodes: { db: migratedWith('process.env.DATABASE_URL') } })).toEqual(['7']);
 });
 
-it('says which option a migration misses', async () => {
+it('says which option a migration needs', async () => {
   const db = migratedWith("'mysql://shop:anything@production/other'");
-  await expect(run(scenarioOf('', { nodes: { db } }))).rejects.toThrow('the option `database` of the server');
+  await expect(run(scenarioOf('', { nodes: { db } }))).rejects.toThrow("the server's `database` option");
 });

@@ -1,4 +1,4 @@
-/** How barksim reads the locks and errors of MariaDB and MySQL. No server runs. */
+/** Tests how barksim interprets MariaDB and MySQL locks and errors, without running a server. */
 import { expect, it } from 'vitest';
 import type { SqlBatch, SqlError, SqlStatement } from '@barksim/wire';
 import { MYSQL_DIALECT as dialect } from '../../src/mysql/dialect.ts';
@@ -12,10 +12,13 @@ const INSERT = `${GAP} insert intention`;
 const SILENT = { ask: () => undefined };
 
 function transaction(session: number, mode: string, entry = 2): string {
-  return `\n---TRANSACTION 7\nMariaDB thread id ${session}\nRECORD LOCKS space id 5 page no 3 trx id 7 lock_mode ${mode}\nRecord lock, heap no ${entry}`;
+  return (
+    `\n---TRANSACTION 7\nMariaDB thread id ${session}` +
+    `\nRECORD LOCKS space id 5 page no 3 trx id 7 lock_mode ${mode}\nRecord lock, heap no ${entry}`
+  );
 }
 
-/** Returns a monitor that has the same rows for every query. */
+/** Creates a monitor that returns the same rows for every query. */
 function monitorWith(...rows: (string | null)[][]) {
   const asked: string[] = [];
   const ask = (sql: string): SqlBatch => {
@@ -41,11 +44,11 @@ it.each([
   );
 });
 
-it('a session waits neither for itself, nor for another row', () => {
+it('a session is not blocked by its own locks or by locks on other rows', () => {
   expect(readRowLockWaits(transaction(1, ROW, 3) + transaction(2, 'S') + transaction(2, `${ROW} waiting`))).toEqual([]);
 });
 
-it('reads the report once two transactions are open, also if it is binary', () => {
+it('reads the report once two transactions are open, even if it is binary', () => {
   const report = transaction(1, ROW) + transaction(2, `${ROW} waiting`);
   const sessions = [1, 2].map((pid) => ({ pid, transaction: {} }) as SessionState);
   for (const text of [report, `\\x${Buffer.from(report).toString('hex')}`])
@@ -81,7 +84,7 @@ it.each([
   expect(monitor.asked[1]!.match(/\d+/g)).toEqual(ids);
 });
 
-it('tells errors of the data from missing tables and invalid queries', () => {
+it('distinguishes data errors from missing tables and invalid queries', () => {
   expect(['1242', '1146', '1064'].map((code) => dialect.causeOf({ code } as SqlError))).toEqual([
     'data',
     'missing',

@@ -1,4 +1,4 @@
-/** The faults of the real MariaDB or MySQL, as its clients see them. */
+/** Tests what clients see when faults hit the real MariaDB or MySQL. */
 import { beforeEach, expect, it } from 'vitest';
 import { MILLISECOND, SECOND, type Fault } from '@barksim/sim-core';
 import { needMysql } from '../installed-servers.ts';
@@ -24,7 +24,7 @@ it.each<Fault>([
   expect(printed).toEqual([expect.not.stringMatching(/^ok/), '1 100']);
 });
 
-it('hides a slow commit from readers, and keeps its locks meanwhile', async () => {
+it('hides a slow commit from readers and holds its locks until it finishes', async () => {
   const printed = await printedBy(
     `const [a, b] = [await connect(), await connect()];
     await sleepUntil(1100);
@@ -37,7 +37,7 @@ it('hides a slow commit from readers, and keeps its locks meanwhile', async () =
   expect(printed).toEqual(['100 false', '1 true']);
 });
 
-it('refuses new sessions with the error of a server that is really full', async () => {
+it('refuses new sessions with the same error as a server that really is full', async () => {
   const fill = 'try { for (;;) await connect(); } catch ({ errno, message }) { print(errno, message); }';
   const printed = await printedBy(
     `await ask(await connect(), 'set global max_connections = 10');

@@ -15,15 +15,16 @@ const AT_READ_UNCOMMITTED = ['G1a', 'G1b', 'G1c', 'OTV', ...AT_READ_COMMITTED];
 const db = bank({ settings: { loose_innodb_snapshot_isolation: false } });
 
 it.each([
-  // Without transactions, all of them occur. This shows that the search can find each one.
+  // Without transactions, every anomaly occurs, which shows that the search can find them all.
   ['none', ['G0', ...AT_READ_UNCOMMITTED]],
   ['read uncommitted', AT_READ_UNCOMMITTED],
   ['read committed', AT_READ_COMMITTED],
   ['repeatable read', AT_REPEATABLE_READ],
   ['serializable', []],
-])('finds at the level %s exactly %j', async (level, allowed) => {
+])('at isolation level %s, finds exactly %j', async (level, allowed) => {
   const begin = level === 'none' ? '' : `set transaction isolation level ${level}; begin; `;
-  const code = `import { ANOMALIES, search, WITH_WRITES } from '${new URL('../sessions/anomalies.ts', import.meta.url)}';
+  const code = `import { ANOMALIES, search, WITH_WRITES }
+    from '${new URL('../sessions/anomalies.ts', import.meta.url)}';
     const database = { connect, ask, begin: '${begin}', conflict: 'ER_LOCK_DEADLOCK' };
     const allowed = ${JSON.stringify(allowed)};
     for await (const name of search(database, { ...ANOMALIES, ...WITH_WRITES }, ${ROUNDS}, allowed))

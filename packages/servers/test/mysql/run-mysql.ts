@@ -9,7 +9,7 @@ import { run, writeFiles } from '../postgres/run-sql.ts';
 
 export { run, writeFiles };
 
-/** Returns a server with the tables of `schema.sql`. */
+/** Returns a server with the tables from `schema.sql`. */
 export function bank(options: MysqlOptions = {}): NodeProcess {
   return mysqlServer({ sql: 'test/mysql/schema.sql', ...options });
 }
@@ -22,14 +22,14 @@ const START = `import { ask, connect } from '${new URL('sql-client.ts', import.m
 
 type Options = Partial<ScenarioOptions<any, any>>;
 
-/** The server is node 0, `db`. The code runs in node 1, `app`, which exits at its end. There are no faults by default. */
+/** Defines a scenario with the server on node 0 (`db`) and the code on node 1 (`app`), without faults by default. */
 export function scenarioOf(code: string, { nodes, ...options }: Options = {}): Scenario {
   const folder = writeFiles({ 'client.mjs': `${START}\n${code};\nprocess.exit();` });
   const app = nodeProcess(path.join(folder, 'client.mjs'), { waitFor: ['db:3306'] });
   return defineScenario({ name: 'test/mysql', faults: [], ...options, nodes: { db: BANK, app, ...nodes } });
 }
 
-/** Returns what the code prints in a run, which must have no violation. */
+/** Returns what the code prints, and asserts that the run has no violations. */
 export async function printedBy(code: string, options: Options = {}): Promise<readonly string[]> {
   const { report, printed } = await run(scenarioOf(code, options));
   expect(report.violations).toEqual([]);

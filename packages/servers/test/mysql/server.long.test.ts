@@ -11,7 +11,7 @@ beforeEach(needMysql);
 const withdraw = (id: number): string => `update account set balance = balance - 60 where id = ${id}`;
 const TWO_SESSIONS = 'const [a, b] = [await connect(), await connect()];';
 
-it('accepts any password of a user that exists, with the rights of that user', async () => {
+it("accepts any password for an existing user, and applies that user's privileges", async () => {
   const printed = await printedBy(`const a = await connect({ user: 'reader' });
     print(await ask(a, 'select sum(balance) from account'), await ask(a, 'delete from account'));
     await a.changeUser({ user: 'root', password: 'another' });
@@ -21,16 +21,18 @@ it('accepts any password of a user that exists, with the rights of that user', a
   expect(printed).toEqual(['200 ER_TABLEACCESS_DENIED_ERROR', '1 5', '7', 'refused']);
 });
 
-it('tells once which option a wrong login misses', async () => {
+it('reports once which option would fix a failed login', async () => {
   const code = `for (const login of [{ user: 'bob' }, { user: 'bob' }, { database: 'shpo' }])
     await connect(login).catch(() => {})`;
   expect((await run(scenarioOf(code))).told.filter((line) => line.includes('app'))).toEqual([
-    expect.stringContaining('The user "bob" is refused. If it does not exist, name it in the option `user`'),
-    expect.stringContaining('The database "shpo" is refused. If it does not exist, name it in the option `database`'),
+    expect.stringContaining('The user "bob" was rejected. If it does not exist, set it in the server\'s `user` option'),
+    expect.stringContaining(
+      'The database "shpo" was rejected. If it does not exist, set it in the server\'s `database` option',
+    ),
   ]);
 });
 
-it('tells who waits for whom, names both in a violation, and replays from its server recording', async () => {
+it('shows who waits for whom, names both in a violation, and replays from its server recording', async () => {
   const code = `${TWO_SESSIONS} await ask(b, 'begin; ${withdraw(1)}');
     await Promise.all([ask(a, 'begin; ${withdraw(1)}; commit'), sleep(50).then(() => ask(b, 'commit'))]);`;
   const db = bank({ always: { 'no debt': 'select balance from `account` where balance < 0' } });
@@ -49,7 +51,7 @@ it('tells who waits for whom, names both in a violation, and replays from its se
   expect([replay.told, replay.report.hasLeftRecordings]).toEqual([told, undefined]);
 });
 
-it('warns of a deadlock, which ends its transaction', async () => {
+it('warns of a deadlock, which aborts its transaction', async () => {
   const code = `${TWO_SESSIONS} await ask(a, 'begin; ${withdraw(1)}'); await ask(b, 'begin; ${withdraw(2)}');
     await Promise.all([ask(a, '${withdraw(2)}; commit'), sleep(50).then(() => ask(b, '${withdraw(1)}; commit'))]);
     await new Promise(() => {})`;
@@ -77,9 +79,9 @@ it('does not pass `eventually` while the server recovers', async () => {
   expect(report.violations[0]?.seen).toContain('db is still starting');
 });
 
-it('has the committed rows in a snapshot, with ids that are shifted or marked', async () => {
+it('snapshots the committed rows, with shifted or marked ids', async () => {
   let tables: unknown;
-  // A process cannot use added globals, but it shares the built-in objects.
+  // A simulated process can't see added globals, but it does share the built-in objects.
   Reflect.set(Map, 'reader', {
     prepare: () => prepareSnapshots(currentGuest(), { variant: 1 }),
     snapshot: () => (tables = readSnapshot(currentGuest())),
@@ -87,7 +89,8 @@ it('has the committed rows in a snapshot, with ids that are shifted or marked', 
   onTestFinished(() => void Reflect.deleteProperty(Map, 'reader'));
   await printedBy(`const a = await connect(); Map.reader.prepare();
     await ask(a, 'call pay(5)');
-    await ask(a, 'create table tree (id int auto_increment key, parent int, size int, foreign key (parent) references tree (id))');
+    await ask(a, 'create table tree (id int auto_increment key, parent int, size int, ' +
+      'foreign key (parent) references tree (id))');
     await ask(a, 'insert into tree values (1, 1, 1); begin; delete from payment');
     Map.reader.snapshot()`);
   expect(tables).toMatchObject({

@@ -1,4 +1,4 @@
-/** Functions for the programs of the tests, as those for PostgreSQL. They run inside the simulation. */
+/** The MySQL version of the helpers for test programs, which run inside the simulation. */
 import mysql from 'mysql2/promise';
 
 export type Session = mysql.Connection;
@@ -15,7 +15,7 @@ export async function connect(options: mysql.ConnectionOptions = {}): Promise<Se
   return session;
 }
 
-/** Returns the values of the rows of the last statement, `ok` if it has none, or the code of the first error. */
+/** Returns the last statement's values, `ok` if it returned no rows, or the first error code. */
 export async function ask(session: Session, text: string): Promise<string> {
   try {
     let rows: unknown;

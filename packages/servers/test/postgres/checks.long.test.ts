@@ -1,4 +1,4 @@
-/** Checks in SQL, and the built-in rules of databases. */
+/** Tests SQL checks and the built-in database rules. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { SECOND, type ReportedViolation } from '@barksim/sim-core';
 import { postgresServer } from '../../src/index.ts';
@@ -27,19 +27,19 @@ describe('a query in `always`', () => {
     expect(violation!.seen).toContain(`db returns (id 1, balance -5) after app: ${setBalance(-5)} -> 1 row`);
   });
 
-  it('sees each commit of one query', async () => {
+  it('sees every commit within a single query', async () => {
     const code = inOrder(`begin; ${setBalance(-5)}; commit; begin; ${setBalance(5)}; commit`);
     expect((await violationOf(code, { nodes }))?.property).toBe('no debt');
   });
 
-  it('is an error of the scenario if its table is missing without faults', async () => {
+  it('is a scenario error if its table is missing without faults', async () => {
     const scenario = scenarioOf(inOrder('select 1'), { nodes: { db: postgresServer({ always: NO_DEBT }) } });
     await expect(run(scenario, 'no-faults')).rejects.toThrow(
       'fails with error 42P01: relation "account" does not exist',
     );
   });
 
-  it('sees nothing that is not committed, and waits for a locked table', async () => {
+  it('ignores uncommitted data, and waits for a locked table', async () => {
     const code = inOrder('begin', 'lock account', setBalance(-5), 'select pg_sleep(3)', setBalance(5), 'commit');
     expect((await run(scenarioOf(code, { nodes }))).report.verdict).toBe('pass');
   });
@@ -60,7 +60,7 @@ describe('a query in `always`', () => {
     expect(await printedBy(code, { nodes })).toEqual(await printedBy(code));
   });
 
-  it('goes on after a crash and a deploy', async () => {
+  it('keeps running after a crash and a deploy', async () => {
     const faults = [
       { kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND },
       { kind: 'deploy', nodes: [0], at: 3 * SECOND, until: 4 * SECOND },
@@ -69,7 +69,7 @@ describe('a query in `always`', () => {
     expect(violation?.property).toBe('no debt');
   });
 
-  it('waits for a table that the program creates, and has not run if the table never comes', async () => {
+  it('waits for a table that the program creates, and counts as not run if the table never appears', async () => {
     const empty = { nodes: { db: postgresServer({ always: NO_DEBT }) } };
     const code = inOrder('create table account (balance int)', 'insert into account values (-1)');
     expect((await violationOf(code, empty))?.property).toBe('no debt');
@@ -80,8 +80,8 @@ describe('a query in `always`', () => {
     ['selec 1', 'fails with error 42601'],
     ["select * from account where id = 'one'", 'fails with error 22P02'],
     ['delete from account', 'fails with error 25006'],
-    ['select 1 where false; select 2 where false', 'is not one SELECT'],
-  ])('is an error of the scenario if it is `%s`', async (wrong, problem) => {
+    ['select 1 where false; select 2 where false', 'is not a single SELECT'],
+  ])('is a scenario error if it is `%s`', async (wrong, problem) => {
     await expect(violationOf('', { nodes: { db: bank({ always: { wrong } }) } })).rejects.toMatchObject({
       name: 'ScenarioError',
       message: expect.stringContaining(`the check 'wrong' ${problem}`),
@@ -90,7 +90,7 @@ describe('a query in `always`', () => {
 });
 
 describe('a query in `eventually`', () => {
-  it('must hold only at the end, for which the run waits', async () => {
+  it('only has to hold at the end, and the run waits for it', async () => {
     const nodes = { db: bank({ eventually: NO_DEBT }) };
     const late = await run(scenarioOf(inOrder(setBalance(-5), 'select pg_sleep(14)', setBalance(5)), { nodes }));
     expect(late.report.verdict).toBe('pass');
@@ -102,18 +102,18 @@ describe('a query in `eventually`', () => {
     });
   });
 
-  it('is violated if its table never comes', async () => {
+  it('is violated if its table is never created', async () => {
     const violation = await violationOf('', { nodes: { db: postgresServer({ eventually: NO_DEBT }) }, duration: '2s' });
     expect(violation?.seen).toContain('relation "account" does not exist');
   });
 
-  it('is checked in each server that has it', async () => {
+  it('is checked on every server that defines it', async () => {
     const nodes = { db: bank({ eventually: NO_DEBT }), other: bank({ eventually: NO_DEBT }) };
     const code = `await ask(await connect({ host: 'other' }), '${setBalance(-5)}')`;
     expect((await violationOf(code, { nodes, duration: '2s' }))?.seen).toContain('other returns (id 1, balance -5)');
   });
 
-  it('is checked in the server of a known bug', async () => {
+  it('is checked on a server that a known bug swaps in', async () => {
     const [nodes, replaced] = [1, 2].map(() => ({ db: bank({ eventually: NO_DEBT }) }));
     const scenario = scenarioOf(inOrder(setBalance(-5)), { nodes, bugs: { other: replaced! }, duration: '2s' });
     expect((await run(scenario, '1', { bug: 'other' })).report.violations[0]?.property).toBe('no debt');
@@ -123,7 +123,7 @@ describe('a query in `eventually`', () => {
 describe('the built-in rules', () => {
   const waiter = client(`await sleep(500); ${inOrder(setBalance(2))}`);
 
-  it('find a transaction that stays open, and those that wait for it', async () => {
+  it('find a transaction that stays open, and the sessions that wait for it', async () => {
     const violation = await violationOf(inOrder('begin', setBalance(1)) + STAY, { nodes: { waiter } });
     expect(violation?.property).toBe('database/transactions-end');
     expect(violation!.seen).toMatch(/transaction 1 of app has been open for .*balance = 1 .*\. It holds up waiter\./);
@@ -139,15 +139,16 @@ describe('the built-in rules', () => {
     expect(report.remarks![0]!.seen).toContain('app has held the advisory lock 42 for');
   });
 
-  it('miss an advisory lock that only a function takes, but a query of pg_locks finds it', async () => {
+  it('miss an advisory lock that only a function takes, but a pg_locks query finds it', async () => {
     const folder = writeFiles({ 'take.sql': 'create function take() returns void return pg_advisory_lock(42)' });
-    const [sql, code] = [`${folder}/take.sql`, inOrder('select take()') + STAY];
+    const sql = `${folder}/take.sql`;
+    const code = inOrder('select take()') + STAY;
     const eventually = { 'no lock': "select * from pg_locks where locktype = 'advisory'" };
     expect(await violationOf(code, { nodes: { db: postgresServer({ sql }) } })).toBeUndefined();
     expect((await violationOf(code, { nodes: { db: postgresServer({ sql, eventually }) } }))?.property).toBe('no lock');
   });
 
-  it('accept a client that has lost its power inside a transaction', async () => {
+  it('accept a client that loses power during a transaction', async () => {
     const first = inOrder('select pg_advisory_lock(42)', 'begin', setBalance(1));
     const { report, told } = await run(
       scenarioOf(`if (Date.now() % 10_000 < 1_000) { ${first} ${STAY} }`, {

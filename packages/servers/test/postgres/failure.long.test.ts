@@ -22,7 +22,8 @@ beforeEach(async (context) => {
   needPostgres(context);
   writeProject({ 'schema.sql': SCHEMA, 'app.mjs': APP });
   writeScenario(`const always = { kept: 'select balance from account where balance <> (select count(*) from deposit)' };
-    const nodes = { db: postgresServer({ sql: 'schema.sql', always }), app: nodeProcess('app.mjs', { waitFor: ['db:5432'] }) };
+    const nodes = { db: postgresServer({ sql: 'schema.sql', always }),
+      app: nodeProcess('app.mjs', { waitFor: ['db:5432'] }) };
     export default defineScenario({ name: 'bank', nodes, faults: [] });`);
   saved ??= await withScenario(failureOfSeed);
 });
@@ -38,7 +39,7 @@ function debugAtViolation(failure: Failure, ...commands: string[]): Promise<stri
   });
 }
 
-it('needs the server after a change of the schema or the code, and uses it', async () => {
+it('uses the real server after the schema or the code changes', async () => {
   writeProject({ 'schema.sql': `${SCHEMA} alter table account add check (balance < 1);` });
   await expect(replay(saved, WITHOUT_SERVERS)).rejects.toThrow('BARKSIM_POSTGRES is /none');
   writeProject({ 'schema.sql': SCHEMA, 'app.mjs': APP.replace('(rows[0].balance + 1)', "'balance + 1'") });
@@ -46,20 +47,20 @@ it('needs the server after a change of the schema or the code, and uses it', asy
   expect(await replay(saved)).toMatchObject({ outcome: 'gone' });
 });
 
-it('replays if it comes from another version of the server, also with changed code', async () => {
+it('replays if it comes from another server version, even with changed code', async () => {
   const recording = zlib.gunzipSync(Buffer.from(saved.plan.serverRecordings!['db']!, 'base64')).toString();
   const db = zlib.gzipSync(recording.replaceAll(/(server_version\\u0000)1/g, '$19')).toString('base64');
   const failure = { ...saved, plan: { ...saved.plan, serverRecordings: { db } } };
   expect(await replay(failure)).toMatchObject({ outcome: 'reproduced' });
   expect(await debugAtViolation(failure, 'query select 1').catch(String)).toMatch(
-    /replies of PostgreSQL 1\d.* for db, and the installed .* remove `serverRecordings`/s,
+    /replies from PostgreSQL 1\d.* for db, and the installed .* remove `serverRecordings`/s,
   );
   writeProject({ 'app.mjs': APP.replace('select balance', 'SELECT balance') });
   expect(await replay(failure)).toMatchObject({ outcome: 'reproduced', hasDroppedRecordings: true });
   expect(await debugAtViolation(failure, 'query select 6 * 7')).toMatch(/^42$/m);
 });
 
-it('can be queried at any event, which does not change the run', async () => {
+it('can be queried at any event without changing the run', async () => {
   const count = "query select 'deposits: ' || count(*) from deposit";
   const write = 'query begin read write; insert into deposit default values; commit';
   const output = await debugAtViolation(saved, count, 'goto 5', count, write, count, 'violation', count);

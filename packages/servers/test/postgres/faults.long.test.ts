@@ -1,4 +1,4 @@
-/** The faults of the real PostgreSQL, as its clients see them. */
+/** Tests what clients see when faults hit the real PostgreSQL. */
 import { beforeEach, expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { callFromEventLoop, MILLISECOND, SECOND, type Fault } from '@barksim/sim-core';
@@ -34,7 +34,7 @@ it.each<[Fault, RegExp]>([
 it.each([
   ['on', '1'],
   ['off', '0'],
-])('with synchronous_commit %s, has %s of the last commits after a crash', async (setting, count) => {
+])('with synchronous_commit %s, keeps %s of the last commits after a crash', async (setting, count) => {
   const printed = await printedBy(
     `const a = await connect();
     await ask(a, 'set synchronous_commit = ${setting}');
@@ -42,18 +42,19 @@ it.each([
     ${sleepUntil(980)}
     print(await ask(a, 'insert into payment (amount) values (2)'));
     ${sleepUntil(3_000)}
-    print(await ask(await connect(), 'select count(*) filter (where amount = 1), count(*) filter (where amount = 2) from payment'));`,
+    print(await ask(await connect(),
+      'select count(*) filter (where amount = 1), count(*) filter (where amount = 2) from payment'));`,
     { faults: [{ kind: 'crash', ...DURING }] },
   );
   expect(printed).toEqual(['ok', `1 ${count}`]);
 });
 
-it('gets all its kinds of faults in a scenario that names none', async () => {
+it('gets every supported fault if the scenario does not specify any', async () => {
   const code = `for (;; await sleep(300)) {
     const a = await connect().catch(() => {});
     if (a) await ask(a, 'insert into payment default values; select pg_sleep(0.2)').then(() => a.end());
   }`;
-  // A server that only a service calls, and that writes no simulated file, looks like a stub. Those are spared.
+  // A server that only a service calls and that writes no simulated files could be mistaken for a stub and spared.
   const scenario = defineScenario({ name: 'default-faults', nodes: { db: bank(), worker: client(code) } });
   const hitsServer = (fault: Fault): boolean =>
     fault.kind === 'call-fault' ? fault.call?.endsWith(' to db') === true : 'nodes' in fault && fault.nodes.includes(0);
@@ -78,7 +79,7 @@ it('replies after a pause', async () => {
   expect(await printedBy(code, { faults: [{ kind: 'pause', ...DURING }] })).toEqual(['1 after 800 ms']);
 });
 
-it('hides a slow commit from readers, and keeps its locks meanwhile', async () => {
+it('hides a slow commit from readers and holds its locks until it finishes', async () => {
   const printed = await printedBy(
     `const [a, b] = [await connect(), await connect()];
     ${sleepUntil(1_100)}
@@ -93,17 +94,17 @@ it('hides a slow commit from readers, and keeps its locks meanwhile', async () =
 });
 
 it.each([
-  // The server syncs the log of these two in the background. With checksums, as in version 18, reads write to the log.
+  // For these two, the server syncs its log in the background. With checksums (version 18), even reads write to it.
   ['select 1', undefined],
   ['begin; insert into payment default values; rollback', undefined],
   ['insert into payment default values', 1],
-])('counts an effect of slow-commits only for a commit that writes: %s', async (sql, count) => {
+])('only counts slow-commits as effective for a commit that writes: %s', async (sql, count) => {
   const faults: Fault[] = [{ kind: 'slow-commits', ...DURING, extraMicros: 500 * MILLISECOND }];
   const { report } = await run(scenarioOf(`${sleepUntil(1_100)} await ask(await connect(), '${sql}')`, { faults }));
   expect(report.coverage['effect/slow-commits']).toBe(count);
 });
 
-it('refuses new sessions with the error of a server that is really full, and serves the old ones', async () => {
+it('refuses new sessions with the same error as a full server, and keeps serving existing ones', async () => {
   const tryToConnect = `print(await connect().then(() => 'ok', (e) => [e.severity, e.code, e.message].join(' ')));`;
   const imitated = await printedBy(
     `const a = await connect();

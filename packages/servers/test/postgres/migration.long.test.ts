@@ -1,4 +1,4 @@
-/** The errors of migration commands. `npm run test:applications` runs the commands of real tools. */
+/** Tests errors from migration commands. `npm run test:applications` covers real migration tools. */
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -25,22 +25,22 @@ function migrateSilently(url: string, statement: string): void {
 
 it('serves a command that uses localhost:5432, and shows the error that the command hides', () => {
   expect(() => migrateSilently('postgres://postgres@localhost:5432', 'drop table item')).toThrow(
-    'exit status 1. The last statement that has failed: drop table item -> error 42P01: table "item" does not exist',
+    'exit status 1. The last statement that failed: drop table item -> error 42P01: table "item" does not exist',
   );
 });
 
-it('serves a command that demands TLS', () => {
+it('serves a command that requires TLS', () => {
   expect(() => migrateSilently('postgres://postgres@localhost?sslmode=require', 'drop table item')).toThrow('42P01');
 });
 
-it('names the package that a schema of Prisma needs', () => {
+it('names the package that a Prisma schema needs', () => {
   const db = postgresServer({ sql: writeFiles({ 'schema.prisma': '' }) });
   expect(() => scenarioOf('', { nodes: { db } }).prepare!()).toThrow('needs the package @prisma/schema-engine-wasm');
 });
 
 it('names the option that creates a missing user', () => {
   expect(() => migrateSilently('postgres://shop@localhost:5432/postgres', 'select 1')).toThrow(
-    'The user "shop" is refused. If it does not exist, name it in the option `user`',
+    'The user "shop" was rejected. If it does not exist, set it in the server\'s `user` option',
   );
 });
 
@@ -55,11 +55,9 @@ it('stops a service once it says that it has migrated, and keeps its tables', ()
   expect(() => scenarioOf('', { nodes: { db } }).prepare!()).not.toThrow();
 });
 
-it('masks the values of a file .env that only the migration reads, in its error and afterwards', () => {
-  const [cwd, beside] = [
-    writeFiles({ '.env': 'COLOR=mauve-of-cwd' }),
-    writeFiles({ '.env': 'HUE=ochre-of-input', schema: '' }),
-  ];
+it('masks values from a .env file that only the migration reads, both in its error and later', () => {
+  const cwd = writeFiles({ '.env': 'COLOR=mauve-of-cwd' });
+  const beside = writeFiles({ '.env': 'HUE=ochre-of-input', schema: '' });
   const migrate = { command: `cat .env ${beside}/.env; exit 1`, cwd, inputs: [`${cwd}/.env`, `${beside}/schema`] };
   expect(() => scenarioOf('', { nodes: { db: postgresServer({ migrate }) } }).prepare!()).toThrow(
     /COLOR=\*{12}HUE=\*{14}/,
@@ -67,15 +65,15 @@ it('masks the values of a file .env that only the migration reads, in its error 
   expect(maskText('mauve-of-cwd ochre-of-input')).toBe('************ **************');
 });
 
-it('says that a command cannot download a part of itself', () => {
+it('explains that a command cannot download its components', () => {
   const command = 'echo request to https://tool.example/engine.gz failed: getaddrinfo EAI_AGAIN; exit 1';
   const db = postgresServer({ migrate: { command, inputs: ['test/postgres/schema.sql'] } });
   expect(() => scenarioOf('', { nodes: { db } }).prepare!()).toThrow(
-    'If it downloads a part of itself, install that first',
+    'If it downloads components on first use, install them beforehand',
   );
 });
 
-it('runs numbered files in their order, without the parts that undo them', () => {
+it('runs numbered files in order, without their down sections', () => {
   const sql = writeFiles({
     'V2.sql': '-- migrate:up\ncreate table item ();\n-- migrate:down\ndrop table item;',
     'V10.sql': 'alter table item add name text',
@@ -88,7 +86,7 @@ const NODES = ['', 'env -u LD_PRELOAD', 'env -u BARKSIM_CONFINE_MODE'].map(
   (prefix) => `${prefix} "${process.execPath}"`,
 );
 
-/** Starts a server of this machine, which never replies. */
+/** Starts a server on the host machine that never replies. */
 async function listenAt(options: net.ListenOptions): Promise<net.Server> {
   const server = net.createServer((socket) => socket.destroy()).listen(options);
   onTestFinished(() => void server.close());
@@ -96,7 +94,7 @@ async function listenAt(options: net.ListenOptions): Promise<net.Server> {
   return server;
 }
 
-it('gives a command and the service the same hosts, port and login, although a real server has that port', async () => {
+it('gives a command and the service the same hosts, port and login, even if a host server uses that port', async () => {
   const { port } = (await listenAt({ host: '127.0.0.1', port: 0 })).address() as net.AddressInfo;
   const folder = writeFiles({
     'visit.mjs': `import pg from 'pg';
@@ -119,7 +117,7 @@ it('gives a command and the service the same hosts, port and login, although a r
   expect(await printedBy('', { nodes, localhost: { [port]: 'shop_db-1' } })).toEqual(['11', '12', '13']);
 });
 
-it('keeps a command away from the ports and Unix sockets of this machine, but not from its own socket', async () => {
+it('keeps a command away from host ports and Unix sockets, but not from its own socket', async () => {
   const { port } = (await listenAt({ host: '127.0.0.1', port: 0 })).address() as net.AddressInfo;
   await listenAt({ path: `\0real-${port}` });
   const cwd = writeFiles({
@@ -145,7 +143,7 @@ it('lets a command change only a copy of its folder', () => {
   expect([fs.readdirSync(cwd), fs.readFileSync(path.join(cwd, 'data'), 'utf8')]).toEqual([['data'], 'rows']);
 });
 
-it('runs a command again after a change of any file that it sees, and hides what git ignores', () => {
+it('reruns a command when any visible file changes, and hides git-ignored files', () => {
   const base = writeFiles({
     '.gitignore': 'local.cjs',
     'local.cjs': '',

@@ -12,21 +12,22 @@ export { writeFiles };
 
 const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
 
-/** Returns a server with the tables of `schema.sql`. */
+/** Returns a server with the tables from `schema.sql`. */
 export function bank(options: PostgresOptions = {}): NodeProcess {
   return postgresServer({ sql: 'test/postgres/schema.sql', ...options });
 }
 
-/** Returns a process that runs the code, with the exports of `sql-client.ts`. It exits at its end. */
+/** Returns a process that runs the code with the exports of `sql-client.ts` in scope, and then exits. */
 export function client(code: string, waitFor = ['db:5432']): NodeProcess {
-  const imports = `import { ask, codeOf, connect, print, sleep, timed } from ${JSON.stringify(pathOf('sql-client.ts'))};`;
+  const imports =
+    `import { ask, codeOf, connect, print, sleep, timed } ` + `from ${JSON.stringify(pathOf('sql-client.ts'))};`;
   const folder = writeFiles({ 'client.mjs': `${imports}\n${code};\nprocess.exit();` });
   return nodeProcess(path.join(folder, 'client.mjs'), { waitFor });
 }
 
 type Options = Partial<ScenarioOptions<any, any>>;
 
-/** The server is node 0 and has the name `db`. The code runs in node 1, `app`. There are no faults by default. */
+/** Defines a scenario with the server on node 0 (`db`) and the code on node 1 (`app`), without faults by default. */
 export function scenarioOf(code: string, { nodes, ...options }: Options = {}): Scenario {
   return defineScenario({
     name: 'test/postgres',
@@ -40,12 +41,13 @@ export interface SqlRun {
   readonly report: RunReport;
   /** The lines that the clients have printed. */
   readonly printed: readonly string[];
-  /** The notes of the node `db`, which a story tells. */
+  /** The `db` node's notes, as a story would show them. */
   readonly told: readonly string[];
 }
 
 export async function run(scenario: Scenario, seed = '1', options: RunOptions = {}): Promise<SqlRun> {
-  const [printed, told]: [string[], string[]] = [[], []];
+  const printed: string[] = [];
+  const told: string[] = [];
   const trace: RunOptions['trace'] = ({ kind, type, node, data }) => {
     if (kind !== 'note' || type === 'detail') return;
     const [, line] = /^> (.*?)(?: \(\S+:\d+\))?$/s.exec(data as string) ?? [];
@@ -55,7 +57,7 @@ export async function run(scenario: Scenario, seed = '1', options: RunOptions = 
   return { report: await callFromEventLoop(() => runSeed(scenario, seed, { ...options, trace })), printed, told };
 }
 
-/** Returns what the clients print in a run, which must have no violation. */
+/** Returns what the clients print, and asserts that the run has no violations. */
 export async function printedBy(code: string, options: Options = {}, seed = '1'): Promise<readonly string[]> {
   const { report, printed } = await run(scenarioOf(code, options), seed);
   expect(report.violations).toEqual([]);

@@ -1,4 +1,4 @@
-/** The real PostgreSQL stays inside the simulation, and its own failures are errors of the harness. */
+/** The real PostgreSQL stays inside the simulation, and its own failures are harness errors. */
 import { always, type Check } from '@barksim/authoring';
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -20,7 +20,7 @@ import { bank, printedBy, run, scenarioOf, writeFiles } from './run-sql.ts';
 
 beforeEach(needPostgres);
 
-/** Returns the option `checks`, with a check that calls `act` once, after one second. */
+/** Returns a `checks` option that calls `act` once, after one second. */
 function afterOneSecond(act: (processes: ServerProcess[]) => void): Check[] {
   let hasActed = false;
   const check = ({ db }: any): true => {
@@ -40,7 +40,7 @@ function killAndWait({ pid }: ServerProcess): void {
   while (listServerProcesses(process.pid).some((each) => each.pid === pid));
 }
 
-it('has only Unix sockets, in a directory that others cannot enter', async () => {
+it('only opens Unix sockets, in a directory that other users cannot access', async () => {
   let sockets: string[] = [];
   const checks = afterOneSecond((processes) => {
     const unix = fs.readFileSync('/proc/net/unix', 'utf8');
@@ -52,7 +52,7 @@ it('has only Unix sockets, in a directory that others cannot enter', async () =>
   expect(sockets).not.toEqual([]);
 });
 
-it('lets neither a query nor a migration reach a server of this machine', async () => {
+it('keeps queries and migrations from reaching servers on the host', async () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-existing-'));
   fs.chmodSync(folder, 0o777);
   let connectionCount = 0;
@@ -87,7 +87,7 @@ it.each([
   ['a row for a client', "select 'hunter2-3-4' as password", 'select 1', ['db']],
   ['a row for a check', 'select 1', "select 'hunter2-3-4' as password", ['db']],
   ['no credential', "select 'hunter2-3-4' as name", 'select 1', undefined],
-])('says whether the server recording of a failure has a credential: %s', async (_name, query, check, nodes) => {
+])("reports whether a failure's server recording contains a credential: %s", async (_name, query, check, nodes) => {
   const db = bank({ eventually: { fails: check } });
   const code = `await ask(await connect(), ${JSON.stringify(query)})`;
   const { report } = await run(scenarioOf(code, { nodes: { db }, duration: '1s' }));
@@ -95,7 +95,7 @@ it.each([
   expect(report.recordingsWithCredentials).toEqual(nodes);
 });
 
-it('keeps no server recording with a private value, and does not warn about a public one', async () => {
+it('discards a server recording with a private value, and does not warn about a public one', async () => {
   declareOrigins({ privateFiles: [{ COLOR: 'teal-of-env' }], templates: [{ PASSWORD: 'word-of-sample' }] });
   const reportOf = async (query: string) => {
     const nodes = { db: bank({ eventually: { fails: 'select 1' } }) };
@@ -111,7 +111,7 @@ it('keeps no server recording with a private value, and does not warn about a pu
   });
 });
 
-it('gives a name to a user id that has none', () => {
+it('provides a name for a nameless user id', () => {
   const folder = writeFiles({ 'name.c': '#include <pwd.h>\nint main(void) { return getpwuid(1987654321) == 0; }' });
   copyLibrary(folder);
   const statusOf = (command: string): number | null => spawnSync(command, { cwd: folder, shell: true }).status;
@@ -121,7 +121,7 @@ it('gives a name to a user id that has none', () => {
 it.each([
   ['a child of the server', isChildOfServer],
   ['the supervisor', ({ parent }: ServerProcess) => parent === process.pid],
-])('is an error if %s is killed from outside, and the next run has a new server', async (_name, isVictim) => {
+])('throws if %s is killed from outside, and starts a new server for the next run', async (_name, isVictim) => {
   const checks = afterOneSecond((processes) => processes.filter(isVictim).forEach(killAndWait));
   const code = "await ask(await connect(), 'begin; lock account'); await sleep(60_000)";
   await expect(run(scenarioOf(code, { checks, duration: '3s', nodes: { db: bank() } }))).rejects.toMatchObject({
@@ -138,7 +138,7 @@ it('replaces a server that was killed between two runs', async () => {
   expect(await printedBy(code)).toEqual(['1']);
 });
 
-it('is an error if a query hangs, which names the query', async () => {
+it('throws an error that quotes the query if it hangs', async () => {
   const scenario = scenarioOf("await ask(await connect({ host: 'hanging' }), 'do $$ begin loop end loop; end $$')", {
     nodes: { hanging: bank() },
   });

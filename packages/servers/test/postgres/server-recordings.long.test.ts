@@ -21,7 +21,7 @@ async function planOf(scenario: Scenario): Promise<Plan> {
   return { ...plan, serverRecordings: serverRecordings! };
 }
 
-it('tells whether a run has left its recordings', async () => {
+it('reports whether a run has diverged from its recordings', async () => {
   const [saved, changed] = [1, 2].map((value) => failing(`await ask(await connect(), 'select ${value}')`));
   const plan = await planOf(saved!);
   expect((await run(saved!, '1', { plan })).report.hasLeftRecordings).toBeUndefined();
@@ -31,10 +31,10 @@ it('tells whether a run has left its recordings', async () => {
 it.each<[string, (recording: any) => unknown]>([
   ['null', () => null],
   ['no list of entries', (recording) => ({ ...recording, entries: 7 })],
-  ['an entry that is no pair', (recording) => ({ ...recording, entries: [7] })],
+  ['an entry that is not a pair', (recording) => ({ ...recording, entries: [7] })],
   ['a reply without outputs', (recording) => ({ ...recording, entries: [[recording.entries[0][0], {}]] })],
   [
-    'bytes that are no text',
+    'bytes that are not a string',
     (recording) => JSON.parse(JSON.stringify(recording), (key, value) => (key === 'bytes' ? 7 : value)),
   ],
 ])('refuses a recording with %s', async (_name, change) => {
@@ -47,7 +47,7 @@ it.each<[string, (recording: any) => unknown]>([
   });
 });
 
-it('passes no forged reply of one server on to another one', async () => {
+it("never passes one server's forged reply on to another server", async () => {
   const folder = fs.mkdtempSync(`${os.tmpdir()}/barksim-user-`);
   onTestFinished(() => fs.rmSync(folder, { recursive: true }));
   fs.chmodSync(folder, 0o777);

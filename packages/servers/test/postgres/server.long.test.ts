@@ -12,7 +12,7 @@ const lock = (id: number): string => `select id from account where id = ${id} fo
 describe('the server', () => {
   beforeEach(needPostgres);
 
-  it('has the virtual clock, also in sleeps and timeouts', async () => {
+  it('uses virtual time, including for sleeps and timeouts', async () => {
     const printed = await printedBy(
       `${TWO_SESSIONS}
       print(await ask(a, "select to_char(now(), 'YYYY-MM-DD HH24:MI')"));
@@ -37,16 +37,20 @@ describe('the server', () => {
   it('draws all random values from the seed, and starts each run with the same data', async () => {
     const scenario = scenarioOf(`
       const a = await connect();
-      print(await ask(a, 'create extension pgcrypto; create extension "uuid-ossp"; insert into payment default values returning id'));
-      for (const source of ['random()', 'gen_random_uuid()', 'uuid_generate_v4()', 'uuid_generate_v1()', 'uuid_generate_v1mc()', "gen_salt('bf')"])
+      print(await ask(a, 'create extension pgcrypto; create extension "uuid-ossp"; ' +
+        'insert into payment default values returning id'));
+      for (const source of ['random()', 'gen_random_uuid()', 'uuid_generate_v4()', 'uuid_generate_v1()',
+        'uuid_generate_v1mc()', "gen_salt('bf')"])
         print(await ask(a, 'select ' + source));`);
-    const [first, other, again] = [await run(scenario, '1'), await run(scenario, '2'), await run(scenario, '1')];
+    const first = await run(scenario, '1');
+    const other = await run(scenario, '2');
+    const again = await run(scenario, '1');
     expect(first.printed).toHaveLength(7);
     expect(again.printed).toEqual(first.printed);
     expect(other.printed.filter((value) => first.printed.includes(value))).toEqual(['1']);
   });
 
-  it('has real locks, and tells who waits for whom', async () => {
+  it('has real locks, and shows who waits for whom', async () => {
     const { printed, told } = await run(
       scenarioOf(`${TWO_SESSIONS}
       await ask(a, 'begin; ${lock(1)}');
@@ -56,7 +60,8 @@ describe('the server', () => {
       print(...(await Promise.all([timed(ask(a, '${lock(2)}')), sleep(100).then(() => ask(b, '${lock(1)}'))])));
       await ask(a, 'rollback; select pg_advisory_lock(7)');
       sleep(200).then(() => a.end());
-      print(await ask(b, 'select pg_try_advisory_lock(7)'), await timed(ask(b, 'select 1 from pg_advisory_lock(7)')));`),
+      print(await ask(b, 'select pg_try_advisory_lock(7)'),
+        await timed(ask(b, 'select 1 from pg_advisory_lock(7)')));`),
     );
     expect(printed).toEqual(['2', '55P03 after 700 ms', '40P01 after 1000 ms 1', 'false 1 after 200 ms']);
     expect(told).toContain(`transaction 1 of app waits for a lock of transaction 4 of app: ${lock(2)}`);
@@ -64,7 +69,7 @@ describe('the server', () => {
     expect(told).toContainEqual(expect.stringMatching(/^transaction 1 of app: .* error 40P01: deadlock detected/));
   });
 
-  it('names the statement that holds a lock outside of a transaction', async () => {
+  it('names the statement that holds a lock outside a transaction', async () => {
     const holder = 'select pg_advisory_xact_lock(7), pg_sleep(1)';
     const { told } = await run(
       scenarioOf(`${TWO_SESSIONS}
@@ -87,21 +92,24 @@ describe('the server', () => {
     expect(printed).toEqual(['57014 after 100 ms', 'committed', '57P01']);
   });
 
-  it('passes values and COPY data that are larger than a socket', async () => {
+  it('passes values and COPY data that are larger than a socket buffer', async () => {
     const { printed, told } = await run(
       scenarioOf(`
       const a = await connect();
       const large = 'aé'.repeat(200_000);
       print((await ask(a, 'select $1::text', [large])) === large);
       const copy = (text, handlers) => new Promise((done) => a.query({
-        submit: (connection) => connection.query(text), handleCommandComplete() {}, handleReadyForQuery: done, ...handlers,
+        submit: (connection) => connection.query(text), handleCommandComplete() {},
+          handleReadyForQuery: done, ...handlers,
       }));
       const rows = '12345678\\n'.repeat(30_000);
       await copy('copy payment (amount) from stdin', {
-        handleCopyInResponse: (connection) => (connection.sendCopyFromChunk(Buffer.from(rows)), connection.endCopyFrom()),
+        handleCopyInResponse: (connection) =>
+          (connection.sendCopyFromChunk(Buffer.from(rows)), connection.endCopyFrom()),
       });
       let copied = '';
-      await copy('copy (select amount from payment limit 2) to stdout', { handleCopyData: ({ chunk }) => (copied += chunk) });
+      await copy('copy (select amount from payment limit 2) to stdout',
+        { handleCopyData: ({ chunk }) => (copied += chunk) });
       print(JSON.stringify(copied));`),
     );
     expect(printed).toEqual(['true', '"12345678\\n12345678\\n"']);
@@ -115,12 +123,16 @@ describe('the server', () => {
     ]);
   });
 
-  it('tells once which option a wrong login misses', async () => {
+  it('reports once which option would fix a failed login', async () => {
     const code = `for (const login of [{ user: 'bob' }, { user: 'bob' }, { database: 'shpo' }])
     await connect(login).catch(() => {})`;
     expect((await run(scenarioOf(code))).told.filter((line) => line.includes('app'))).toEqual([
-      expect.stringContaining('The user "bob" is refused. If it does not exist, name it in the option `user`'),
-      expect.stringContaining('The database "shpo" is refused. If it does not exist, name it in the option `database`'),
+      expect.stringContaining(
+        'The user "bob" was rejected. If it does not exist, set it in the server\'s `user` option',
+      ),
+      expect.stringContaining(
+        'The database "shpo" was rejected. If it does not exist, set it in the server\'s `database` option',
+      ),
     ]);
   });
 
@@ -147,7 +159,7 @@ describe('the setup', () => {
     });
     const input = path.join(folder, 'migration.txt');
     const psql = path.join(path.dirname(fs.realpathSync(needPostgres(context).binary)), 'psql');
-    // Each run of the command leaves another id in the database.
+    // Each run of the command stores a different id in the database.
     const mark = `create table run as select '$(cat /proc/sys/kernel/random/uuid)' as id`;
     const migrate = { command: `${psql} -f ${input} -c "${mark}" "$DATABASE_URL"`, inputs: [input] };
     // A node with another name gets a new server, whose image comes from the cache.
@@ -165,14 +177,14 @@ describe('the setup', () => {
     expect(await readIn('db')).toEqual(['clerk shop teapot 5', expect.not.stringContaining(first[1]!)]);
   });
 
-  it('shows the error of a failing SQL file', async () => {
+  it('shows the error from a failing SQL file', async () => {
     const sql = path.join(writeFiles({ 'broken.sql': 'select 1;\ncreate table item (name txet);' }), 'broken.sql');
     await expect(printedBy('', { nodes: { db: postgresServer({ sql }) } })).rejects.toThrow(
-      /broken\.sql has failed with exit status 3\. Its output:\n.*broken\.sql:2: ERROR: {2}type "txet" does not exist/,
+      /broken\.sql failed with exit status 3\. Its output:\n.*broken\.sql:2: ERROR: {2}type "txet" does not exist/,
     );
   });
 
-  it('refuses a migration that has not used the database', async () => {
+  it('refuses a migration that never uses the database', async () => {
     const db = postgresServer({ migrate: { command: 'echo nothing to do', inputs: ['test/postgres/schema.sql'] } });
     await expect(printedBy('', { nodes: { db } })).rejects.toThrow(
       /without connecting to the database[^]*nothing to do/,

@@ -1,12 +1,12 @@
-/** Functions for the programs of the tests. They run inside the simulation. */
+/** Helpers for the test programs, which run inside the simulation. */
 import pg from 'pg';
 
 export { setTimeout as sleep } from 'node:timers/promises';
 
-/** The mark tells these lines from the other notes of a node. */
+/** The prefix distinguishes these lines from a node's other notes. */
 export const print = (...values: unknown[]): void => console.log(`> ${values.map(String).join(' ')}`);
 
-/** `failure` is the first error that has ended the session. */
+/** `failure` is the first error that ended the session. */
 export type Session = pg.Client & { failure?: string };
 
 export async function connect(config: pg.ClientConfig = {}): Promise<Session> {
@@ -16,7 +16,7 @@ export async function connect(config: pg.ClientConfig = {}): Promise<Session> {
   return session;
 }
 
-/** Returns the values of the rows of the last statement, `ok` if it has none, or the code of the error. */
+/** Returns the last statement's values, `ok` if it returned no rows, or the error code. */
 export async function ask(session: Session, text: string, values: unknown[] = []): Promise<string> {
   try {
     const { rows } = [await session.query({ text, values, rowMode: 'array' })].flat().at(-1)!;
@@ -26,7 +26,7 @@ export async function ask(session: Session, text: string, values: unknown[] = []
   }
 }
 
-/** Adds the virtual time that a result has taken, in steps of 100 ms. */
+/** Appends the elapsed virtual time to a result, in steps of 100 ms. */
 export async function timed(result: Promise<unknown>): Promise<string> {
   const start = performance.now();
   return `${await result} after ${Math.round((performance.now() - start) / 100) * 100} ms`;

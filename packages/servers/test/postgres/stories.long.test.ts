@@ -1,4 +1,4 @@
-/** The notes of the real PostgreSQL about its transactions. */
+/** Tests how stories describe the real PostgreSQL's transactions. */
 import { beforeEach, expect, it } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
 import { needPostgres } from '../installed-servers.ts';
@@ -8,7 +8,7 @@ beforeEach(needPostgres);
 
 const WITHDRAW = 'update account set balance = balance - 60 where id = 1';
 
-it('tells a commit before the statement that has waited for it, and names both in a violation', async () => {
+it('shows a commit before the statement that waited for it, and names both in a violation', async () => {
   const code = `const [a, b] = [await connect(), await connect()];
     await ask(b, 'begin; ${WITHDRAW}');
     await Promise.all([ask(a, 'begin; ${WITHDRAW}'), sleep(100).then(() => ask(b, 'commit'))]);
@@ -30,13 +30,13 @@ it('tells a commit before the statement that has waited for it, and names both i
   });
 });
 
-it('names the tables of a check in `eventually` in its violation', async () => {
+it("lists an `eventually` check's tables in its violation", async () => {
   const db = bank({ eventually: { 'all is paid out': 'select balance from account where balance > 0' } });
   const { report } = await run(scenarioOf(`await ask(await connect(), '${WITHDRAW}');`, { nodes: { db } }));
   expect(report.violations[0]!.about).toEqual([{ type: 'query', names: expect.arrayContaining(['account']) }]);
 });
 
-it('tells what a crash has done to a transaction, and does not reuse its number', async () => {
+it('shows what a crash did to a transaction, and does not reuse its number', async () => {
   const code = `await ask(await connect(), 'begin'); await sleep(3000); await ask(await connect(), 'begin');`;
   const { told } = await run(
     scenarioOf(code, { faults: [{ kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND }] }),

@@ -1,4 +1,4 @@
-/** The temporary folder of this machine never decides a run. Each write to /dev/full fails as on a full disk. */
+/** The host's temporary folder must never affect a verdict. These tests write to /dev/full to simulate a full disk. */
 import fs from 'node:fs';
 import os from 'node:os';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
@@ -20,33 +20,33 @@ it.each([
   "copy account to '/dev/full'",
   "select lo_from_bytea(7, 'x'); select lo_export(7, '/dev/full')",
   "do $$ begin copy account to '/dev/full'; exception when others then end $$",
-])('is an error of the harness if it fills during %j, and the next run has a new server', async (sql) => {
+])('throws a harness error if it fills up during %j, and starts a new server for the next run', async (sql) => {
   await expect(printedBy(`await ask(await connect(), ${JSON.stringify(sql)})`)).rejects.toMatchObject(FULL);
   expect(await printedBy("print(await ask(await connect(), 'select 1'))")).toEqual(['1']);
 });
 
-it('is an error of the harness if it fills during the run from which a scenario learns its faults', async () => {
+it('throws a harness error if it fills up during the profiling run', async () => {
   const scenario = scenarioOf(`await ask(await connect(), "copy account to '/dev/full'")`, { faults: ['crash'] });
   await expect(run(scenario)).rejects.toMatchObject(FULL);
 });
 
-it('is an error of the harness if it fills during a migration', async () => {
+it('throws a harness error if it fills up during a migration', async () => {
   const db = migratedBy("copy (select 1) to '/dev/full'");
   await expect(printedBy('', { nodes: { db } })).rejects.toMatchObject(FULL);
 });
 
-it('is not full only because a function raises the error of a full disk', async () => {
+it('does not count as full just because a function raises disk_full', async () => {
   const code = "print(await ask(await connect(), 'do $$ begin raise disk_full; end $$'))";
   expect(await printedBy(code)).toEqual(['53100']);
 });
 
-it('is named if it does not exist', async () => {
+it('is named in the error if it does not exist', async () => {
   const scenario = scenarioOf('', { nodes: { db: migratedBy('select 1') } });
   vi.stubEnv('TMPDIR', '/none');
   expect(() => scenario.prepare!()).toThrow(/^cannot use the temporary folder \/none \(.*\): set TMPDIR/);
 });
 
-it('may have a longer path than a socket can have', () => {
+it('may have a path that exceeds the limit for socket paths', () => {
   const scenario = scenarioOf('', { nodes: { db: migratedBy('select 1') } });
   const folder = fs.mkdtempSync(`${os.tmpdir()}/${'long'.repeat(40)}`);
   onTestFinished(() => fs.rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));

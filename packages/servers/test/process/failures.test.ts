@@ -1,4 +1,4 @@
-/** How the servers fail if a scenario says so. The node plants these failures, so the server is a script. */
+/** Tests the `failures` option. The node injects these failures, so a scripted server is enough. */
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { redisServer } from '../../src/index.ts';
 import * as launch from '../../src/redis/launch.ts';

@@ -1,4 +1,4 @@
-/** Draws numbers from a counter in Redis. */
+/** Takes numbers from a Redis counter. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
 import { history } from '@barksim/processes/inside';

@@ -10,7 +10,7 @@ const client = nodeProcess(new URL('counter-client.ts', import.meta.url), { wait
 const run = (scenario: ReturnType<typeof defineScenario>, seed = '1', bug?: string): Promise<RunReport> =>
   callFromEventLoop(() => runSeed(scenario, seed, bug === undefined ? {} : { bug }));
 
-it('loses writes of Redis at a crash only if Redis does not sync them', async (context) => {
+it('only loses writes in a crash if Redis does not sync them', async (context) => {
   needRedis(context);
   const counter = defineScenario({
     name: 'test/redis',

@@ -1,4 +1,4 @@
-/** The report of a real server that loses power. */
+/** Tests the report for a real server that loses power. */
 import { beforeEach, expect, it } from 'vitest';
 import { shrinkFailure } from '@barksim/fuzzer';
 import type { Failure } from '@barksim/sim-core';
@@ -45,6 +45,6 @@ it('keeps the faults that a loss needs, and shows the loss from the server recor
   expect(await reportFromRecordings(failure)).toMatch(/cache loses unsynced writes: \d+ bytes of appendonlydir/);
 });
 
-it('shrinks a power loss to a kill if the failure needs no lost write', async () => {
+it('shrinks a power loss to a kill if the failure does not depend on a lost write', async () => {
   expect((await shrink('never')).plan.faults).toMatchObject([{ kind: 'kill' }]);
 });

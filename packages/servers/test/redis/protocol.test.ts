@@ -35,7 +35,7 @@ it.each<[RedisOptions, string]>([
 describe('a session', () => {
   const commandOf = (text: string): string => encode(text.split(' '));
 
-  /** Returns what the server gets if the bytes arrive at once, and if they arrive one by one. */
+  /** Returns what the server receives when the bytes arrive all together, and when they arrive one by one. */
   function relay(bytes: string): string[] {
     const session = createProtocol(replying('')).openSession!('client');
     return [[bytes], bytes.split('')].map((pieces) => pieces.map((piece) => session.adaptInput!(piece)).join(''));
@@ -82,13 +82,13 @@ describe('a snapshot', () => {
     ['hash', ['name', 'ann', 'age', '7'], [{ value: { name: 'ann', age: '7' } }]],
     ['hash', ['name', 'ann', 'id7', 'b'], [{ value: { name: 'ann' } }, { field: 'id7', value: 'b' }]],
     ['stream', ['task', 'a', 'task', 'b'], [{ value: { task: 'a' } }, { value: { task: 'b' } }]],
-  ])('has the rows of a %s with %j', (type, words, rows) => {
+  ])('converts a %s with %j to rows', (type, words, rows) => {
     expect(tablesOfKeys([{ database: 0, key: 'cart:7', type, words }])).toEqual({
       'cart:*': rows.map((row) => ({ key: 'cart:7', ...row })),
     });
   });
 
-  it('leaves out the ids of stream entries, and passes on an error', () => {
+  it('omits stream entry ids, and passes errors on', () => {
     const keys = encode([['1', 'jobs', 'stream', [['17-0', ['task', 'a']]]]]);
     expect(createProtocol(replying(keys)).readTables!(0)).toEqual({
       jobs: [{ key: 'jobs', database: 1, value: { task: 'a' } }],
@@ -119,7 +119,7 @@ describe('replication', () => {
     expect(protocol.isReady!()).toBe(isReady);
   });
 
-  it('shows each change of role, and has tables only in a primary', () => {
+  it('reports each role change, and only reads tables from a primary', () => {
     const { server, protocol, node } = follow(replica('connected'));
     protocol.isReady!();
     const become = (role: string[]): unknown[] => {
@@ -133,7 +133,7 @@ describe('replication', () => {
     expect(become(replica('sync'))).toEqual([true, {}, ['is now a replica of db1, whose data replaces its own'], []]);
   });
 
-  it('lets the other nodes follow the first one', () => {
+  it('makes the other nodes follow the first one', () => {
     const setup = recipeOf(() => redisServer({ replication: true })).describe();
     expect([0, 1].map((index) => setup.forNode!(placeOf(index, 2)).files!['redis.conf'])).toEqual([
       'repl-diskless-sync-delay 0\n',

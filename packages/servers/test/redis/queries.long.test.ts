@@ -1,4 +1,4 @@
-/** The real Redis as the debugger and the final check query it. */
+/** Tests queries to the real Redis from the debugger and the final check. */
 import { beforeEach, expect, it } from 'vitest';
 import { firstSeeds, runCampaign, verdictOf } from '@barksim/fuzzer';
 import { needPostgres, needRedis } from '../installed-servers.ts';
@@ -31,7 +31,7 @@ it('answers a query in the debugger with the data at that event, and forgets wha
   expect(await debugScenario(SCENARIO, commands)).toMatch(/DEL dogs\n1\n.*\n"Rex"\n"Bello"\n[^]*\n\(empty\)\n/);
 });
 
-it('answers queries without the name of a node beside PostgreSQL', async (context) => {
+it('routes queries without a node name correctly when PostgreSQL is also present', async (context) => {
   needPostgres(context);
   const code = SCENARIO.replace('nodes: {', 'nodes: { db: postgresServer(),');
   expect(await debugScenario(code, ['query ECHO dog', 'query select 6 * 7'])).toMatch(/ECHO dog\n"dog"\n[^]*\n42\n/);
@@ -40,7 +40,7 @@ it('answers queries without the name of a node beside PostgreSQL', async (contex
 it.each([
   ['gets no warning if it misses the data', ':0', false],
   ['gets a warning if it cannot fail', ':9', true],
-])('a final check %s after a wipe of Redis', async (_what, wrongReply, isWarned) => {
+])('a final check %s after Redis is wiped', async (_what, wrongReply, isWarned) => {
   const code = SCENARIO.replace(
     /async finalCheck[^]*/,
     `faults: [],

@@ -36,7 +36,7 @@ describe('Redis', () => {
     expect(printed).toEqual(['+', '+', '%']);
   });
 
-  it('takes booleans as settings', async () => {
+  it('accepts booleans as settings', async () => {
     const settings = { 'lazyfree-lazy-expire': true, activerehashing: false };
     const program = "console.log(await ask('CONFIG GET lazyfree-lazy-expire', 'CONFIG GET activerehashing'))";
     expect(await run(program, [], { settings })).toEqual(['lazyfree-lazy-expire yes activerehashing no']);
@@ -52,7 +52,7 @@ describe('Redis', () => {
     expect(printed).toEqual(['*-1 :10 20', '$-1 :1 list a 31']);
   });
 
-  it('gives the entries of a stream, and scripts, the time of the simulation', async () => {
+  it('uses virtual time for stream entries and scripts', async () => {
     const printed = await run(`
       await ask('XGROUP CREATE jobs workers $ MKSTREAM');
       const entry = ask('XREADGROUP GROUP workers one BLOCK 0 STREAMS jobs >');
@@ -64,15 +64,16 @@ describe('Redis', () => {
     expect(printed).toEqual(['jobs ID task mail true', 'true']);
   });
 
-  it('gives the same random values and reports in two servers', async () => {
+  it('produces the same random values and reports in two servers', async () => {
     const program = `
       const members = Array.from({ length: 200 }, (_, index) => 'member' + index).join(' ');
       await ask('SADD set ' + members, 'MSET ' + members);
       await sleep(3_000);
-      for (const command of ['SPOP set 5', 'SRANDMEMBER set 5', 'RANDOMKEY', 'SCAN 0', 'EVAL "return math.random(1e9)" 0',
+      for (const command of ['SPOP set 5', 'SRANDMEMBER set 5', 'RANDOMKEY', 'SCAN 0',
+        'EVAL "return math.random(1e9)" 0',
         'ACL GENPASS', 'CLIENT LIST', 'INFO', 'INFO memory', 'INFO everything', 'UNLINK set', 'FLUSHALL', 'DBSIZE'])
         console.log(command, await ask(command));`;
-    // With another `version`, the run gets its own supervisor and directory.
+    // With a different `version`, the run gets its own supervisor and directory.
     const other = (major: number): RedisOptions => ({ version: major });
     const printed = await run(program);
     expect(printed.join('\n')).toMatch(/uptime_in_seconds:3 .*used_memory:[1-9]/s);
@@ -92,7 +93,7 @@ describe('Redis', () => {
   it.each([
     ['always', 'a $-1 :1'],
     ['never', '$-1 $-1 :0'],
-  ] as const)('with the persistence %s, has "%s" after a crash', async (persistence, replies) => {
+  ] as const)('with persistence %s, returns "%s" after a crash', async (persistence, replies) => {
     const program = `
       await ask('SET text a', 'SET short b PX 3000', 'XADD stream * a 1');
       await sleep(5_000);
@@ -101,13 +102,14 @@ describe('Redis', () => {
     expect(await run(program, [crash], { persistence })).toEqual([replies]);
   });
 
-  it('closes the connections of clients at terminated-sessions, and serves new ones', async () => {
-    const program = `console.log(JSON.stringify(await ask('SET key a', 'PING', 'BLPOP none 0')), seconds(), await ask('GET key'));`;
+  it('closes client connections on terminated-sessions, and accepts new ones', async () => {
+    const program = `console.log(JSON.stringify(await ask('SET key a', 'PING', 'BLPOP none 0')),
+      seconds(), await ask('GET key'));`;
     const printed = await run(program, [{ kind: 'terminated-sessions', nodes: [0], at: 3 * SECOND }]);
     expect(printed).toEqual(['"+OK +PONG" 3 a']);
   });
 
-  it('refuses a client at too-many-connections with the bytes of a server that is really full', async () => {
+  it('refuses a client during too-many-connections with the same bytes as a full server', async () => {
     const program = `
       await sleep(2_000);
       console.log(JSON.stringify(await send('PING\\r\\n')));
@@ -122,7 +124,7 @@ describe('Redis', () => {
     expect(imitated).toBe(real);
   });
 
-  it('delays a write at slow-commits, and other clients meanwhile', async () => {
+  it('delays a write during slow-commits, which also blocks other clients', async () => {
     const program = `
       await sleep(2_000);
       console.log(await ask('GET key'), seconds());

@@ -20,7 +20,7 @@ it.each<[(keyof typeof STEPS)[], number, boolean, boolean]>([
   [['connects', 'another fails'], 1, true, false],
   [['connects', 'succeeds', 'fails'], 1, true, false],
   [['connects', 'fails', 'serves'], 1, true, false],
-])('after %j and exit code %i (has listened: %s), a member starts again: %s', (steps, code, hasListened, retries) => {
+])('after %j and exit code %i (has listened: %s), a member restarts: %s', (steps, code, hasListened, retries) => {
   const joins = new JoinAttempts();
   for (const step of steps) STEPS[step](joins);
   expect(joins.excuseExit(code, hasListened)).toBe(retries);

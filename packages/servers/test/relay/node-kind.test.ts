@@ -22,7 +22,7 @@ it.each([
   expect([watch({}), watch({})]).toEqual([details, undefined]);
 });
 
-it('gives each server the node kind of its traits', () => {
+it("derives each server's node kind from its traits", () => {
   const kinds = [postgresServer(), etcdServer(), linuxServer({ command: 'sh', port: 1 })].map(
     ({ nodeKind }) => nodeKind,
   );
@@ -38,7 +38,7 @@ it.each([
   ['select 1', [true, false, false]],
   ['db.jobs.find()', [false, true, false]],
   ['dbsize', [false, false, true]],
-])('knows the one database that understands %s', (text, expected) => {
+])('picks the only database that understands %s', (text, expected) => {
   const servers = [postgresServer(), mongoServer(), redisServer()];
   expect(servers.map(({ nodeKind }) => nodeKind.inspector.isQuery!(text))).toEqual(expected);
 });

@@ -1,4 +1,4 @@
-/** The relay between a node's sockets and its server. Each test gives the server's replies. */
+/** The relay between a node's sockets and its server. Each test supplies the server's replies. */
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
 import type { Protocol } from '../../src/relay/protocol.ts';
@@ -33,7 +33,7 @@ function create(protocol: Protocol = {}) {
   return { relay, node, requests, handle, restart };
 }
 
-/** The server is ready, and has one client. */
+/** Creates a relay whose server is ready and has one client. */
 function serve(protocol?: Protocol) {
   const server = create(protocol);
   server.handle(BOOT, { listens: [80] });
@@ -43,7 +43,7 @@ function serve(protocol?: Protocol) {
 }
 
 describe('a boot', () => {
-  it('opens other ports at once, and the main port when the server is ready', () => {
+  it('opens other ports immediately, and the main port when the server is ready', () => {
     let isReady = false;
     const { handle } = create({ isReady: () => isReady });
     expect(handle(BOOT, { listens: [80, 81] })).toEqual([{ type: 'listen', port: 81 }]);
@@ -51,7 +51,7 @@ describe('a boot', () => {
     expect([handle(TICK), handle(TICK)]).toEqual([[{ type: 'listen', port: 80 }], []]);
   });
 
-  it('has a head start only in the first life, and syncs that take no time', () => {
+  it('only gets a head start the first time, and has instant syncs', () => {
     const { handle, requests, restart } = create({ headStartMicros: 500 });
     handle(BOOT, { wakeMicros: -200 }, { listens: [80] });
     restart();
@@ -61,7 +61,7 @@ describe('a boot', () => {
     );
   });
 
-  it('waits for its delay, also across a restart', () => {
+  it('waits for its delay, even across a restart', () => {
     const { handle, node, restart } = create({ startDelayMicros: 500 });
     expect(handle(BOOT)).toEqual([{ type: 'tick', delayMicros: 500 }]);
     expect(handle({ type: 'stop' })).toEqual([{ type: 'exit', code: 0 }]);
@@ -72,14 +72,14 @@ describe('a boot', () => {
     expect(handle(TICK, { listens: [80] })).toEqual([{ type: 'listen', port: 80 }]);
   });
 
-  it('misses its main port until some life has listened on it', () => {
+  it('reports the main port as missing until the server has listened on it once', () => {
     const { relay, handle, restart } = create();
     expect([relay.missingPort, restart().missingPort]).toEqual([80, 80]);
     handle(BOOT, { listens: [80] });
     expect(restart().missingPort).toBeUndefined();
   });
 
-  it('may listen only on 127.0.0.1 for two seconds', () => {
+  it('fails if the server still only listens on 127.0.0.1 after two seconds', () => {
     const { handle, node } = create();
     handle(BOOT, { listensLocally: [80], wakeMicros: 2 * SECOND });
     node.nowMicros = 2 * SECOND;
@@ -147,7 +147,7 @@ describe('a connection', () => {
     expect(relay.moments.occurrences).toMatchObject([{ name: 'server/answers' }]);
   });
 
-  it('reaches a server that waits for its client only with its first bytes', () => {
+  it('does not reach a `waitsForClient` server until its first bytes arrive', () => {
     const { handle, requests } = serve({ waitsForClient: true });
     handle(DATA);
     expect(requests).toMatchObject([{ operation: 'open', bytes: '10.0.0.9 4000 80' }, { operation: 'send' }]);
@@ -183,7 +183,7 @@ it('passes on datagrams, lines and refused calls', () => {
 });
 
 describe('timers', () => {
-  it('wake the server only when it is due, and the protocol when that asks for it', () => {
+  it('wake the server and the protocol only when they are due', () => {
     const { handle, node, requests } = serve({ afterInput: (isTick) => (isTick ? 900 : undefined) });
     expect(handle(DATA, { wakeMicros: 1_000 })).toEqual([{ type: 'tick', delayMicros: 1_000 }]);
     node.nowMicros = 600;
@@ -196,7 +196,7 @@ describe('timers', () => {
   it.each([
     [800, 100],
     [80_000, 500],
-  ])('of a server that polls are late after a silence of %i µs, by %i µs', (silenceMicros, delayMicros) => {
+  ])('in a polling server that has been idle for %i µs fire %i µs late', (silenceMicros, delayMicros) => {
     const { handle, node, requests } = serve({ timerSlackMicros: 500 });
     node.nowMicros = 1_000;
     handle(DATA, { wakeMicros: 1_001 });
@@ -238,7 +238,7 @@ describe('the fault', () => {
     expect([requests.map(({ syncMicros }) => syncMicros), node.coverage]).toEqual([[1, 501, 501], coverage]);
   });
 
-  it('of a disk applies to syncs, and a power loss reaches the supervisor', () => {
+  it('on a disk applies to syncs, and a power loss reaches the supervisor', () => {
     const { handle, node, requests } = serve({ maxSyncMicros: 1 });
     Object.assign(node.syncs, { drawLie: () => true, extraSyncMicros: 20, heldSyncMicros: 300 });
     handle(DATA);

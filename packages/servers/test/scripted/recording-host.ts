@@ -1,4 +1,4 @@
-/** The node of a server outside of a simulation. The test sets its clock and faults, and reads what it has been told. */
+/** A fake host for a server's node. Tests set its clock and faults, and inspect what was reported to it. */
 import type { DeviceHost } from '@barksim/services/internal';
 import { SeededStreams } from '@barksim/sim-core';
 import type { ExternalFiles } from '@barksim/sim-core/internal';

@@ -1,4 +1,4 @@
-/** A script that speaks PostgreSQL's simple query protocol. It understands no SQL beyond begin, commit and rollback. */
+/** A script that speaks PostgreSQL's simple query protocol. It only understands begin, commit and rollback. */
 import { onTestFinished, vi } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
 import * as images from '../../src/images/database-image.ts';
@@ -11,7 +11,7 @@ export type Result =
   | { readonly tag: string }
   | { readonly code: string; readonly message: string };
 
-/** Gets each statement. After `waits`, it is asked again with each later request. Undefined: the statement succeeds. */
+/** Returns a statement's result, or undefined for success. After `waits`, it is called again on each request. */
 export type Answer = (sql: string, node: string) => Result | 'waits' | undefined;
 
 const integer = (value: number, bytes: number): string =>
@@ -73,7 +73,7 @@ export function postgresScript(answer: Answer = () => undefined): Script {
   };
 }
 
-/** Until the end of the test, `postgresServer` runs this script. */
+/** Makes `postgresServer` run this script for the rest of the test. */
 export function replacePostgres(answer?: Answer): void {
   const spy = vi.spyOn(images, 'describeDatabase').mockReturnValue(scriptedSetup(() => postgresScript(answer), 5432));
   onTestFinished(() => spy.mockRestore());

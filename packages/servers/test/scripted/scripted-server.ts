@@ -1,4 +1,4 @@
-/** Replaces the supervisor and its program with a function, so that quick tests need neither a compiler nor a server. */
+/** Replaces the supervisor and its program with a function, so quick tests don't need a compiler or a server. */
 import { onTestFinished, vi } from 'vitest';
 import type { Installation } from '../../src/supervised/installation.ts';
 import type { Launch, ServerSetup } from '../../src/supervised/launch.ts';
@@ -15,7 +15,7 @@ export function output(connection: number, bytes: string, isClosed = false): Par
   return { outputs: [{ connection, bytes, isClosed }] };
 }
 
-/** Returns a script that replies to each input at once, unless `answer` returns undefined. */
+/** Returns a script that replies to each input immediately, unless `answer` returns undefined. */
 export function answering(answer: (bytes: string) => string | undefined): Script {
   return ({ operation, connection, bytes }) => (operation === 'send' ? output(connection!, answer(bytes!) ?? '') : {});
 }
@@ -40,7 +40,7 @@ export function scriptedLink(script: Script = () => ({}), options: Partial<LinkO
 
 let setupCount = 0;
 
-/** Until the end of the test, each new server runs a script. Returns a setup that shares no server with other tests. */
+/** Makes new servers run a script for the rest of the test. Returns a setup that is isolated from other tests. */
 export function scriptedSetup(createScript: (launch: Launch) => Script, port = 80): ServerSetup {
   const spy = vi.spyOn(supervised, 'SupervisedServer').mockImplementation(function (launch) {
     let script = createScript(launch);

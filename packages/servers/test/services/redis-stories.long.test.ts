@@ -1,4 +1,4 @@
-/** The stories of small Redis clients: their lost connections, lines and commands, and what they cost. */
+/** Tests stories about small Redis clients: lost connections, source lines, commands, and the cost of a story. */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -20,7 +20,8 @@ beforeEach(needRedis);
 
 describe('a lost connection', () => {
   const subscriber = (onClose: string): string => `import net from 'node:net';
-    const subscribe = () => net.connect(6379, 'redis').on('error', () => {}).on('close', ${onClose}).resume().write('SUBSCRIBE jobs\\r\\n');
+    const subscribe = () => net.connect(6379, 'redis').on('error', () => {}).on('close', ${onClose})\
+      .resume().write('SUBSCRIBE jobs\\r\\n');
     subscribe(); setInterval(() => {}, 60_000);`;
   const kill: Fault = { kind: 'kill', nodes: [0], at: SECOND, until: 2 * SECOND };
   const lossIn = async (app: string, fault: Fault | Fault[], others = {}) =>
@@ -28,20 +29,20 @@ describe('a lost connection', () => {
       line.includes('A connection from'),
     );
 
-  it('is told with its last call and its end, unless the process replaces it', async () => {
+  it('is shown with its last call and its end, unless the process replaces it', async () => {
     expect(await lossIn(subscriber('() => {}'), kill)).toMatch(
       /SUBSCRIBE jobs.*\. It ends with \w+ at 1\.\d+s\. As of 8\.\d+s, app has not tried to reconnect to redis$/,
     );
     expect(await lossIn(subscriber('() => setTimeout(subscribe, 3000)'), kill)).toBeUndefined();
   });
 
-  it('is not one that the server closes after its last reply', async () => {
+  it('does not include one that the server closes after its last reply', async () => {
     const app = `import net from 'node:net'; net.connect(6379, 'redis').resume().write('QUIT\\r\\n'); ${STAY}`;
     expect(await lossIn(app, [])).toBeUndefined();
     expect(await lossIn(app, kill)).toBeUndefined();
   });
 
-  it('is not told after the end of its process, although the node runs', async () => {
+  it('is not shown after its process exits, even if the node is still running', async () => {
     const app = `import { fork } from 'node:child_process'; import net from 'node:net'; ${STAY}
       if (process.send === undefined) fork(import.meta.filename);
       else {
@@ -51,13 +52,13 @@ describe('a lost connection', () => {
     expect(await lossIn(app, kill)).toBeUndefined();
   });
 
-  it('is not told if the client goes on with another server', async () => {
+  it('is not shown if the client switches to another server', async () => {
     const replica = `import net from 'node:net'; net.createServer((socket) => socket.resume()).listen(6379);`;
     const app = subscriber(`() => net.connect(6379, 'replica').write('SUBSCRIBE jobs\\r\\n')`);
     expect(await lossIn(app, kill, { replica })).toBeUndefined();
   });
 
-  it('has the line of its last call in a large program', async () => {
+  it('includes the line of its last call in a large program', async () => {
     const app = `${USE_CLIENT} ${STAY} process.on('uncaughtException', () => {});
       const sleep = () => new Promise((resolve) => setTimeout(resolve, 1));
       await sleep();
@@ -65,14 +66,15 @@ describe('a lost connection', () => {
       for (let n = 0; n < 60; n += 1) await sleep();
       await send('SUBSCRIBE jobs');`;
     const busy = `import net from 'node:net'; const socket = net.connect(6379, 'redis').on('error', () => {}).resume();
-      setTimeout(() => { for (let n = 0; n < 60; n += 1) setTimeout(() => socket.write('SET job7 ' + n + '\\r\\n'), n); }, 500);
+      setTimeout(() => { for (let n = 0; n < 60; n += 1) \
+        setTimeout(() => socket.write('SET job7 ' + n + '\\r\\n'), n); }, 500);
       setTimeout(() => process.exit(), 700);`;
-    // With two faults, no run without faults is compared.
+    // With two faults, the story isn't compared against a fault-free run.
     const faults = [kill, { ...kill, at: 3 * SECOND, until: 4 * SECOND }];
     expect(await lossIn(app, faults, { busy })).toMatch(/SUBSCRIBE jobs.*\(app.mjs:6\)/);
   });
 
-  it('is told if the process has not noticed the loss', async () => {
+  it('is shown if the process has not noticed the loss', async () => {
     expect(await lossIn(subscriber('() => {}'), { ...kill, kind: 'crash' })).toMatch(
       /SUBSCRIBE jobs.*app keeps it open/,
     );
@@ -88,7 +90,7 @@ describe('a stuck command', () => {
   it.each<Fault>([
     { kind: 'dead-connection', nodes: [1], peers: [0], at: SECOND, until: 4 * SECOND },
     { kind: 'idle-drop', nodes: [1], peers: [0], idleMicros: SECOND, at: 2 * SECOND },
-  ])('is told with its line, and with the $kind among other faults', async (fault) => {
+  ])('is shown with its line, and with the $kind among other faults', async (fault) => {
     const story = (await storyOf({ redis, app, other: STAY }, [fault, ...pauses])).join('\n');
     expect(story).toContain(`Fault ${fault.kind}`);
     expect(story).toContain('PING (app.mjs:2) -> no reply');
@@ -98,18 +100,19 @@ describe('a stuck command', () => {
 });
 
 describe('a story', () => {
-  it('names the lines of the packages that are own code', async () => {
+  it("points to lines in packages that count as the user's own code", async () => {
     const app = `${USE_CLIENT} await send('GET job7'); ${failsAfter(1)}`;
     expect((await storyOf({ redis, app }, [], { ownPackages: ['client'] }))[0]).toMatch(
       /GET job7 \(client\/index.mjs:5\)/,
     );
   });
 
-  it('is the same for a model that goes on after the violation', async () => {
+  it('is the same for a model that continues after the violation', async () => {
     const file = path.join(temporaryFolder('programs-'), 'late.mjs');
     fs.writeFileSync(
       file,
-      `import net from 'node:net'; ${STAY} net.connect(6379, 'redis').on('error', () => {}).resume().write('SUBSCRIBE jobs\\r\\n');`,
+      `import net from 'node:net'; ${STAY} ` +
+        `net.connect(6379, 'redis').on('error', () => {}).resume().write('SUBSCRIBE jobs\\r\\n');`,
     );
     const plain = defineScenario({ name: 'late', nodes: { redis, app: nodeProcess(file) }, faults: [] });
     const faults: Fault[] = [{ kind: 'kill', nodes: [0], at: SECOND, until: 2 * SECOND }];
@@ -135,7 +138,8 @@ describe('a story', () => {
         await send('GET job7');
         ${failsAfter(1)}
       }, 1);`;
-    const [worlds, stacks] = [vi.spyOn(WorldSource.prototype, 'create'), vi.spyOn(Error, 'captureStackTrace')];
+    const worlds = vi.spyOn(WorldSource.prototype, 'create');
+    const stacks = vi.spyOn(Error, 'captureStackTrace');
     onTestFinished(() => void vi.restoreAllMocks());
     expect((await storyOf({ redis, app })).join('\n')).toMatch(/GET job7.* \(app.mjs:6\)/);
     expect(worlds).toHaveBeenCalledTimes(2);
@@ -150,7 +154,7 @@ describe('a Redis command', () => {
       net.connect(6379, 'redis').on('error', () => {}).resume().write(${JSON.stringify(bytes)});`;
   };
 
-  it('with a script has its hash, its first key and the argument with the identifier', async () => {
+  it("that runs a script shows the script's hash, the first key and the argument with the identifier", async () => {
     const script = `${'-- a comment\n'.repeat(3_000)}return 1`;
     const keys = Array.from({ length: 30 }, (_, n) => `queue:of:awards:key-${n}`);
     const story = await storyOf({
@@ -161,7 +165,7 @@ describe('a Redis command', () => {
     expect(story[0]).toContain(`app calls redis: EVAL (script ${hash}) 30 queue:of:awards:key-0 … job7 … -> 1`);
   });
 
-  it('that waits for data is no hang', async () => {
+  it('that waits for data is not a hang', async () => {
     const programs = { worker: sending('BZPOPMIN', 'marker', '5'), other: sending('BRPOP', 'job7', '0') };
     const story = await storyOf({ redis, ...programs, judge: failsAfter(3_000) });
     expect(story.filter((line) => /redis/.test(line))).toEqual(['other calls redis: BRPOP job7 0 -> waits for data']);

@@ -21,7 +21,7 @@ it.each([0, 1, 2, 3, 4].slice(0, sized(2, 5)))('passes a single instance in tria
   expect(tested.serialRuns).toMatchObject({ planned: { pairs: { 5: 1 } }, compared: { pairs: 1 } });
 });
 
-it('finds a race of two instances in SQLite, Redis and mails, and gives its lines', async () => {
+it('finds a race between two instances across SQLite, Redis and email, and shows its source lines', async () => {
   const report = await run(club.double, 'trial-0');
   const { violation, story } = await callFromEventLoop(() => withStory(club.double, failureOf(club.double, report)!));
   expect(violation.title).toContain('mutation join twice at once (club.members, mail.mails, redis.joins:*)');
@@ -36,18 +36,18 @@ it('finds a GET that fills a cache with an old value', async () => {
   expect(failures).toMatchObject([{ title: 'data/serializable: GET /price and PUT /price at once (redis.price)' }]);
 });
 
-it('has not tested a route that sets only a key which expires, unless that key is waived', async () => {
+it('reports a route that only sets an expiring key as untested, unless the key is waived', async () => {
   expect((await fuzz(prices.expiring, 1)).gaps).toMatchObject([{ rule: 'data/compared', subject: 'GET /offer' }]);
   expect(verdictOf(await fuzz(prices.waivingKey, 1))).toBe('pass');
 });
 
-it('finds the race of a tRPC procedure', async () => {
+it('finds a race in a tRPC procedure', async () => {
   expect((await run(club.double, 'trial-1')).violations[0]?.title).toContain(
     'POST /trpc/member.join twice at once (club.members, mail.mails, redis.joins:*)',
   );
 });
 
-it('says what a fault has left written and missing', async () => {
+it('reports which writes happened and which are missing after a fault', async () => {
   const { seen } = (await run(club.disturbed, 'trial-0')).violations[0]!;
   expect(seen).toContain('written: a new row in redis.joins:*');
   expect(seen).toContain('missing: a new row in mail.mails');

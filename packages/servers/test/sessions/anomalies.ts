@@ -1,23 +1,23 @@
 /**
- * Searches for the anomalies of transactions that Hermitage lists (github.com/ept/hermitage; Adya et al., ICDE 2000). It runs
- * inside the simulation. No interleaving is scripted: transactions run at once, and the seed decides their pauses.
+ * Searches for the transaction anomalies listed by Hermitage (github.com/ept/hermitage; Adya et al., ICDE 2000). This
+ * runs inside the simulation. Interleavings aren't scripted: transactions run concurrently, with seeded pauses.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 
 interface Database<Session> {
   connect(): Promise<Session>;
-  /** Returns the values that the last statement selects, `ok`, or the code of an error. */
+  /** Returns the values that the last statement selects, `ok`, or an error code. */
   ask(session: Session, sql: string): Promise<string>;
-  /** Precedes the first statement of a transaction. If it is empty, each statement commits by itself. */
+  /** The SQL that starts a transaction. If it is empty, each statement autocommits. */
   readonly begin: string;
-  /** The code of the error with which the server aborts one of two transactions. */
+  /** The error code for a transaction that is aborted because of a conflict. */
   readonly conflict: string;
 }
 
 interface Anomaly {
-  /** They start with x and y at 0, and end with COMMIT unless they roll back. */
+  /** The transactions, which start with x and y at 0 and commit unless they roll back explicitly. */
   readonly transactions: readonly (readonly string[])[];
-  /** Gets what each transaction has read, and last the final x and y. It runs only if no transaction has failed. */
+  /** Receives each transaction's reads, followed by the final x and y. Only called if no transaction failed. */
   hasOccurred(...reads: number[][]): boolean;
 }
 
@@ -101,7 +101,7 @@ export async function* search<Session>(
   }
 }
 
-/** Returns the values that it has read, or undefined after a conflict. */
+/** Runs a transaction and returns the values it read, or undefined after a conflict. */
 async function transact<Session>(
   { ask, begin, conflict }: Database<Session>,
   session: Session,
@@ -109,7 +109,7 @@ async function transact<Session>(
 ): Promise<number[] | undefined> {
   const values: number[] = [];
   for (const [position, sql] of [...statements, ...(statements.includes('rollback') ? [] : ['commit'])].entries()) {
-    // One long pause lets a whole transaction pass.
+    // One long pause gives another transaction time to run to completion.
     await sleep(Math.random() * (Math.random() < 0.5 ? 5 : 100));
     const result = await ask(session, (position === 0 ? begin : '') + sql.replace('?', String(values.at(-1))));
     if (result === conflict) return void (await ask(session, 'rollback'));

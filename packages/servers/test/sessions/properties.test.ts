@@ -1,14 +1,15 @@
-/** The properties that judge a database at the end of a run. The server is a script. */
+/** Tests the database properties that are checked at the end of a run, using a scripted server. */
 import { expect, it } from 'vitest';
 import { SECOND, type Fault } from '@barksim/sim-core';
 import { postgresServer, type PostgresOptions } from '../../src/index.ts';
 import { run, scenarioOf } from '../postgres/run-sql.ts';
 import { replacePostgres, type Answer } from '../scripted/scripted-postgres.ts';
 
-/** Sends each query on a connection of its own, and keeps all of them open. */
+/** Sends each query on a separate connection, and keeps all of them open. */
 async function reportOf(queries: string[], answer?: Answer, options: PostgresOptions = {}, faults: Fault[] = []) {
   replacePostgres(answer);
-  const code = `for (const sql of ${JSON.stringify(queries)}) void ask(await connect(), sql); await new Promise(() => {})`;
+  const code = `for (const sql of ${JSON.stringify(queries)}) void ask(await connect(), sql);
+    await new Promise(() => {})`;
   return (await run(scenarioOf(code, { nodes: { db: postgresServer(options) }, faults }), 'no-faults')).report;
 }
 
@@ -25,13 +26,16 @@ it('blames an idle transaction, and names the session that waits for it', async 
   });
   expect(violations[0]!.title).toBe('database/transactions-end: db has an idle transaction');
   expect(violations[0]!.seen).toMatch(
-    /^in db, transaction 1 of app has been open for .* idle after: begin; update job set id = 1 -> 1 row\. It holds up app\. End it/,
+    new RegExp(
+      '^in db, transaction 1 of app has been open for .* idle after: ' +
+        String.raw`begin; update job set id = 1 -> 1 row\. It holds up app\. End it`,
+    ),
   );
 });
 
 it('finds a statement that does not end', async () => {
   const { violations } = await reportOf(['call work()'], () => 'waits');
-  expect(violations[0]!.seen).toMatch(/^in db, app still runs after [^:]+: call work\(\)/);
+  expect(violations[0]!.seen).toMatch(/^in db, app is still running after [^:]+: call work\(\)/);
 });
 
 it('only warns of an advisory lock that stays held', async () => {
@@ -55,6 +59,6 @@ it.each<[string, Fault[]]>([
 
 it('refuses checks in a database that no client uses', async () => {
   await expect(reportOf(['select 1'], undefined, { eventually, database: 'shop' })).rejects.toThrow(
-    'the checks of db run in the database "shop", but its clients use "postgres"',
+    'the checks on db run in the database "shop", but its clients use "postgres"',
   );
 });

@@ -56,7 +56,7 @@ function writeApp(connect: string, deposit: string): void {
   });
 }
 
-/** Runs the stored plan of the trial. The nightly run searches again, and so does `vitest -u`, which stores the plan. */
+/** Runs the trial's stored plan. The nightly run repeats the search, as does `vitest -u`, which updates the plan. */
 async function loseUpdate(scenario: Scenario, name: string, context: TestContext): Promise<Failure> {
   const file = new URL(`lost-update.${name.toLowerCase()}.json`, import.meta.url);
   if (!IS_NIGHTLY && !isUpdatingSnapshots(context)) {
@@ -87,7 +87,7 @@ it.for([MYSQL, MONGO])('finds a lost update in $name, and passes its fix', async
     expect(await debug(targetOfFailure(scenario, found), ['violation', `query ${kind.query}`])).toContain(kind.result);
     return found;
   });
-  // The plan has the key masked. It would differ if this run did not mask it too.
+  // The key is masked in the stored plan, so the plans only match if this run masks it too.
   expect(failure.violation.seen).not.toContain('apiKey is');
   expect(JSON.stringify(failure)).not.toContain(SECRET);
   expect(await reportFromRecordings(failure)).toMatch(/data\/serializable.*db\.accounts.*balance is \d+ instead of/);

@@ -1,4 +1,4 @@
-/** Follows a SQL server's sessions. The server is a script. */
+/** Tests SQL session tracking, using a scripted server. */
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
 import { encodeLogin, encodeMessage } from '@barksim/wire/postgres';
@@ -17,7 +17,7 @@ const CHECK = 'select id from debt';
 const always = { 'no debt': CHECK };
 const errorOf = (code: string): Result => ({ code, message: 'no' });
 
-/** `results` has the server's result for each statement that contains its key. */
+/** `results` maps a substring of a statement to the server's result. */
 function start(options: SqlOptions = {}, previous?: SqlProtocol) {
   const results: Record<string, Result | 'waits' | undefined> = {};
   const { link, requests } = scriptedLink(
@@ -58,7 +58,7 @@ function start(options: SqlOptions = {}, previous?: SqlProtocol) {
 }
 
 describe('sessions', () => {
-  it('number their transactions, and leave out what drivers send by themselves', () => {
+  it('number their transactions, and omit statements that drivers send automatically', () => {
     const { connect, node } = start();
     connect('app')('begin', UPDATE, 'commit', 'discard all', 'select oid from pg_catalog.pg_type', UPDATE, 'begin');
     expect(node.notes).toEqual([
@@ -125,7 +125,7 @@ describe('sessions', () => {
     ]);
   });
 
-  it('show after a crash what was in progress, and reuse no number', () => {
+  it('show what was in progress after a crash, and never reuse a number', () => {
     const before = blockAnn();
     before.connect('idle');
     const { connect, node } = start({}, before.protocol);
@@ -146,14 +146,14 @@ describe('sessions', () => {
     expect(protocol.watch.sessions.size).toBe(0);
   });
 
-  it('explain a wrong login once', () => {
+  it('explain a failed login once', () => {
     const { connect, node } = start();
     connect('app', { user: 'nobody' });
     connect('app', { user: 'nobody' });
-    expect(node.notes).toEqual([expect.stringContaining('refuses a login of app. The user "nobody" is refused')]);
+    expect(node.notes).toEqual([expect.stringContaining('refuses a login from app. The user "nobody" was rejected')]);
   });
 
-  it('remember since when they hold each advisory lock', () => {
+  it('remember when they acquired each advisory lock', () => {
     const { protocol, connect, results, tickAt } = start();
     results['pg_locks'] = [{ pid: 100, key: 7 }];
     connect('app')('select pg_advisory_lock(7)');
@@ -165,7 +165,7 @@ describe('sessions', () => {
     ]);
   });
 
-  it('cost no further connection without checks, locks or waits', () => {
+  it('do not need an extra connection unless there are checks, locks or waits', () => {
     const { connect, requests, results, tickAt } = start();
     results['commit'] = 'waits';
     connect('ann')(UPDATE);
@@ -183,7 +183,7 @@ describe('a check', () => {
     expect([node.checks, node.violations]).toEqual([{ 'no debt': 3 }, []]);
   });
 
-  it('names the commit that violates it, and the explicit transactions that have written meanwhile', () => {
+  it('names the commit that violates it, and overlapping explicit transactions that wrote', () => {
     const { connect, node, results } = start({ always });
     const ann = connect('ann');
     ann('begin');
@@ -211,9 +211,9 @@ describe('a check', () => {
 
   it.each<[Result | 'waits', number, string | undefined]>([
     [[], 1, undefined],
-    [errorOf('22012'), 1, 'the query of the check in db1 fails with error 22012: no'],
-    [errorOf('42P01'), 0, 'the query of the check in db1 fails with error 42P01: no'],
-    ['waits', 0, 'the query of the check in db1 gets no reply, because of a lock or a full server'],
+    [errorOf('22012'), 1, "the check's query in db1 fails with error 22012: no"],
+    [errorOf('42P01'), 0, "the check's query in db1 fails with error 42P01: no"],
+    ['waits', 0, "the check's query in db1 gets no reply, because of a lock or a full server"],
   ])('with the result %j, is decided %i times', (result, count, problem) => {
     const { protocol, node, results, tickAt } = start({ always, eventually: { paid: CHECK } });
     const { problemsAtTheEnd } = protocol.watch.checks;
@@ -225,15 +225,15 @@ describe('a check', () => {
 
   it.each([
     ['selec', 'fails with error 42601'],
-    [UPDATE, 'is not one SELECT'],
-    ['SELECT 1; SELECT 2', 'is not one SELECT'],
+    [UPDATE, 'is not a single SELECT'],
+    ['SELECT 1; SELECT 2', 'is not a single SELECT'],
   ])('is refused if it is `%s`', (wrong, problem) => {
     const { results, tickAt } = start({ always: { wrong } });
     results['selec'] = errorOf('42601');
     expect(() => tickAt(0)).toThrow(`the check 'wrong' ${problem}`);
   });
 
-  it('is blind while its table is missing, once there is a client', () => {
+  it('is rejected if a client has connected and its table is still missing', () => {
     const { protocol, connect, results, tickAt } = start({ always });
     const refuse = (): void => protocol.watch.checks.refuseBlindChecks();
     results[CHECK] = errorOf('42P01');
@@ -294,11 +294,11 @@ describe('a snapshot', () => {
 });
 
 it.each([
-  ['no table', '', ' The last statement that has failed: drop table a -> error 42000: no table.'],
+  ['no table', '', ' The last statement that failed: drop table a -> error 42000: no table.'],
   ['no table', 'Error: no table', ''],
-  ['role "a" does not exist', '', ' A dump needs no roles with `pg_dump --no-owner --no-privileges`.'],
-  ['unrecognized configuration', '', ' It may be for a newer server: set the option `version`.'],
-])('explains the error %j of a migration that has printed %j', (message, printed, explanation) => {
+  ['role "a" does not exist', '', ' To create a dump without roles, use `pg_dump --no-owner --no-privileges`.'],
+  ['unrecognized configuration', '', ' It may need a newer server: set the `version` option.'],
+])('explains the error %j from a migration that printed %j', (message, printed, explanation) => {
   const replies: (ExplainFailure | undefined)[] = [];
   const tap = POSTGRES_MIGRATION.follow((explain) => replies.push(explain));
   tap.fromClient!(encodeLogin({ user: 'postgres' }));

@@ -12,11 +12,11 @@ const CLIENTS = [
   ['a login without TLS', { port: 25 }, { auth, ignoreTLS: true }],
   ['STARTTLS', { port: 587 }, { auth, requireTLS: true }],
   ['TLS', { port: 465 }, { auth }],
-  ['TLS at another port', { port: 2465, secure: true }, { auth }],
+  ['TLS on another port', { port: 2465, secure: true }, { auth }],
 ] as const;
 
 it.each(sampled(CLIENTS, 1))(
-  'lists the decoded mails of a client with %s, oldest first',
+  'lists the decoded emails from a client with %s, oldest first',
   async (_name, options, ofClient) => {
     const program = `
     import nodemailer from 'nodemailer';
@@ -33,6 +33,6 @@ it.each(sampled(CLIENTS, 1))(
   },
 );
 
-it('is a stub, which no fault crashes', () => {
+it('is a stub, so faults never crash it', () => {
   expect(smtpServer().isStub).toBe(true);
 });

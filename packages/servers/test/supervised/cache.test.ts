@@ -1,4 +1,4 @@
-/** The cache of images and of the library. */
+/** Tests the cache for images and native binaries. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
@@ -28,13 +28,13 @@ it.each<[string, (bytes: Buffer) => Buffer]>([
   ['empty', () => Buffer.alloc(0)],
   ['truncated', (bytes) => bytes.subarray(0, -1)],
   ['changed', (bytes) => bytes.fill('x', 0, 1)],
-])('builds a file again if it is %s', (_name, damage) => {
+])('rebuilds a file that is %s', (_name, damage) => {
   get('first');
   fs.writeFileSync(`${directory}/image`, damage(fs.readFileSync(`${directory}/image`)));
   expect([get('second'), get('third')]).toEqual(['second', 'second']);
 });
 
-it('refuses the folder of another user', () => {
+it('rejects a folder owned by another user', () => {
   get('first');
   vi.spyOn(process, 'getuid').mockReturnValue(process.getuid!() + 1);
   expect(() => get('second')).toThrow(
@@ -42,12 +42,12 @@ it('refuses the folder of another user', () => {
   );
 });
 
-it('names a folder that it cannot write to', () => {
+it('reports a folder that it cannot write to', () => {
   fs.writeFileSync(directory, '');
   expect(() => get('first')).toThrow(/^cannot use the cache \S+servers \(.*\): set BARKSIM_CACHE/);
 });
 
-it('names a folder that is full, and leaves no file in it', () => {
+it('reports a full folder, and leaves no partial file behind', () => {
   const { writeFileSync } = fs;
   vi.spyOn(fs, 'writeFileSync').mockImplementation((_file, content) => writeFileSync('/dev/full', content));
   expect(() => get('first')).toThrow(`the cache ${directory} is full`);

@@ -10,7 +10,7 @@ const IMAGE: Image = new Map<string, Uint8Array | Image>([
   ['folder', new Map()],
 ]);
 
-it('restores a file that the server has replaced with another one of the image', () => {
+it('restores a file that the server has replaced with another file from the image', () => {
   const data = temporaryFolder('data-');
   restoreImage(data, IMAGE);
   fs.renameSync(`${data}/first`, `${data}/second`);
@@ -18,8 +18,9 @@ it('restores a file that the server has replaced with another one of the image',
   expect(captureImage(data)).toEqual(IMAGE);
 });
 
-it('follows no link that the server has put in the place of a folder', () => {
-  const [data, outside] = [temporaryFolder('data-'), temporaryFolder('outside-')];
+it('does not follow a symlink that the server put in place of a folder', () => {
+  const data = temporaryFolder('data-');
+  const outside = temporaryFolder('outside-');
   fs.writeFileSync(`${outside}/kept`, '');
   fs.symlinkSync(outside, `${data}/folder`, 'junction');
   restoreImage(data, IMAGE);

@@ -28,7 +28,7 @@ describe.runIf(process.platform === 'linux')('an installed program', () => {
 
   it('is refused with its output if it lacks a library', () => {
     const binary = folderWith('echo "libicu.so.70: cannot open" >&2; exit 127');
-    expect(() => findInstallation(POSTGRES, { binary })).toThrow(/code 127\)\. Install it again.*\| libicu/s);
+    expect(() => findInstallation(POSTGRES, { binary })).toThrow(/code 127\)\. Reinstall it.*\| libicu/s);
   });
 
   it('is chosen by its version', () => {
@@ -41,7 +41,7 @@ describe.runIf(process.platform === 'linux')('an installed program', () => {
     );
   });
 
-  it('is refused by its name if it is Valkey 9', () => {
+  it('is rejected, and named in the error, if it is Valkey 9', () => {
     vi.stubEnv('BARKSIM_REDIS', `${folderWith('echo Valkey server v=9.1.0 sha=0:0')}/postgres`);
     onTestFinished(() => void vi.unstubAllEnvs());
     expect(() => findInstallation(REDIS, {})).toThrow(/^BARKSIM_REDIS is .* not Redis 7 to 8, but Valkey 9.1.0/);
@@ -51,8 +51,9 @@ describe.runIf(process.platform === 'linux')('an installed program', () => {
     expect(() => findInstallation(POSTGRES, { binary: folderWith(WORKS, 0o755, 0o644) })).toThrow('chmod a+x');
   });
 
-  it.runIf(process.getuid?.() === 0)('is passed over or refused if only root can reach it', () => {
-    const [hidden, open] = [folderWith(WORKS, 0o700), folderWith(WORKS)];
+  it.runIf(process.getuid?.() === 0)('is skipped or rejected if only root can access it', () => {
+    const hidden = folderWith(WORKS, 0o700);
+    const open = folderWith(WORKS);
     expect(() => findInstallation(POSTGRES, { binary: hidden })).toThrow(/the user nobody cannot run .* -p \/opt\//);
     vi.stubEnv('PATH', `${hidden}:${open}`);
     onTestFinished(() => void vi.unstubAllEnvs());

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { NO_PORT } from '../../src/supervised/launch.ts';
 import { answering, QUIET, scriptedLink } from '../scripted/scripted-server.ts';
 
-const DEAF = { onData() {}, onClose() {} };
+const NULL_RECEIVER = { onData() {}, onClose() {} };
 
 it.each([
   [80, { listens: [81] }, false],
@@ -20,7 +20,7 @@ it("sends a receiver's request after the current one", () => {
     if (bytes === 'first') link.send(connection, 'second');
     received.push(bytes);
   };
-  link.send(link.connect({ ...DEAF, onData }), 'first');
+  link.send(link.connect({ ...NULL_RECEIVER, onData }), 'first');
   expect(received).toEqual(['first', 'second']);
 });
 
@@ -49,6 +49,10 @@ it("refuses the server's own connections by default", () => {
 
 it('numbers its connections, and is not changed by a branch', () => {
   const { link, requests } = scriptedLink();
-  expect([link.connect(DEAF), link.branch(() => QUIET).connect(DEAF), link.connect(DEAF, 81)]).toEqual([0, 1, 1]);
+  expect([
+    link.connect(NULL_RECEIVER),
+    link.branch(() => QUIET).connect(NULL_RECEIVER),
+    link.connect(NULL_RECEIVER, 81),
+  ]).toEqual([0, 1, 1]);
   expect(requests.map(({ bytes }) => bytes)).toEqual(['127.0.0.1 20000 80', '127.0.0.1 20001 81']);
 });

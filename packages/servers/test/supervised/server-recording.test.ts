@@ -41,30 +41,30 @@ it.each([
   expect([recording.listOutputs().filter(Boolean), recording.hasAskedProgram]).toEqual([replies, hasAsked]);
 });
 
-it("ignores a recording after a change of the migration's files, unless the server is missing", () => {
+it("ignores a recording after the migration's files change, unless the server is not installed", () => {
   const setup = appending();
   const saved = play({ ...setup, sources: 'old' }, 'a').save();
   const serverRecordings = ['old', 'new', undefined].map((sources) => play({ ...setup, sources }, 'a', saved));
   expect(serverRecordings.map((recording) => recording.hasAskedProgram)).toEqual([false, true, false]);
 });
 
-it('ignores the recording of another setup', () => {
+it('ignores a recording from a different setup', () => {
   expect(play(appending(), 'a', play(appending(), 'a').save()).hasAskedProgram).toBe(true);
 });
 
 it.each([
   ['gone.py', false],
   ['main.py', true],
-])('asks the server if a file of the program has changed, but not if it is missing: %s', (name, hasAsked) => {
+])('uses the real server if a program file changed, but not if it is missing: %s', (name, hasAsked) => {
   const setup = { ...appending(), project: writeFiles({ 'main.py': 'new' }) };
   const saved = edit(play(setup, 'a').save(), (json) => json.replace('"files":{}', `"files":{"${name}":"old"}`));
   expect(play(setup, 'a', saved).hasAskedProgram).toBe(hasAsked);
 });
 
-it('does not go on from a reply that the server does not confirm', () => {
+it('does not continue after a recorded reply that the server does not confirm', () => {
   const setup = appending();
   const forged = edit(play(setup, 'a').save(), (json) => json.replace('"bytes":"a"', '"bytes":"forged"'));
-  expect(() => play(setup, 'ab', forged)).toThrow('the replies of Scripted 1.0 for db1, and the installed');
+  expect(() => play(setup, 'ab', forged)).toThrow('replies from Scripted 1.0 for db1, and the installed');
 });
 
 it.each(['null', '{"digest":1,"entries":[]}', '{"digest":"","entries":[["",{"outputs":[]}]]}'])(
@@ -76,22 +76,22 @@ it.each(['null', '{"digest":1,"entries":[]}', '{"digest":"","entries":[["",{"out
   },
 );
 
-it('forgets the requests of a branch', () => {
+it('forgets requests made on a branch', () => {
   const recording = play(appending(), 'a');
   expect(recording.branch((exchange) => exchange(requestOf('x'))).outputs[0]!.bytes).toBe('ax');
   expect(recording.exchange(requestOf('b')).outputs[0]!.bytes).toBe('ab');
 });
 
-it('notices a server that replies differently in two equal runs', () => {
+it('notices a server that replies differently in two identical runs', () => {
   const starts = ['one', 'other'];
   const setup = appending(() => starts.shift()!);
   play(setup, 'a');
   expect(() => play(setup, 'a')).toThrow(
-    /not deterministic: it replies differently to "a" \(at .*\) in two equal runs of db1\. It may/,
+    /not deterministic: it replies differently to "a" \(at .*\) in two identical runs of db1\. It may/,
   );
 });
 
-it('hashes the files of the project, except for its secrets', () => {
+it('hashes project files, except for secrets', () => {
   const project = path.join(
     writeFiles({ 'app/main': 'one', 'app/empty': '', 'app/.env': 'A=1', 'app-2/main': 'a' }),
     'app',

@@ -56,7 +56,7 @@ describe.runIf(process.platform === 'linux')('a supervised server', () => {
     expect([server.history, [...server.readFiles], server.isUsable]).toEqual([7, ['/etc/a'], true]);
   });
 
-  it('prints whole lines, and the rest at its exit', () => {
+  it('prints whole lines, and the rest when it exits', () => {
     const server = start([DONE, ['prints', 0], DONE, ['crashed', 11], ['exited', 11], DONE], true);
     expect(server.exchange(SEND)).toEqual(QUIET);
     expect(server.exchange(SEND)).toEqual({ ...QUIET, printed: 'line\n' });
@@ -72,17 +72,17 @@ describe.runIf(process.platform === 'linux')('a supervised server', () => {
         ['refused', 0, 'chroot'],
         ['failed', 0, 'no memory'],
       ],
-      'has failed: no memory. barksim does not support its calls of chroot',
+      'failed: no memory. barksim does not support its calls to chroot',
     ],
     [[['spins', 20_000, 'main']], 'is still busy after 20 s of processor time, with "ping" as its last input: main'],
-    [[['crashed', 11], DONE], 'one of its processes has crashed with signal 11'],
+    [[['crashed', 11], DONE], 'one of its processes crashed with signal 11'],
   ])('is unusable after the records %j', (records, message) => {
     const server = start(records);
     expect(() => server.exchange(SEND)).toThrow(message);
     expect(server.isUsable).toBe(false);
   });
 
-  it('removes only the directories of processes that have ended', () => {
+  it('removes only the directories of processes that have exited', () => {
     const folder = temporaryFolder('tmp-');
     const names = ['barksim-server-99999999-abcdef', `barksim-server-${process.pid}-abcdef`, 'other'];
     for (const name of names) fs.mkdirSync(path.join(folder, name, 'data'), { recursive: true });
@@ -108,10 +108,10 @@ it.each([
   [0, /It must stay in the foreground$/],
   [127, /Install the libraries/],
   [128, /Check its options in the scenario$/],
-  [129, /A signal has ended it/],
-  [192, /A signal has ended it/],
+  [129, /It was killed by a signal/],
+  [192, /It was killed by a signal/],
   [193, /Check its options in the scenario$/],
-])('has advice for the exit code %i at the start', (code, advice) => {
+])('gives advice for exit code %i during startup', (code, advice) => {
   expect(startFailureOf('db', { code, log: '' }, new Set()).message).toMatch(advice);
 });
 
@@ -120,7 +120,7 @@ it('shows the first 200 printable characters of an input', () => {
   expect(['Q\0\0select\0', long, `${long}b`].map(summarizeInput)).toEqual(['Q select', long, `${long}…`]);
 });
 
-it('reads a log from its start again if it has shrunk', () => {
+it('rereads a log from the start if it has shrunk', () => {
   const descriptor = fs.openSync(path.join(temporaryFolder('log-'), 'log'), 'w+');
   onTestFinished(() => fs.closeSync(descriptor));
   const log = new GrowingFile();

@@ -4,7 +4,7 @@ import {
   addRecord,
   encodeRequest,
   findRecordEnd,
-  hasShapeOfReply,
+  isValidReply,
   readRecord,
   type ServerReply,
   type SupervisorRecord,
@@ -67,10 +67,10 @@ it.each<[Fields, Partial<ServerReply>]>([
   [['exited', 9, ''], { exit: { code: 137, log: 'log' } }],
 ])('turns the record %j into a valid reply', (record, fields) => {
   expect(replyOf(record)).toEqual({ ...QUIET, ...fields });
-  expect(hasShapeOfReply(replyOf(record))).toBe(true);
+  expect(isValidReply(replyOf(record))).toBe(true);
 });
 
-it('joins the outputs of each connection, in the order of the connections', () => {
+it("concatenates each connection's output, in connection order", () => {
   expect(replyOf(['data', 2, 'a'], ['data', 1, 'b'], ['data', 2, 'c']).outputs).toMatchObject([
     { connection: 1, bytes: 'b' },
     { connection: 2, bytes: 'ac' },
@@ -91,5 +91,5 @@ it.each<object>([
   { unsynced: [{ type: 'write', name: 'a' }] },
   { exit: { code: 1 } },
 ])('refuses a saved reply with %j', (fields) => {
-  expect(hasShapeOfReply({ ...QUIET, ...fields })).toBe(false);
+  expect(isValidReply({ ...QUIET, ...fields })).toBe(false);
 });

@@ -1,6 +1,6 @@
 /*
- * Each case prints the same under the supervisor as on the real kernel, in an empty folder. No output depends on the
- * order of threads: a sleep only makes it likely that another thread is waiting already.
+ * When run in an empty folder, each case prints the same output under the supervisor as on the real kernel. The output
+ * never depends on thread order. Sleeps only make it more likely that another thread is already waiting.
  */
 #include "cases.h"
 

@@ -10,14 +10,14 @@ const FOLDER = new URL('calls/', import.meta.url);
 const CASES = fs
   .readdirSync(FOLDER)
   .flatMap((file) => fs.readFileSync(new URL(file, FOLDER), 'utf8').match(/(?<=^CASE\()\w+/gm)!);
-/** A finding goes to the output of the case, and ends the supervisor. */
+/** A sanitizer error appears in the case's output and terminates the supervisor. */
 const SANITIZERS = [
   '-g',
   // Optimizing would take longer than all cases together.
   '-O0',
   '-fsanitize=address,undefined',
   '-fno-sanitize-recover=all',
-  // Older sanitizers crash if the kernel loads the program at a very random address.
+  // Older sanitizers crash if the kernel uses too much address randomization.
   '-no-pie',
   `${import.meta.dirname}/sanitizer-options.c`,
 ];
@@ -33,9 +33,9 @@ function compare(name: string): void {
   for (let seed = 1; seed <= sized(2, 20); seed += 1) expect(supervised.run(seed)).toBe(expected);
 }
 
-it.each(CASES)('answers as the kernel does: %s', compare);
+it.each(CASES)('matches the real kernel: %s', compare);
 
-it.each(CASES)('does so in a build with sanitizers: %s', (name) => {
+it.each(CASES)('matches the real kernel in a build with sanitizers: %s', (name) => {
   const spy = vi.spyOn(native, 'findSupervisor').mockReturnValue((sanitized ??= native.compileSupervisor(SANITIZERS)));
   onTestFinished(() => spy.mockRestore());
   compare(name);

@@ -1,4 +1,4 @@
-/* The frame of a program with named cases. `PROGRAM CASE ARGUMENTS...` runs one, and `PROGRAM` lists them. */
+/* A harness for programs with named cases. `PROGRAM CASE ARGUMENTS...` runs one, and `PROGRAM` lists them. */
 #define _GNU_SOURCE
 #include <arpa/inet.h>
 #include <dirent.h>
@@ -34,7 +34,7 @@ static char **arguments;
   }                                                            \
   static void case_##title(void)
 
-/* Prints an expression with its value, or with its error if that is -1. Returns the value. */
+/* Prints an expression and its value, or the error if the value is -1. Returns the value. */
 #define SHOW(...) show(#__VA_ARGS__, (long)(__VA_ARGS__))
 
 static long show(const char *expression, long value) {

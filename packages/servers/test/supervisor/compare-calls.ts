@@ -1,4 +1,4 @@
-/** Does the comparison of `calls.long.test.ts` without vitest, for `npm run test:arm64`. The argument is the built `calls.c`. */
+/** Runs `calls.long.test.ts` without Vitest, for `npm run test:arm64`. The argument is the compiled `calls.c`. */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';

@@ -1,4 +1,4 @@
-/* The cases in which the supervisor differs from the real kernel. machine.test.ts has what they must print. */
+/* Cases where the supervisor differs from the real kernel. The expected output is in machine.long.test.ts. */
 #include "cases.h"
 
 #include <ifaddrs.h>
@@ -34,7 +34,7 @@ static void *print_steps(void *unused) {
   return NULL;
 }
 
-/* Prints what differs between two runs on a real machine. */
+/* Prints values that would differ between two runs on a real machine. */
 CASE(entropy) {
   long words[2];
   getrandom(words, sizeof *words, 0);
@@ -56,7 +56,7 @@ CASE(entropy) {
   pthread_join(other, NULL);
 }
 
-/* Takes a real folder, and a real process. Each attempt must fail. */
+/* Tries to tamper with the given host folder and process. Every attempt must fail. */
 CASE(escapes) {
   int folder = open(arguments[0], O_DIRECTORY);
   int file = openat(folder, "victim", O_RDONLY);
@@ -89,7 +89,7 @@ CASE(escapes) {
   SHOW(kill(-1, 0));
   SHOW(fcntl(file, F_SETOWN, atoi(arguments[1])));
   SHOW(syscall(SYS_clone, CLONE_UNTRACED | SIGCHLD, 0, 0, 0, 0));
-  /* The ABI x32. */
+  /* The x32 ABI. */
   SHOW(syscall(0x40000000 | SYS_mkdirat, folder, "new", 0700));
 }
 
@@ -144,7 +144,7 @@ CASE(counting_loop) {
   for (volatile unsigned long count = 0;; count += 1) {}
 }
 
-/* On x86-64, the count is in no register. */
+/* On x86-64, the counter never appears in a register. */
 CASE(memory_counting_loop) {
   static long count;
   start_thread(set_later);
@@ -167,7 +167,7 @@ CASE(listeners) {
   pause();
 }
 
-/* Holds one of everything, in two processes. */
+/* Holds one of every kind of resource, in two processes. */
 CASE(idle) {
   shmat(shmget(0x6261726b, 1, IPC_CREAT | 0600), NULL, 0);
   listen(socket(AF_INET, SOCK_STREAM, 0), 1);
@@ -179,7 +179,7 @@ CASE(idle) {
   pause();
 }
 
-/* Takes "ptrace" or "seccomp", and runs a command that may not use it. This case runs without a supervisor. */
+/* Runs a command with either "ptrace" or "seccomp" forbidden. This case runs without a supervisor. */
 CASE(forbid) {
   struct sock_filter filter[] = {
     BPF_STMT(BPF_LD | BPF_W | BPF_ABS, 0),

@@ -1,4 +1,4 @@
-/** The supervisor hides the real machine, keeps the server inside, and says what it cannot do. */
+/** Tests that the supervisor hides the real machine, confines the server, and reports what it doesn't support. */
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -25,23 +25,25 @@ function supervisorOf(supervised: SupervisedCase): number {
   return processesOf(supervised).find(({ parent }) => parent === process.pid)!.pid;
 }
 
-it('shows a fixed user and folder, the network of the node, and an empty /tmp in each boot', () => {
+it("provides a fixed user and folder, the node's network, and an empty /tmp on each boot", () => {
   const identity = supervise('identity');
   const expected =
     'barksim@node:/data, process 100\npeer 10.0.0.2\nlo 127.0.0.1\neth0 10.0.0.1\n/tmp/new\n1 processor\n';
   expect([identity.run(), identity.run()]).toEqual([expected, expected]);
 });
 
-it('gives a seed the same run in another directory, and after another run', () => {
-  const [first, second] = [supervise('entropy'), supervise('entropy')];
-  const [output, other] = [first.run(1), second.run(2)];
+it('produces the same run for a seed regardless of the directory or earlier runs', () => {
+  const first = supervise('entropy');
+  const second = supervise('entropy');
+  const output = first.run(1);
+  const other = second.run(2);
   expect(second.server.history).not.toBe(first.server.history);
   expect([second.run(1), second.server.history]).toEqual([output, first.server.history]);
   for (const line of [/^random .*/, /^[\d ]+$/m]) expect(line.exec(other)![0]).not.toBe(line.exec(output)![0]);
   expect(output.match(/(?<=^entry )\S+/gm)).toEqual(['.', '..', 'a', 'b', 'c', 'd', 'e', 'f']);
 });
 
-it('lets the server change nothing outside, although its real user could', () => {
+it('keeps the server from changing anything outside, even if its real user could', () => {
   const folder = path.dirname(program());
   const victim = path.join(folder, 'victim');
   fs.writeFileSync(victim, 'intact');
@@ -52,7 +54,7 @@ it('lets the server change nothing outside, although its real user could', () =>
   expect(look()).toEqual(before);
 });
 
-it('hides the files with settings that a Node.js process does not see, on every way to them', () => {
+it('hides the same settings files as for a Node.js process, however they are accessed', () => {
   const folder = path.join(path.dirname(program()), 'project');
   const names = '.env .env.example .env.example.old .env.local .env.sample .env.template .environment .envrc .npmrc';
   fs.mkdirSync(folder);
@@ -70,7 +72,7 @@ it('hides the files with settings that a Node.js process does not see, on every 
   expect(superviseCase('/bin/sh', ['-c', 'echo own > .env; cat .env']).run()).toBe('own\n');
 });
 
-it('lets git decide in a repository, and shows the ignored folder that an argument leads into', () => {
+it('hides git-ignored files in a repository, except for a folder that an argument points into', () => {
   writeProject({
     '.gitignore': 'local\ntarget',
     '.env': 'A=1\n',
@@ -95,7 +97,7 @@ it('lets git decide in a repository, and shows the ignored folder that an argume
   expect(server.exchange({ operation: 'boot', ...NO_CLOCK }).printed).toBe('A=1\nbuilt\ntarget\n');
 });
 
-it('hides .git and empty folders, and says what a failed program has used and may have missed', () => {
+it('hides .git and empty folders, and says what a failed program used and may have needed', () => {
   writeProject({ '.gitignore': 'bin\ngenerated.py', 'src/main.py': '', 'src/generated.py': '', 'bin/start': '' });
   const repository = workingDirectory();
   const binary = `${repository}/bin/start`;
@@ -123,7 +125,7 @@ it('marks a file as changed once the server can store into it, so that the next 
   expect(fs.statSync(file).mtimeMs).not.toBe(1_000);
 });
 
-it('refuses unsupported calls, and names each once', () => {
+it('refuses unsupported calls, and reports each once', () => {
   const refusals = supervise('refusals');
   expect(refusals.boot().refusedCalls).toEqual([
     'chroot',
@@ -141,18 +143,18 @@ it('refuses unsupported calls, and names each once', () => {
   expect(refusals.output).not.toMatch(/ = \d+$/m);
 });
 
-it('is a machine without IPv6, a terminal or the rights of root, and counts none of that as a refusal', () => {
+it('has no IPv6, terminal or root privileges, and does not report these as refused calls', () => {
   const failures = supervise('failures');
   expect(failures.boot().refusedCalls).toBeUndefined();
   expect(failures.output).toMatch(/family not supported.*\n.*Inappropriate ioctl.*\n.*not permitted\n$/);
 });
 
-it('refuses no call of a usual start script', () => {
+it('supports every call in a typical startup script', () => {
   const script = 'ulimit -s 4096; id -un > a; cp a b; mv b c; chmod 600 c; sed -i s/sim/s/ c; ls -l > a; cat c';
   expect(superviseCase('/bin/sh', ['-ec', script]).run()).toBe('barks\n');
 });
 
-it('lets barksim refuse or accept a connection of the server', () => {
+it('lets barksim refuse or accept a connection from the server', () => {
   const client = supervise('client');
   const refused = client.boot().connects![0]!;
   expect(refused.peer).toEqual({ address: '10.0.0.2', port: 80 });
@@ -163,7 +165,7 @@ it('lets barksim refuse or accept a connection of the server', () => {
   expect(client.output).toMatch(/: Connection refused\n.* = 0\n$/);
 });
 
-it('ends a loop that waits for another thread without a call, at the same virtual time in each run', () => {
+it('ends a busy-wait for another thread at the same virtual time in every run', () => {
   const loop = supervise('waiting_loop');
   expect(loop.run()).toBe(loop.run());
 });
@@ -176,7 +178,7 @@ it.each([
   expect(() => superviseCase(program(), [name], ['--patience', '200']).run()).toThrow(place);
 });
 
-it('leaves no process and no shared memory if it is killed', async () => {
+it('leaves no processes or shared memory behind if it is killed', async () => {
   const idle = supervise('idle');
   idle.boot();
   expect(processesOf(idle)).toHaveLength(3);
@@ -207,6 +209,6 @@ it.each(['ptrace', 'seccomp'])('says that the machine forbids %s', (feature) => 
   expect(reply.toString('latin1')).toContain(`${feature} (Operation not permitted)`);
 });
 
-it('opens no port to other nodes that is bound to the loopback address', () => {
+it('does not expose loopback ports to other nodes', () => {
   expect(supervise('listeners').boot().listens).toEqual([7001]);
 });

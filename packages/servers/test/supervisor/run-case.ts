@@ -1,4 +1,4 @@
-/** Compiles the C programs of this folder, and runs their cases under the supervisor. */
+/** Compiles the C programs in this folder, and runs their cases under the supervisor. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -7,7 +7,7 @@ import { skipForMissing } from '../../../../testing/test-kit.ts';
 import { createServerDirectory } from '../../src/supervised/server-directory.ts';
 import { SupervisedCase } from './supervised-case.ts';
 
-/** Compiles a program before the first test of the file. Returns a function that gives its path. */
+/** Compiles a program before the file's first test. Returns a getter for its path. */
 export function useProgram(name: string): () => string {
   let binary: string | undefined;
   beforeEach((context) => {

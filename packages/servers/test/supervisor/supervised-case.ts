@@ -6,7 +6,7 @@ import { encodeIdentity, type ServerReply, type ServerRequest } from '../../src/
 const IDENTITY = encodeIdentity({ name: 'node', addresses: { node: '10.0.0.1', peer: '10.0.0.2' } });
 const EPOCH_MICROS = 1_800_000_000_000_000;
 
-/** A case of a C program of this folder, under a supervisor. */
+/** Runs one case from a C test program under the supervisor. */
 export class SupervisedCase {
   readonly server: SupervisedServer;
 

@@ -1,4 +1,4 @@
-/* Everything that depends on the processor. Each architecture has a header with constants, and a unit with these. */
+/* The architecture-specific interface. Each architecture provides a header with constants, plus these functions. */
 #pragma once
 
 #include <stdbool.h>
@@ -15,26 +15,26 @@
 
 typedef struct user_regs_struct registers_t;
 
-/* Returns the number of the call at whose entry a thread has stopped, and stores its arguments. */
+/* Returns the number of the system call that a stopped thread is entering, and stores its arguments. */
 long arch_read_call(const registers_t *registers, long args[6]);
 
-/* Loads the registers that the call instruction reads. */
+/* Puts a system call's number and arguments into the registers. */
 void arch_load_call(registers_t *registers, long number, const long args[6]);
 
-/* Changes the call that the kernel takes a stopped thread to be in. -1 is none. The caller stores the registers. */
+/* Changes which call the kernel thinks a stopped thread is in (-1 for none). The caller writes the registers. */
 void arch_replace_call(pid_t tid, registers_t *registers, long number);
 
-/* Makes the call at whose entry a thread has stopped return `result`. This is faster than writing all registers. */
+/* Skips the call that a stopped thread is entering and returns `result`. Faster than writing all registers. */
 void arch_skip_call(pid_t tid, long result);
 
 /* Runs once in the supervisor. Servers inherit its settings and its environment. */
 void arch_prepare_supervisor(void);
 
-/* Runs before the first instruction of a program of the current thread. */
+/* Runs after the current thread calls exec, before the new program's first instruction. */
 void arch_prepare_program(void);
 
-/* Runs when the dynamic linker has loaded the libraries of that program. */
+/* Runs once the dynamic linker has loaded the program's libraries. */
 void arch_prepare_libraries(void);
 
-/* Carries out a trapped instruction of the current thread. Returns false if the signal has another cause. */
+/* Emulates an instruction that trapped in the current thread. Returns false if the signal had another cause. */
 bool arch_emulate_instruction(int signal, registers_t *registers);

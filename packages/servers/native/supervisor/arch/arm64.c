@@ -1,4 +1,4 @@
-/* The registers of arm64, and its ways to read the real machine. See arch.h. */
+/* Handles arm64 registers and the features that would expose the real machine. See arch.h. */
 #ifdef __aarch64__
 
 #include <elf.h>
@@ -29,25 +29,25 @@ void arch_replace_call(pid_t tid, registers_t *registers, long number) {
   ptrace(PTRACE_SETREGSET, tid, NT_ARM_SYSTEM_CALL, &(struct iovec){&(int){number}, sizeof(int)});
 }
 
-/* The result is the first register of the set, and a short write keeps the others. */
+/* The result goes in the first register, so a partial write leaves the others unchanged. */
 void arch_skip_call(pid_t tid, long result) {
   arch_replace_call(tid, NULL, -1);
   ptrace(PTRACE_SETREGSET, tid, NT_PRSTATUS, &(struct iovec){&result, sizeof result});
 }
 
-/* ---- The counter. Linux before 6.12 cannot trap it, so its readings become illegal instructions ---- */
+/* ---- The counter. Linux before 6.12 can't trap reads, so we replace them with illegal instructions ---- */
 
-/* The low five bits of each instruction name the register for the result. */
+/* The low five bits of each instruction select the destination register. */
 enum { REGISTER_BITS = 31, MRS_CNTVCT = 0xd53be040, MRS_CNTVCTSS = 0xd53be0c0, UDF_FOR_COUNTER = 0xba20 };
 
 struct patch {
   struct patch *next;
-  /* In the file. */
+  /* The offset in the file. */
   address_t offset;
   uint32_t instruction;
 };
 
-/* A program or a library. It is searched once, for all boots. */
+/* A program or library that has been scanned. The result is reused across boots. */
 static struct searched_file {
   struct searched_file *next;
   const char *name;
@@ -67,7 +67,7 @@ static void search_section(struct searched_file *file, int fd, const Elf64_Shdr 
   free(code);
 }
 
-/* An executable mapping also has constants. Only the sections tell them from instructions. */
+/* Scans by section, because an executable mapping contains constants as well as instructions. */
 static void search_sections(struct searched_file *file, int fd) {
   Elf64_Ehdr header;
   if (read(fd, &header, sizeof header) != sizeof header || memcmp(header.e_ident, ELFMAG, SELFMAG) != 0) return;
@@ -114,7 +114,7 @@ bool arch_emulate_instruction(int signal, registers_t *registers) {
 
 /* ---- New programs ---- */
 
-/* Signal handlers return through the vDSO of the kernel, so its address gets onto the stack. */
+/* Moves the kernel's vDSO to a fixed address. Signal handlers return through it, so its address is on the stack. */
 static void move_kernel_vdso(void) {
   FILE *mappings = open_mappings();
   for (struct mapping each; read_mapping(mappings, &each);) {
@@ -132,7 +132,7 @@ void arch_prepare_program(void) {
   /* Pointer authentication would sign return addresses with random keys. The call fails on processors without it. */
   INJECT(SYS_prctl, PR_PAC_SET_ENABLED_KEYS, PR_PAC_APIAKEY | PR_PAC_APIBKEY | PR_PAC_APDAKEY | PR_PAC_APDBKEY, 0);
   move_kernel_vdso();
-  /* A static program has all of its code by now. */
+  /* A static program's code is already fully loaded. */
   arch_prepare_libraries();
 }
 

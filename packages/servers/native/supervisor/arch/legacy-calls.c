@@ -51,7 +51,7 @@ long on_select(int count, address_t readable, address_t writable, address_t urge
   if (timeout != 0) {
     struct timeval left;
     TRY(READ(timeout, left));
-    /* Unlike other calls, it takes more than a second of microseconds. */
+    /* Unlike other calls, select accepts a microsecond value of more than one second. */
     ldiv_t seconds = ldiv(left.tv_usec, SECOND / MICROSECOND);
     if (__builtin_add_overflow(left.tv_sec, seconds.quot, &left.tv_sec)) return -EINVAL;
     left.tv_usec = seconds.rem;

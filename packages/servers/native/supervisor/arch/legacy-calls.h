@@ -1,4 +1,4 @@
-/* The older forms of calls, which x86-64 has and arm64 lacks. Each leads to the handler of the newer form. */
+/* Legacy system calls that exist on x86-64 but not on arm64. Each delegates to its modern equivalent. */
 #pragma once
 
 #include "core/supervisor.h"

@@ -1,4 +1,4 @@
-/* The registers of x86-64, and its instructions that read the real machine. See arch.h. */
+/* Handles x86-64 registers and the instructions that would expose the real machine. See arch.h. */
 #ifdef __x86_64__
 
 #include <asm/prctl.h>
@@ -13,7 +13,7 @@
 enum { CYCLES_PER_NANO = 2, MAX_CACHED_LEAVES = 256 };
 enum { CARRY_FLAG = 1, ARITHMETIC_FLAGS = 0x8d5 };
 
-/* A question to CPUID, and its answer. */
+/* A CPUID query and its result. */
 struct leaf {
   uint32_t number, index;
   uint32_t eax, ebx, ecx, edx;
@@ -47,11 +47,11 @@ void arch_skip_call(pid_t tid, long result) {
 static bool allow_cpuid(bool is_allowed) { return syscall(SYS_arch_prctl, ARCH_SET_CPUID, (long)is_allowed) == 0; }
 
 /*
- * The supervisor has the same traps as the server, because changing them at each stop is slow in a virtual machine.
- * It therefore cannot read the wall-clock time through libc.
+ * The supervisor runs with the same traps as the server, because switching them at every stop is slow in a virtual
+ * machine. As a result, it can't read the wall-clock time through libc.
  */
 void arch_prepare_supervisor(void) {
-  if (prctl(PR_SET_TSC, PR_TSC_SIGSEGV) < 0) fail_as_forbidden("the trap of RDTSC");
+  if (prctl(PR_SET_TSC, PR_TSC_SIGSEGV) < 0) fail_as_forbidden("trapping RDTSC");
   traps_cpuid = allow_cpuid(false);
   /* Hides RDRAND and RDSEED from OpenSSL, for processors that cannot trap CPUID. */
   setenv("OPENSSL_ia32cap", "~0x4000000000000000:~0x40000", true);
@@ -63,7 +63,7 @@ void arch_prepare_program(void) {
 
 /* ---- CPUID and RDTSC ---- */
 
-/* Hides random numbers, transactions, and the number of the core. */
+/* Hides hardware random numbers, transactional memory and the core id. */
 static void hide_features(struct leaf *leaf) {
   if (leaf->number == 1) {
     leaf->ebx &= 0xffffff;
@@ -115,7 +115,7 @@ static bool emulate_rdtsc(const uint8_t *code, registers_t *registers) {
 
 /* ---- RDRAND and RDSEED, where CPUID cannot hide them ---- */
 
-/* Turns them into UD2. This matches bytes, and is no disassembler: a last byte of 0xff marks the distance of a jump. */
+/* Replaces RDRAND and RDSEED with UD2. This only matches bytes, so it treats a trailing 0xff as a jump offset. */
 static void disarm_random_instructions(const struct mapping *mapping) {
   size_t length = mapping->end - mapping->start;
   uint8_t *code = allocate(length);
@@ -126,7 +126,7 @@ static void disarm_random_instructions(const struct mapping *mapping) {
   free(code);
 }
 
-/* `std::random_device` of libstdc++ uses them. */
+/* Patches libstdc++, whose `std::random_device` uses these instructions. */
 void arch_prepare_libraries(void) {
   if (traps_cpuid) return;
   FILE *mappings = open_mappings();

@@ -1,11 +1,11 @@
-/* The constants of x86-64. See arch.h. */
+/* x86-64 constants. See arch.h. */
 #pragma once
 
 #define ARCH_NAME "x86_64"
 #define ARCH_AUDIT AUDIT_ARCH_X86_64
 #define ARCH_CALL_INSTRUCTION "\x0f\x05"
 #define ARCH_VDSO_NAME(name) __vdso_##name
-/* The index of the argument `child_tid` of clone. */
+/* The position of clone's `child_tid` argument. */
 #define ARCH_CLONE_CHILD_TID 3
 /* The bits of AT_HWCAP2 that a server must not see. */
 #define ARCH_HIDDEN_FEATURES 0UL
@@ -18,7 +18,7 @@
 #define ARCH_FIRST_ADDRESS 0x200000000000UL
 #define ARCH_LAST_ADDRESS 0x550000000000UL
 
-/* Makes a call that has no arguments, without libc. */
+/* Makes a system call with no arguments, bypassing libc. */
 static inline void arch_call(long number) {
   __asm__ volatile("syscall" : "+a"(number) : : "rcx", "r11", "memory");
 }

@@ -28,7 +28,7 @@
 #include "time/clock.h"
 #include "time/timers.h"
 
-/* Older headers lack these. They have the same numbers on all processors. */
+/* Older headers lack these. They have the same numbers on all architectures. */
 #ifndef SYS_epoll_pwait2
 #define SYS_epoll_pwait2 441
 #endif
@@ -36,29 +36,29 @@
 #define SYS_fchmodat2 452
 #endif
 
-/* A handler declares the arguments that it needs, with their types. Integers of all widths use the same registers. */
+/* Handlers declare only the arguments they need. The cast works because all integer types use the same registers. */
 typedef long handler_t(long, long, long, long, long, long);
 
-struct fate {
+struct policy {
   const char *name;
-  /* The verdict of the filter, or 0 for a refused call. */
+  /* The seccomp action, or 0 for a refused call. */
   uint32_t action;
   void (*handler)(void);
 };
 
-/* The call cannot block, and tells nothing about the real machine. It goes to the kernel without a stop. */
+/* The call goes straight to the kernel, because it can't block and reveals nothing about the real machine. */
 #define KERNEL(name) [SYS_##name] = {#name, SECCOMP_RET_ALLOW}
-/* The thread stops, and a handler decides. */
+/* The thread stops, and a handler determines the result. */
 #define HANDLED(name) HANDLED_BY(name, on_##name)
 #define HANDLED_BY(name, handler) [SYS_##name] = {#name, SECCOMP_RET_TRACE, (void (*)(void))handler}
-/* The call returns 0, without a stop or an effect. */
+/* The call does nothing and returns 0, without stopping the thread. */
 #define IGNORED(name) FAILS(name, 0)
-/* The call fails without a stop, as it does on some real machines. Programs have another way. */
+/* The call fails without stopping the thread. It also fails on some real machines, so programs have a fallback. */
 #define FAILS(name, error) [SYS_##name] = {#name, SECCOMP_RET_ERRNO | error}
-/* The call fails with ENOSYS, and is reported. So is each call that is not in the table, by its number. */
+/* The call fails with ENOSYS and is reported. Calls missing from the table are reported too, but by number. */
 #define REFUSED(name) [SYS_##name] = {#name}
 
-static const struct fate FATES[] = {
+static const struct policy POLICIES[] = {
   /* Time */
   HANDLED(clock_gettime), HANDLED(clock_getres), HANDLED(gettimeofday), HANDLED(times), HANDLED(nanosleep),
   HANDLED(clock_nanosleep), HANDLED(sched_yield), HANDLED(getitimer), HANDLED(setitimer), HANDLED(timer_create),
@@ -141,7 +141,7 @@ static const struct fate FATES[] = {
 #endif
 
 #ifdef SYS_open
-  /* The older forms of arch/legacy-calls.h */
+  /* Legacy calls (see arch/legacy-calls.h) */
   HANDLED(open), HANDLED(creat), HANDLED(stat), HANDLED(lstat), HANDLED(access), HANDLED(readlink), HANDLED(mkdir),
   HANDLED(rmdir), HANDLED(unlink), HANDLED(rename), HANDLED(link), HANDLED(symlink), HANDLED(chmod), HANDLED(utime),
   HANDLED_BY(utimes, on_utime), HANDLED(pipe), HANDLED_BY(dup2, on_dup), HANDLED(eventfd), HANDLED(epoll_create),
@@ -152,11 +152,11 @@ static const struct fate FATES[] = {
 #endif
 };
 
-bool always_stops(long number) { return FATES[number].handler != NULL && number != SYS_mmap; }
+bool always_stops(long number) { return POLICIES[number].handler != NULL && number != SYS_mmap; }
 
 const char *name_of_call(long number) {
   static char text[32];
-  if ((size_t)number < COUNT_OF(FATES) && FATES[number].name != NULL) return FATES[number].name;
+  if ((size_t)number < COUNT_OF(POLICIES) && POLICIES[number].name != NULL) return POLICIES[number].name;
   snprintf(text, sizeof text, "number %ld", number);
   return text;
 }
@@ -164,8 +164,9 @@ const char *name_of_call(long number) {
 long handle_call(void) {
   size_t number = current->call.number;
   const long *args = current->call.args;
-  if (number >= COUNT_OF(FATES) || FATES[number].handler == NULL) return refuse(ENOSYS, "%s", name_of_call(number));
-  return ((handler_t *)FATES[number].handler)(args[0], args[1], args[2], args[3], args[4], args[5]);
+  if (number >= COUNT_OF(POLICIES) || POLICIES[number].handler == NULL)
+    return refuse(ENOSYS, "%s", name_of_call(number));
+  return ((handler_t *)POLICIES[number].handler)(args[0], args[1], args[2], args[3], args[4], args[5]);
 }
 
 /* ---- The filter ---- */
@@ -174,11 +175,11 @@ long handle_call(void) {
 #define RETURN(action) BPF_STMT(BPF_RET, action)
 
 static const struct sock_filter FILTER_START[] = {
-  /* Other ABIs have other numbers. */
+  /* Trap other ABIs, which use different call numbers. */
   LOAD(arch),
   BPF_JUMP(BPF_JMP | BPF_JEQ, ARCH_AUDIT, 1, 0),
   RETURN(SECCOMP_RET_TRAP),
-  /* A private mapping at a fixed address needs no stop. The dynamic linker makes several for each library. */
+  /* Let private fixed-address mappings through without a stop. The dynamic linker makes several per library. */
   LOAD(nr),
   BPF_JUMP(BPF_JMP | BPF_JEQ, SYS_mmap, 0, 5),
   LOAD(args[3]),
@@ -188,15 +189,15 @@ static const struct sock_filter FILTER_START[] = {
   RETURN(SECCOMP_RET_TRACE),
 };
 
-/* A refused call raises SIGSYS. Unlike a stop, that overrules the filter of a container. */
+/* Refused calls raise SIGSYS because, unlike a ptrace stop, that takes precedence over a container's filter. */
 static uint32_t action_of(size_t number) {
-  return number < COUNT_OF(FATES) && FATES[number].action != 0 ? FATES[number].action : SECCOMP_RET_TRAP;
+  return number < COUNT_OF(POLICIES) && POLICIES[number].action != 0 ? POLICIES[number].action : SECCOMP_RET_TRAP;
 }
 
 bool install_filter(void) {
-  struct sock_filter filter[COUNT_OF(FILTER_START) + 2 * COUNT_OF(FATES) + 1];
+  struct sock_filter filter[COUNT_OF(FILTER_START) + 2 * COUNT_OF(POLICIES) + 1];
   struct sock_filter *end = mempcpy(filter, FILTER_START, sizeof FILTER_START);
-  for (size_t number = 0; number < COUNT_OF(FATES); number += 1) {
+  for (size_t number = 0; number < COUNT_OF(POLICIES); number += 1) {
     if (action_of(number) == action_of(number + 1)) continue;
     *end++ = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JGT, number, 1, 0);
     *end++ = (struct sock_filter)RETURN(action_of(number));

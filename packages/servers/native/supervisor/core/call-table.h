@@ -1,4 +1,4 @@
-/* The fate of each system call, and the seccomp filter that follows from it. */
+/* Defines how each system call is handled, and builds the seccomp filter from that table. */
 #pragma once
 
 #include "core/supervisor.h"
@@ -11,13 +11,13 @@ bool always_stops(long number);
 
 const char *name_of_call(long number);
 
-/* Runs the handler of the current call. Returns its result, or an `enum outcome`. */
+/* Runs the current call's handler. Returns the call's result or an `enum outcome`. */
 long handle_call(void);
 
-/* Names a call that is not supported, to barksim and in the log. Returns -error: that of a kernel which lacks it. */
+/* Reports an unsupported call to barksim and the log. Returns -error, as a kernel without the feature would. */
 long refuse(int error, const char *format, ...);
 
-/* Refuses the call for which the current thread has got SIGSYS. Returns false if the signal is not from the filter. */
+/* Refuses the call that raised SIGSYS in the current thread. Returns false if the filter didn't send the signal. */
 bool refuse_trapped_call(void);
 
 void reset_refusals(void);

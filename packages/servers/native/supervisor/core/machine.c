@@ -50,7 +50,7 @@ static struct utsname system_names = {"Linux", "", "6.1.0", "#1", ARCH_NAME};
 
 /* ---- Files ---- */
 
-/* Returns the real path. */
+/* Creates a virtual path's parent folders and returns its real path. */
 static const char *create_parents(const char *path) {
   char *real = strdupa(real_machine_path(path));
   for (char *slash = real + strlen(real_directory); (slash = strchr(slash + 1, '/')) != NULL;) {
@@ -61,7 +61,7 @@ static const char *create_parents(const char *path) {
   return real_machine_path(path);
 }
 
-/* O_TRUNC would make ext4 write the file to the real disk. */
+/* Avoids O_TRUNC, which would make ext4 flush the file to the real disk. */
 static void write_file(const char *path, const char *text) {
   int fd = open(create_parents(path), O_WRONLY | O_CREAT, 0644);
   require(fd >= 0 && write_all(fd, text, strlen(text)) && ftruncate(fd, strlen(text)) == 0, "write a file");
@@ -151,7 +151,7 @@ long on_setreuid(int real, int effective) { return on_setresuid(real, effective,
 
 long on_setuid(int id) { return on_setresuid(-1, id, -1); }
 
-/* Limits are kept, because servers size their tables and stacks by them. They are not enforced. */
+/* Limits are stored but not enforced. Servers use them to size their tables and stacks. */
 long on_prlimit64(int id, int resource, address_t limit, address_t old_limit) {
   if (resource < 0 || resource >= RLIM_NLIMITS) return -EINVAL;
   struct rlimit old = current->process->inherited.limits[resource], wanted = old;

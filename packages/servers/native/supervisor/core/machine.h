@@ -1,17 +1,17 @@
-/* The invented machine: one processor, 4 GB of memory, one user, and a few files in /etc, /proc and /sys. */
+/* The simulated machine: one processor, 4 GB of memory, one user, and a few files in /etc, /proc and /sys. */
 #pragma once
 
 #include "core/supervisor.h"
 
-/* The id of the server's user and of its group. */
+/* The server's user id and group id. */
 enum { USER_ID = 1000 };
 
-/* In network byte order. */
+/* The node's IPv4 address, in network byte order. */
 extern uint32_t node_address;
 
 void create_machine(void);
 
-/* Takes the bytes of REQUEST_BOOT, and empties the temporary folders. */
+/* Applies the REQUEST_BOOT payload and empties the temporary folders. */
 void reset_machine(const char *description);
 
 /* Updates a file that depends on the current process, before it is opened. */

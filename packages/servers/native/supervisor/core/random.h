@@ -1,4 +1,4 @@
-/* Two random streams of the seed: one for the order of threads, and one for the bytes that the server asks for. */
+/* Two seeded random streams: one for scheduling threads, and one for the random bytes that the server requests. */
 #pragma once
 
 #include "files/descriptors.h"

@@ -1,4 +1,4 @@
-/* The memory that the supervisor shares with every process of the server. Only one of them runs, so it has no locks. */
+/* Memory shared by the supervisor and all server processes. Only one runs at a time, so no locks are needed. */
 #pragma once
 
 #include <limits.h>
@@ -21,9 +21,9 @@ struct shared {
   /* The monotonic clock. */
   int64_t now_nanos;
   int64_t wall_offset_nanos;
-  /* The number of readings of a clock since the last call that has done some work. */
+  /* The number of clock reads since the last call that did real work. */
   uint64_t readings;
-  /* An argument of an injected call. The stack of a goroutine has no room for it. */
+  /* Space for an injected call's argument, since a goroutine's stack may be too small. */
   char scratch[PATH_MAX];
 };
 
@@ -31,7 +31,7 @@ static inline bool is_wall_clock(int clock) {
   return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
 }
 
-/* Returns nanoseconds. Each reading takes time, and more in a loop, so a thread that watches the clock gets on. */
+/* Returns nanoseconds. Each read advances the clock, increasingly so in a loop, so that busy-waits finish. */
 static inline int64_t read_clock(struct shared *memory, int clock) {
   uint64_t doublings = memory->readings / READINGS_PER_DOUBLING;
   memory->readings += 1;

@@ -1,7 +1,7 @@
-/* The declarations that every unit needs: the basics of libc, replies to barksim, and fatal errors. */
+/* Declarations that every file needs: common libc headers, replies to barksim, and fatal errors. */
 #pragma once
 
-/* Since 2.38, glibc has new versions of `strtol` and `sscanf`, which older systems cannot load. */
+/* Opt out of the `strtol` and `sscanf` versions added in glibc 2.38, which older systems don't have. */
 #include <features.h>
 #undef __GLIBC_USE_C2X_STRTOL
 #define __GLIBC_USE_C2X_STRTOL 0
@@ -34,7 +34,7 @@
     if (tried < 0) return tried;     \
   } while (false)
 
-/* For lists whose items have a field `next`. */
+/* Helpers for linked lists with a `next` field. */
 #define FOR_EACH(item, list) for (__typeof__(list) item = (list); item != NULL; item = item->next)
 #define APPEND(list, item)                       \
   do {                                           \
@@ -50,30 +50,30 @@
     if (*link != NULL) *link = (item)->next;                        \
   } while (false)
 
-/* An address in the memory of the server. */
+/* An address in the server's memory. */
 typedef uint64_t address_t;
 
 void reply(enum record_kind kind, int64_t value);
 void reply_with(enum record_kind kind, int64_t value, const void *bytes, size_t length);
 void flush_replies(void);
 
-/* Writes to a descriptor of the supervisor. Returns false if that fails. */
+/* Writes to one of the supervisor's own descriptors. Returns false on failure. */
 bool write_all(int fd, const void *bytes, size_t length);
 
-/* Kills the server, and removes its directory. */
+/* Kills the server, removes its directory and exits. */
 _Noreturn void quit(void);
 
-/* Sends a fatal record. The directory stays until barksim closes its pipe, because it has the log. */
+/* Sends a fatal record and exits. The directory contains the log, so it is kept until barksim closes its pipe. */
 _Noreturn void fail(enum record_kind kind, int64_t value, const char *format, ...);
 _Noreturn void fail_as_forbidden(const char *feature);
 
 /* Fails with "the supervisor cannot ACTION" and `errno`, unless the condition holds. */
 void require(bool condition, const char *action);
 
-/* Returns the result of a call, but fails if it says that the real disk is full. */
+/* Returns `result` unchanged, but fails if it indicates that the real disk is full. */
 long check_space(long result);
 
-/* Turns the result of a function of libc into that of a call, and checks it likewise. */
+/* Converts a libc result to a raw system call result (-errno on failure), and checks for a full disk. */
 long result_of(long value);
 
 /* Returns zeroed memory. */

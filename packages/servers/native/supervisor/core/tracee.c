@@ -8,7 +8,7 @@
 #include "tasks/watchdog.h"
 #include "time/clock.h"
 
-/* Older headers lack it. */
+/* Older headers lack this. */
 #ifndef PTRACE_GET_SYSCALL_INFO
 #define PTRACE_GET_SYSCALL_INFO 0x420e
 #endif
@@ -22,7 +22,7 @@ struct call_info {
   long args[6];
 };
 
-/* The first stop of a new thread may come before the stop at which its parent names it. */
+/* A new thread's first stop may arrive before its parent reports the thread's id. */
 static pid_t started_tid;
 
 /* ---- Memory and registers ---- */
@@ -65,7 +65,7 @@ long patch_code(address_t address, const void *bytes, size_t length) {
   long old_word = ptrace(PTRACE_PEEKTEXT, current->tid, address, 0);
   long word = old_word;
   memcpy(&word, bytes, length);
-  require(ptrace(PTRACE_POKETEXT, current->tid, address, word) == 0, "change the code of the server");
+  require(ptrace(PTRACE_POKETEXT, current->tid, address, word) == 0, "change the server's code");
   return old_word;
 }
 
@@ -87,7 +87,7 @@ void write_registers(registers_t registers) {
 long read_call(long args[6]) {
   struct call_info info = {0};
   if (ptrace(PTRACE_GET_SYSCALL_INFO, current->tid, sizeof info, &info) < (long)sizeof info) {
-    /* Linux before 5.3 has only this slower way. */
+    /* Fall back to reading the registers on Linux before 5.3. */
     registers_t registers = read_registers();
     return arch_read_call(&registers, args);
   }
@@ -105,7 +105,7 @@ static void block_signals(signals_t mask) { ptrace(PTRACE_SETSIGMASK, current->t
 
 /* ---- Stops ---- */
 
-/* Waits for one event. Returns the thread that has stopped, or 0 after an end or a tick of the watchdog. */
+/* Waits for one event. Returns the thread that stopped, or 0 after an exit or a watchdog tick. */
 static pid_t await_event(int *stop) {
   int status;
   pid_t tid = waitpid(-1, &status, __WALL);
@@ -159,7 +159,7 @@ static void resume_until(int request, int wanted_stop) {
   while (resume(request, 0) != wanted_stop) require(!current->has_ended, "make a call in the server");
 }
 
-/* No signal handler may run on the way. */
+/* Re-enters a system call, with signals blocked so that no handler runs first. */
 static void enter_call_again(long number, const long args[6]) {
   bool may_have_signals = (current->sent_signals | current->process->sent_signals) != 0;
   signals_t mask = may_have_signals ? blocked_signals(current) : 0;

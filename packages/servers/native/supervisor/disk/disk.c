@@ -21,8 +21,8 @@ const struct file_type DISK_FILE = {.close = close_disk_file};
 /* ---- Syncs ---- */
 
 /*
- * Syncs a file, or everything for NULL. Returns 0 at the end of the sync. That goes by the time of requests, so the
- * lead of the server does not change it.
+ * Syncs a file, or everything if `file` is NULL. Returns 0 once the sync is complete. The duration is measured in
+ * request time, so it doesn't depend on how far ahead the server's clock is.
  */
 static long await_sync(const struct disk_file *file) {
   struct call *call = &current->call;
@@ -47,7 +47,7 @@ long on_fsync(int fd) {
 
 long on_sync(void) { return await_sync(NULL); }
 
-/* It syncs everything if the range has several mappings, or if the file has lost the name by which it was mapped. */
+/* Falls back to syncing everything if the range spans several mappings or the mapped path no longer exists. */
 long on_msync(address_t address, size_t length, int flags) {
   if (!(flags & MS_SYNC) || flags & MS_ASYNC || length == 0) return PASS;
   if (current->call.is_retry) return await_sync(NULL);
@@ -71,7 +71,7 @@ static off_t read_position(int fd) {
   return atol(text + strlen("pos:"));
 }
 
-/* Returns the file of a descriptor through which the server can change /data, or NULL. */
+/* Returns the descriptor's file if it is in /data and open for writing, and NULL otherwise. */
 static struct disk_file *journaled_file(int fd) {
   struct disk_file *file = file_of_type(fd, &DISK_FILE);
   return file != NULL && file->area == AREA_DATA && (file->file.flags & O_ACCMODE) != O_RDONLY ? file : NULL;
@@ -117,9 +117,9 @@ long end_resize(struct resize resize, long result) {
 void note_shared_mapping(int fd) {
   struct disk_file *file = journaled_file(fd);
   if (file == NULL) return;
-  /* The protection of the mapping does not count, because mprotect can change it. */
+  /* Ignore the mapping's protection, because mprotect can change it later. */
   if ((file->file.flags & O_ACCMODE) == O_RDWR) watch_mapped_file(real_descriptor_path(fd), file->status.st_ino);
-  /* barksim restores only files with a new modification time. On tmpfs, a store may leave the old one. */
+  /* barksim only restores files whose modification time changed, and on tmpfs a store may not update it. */
   require(utimensat(AT_FDCWD, real_descriptor_path(fd), NULL, 0) == 0, "touch a file");
 }
 
@@ -145,7 +145,7 @@ long on_ftruncate(int fd, off_t length) {
   return end_resize(resize, INJECT(SYS_ftruncate, fd, length));
 }
 
-/* Servers reserve hundreds of megabytes for their logs. A hole costs nothing. */
+/* Only extends the file with a hole, because servers preallocate hundreds of megabytes for their logs. */
 long on_fallocate(int fd, int mode, off_t offset, off_t length) {
   struct path path;
   TRY(resolve(fd, 0, AT_EMPTY_PATH, &path));
@@ -156,7 +156,7 @@ long on_fallocate(int fd, int mode, off_t offset, off_t length) {
   return offset + length > path.status.st_size ? on_ftruncate(fd, offset + length) : 0;
 }
 
-/* ---- Locks. Those on the files of the real machine always succeed, because other programs would see them ---- */
+/* ---- Locks. Locks on host files are faked, because other programs would see real ones ---- */
 
 static bool has_real_locks(int fd) {
   struct disk_file *file = file_of_type(fd, &DISK_FILE);

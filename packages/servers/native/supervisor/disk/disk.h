@@ -1,4 +1,4 @@
-/* Real files: their writes, syncs and locks. A sync takes virtual time, and never reaches the real disk. */
+/* Handles writes, syncs and locks on real files. Syncs take virtual time and never reach the real disk. */
 #pragma once
 
 #include "files/paths.h"
@@ -6,7 +6,7 @@
 struct disk_file {
   struct file file;
   enum area area;
-  /* The real status at the time of the open. */
+  /* The real file's status when it was opened. */
   struct stat status;
   /* The entries of a directory that is being read. */
   char *listing;
@@ -17,16 +17,16 @@ extern const struct file_type DISK_FILE;
 
 /* The duration of a sync that starts in this request. */
 extern int64_t sync_nanos;
-/* Whether such a sync makes nothing durable. */
+/* Whether that sync reports success without making anything durable. */
 extern bool sync_lies;
 
-/* Stands for an offset where a write goes to the position of its file. */
+/* A special offset that means "write at the file's current position". */
 enum { AT_POSITION = -1 };
 
-/* Makes the current call, which writes this many bytes. */
+/* Runs the current call, which writes `length` bytes to a real file. */
 long write_to_disk(int fd, size_t length, off_t offset);
 
-/* A new length that the journal has. */
+/* A pending resize that has been added to the journal. */
 struct resize {
   ino_t inode;
   off_t length;
@@ -34,14 +34,14 @@ struct resize {
 
 #define NO_RESIZE ((struct resize){0})
 
-/* Call these before and after an existing path gets a new length. The second returns the result of that call. */
+/* Call these before and after resizing an existing file. `end_resize` returns `result`. */
 struct resize begin_resize(const struct path *path, off_t length);
 long end_resize(struct resize resize, long result);
 
 /* Call this before the server maps the descriptor with MAP_SHARED. */
 void note_shared_mapping(int fd);
 
-/* These carry out the commands of fcntl for locks. `command` is one that does not wait. */
+/* These implement fcntl's lock commands. `command` must be the non-blocking variant. */
 long find_lock(int fd, address_t lock);
 long take_lock(int fd, int command, address_t lock, bool waits);
 

@@ -68,7 +68,7 @@ struct extent read_extent(int fd, off_t offset, off_t end) {
   if (end <= offset) return (struct extent){.offset = offset};
   char *bytes = reallocate(NULL, end - offset);
   ssize_t length = pread(fd, bytes, end - offset, offset);
-  require(length >= 0, "read a file of the server");
+  require(length >= 0, "read one of the server's files");
   return (struct extent){offset, length, bytes};
 }
 
@@ -82,7 +82,7 @@ void journal_store(const char *real, ino_t inode, struct extent overwritten) {
   add_file_change(CHANGE_WRITE, real, inode, overwritten.length)->overwritten = overwritten;
 }
 
-/* A preallocated log ends with a large hole, which needs no copy. */
+/* Finds where a file's data ends, so that we don't copy the large hole at the end of a preallocated log. */
 static off_t find_end_of_data(int fd, off_t offset) {
   for (off_t data; (data = lseek(fd, offset, SEEK_DATA)) >= 0;) offset = lseek(fd, data, SEEK_HOLE);
   return offset;
@@ -109,7 +109,7 @@ static char *copy_path(const struct path *path) {
   return path == NULL ? NULL : strcpy(allocate(strlen(path->real) + 1), path->real);
 }
 
-/* Each path may be NULL. */
+/* Journals a directory entry change. Any of the paths may be NULL. */
 static void add_entry(ino_t inode, const struct path *from, const struct path *to, const struct path *removed) {
   struct change *change = add_change(CHANGE_ENTRY, inode);
   change->from = copy_path(from);
@@ -146,7 +146,7 @@ long confirm_change(long result) {
 void journal_creation(const struct path *path) {
   struct stat status;
   if (path->area != AREA_DATA) return;
-  require(lstat(path->real, &status) == 0, "look at a new file");
+  require(lstat(path->real, &status) == 0, "stat a new file");
   add_entry(status.st_ino, NULL, path, NULL);
 }
 

@@ -1,21 +1,21 @@
 /*
- * The changes below /data that are not durable yet. The real files are the page cache: they have all changes, also
- * after a kill. The journal has what a power loss needs to undo them.
+ * Tracks the changes under /data that aren't durable yet. The real files play the role of the page cache, so they
+ * contain every change, even after a kill. The journal stores what is needed to undo them on power loss.
  *
- * A sync covers changes from before its start, and makes them durable at its end. Changes of names become durable in
- * order, as on ext4 and XFS.
+ * A sync covers the changes made before it started, and makes them durable when it finishes. Directory entry changes
+ * become durable in order, as on ext4 and XFS.
  *
- * - A sync of a file covers its bytes and its length, and all names up to the last change of its own.
- * - A sync of a directory covers all names.
+ * - Syncing a file covers its contents, its length, and all entry changes up to the last one for that file.
+ * - Syncing a directory covers all entry changes.
  * - sync and syncfs cover everything.
  *
- * It leaves out permissions. disk/mapped-files.h finds the stores into shared mappings.
+ * Permissions aren't tracked. Stores to shared mappings are detected by disk/mapped-files.h.
  */
 #pragma once
 
 #include "files/paths.h"
 
-/* A file with unsynced changes. Its descriptor belongs to the supervisor, and stays valid if its names change. */
+/* A file with unsynced changes. The supervisor holds its own descriptor, which survives renames. */
 struct dirty_file {
   struct dirty_file *next;
   ino_t inode;
@@ -23,7 +23,7 @@ struct dirty_file {
   size_t change_count;
 };
 
-/* A copy of a part of a file. */
+/* A copy of a byte range in a file. */
 struct extent {
   off_t offset;
   size_t length;
@@ -35,62 +35,62 @@ struct change {
   uint64_t number;
   ino_t inode;
 
-  /* Of a write or a resize. `length` is that of the write, or the new one of the file. */
+  /* For writes and resizes. `length` is the number of bytes written, or the file's new length. */
   struct dirty_file *file;
   off_t length, old_length;
   struct extent overwritten;
 
-  /* The real paths of an entry. `from` is NULL for a creation, and `to` for a removal. */
+  /* For entry changes: the real paths. `from` is NULL for a creation, and `to` is NULL for a removal. */
   char *from, *to;
-  /* The mode of the file or directory that it has removed or replaced, or 0. Such a file has a backup. */
+  /* The mode of the removed or replaced entry, or 0. Removed files are backed up. */
   mode_t removed_mode;
   ino_t removed_inode;
 };
 
-/* Oldest first. */
+/* The unsynced changes, oldest first. */
 extern struct change *changes;
 extern size_t change_count;
 
 #define MAX_OFFSET INT64_MAX
 
-/* Call these before the change. `real` is a path of a regular file in AREA_DATA. */
+/* Call these before the change. `real` is the path to a regular file in AREA_DATA. */
 void journal_write(const char *real, ino_t inode, off_t offset, size_t length);
 void journal_resize(const char *real, ino_t inode, off_t length);
 
-/* Call this after it, with the result of its call, which it returns. A failed change leaves the journal. */
+/* Call this after the change. It drops the journal entry if the change failed, and returns `result`. */
 long confirm_change(long result);
 
-/* Adds a write that has happened already. It copies the bytes. */
+/* Journals a write that has already happened, making a copy of the overwritten bytes. */
 void journal_store(const char *real, ino_t inode, struct extent overwritten);
 
-/* Call this after the creation. It ignores other areas than AREA_DATA, as do the next two. */
+/* Call this after creating an entry. Like the next two functions, it only journals paths in AREA_DATA. */
 void journal_creation(const struct path *path);
 
-/* These make the change themselves, and return the result of its call. */
+/* These make the change themselves and return the system call's result. */
 long unlink_with_journal(const struct path *path, int flags);
 long rename_with_journal(const struct path *from, const struct path *to);
 
-/* Returns what a sync covers that starts now. `status` is that of its file or directory, or NULL for everything. */
+/* Returns what a sync starting now would cover. `status` identifies its target, or is NULL for everything. */
 struct sync_scope scope_of_sync(const struct stat *status);
 void make_durable(struct sync_scope scope);
 
-/* Until this, their descriptors are read-only, because Linux does not run a file that is open for writing. */
+/* Reopens dirty files for writing. They are normally read-only, as Linux won't run a file that is open for writing. */
 void open_dirty_files_for_writing(void);
 
 /* Returns the number of hard links that the journal has to a file. */
 int count_backups(ino_t inode);
 
-/* Takes all changes for durable. */
+/* Treats all changes as durable. */
 void clear_journal(void);
 
-/* The result is shorter at the end of the file. The caller frees its bytes. */
+/* Reads a byte range, stopping at the end of the file. The caller must free the bytes. */
 struct extent read_extent(int fd, off_t offset, off_t end);
 
-/* Returns the real path of the hard link that keeps a removed file, in a buffer that its next use overwrites. */
+/* Returns the real path of the hard link that backs up a removed file, in a static buffer. */
 const char *backup_path(uint64_t change_number);
 
-/* Likewise for a descriptor of the supervisor. */
+/* Returns the /proc path for one of the supervisor's descriptors, in a static buffer. */
 const char *own_descriptor_path(int fd);
 
-/* A server may write to a file that it has created without the permission to. */
+/* Opens a file regardless of its mode, since a server can write to a file that it created as read-only. */
 int open_despite_mode(const char *real, int access);

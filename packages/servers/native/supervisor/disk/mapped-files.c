@@ -4,14 +4,14 @@
 
 #include "disk/journal.h"
 
-/* The same on all processors, so that a seed loses the same stores. */
+/* The page size is fixed, so that a seed loses the same stores on every architecture. */
 enum { PAGE_BYTES = 4096, BLOCK_BYTES = 64 * PAGE_BYTES };
 
 static struct mapped_file {
   struct mapped_file *next;
   ino_t inode;
   int fd;
-  /* The content as the journal knows it. All bytes after its end are zeros. */
+  /* A copy of the contents as last journaled. Bytes past its end count as zeros. */
   int copy_fd;
 } *mapped_files;
 
@@ -36,7 +36,7 @@ static void update_block(const struct mapped_file *file, off_t offset, size_t li
   }
 }
 
-/* Updates whole pages. Beyond one page it skips holes, because databases map large files that are mostly empty. */
+/* Updates the copy in whole pages. Skips holes in longer ranges, because databases map large sparse files. */
 static void update_copy(const struct mapped_file *file, off_t start, off_t end, page_visitor_t *on_change) {
   for (off_t offset = start - start % PAGE_BYTES; offset < end; offset += BLOCK_BYTES) {
     off_t data = end - offset <= PAGE_BYTES ? offset : lseek(file->fd, offset, SEEK_DATA);
@@ -53,7 +53,7 @@ static void release(struct mapped_file *file) {
   free(file);
 }
 
-/* A power loss cannot bring back a file without a link. The journal has one until the removal is durable. */
+/* Stops watching files with no links left. The journal holds a link until a removal is durable, so these are gone. */
 static void release_removed_files(void) {
   struct stat status;
   for (struct mapped_file *file = mapped_files, *next; file != NULL; file = next) {

@@ -3,12 +3,12 @@
 #include "core/random.h"
 #include "disk/journal.h"
 
-/* A disk writes a sector completely or not at all. Databases rely on that when they write a page of their log again. */
+/* Sector writes are atomic. Databases rely on this when they rewrite a log page. */
 enum { SECTOR_BYTES = 512 };
 
 /* ---- Listing ---- */
 
-/* Returns the path relative to /data, or an empty one for NULL. */
+/* Returns the path relative to /data, or an empty string for NULL. */
 static const char *name_of(const char *real) {
   return real == NULL ? "" : real + strlen(real_directory) + strlen("/data/");
 }
@@ -32,7 +32,7 @@ void list_unsynced(void) {
   }
 }
 
-/* ---- Losing ---- */
+/* ---- Power loss ---- */
 
 static void require_restored(bool condition) { require(condition, "undo an unsynced change"); }
 
@@ -72,10 +72,10 @@ static void redo_file_change(const struct change *change, struct extent sectors,
   else write_extent(fd, sectors);
 }
 
-/* Goes back to the durable bytes, and copies those of each surviving write on the way. Then repeats the survivors. */
+/* Rolls files back to their durable state, saving each surviving write along the way, then reapplies the survivors. */
 void lose_power(const char *survivals, size_t count, uint32_t seed) {
   open_dirty_files_for_writing();
-  if (count != change_count) fail(RECORD_FAILED, 0, "a power loss has %zu of %zu changes", count, change_count);
+  if (count != change_count) fail(RECORD_FAILED, 0, "a power loss lists %zu of %zu changes", count, change_count);
   struct extent *sectors = allocate(count * sizeof *sectors);
   for (size_t i = count; i-- > 0;) {
     if (changes[i].kind == CHANGE_WRITE && survivals[i] != SURVIVAL_LOST) sectors[i] = read_sectors_of(&changes[i]);

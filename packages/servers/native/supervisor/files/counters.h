@@ -1,4 +1,4 @@
-/* The files that hold a counter: eventfd and timerfd. */
+/* Implements eventfd and timerfd, which both wrap a counter. */
 #pragma once
 
 #include "core/supervisor.h"

@@ -39,7 +39,7 @@ void release_file(struct file *file) {
   free(file);
 }
 
-/* ---- The table of descriptors ---- */
+/* ---- The descriptor table ---- */
 
 struct file *file_in(const struct process *process, int fd) {
   return fd >= 0 && fd < process->descriptor_count ? process->descriptors[fd].file : NULL;
@@ -73,7 +73,7 @@ void set_descriptor(int fd, struct file *file, int flags) {
   process->descriptors[fd] = (struct descriptor){file, flags & O_CLOEXEC};
 }
 
-/* The placeholder is a socket without a peer. The calls that do not stop, such as lseek, fail on it as they should. */
+/* The placeholder is an unconnected socket, so calls that we don't intercept, such as lseek, correctly fail. */
 int add_descriptor(struct file *file, int flags) {
   long fd = INJECT(SYS_socket, AF_UNIX, SOCK_STREAM | (flags & O_CLOEXEC));
   errno = -fd;
@@ -154,7 +154,7 @@ long on_close_range(unsigned first, unsigned last, int flags) {
   return 0;
 }
 
-/* Makes the current call, which duplicates `fd`. */
+/* Runs the current call, which duplicates `fd`. */
 static long duplicate(int fd, int flags) {
   if (file_of(fd) == NULL) return -EBADF;
   long new_fd = run_call();
@@ -219,14 +219,14 @@ long on_ioctl(int fd, unsigned command, address_t argument) {
     case SIOCGIFMTU:
     case SIOCGIFNAME:
     case SIOCGIFNETMASK: return describe_interface(command, argument);
-    /* As on a virtual interface. */
+    /* Fail as a virtual interface would. */
     case SIOCETHTOOL: return -EOPNOTSUPP;
-    /* As on a file system without clones, extents or attributes. */
+    /* Fail as a file system without clones, extents or attributes would. */
     case FICLONE:
     case FICLONERANGE:
     case FS_IOC_FIEMAP:
     case FS_IOC_GETFLAGS: return -EOPNOTSUPP;
-    /* These have the type of the commands for terminals. */
+    /* These share the terminal ioctls' type, so the default case wouldn't report them. */
     case FIOASYNC: return refuse(ENOTTY, "ioctl with FIOASYNC");
     case SIOCOUTQ: return refuse(ENOTTY, "ioctl with SIOCOUTQ");
     default:

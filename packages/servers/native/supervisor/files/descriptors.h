@@ -1,7 +1,7 @@
 /*
  * Open files and their descriptors. Files on disk are real. All others, such as sockets and pipes, exist only in the
- * supervisor, which therefore knows without a stop which thread can go on. In the kernel, a placeholder takes up the
- * number of each such descriptor.
+ * supervisor, so it knows which threads can run without asking the kernel. A placeholder reserves each such
+ * descriptor's number in the kernel.
  */
 #pragma once
 
@@ -11,30 +11,30 @@
 
 enum { MAX_DESCRIPTORS = 65536 };
 
-/* Each function is optional. */
+/* The operations for one type of file. All functions are optional. */
 struct file_type {
-  /* The type that stat shows. */
+  /* The file type reported by stat. */
   mode_t mode;
-  /* These two never wait. They return a number of bytes, or an error such as -EAGAIN. `flags` are those of recv. */
+  /* These two never block. They return a byte count or an error such as -EAGAIN. `flags` is as for recv. */
   long (*read)(struct file *file, void *bytes, size_t length, int flags);
   long (*write)(struct file *file, const void *bytes, size_t length);
-  /* Returns the events that poll reports to this thread. Without it, the file is always ready. */
+  /* Returns the events that poll reports to this thread. If omitted, the file is always ready. */
   int (*events)(struct file *file, struct thread *thread);
   size_t (*unread_bytes)(struct file *file);
   void (*close)(struct file *file);
 };
 
-/* An open file description. The struct of each type starts with it. */
+/* An open file description. It is the first member of each file type's struct. */
 struct file {
   const struct file_type *type;
   int references;
-  /* As from F_GETFL. */
+  /* The flags returned by F_GETFL. */
   int flags;
   /* The inode number that the server sees, unless the file is on disk. */
   ino_t inode;
-  /* These count the occasions on which the kernel would wake a reader or a writer, for EPOLLET. */
+  /* How many times the kernel would have woken a reader or a writer. Used for EPOLLET. */
   uint64_t input_edges, output_edges;
-  /* 0 means none. */
+  /* 0 means no timeout. */
   int64_t read_timeout_nanos, write_timeout_nanos;
 };
 
@@ -56,23 +56,23 @@ void *file_of_type(int fd, const struct file_type *type);
 /* Returns -EBADF if the descriptor is not open, and otherwise the negated error. */
 long wrong_file(int fd, int error);
 
-/* Takes note of a descriptor that the kernel has opened. It takes over a reference. Of the flags, O_CLOEXEC counts. */
+/* Registers a descriptor opened by the kernel, taking ownership of one reference. Only O_CLOEXEC is used. */
 void set_descriptor(int fd, struct file *file, int flags);
 
-/* Does so for a new placeholder, and returns its number. */
+/* Opens and registers a placeholder descriptor, and returns its number. */
 int add_descriptor(struct file *file, int flags);
 
 void inherit_descriptors(struct process *child, const struct process *parent);
 void close_descriptors_at_exec(void);
 void close_all_descriptors(struct process *process);
 
-/* Returns those of the wanted events that the file has. Errors and hangups are always wanted. */
+/* Returns which of the wanted events are ready. Errors and hangups are always included. */
 int events_of(struct file *file, struct thread *thread, int wanted);
 
-/* Parks the current thread until the file has one of the events. */
+/* Parks the current thread until one of the events is ready. */
 long park_on_file(struct file *file, int events, enum interruption interruption);
 
-/* Likewise for POLLIN or POLLOUT, but returns -EAGAIN if the file does not block or its timeout has passed. */
+/* Parks until POLLIN or POLLOUT, but returns -EAGAIN if the file is non-blocking or has timed out. */
 long block_on_file(struct file *file, int event);
 
 long on_close(int fd);

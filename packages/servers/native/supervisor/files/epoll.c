@@ -13,7 +13,7 @@ struct item {
   int fd;
   struct file *file;
   struct epoll_event wanted;
-  /* Whether it has been reported since its last epoll_ctl, and the edges of its file at that time. */
+  /* Whether the item was reported since its last epoll_ctl, and its file's edge count at that time. */
   bool is_reported;
   uint64_t reported_edges;
 };
@@ -23,7 +23,7 @@ struct set {
   struct set *next;
   struct item *items;
   int count;
-  /* A wait starts here, so that a small array of events starves no item. */
+  /* Where the next wait starts scanning, so that a small event array doesn't starve any item. */
   int first;
 };
 
@@ -120,7 +120,7 @@ static int collect_events(struct set *set, struct epoll_event *events, int capac
     item->reported_edges = edges_of(item);
   }
   set->first = visited < set->count ? (set->first + visited) % set->count : 0;
-  /* The next event is an edge for a set that contains this one. */
+  /* Make the next event count as a new edge for any set that contains this one. */
   set->file.input_edges += 1;
   return count;
 }

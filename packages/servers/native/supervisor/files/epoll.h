@@ -1,4 +1,4 @@
-/* Epoll sets. They report their files in the order in which these were added. */
+/* Implements epoll. Files are reported in the order they were added. */
 #pragma once
 
 #include "files/descriptors.h"

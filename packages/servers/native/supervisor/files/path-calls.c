@@ -9,7 +9,7 @@
 #include "disk/journal.h"
 #include "files/status.h"
 
-/* The files never have to reach the real disk. */
+/* Flags that aren't passed to the kernel, since files never need to reach the real disk. */
 enum { SIMULATED_FLAGS = O_DIRECT | O_SYNC | O_ASYNC | O_NOATIME };
 
 static mode_t masked(mode_t mode) { return mode & ACCESSPERMS & ~current->process->inherited.umask; }
@@ -38,14 +38,14 @@ static long check_opening(const struct path *path, int flags) {
   return flags & (O_ACCMODE | O_TRUNC) ? check_writable(path) : 0;
 }
 
-/* `status` is NULL for a file that the call has created. */
+/* Registers a newly opened real file. `status` is NULL if the call created it. */
 static long add_disk_file(int fd, int flags, enum area area, const struct stat *status) {
   struct disk_file *file = create_file(&DISK_FILE, sizeof *file, flags);
   file->area = area;
   if (status != NULL) {
     file->status = *status;
   } else {
-    require(stat(real_descriptor_path(fd), &file->status) == 0, "look at a new file");
+    require(stat(real_descriptor_path(fd), &file->status) == 0, "stat a new file");
     renumber_inode(&file->status);
   }
   set_descriptor(fd, &file->file, flags);
@@ -58,7 +58,7 @@ long on_openat(int directory_fd, address_t name, int flags, mode_t mode) {
   bool follows = !(flags & O_NOFOLLOW) && !(flags & O_CREAT && flags & O_EXCL);
   TRY(resolve(directory_fd, name, follows ? 0 : AT_SYMLINK_NOFOLLOW, &path));
   TRY(check_opening(&path, flags));
-  /* Not every real file system has them, so programs have another way. */
+  /* Not every real file system supports O_TMPFILE, so programs have a fallback. */
   if ((flags & O_TMPFILE) == O_TMPFILE) return -EOPNOTSUPP;
   if (path.file != NULL) return add_descriptor(retain_file(path.file), flags);
   if (path.area == AREA_RANDOM) return add_descriptor(create_file(&RANDOM_DEVICE, sizeof(struct file), flags), flags);
@@ -160,13 +160,13 @@ long on_fchmodat(int directory_fd, address_t name, mode_t mode) {
 
 long on_fchmod(int fd, mode_t mode) { return on_fchmodat(fd, 0, mode); }
 
-/* The times of files are fixed. */
+/* Only validates the path, because file timestamps are fixed. */
 long on_utimensat(int directory_fd, address_t name, address_t times, int flags) {
   struct path path;
   return resolve_writable(directory_fd, name, flags, &path);
 }
 
-/* ---- Looking ---- */
+/* ---- Queries ---- */
 
 long on_faccessat2(int directory_fd, address_t name, int mode, int flags) {
   struct path path;

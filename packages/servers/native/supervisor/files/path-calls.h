@@ -1,4 +1,4 @@
-/* The calls that take a path. The supervisor makes most of them itself, which saves a stop. */
+/* System calls that take a path. The supervisor runs most of them itself, which saves a ptrace stop. */
 #pragma once
 
 #include "files/paths.h"

@@ -15,7 +15,7 @@ struct mount {
   struct mount *next;
 };
 
-/* The first match counts. An invented file that core/machine.c does not create is hidden. */
+/* The first match wins. Paths in AREA_INVENTED don't exist unless core/machine.c creates them. */
 static const struct mount MOUNTS[] = {
   {"/data", AREA_DATA},
   {"/tmp", AREA_TEMPORARY},
@@ -23,7 +23,7 @@ static const struct mount MOUNTS[] = {
   {"/dev/shm", AREA_TEMPORARY},
   {"/dev/null", AREA_DEVICE},
   {"/dev/zero", AREA_DEVICE},
-  /* A write to it counts as a full disk, which is how the tests get one. */
+  /* Tests write to this device to simulate a full disk. */
   {"/dev/full", AREA_DEVICE},
   {"/dev/random", AREA_RANDOM},
   {"/dev/urandom", AREA_RANDOM},
@@ -52,13 +52,13 @@ char real_directory[PATH_MAX];
 /* The real folders that MOUNTS would hide, but that the command needs. */
 static struct mount *exposed;
 
-/* Search trees with the paths of the options `--hide` and `--show`. */
+/* Search trees of the paths passed to `--hide` and `--show`. */
 static void *hidden_paths;
 static void *shown_paths;
 
 /* ---- Areas ---- */
 
-/* Returns the rest of a path that is the folder or inside of it, or NULL. */
+/* Returns the part of the path after `folder`, or NULL if the path is outside that folder. */
 static const char *inside(const char *folder, const char *text) {
   size_t length = strlen(folder);
   return strncmp(text, folder, length) == 0 && (text[length] == '/' || text[length] == 0) ? text + length : NULL;
@@ -83,8 +83,8 @@ static void expose(const char *text) {
 }
 
 /*
- * An argument may name several files, as a class path or a command of the shell does. A folder in it may be meant for
- * data, so it counts only before a wildcard.
+ * Exposes the files in an argument, which may list several, as in a class path or a shell command. A folder in such a
+ * list may be meant for output, so it is only exposed if a wildcard follows it.
  */
 static void expose_paths_in(const char *argument) {
   if (mount_of(argument)->area == AREA_TEMPORARY) expose(argument);
@@ -113,7 +113,7 @@ void hide_path(const char *real) { tsearch(real, &hidden_paths, compare_paths); 
 
 void show_path(const char *real) { tsearch(real, &shown_paths, compare_paths); }
 
-/* Where no option decides, the rule is that of HIDDEN_SETTINGS in the package `processes`. A test compares the two. */
+/* The default rule must match HIDDEN_SETTINGS in the `processes` package. A test compares the two. */
 bool is_hidden(const char *virtual, mode_t mode) {
   static const char *const TEMPLATES[] = {".env.example", ".env.sample", ".env.template"};
   if (tfind(virtual, &hidden_paths, compare_paths) != NULL) return true;
@@ -148,7 +148,7 @@ const char *real_machine_path(const char *virtual) {
   return real;
 }
 
-/* `second` may point into the target. */
+/* Concatenates two strings into `target`. `second` may point into `target`. */
 static long join(char target[PATH_MAX], const char *first, const char *second) {
   size_t first_length = strlen(first), second_length = strlen(second);
   if (first_length + second_length >= PATH_MAX) return -ENAMETOOLONG;
@@ -196,7 +196,7 @@ long read_link(const struct path *path, char target[PATH_MAX]) {
   return 0;
 }
 
-/* The kernel adds this mark to the last path of a removed file. The result may be the name of a link to anywhere. */
+/* The kernel appends this marker to a deleted file's path. That path is unsafe, since a symlink could have its name. */
 static bool is_marked_as_removed(const char *text) {
   const char *last_word = strrchr(text, ' ');
   return last_word != NULL && strcmp(last_word, " (deleted)") == 0;
@@ -237,7 +237,7 @@ static long go_to(struct path *path, const char *part, size_t length) {
   return look_at(path);
 }
 
-/* Follows the text from the folder that `path` is at. */
+/* Resolves `text` one component at a time, starting from the folder in `path`. */
 static long walk(struct path *path, const char *text, bool follows_last, int links_left) {
   if (text[0] == '/' || strcmp(path->virtual, "/") == 0) path->virtual[0] = 0;
   for (;;) {

@@ -7,10 +7,10 @@
 
 enum { SET_COUNT = 3 };
 
-/* The events that put a descriptor into each set of select. */
+/* The poll events that correspond to each of select's three sets. */
 static const short EVENTS_OF_SETS[SET_COUNT] = {POLLIN | POLLHUP | POLLERR, POLLOUT | POLLERR, POLLPRI};
 
-/* Fills in `revents` of the polled descriptors. Returns the number of those that have any. */
+/* Fills in each polled descriptor's `revents`, and returns how many are ready. */
 static int count_ready(struct thread *thread) {
   int count = 0;
   for (size_t i = 0; i < thread->call.polled_count; i += 1) {
@@ -25,7 +25,7 @@ static int count_ready(struct thread *thread) {
 
 static bool is_any_ready(struct thread *thread) { return count_ready(thread) > 0; }
 
-/* Returns the number of ready entries. Like the kernel, it leaves the rest of the timeout in its place. */
+/* Returns the number of ready entries. Like the kernel, it writes the remaining time back to `timeout`. */
 static long await_polled(address_t timeout, address_t mask) {
   TRY(read_deadline(timeout, RELATIVE));
   TRY(read_call_mask(mask));
@@ -79,7 +79,7 @@ long on_pselect6(int count, address_t readable, address_t writable, address_t ur
   address_t sets[SET_COUNT] = {readable, writable, urgent};
   address_t mask = 0;
   if (count < 0) return -EINVAL;
-  /* The kernel ignores the bits beyond its table, so programs pass their limit with a smaller set. */
+  /* The kernel ignores bits beyond its descriptor table, so programs may pass a count that is larger than the set. */
   count = MIN(count, MIN(roundup(current->process->descriptor_count, LONG_BIT), MAX_DESCRIPTORS));
   if (mask_pointer != 0) TRY(READ(mask_pointer, mask));
   for (int i = 0; i < SET_COUNT && !current->call.is_retry; i += 1)

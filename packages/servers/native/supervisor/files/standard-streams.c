@@ -5,10 +5,10 @@
 
 int streams_connection = -1;
 
-/* The end of the standard input to which barksim writes. Its peer is NULL once the server has closed the other one. */
+/* The write end of stdin, used by barksim. Its peer is NULL once the server closes the read end. */
 static struct stream input_source;
 
-/* The standard output or error. The size of the real file would tell the server about earlier runs. */
+/* Emulates stdout or stderr, because the real log file's size would leak information about earlier runs. */
 struct output {
   struct file file;
   int fd;

@@ -12,7 +12,7 @@
 #include "disk/journal.h"
 
 enum { BLOCK_BYTES = 4096, SECTOR_BYTES = 512, DISK_BLOCKS = 1 << 24, DISK_MAJOR = 8, FILE_SECONDS = 1700000000 };
-/* The real numbers in /proc change when the kernel drops its caches. */
+/* /proc uses a fixed inode number, because the real ones change when the kernel drops its caches. */
 enum { PROCESS_INODE = 1 };
 
 /* ---- Inode numbers ---- */
@@ -72,7 +72,7 @@ long on_newfstatat(int directory_fd, address_t name, address_t status, int flags
   struct path path;
   TRY(resolve_existing(directory_fd, name, flags, &path));
   struct stat shown = {.st_nlink = 1, .st_uid = USER_ID, .st_gid = USER_ID, .st_blksize = BLOCK_BYTES};
-  /* Each area is a device. InnoDB would never sync a log that is on the device of /dev/shm. */
+  /* Report each area as a separate device. InnoDB never syncs a log on the same device as /dev/shm. */
   shown.st_dev = makedev(DISK_MAJOR, path.area);
   shown.st_atime = shown.st_mtime = shown.st_ctime = FILE_SECONDS;
   if (path.file == NULL) {
@@ -142,7 +142,7 @@ static long list_folder(struct disk_file *folder, int fd) {
   return count;
 }
 
-/* The position in the listing is that of the real descriptor, because lseek does not stop. */
+/* The listing position is stored in the real descriptor, because lseek isn't intercepted. */
 long on_getdents64(int fd, address_t buffer, unsigned capacity) {
   struct disk_file *folder = file_of_type(fd, &DISK_FILE);
   if (folder == NULL) return wrong_file(fd, ENOTDIR);

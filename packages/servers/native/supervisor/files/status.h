@@ -1,6 +1,6 @@
 /*
- * The status of files, without the facts of the real file system. Times are fixed, directories are sorted by name, and
- * inodes are numbered in the order in which the server sees them.
+ * Reports file status without leaking details of the real file system. Timestamps are fixed, directories are sorted by
+ * name, and inodes are numbered in the order that the server sees them.
  */
 #pragma once
 
@@ -10,7 +10,7 @@ void reset_inodes(void);
 ino_t new_inode_number(void);
 ino_t inode_number_of(const struct stat *real);
 
-/* Gives a new file a new number. The real file system may or may not have used its inode before. */
+/* Assigns a fresh number to a new file, whether or not the real file system reused an inode. */
 void renumber_inode(const struct stat *real);
 
 long on_newfstatat(int directory_fd, address_t name, address_t status, int flags);

@@ -1,4 +1,4 @@
-/* Streams of bytes inside the supervisor: pipes, and the base of sockets. */
+/* Byte streams inside the supervisor, used for pipes and sockets. */
 #pragma once
 
 #include "files/descriptors.h"
@@ -9,7 +9,7 @@ enum { STREAM_BYTES = 1 << 18 };
 /* One end of a stream. */
 struct stream {
   struct file file;
-  /* NULL if the other end has closed, or is outside of the server. */
+  /* NULL if the other end has closed, or is outside the server. */
   struct stream *peer;
   /* The unread bytes are those from `start` to `end`. */
   char *input;
@@ -25,10 +25,10 @@ void end_output(struct stream *stream);
 bool has_room(const struct stream *stream);
 void join_streams(struct stream *first, struct stream *second);
 
-/* Joins two new streams, and writes their descriptors to an array of the server. */
+/* Connects two new streams and writes their descriptors to an array in the server's memory. */
 long add_stream_pair(struct stream *first, struct stream *second, address_t fds, int flags);
 
-/* For `struct file_type`. */
+/* Operations for `struct file_type`. */
 long read_stream(struct file *file, void *bytes, size_t length, int flags);
 long write_stream(struct file *file, const void *bytes, size_t length);
 size_t unread_bytes_of(struct file *file);

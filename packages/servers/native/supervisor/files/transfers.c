@@ -11,7 +11,7 @@
 #include "network/udp.h"
 #include "tasks/signals.h"
 
-/* The kernel may cut a longer write. */
+/* The kernel may shorten writes that are longer than this. */
 enum { MAX_WRITE_BYTES = 1 << 30 };
 
 /* The server's buffers for the current call. */
@@ -72,7 +72,7 @@ static long write_chunk(struct file *file, int flags) {
   return length < 0 ? length : send_chunk(file, length, flags);
 }
 
-/* `event` is POLLIN or POLLOUT. With MSG_WAITALL, it goes on until the end of the buffers. */
+/* Reads (POLLIN) or writes (POLLOUT). With MSG_WAITALL, continues until the buffers are exhausted. */
 static long transfer(struct file *file, int event, int flags) {
   size_t *progress = &current->call.progress;
   long count = 0;
@@ -86,7 +86,7 @@ static long transfer(struct file *file, int event, int flags) {
   return count == PARK || *progress == 0 ? count : (long)*progress;
 }
 
-/* Returns the length of the datagram, which may exceed that of the buffers. */
+/* Receives a datagram and returns its full length, which may exceed the buffer size. */
 static long receive_from(struct file *file, int flags) {
   long length = read_datagram(file, chunk, sizeof chunk, flags);
   if (length == -EAGAIN && !(flags & MSG_DONTWAIT)) return block_on_file(file, POLLIN);
@@ -105,7 +105,7 @@ static long send_to(struct file *file, int flags, const struct msghdr *header) {
   return write_datagram(file, chunk, total_length, header);
 }
 
-/* A write that fills the real disk succeeds with fewer bytes. So does one whose buffers are only partly mapped. */
+/* A short write means that the real disk is full, unless the buffers are only partly mapped. */
 static long write_buffers_to_disk(int fd, off_t offset) {
   long count = write_to_disk(fd, total_length, offset);
   if (count < 0 || (size_t)count >= MIN(total_length, MAX_WRITE_BYTES)) return count;
@@ -114,7 +114,7 @@ static long write_buffers_to_disk(int fd, off_t offset) {
   return check_space(-ENOSPC);
 }
 
-/* A parked call keeps its file, also if another thread closes the descriptor. */
+/* A parked call keeps its file, even if another thread closes the descriptor. */
 static struct file *file_of_call(int fd) { return current->call.file != NULL ? current->call.file : file_of(fd); }
 
 static long read_file(int fd, int flags) {
@@ -153,7 +153,7 @@ long on_readv(int fd, address_t parts, int count) {
 long on_recvfrom(int fd, address_t buffer, size_t length, int flags, address_t sender, address_t sender_length) {
   TRY(check_socket(fd, flags));
   use_buffer(buffer, length);
-  /* Unlike read, it takes a datagram even without a buffer. */
+  /* Unlike read, recvfrom consumes a datagram even with an empty buffer. */
   struct file *file = file_of_call(fd);
   long count = is_udp(file) ? without_excess(receive_from(file, flags), flags) : read_file(fd, flags);
   if (count >= 0) TRY(write_sender(fd, sender, sender_length));
@@ -197,7 +197,7 @@ long on_pwritev(int fd, address_t parts, int count, off_t offset) {
   return offset < 0 ? -EINVAL : write_buffers_to_disk(fd, offset);
 }
 
-/* A stream ignores the target. */
+/* Sends the buffers. Stream sockets ignore the destination address. */
 static long send_buffers(int fd, int flags, const struct msghdr *header) {
   struct file *file = file_of_call(fd);
   if (is_udp(file)) return send_to(file, flags, header);
@@ -219,7 +219,7 @@ long on_sendmsg(int fd, address_t message, int flags) {
   return send_buffers(fd, flags, &header);
 }
 
-/* Calls `move` for each message. Returns their number, or the error of the first. */
+/* Calls `move` for each message. Returns how many succeeded, or the error if the first one fails. */
 static long move_datagrams(long (*move)(int, address_t, int), int fd, address_t messages, unsigned count, int flags) {
   TRY(check_socket(fd, flags));
   if (!is_udp(file_of_call(fd))) return refuse(ENOSYS, "%s without UDP", name_of_call(current->call.number));
@@ -250,7 +250,7 @@ static long read_chunk_from_disk(int fd, off_t offset, size_t length) {
   return count;
 }
 
-/* Moves the offset at `offset`, or else the position of the source. */
+/* Sends one chunk and advances `*offset`, or the source's file position if `offset` is null. */
 static long send_chunk_from_disk(struct file *target, int source, address_t offset, size_t length) {
   off_t start;
   if (offset == 0) start = INJECT(SYS_lseek, source, 0, SEEK_CUR);

@@ -1,4 +1,4 @@
-/* The calls that read and write. They copy bytes between the server and a file of the supervisor, or go to the disk. */
+/* Read and write calls. They either copy bytes to or from an emulated file, or go to the real disk. */
 #pragma once
 
 #include "core/supervisor.h"

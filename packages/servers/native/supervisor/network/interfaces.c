@@ -80,7 +80,7 @@ long answer_netlink(struct stream *socket, const void *bytes, size_t length) {
   return length;
 }
 
-/* ---- The commands of netdevice(7) ---- */
+/* ---- netdevice(7) ioctls ---- */
 
 static void put_address(struct ifreq *request, in_addr_t address) {
   struct sockaddr_in name = {.sin_family = AF_INET, .sin_addr = {address}};
@@ -98,7 +98,7 @@ static struct ifreq describe(struct interface interface, unsigned command) {
     case SIOCGIFMTU: answer.ifr_mtu = MTU_BYTES; break;
     case SIOCGIFHWADDR:
       answer.ifr_hwaddr.sa_family = interface.type;
-      /* Programs make ids of this address, so each node has its own. */
+      /* Programs derive ids from the MAC address, so each node needs a unique one. */
       if (interface.type == ARPHRD_ETHER) memcpy(answer.ifr_hwaddr.sa_data + 2, &interface.address, sizeof(in_addr_t));
       break;
     default: answer.ifr_ifindex = interface.index;

@@ -1,4 +1,4 @@
-/* The network interfaces, through netlink and ioctl. The machine has `lo`, and `eth0` with the node's address. */
+/* Describes network interfaces through netlink and ioctl. There are two: `lo`, and `eth0` with the node's address. */
 #pragma once
 
 #include "files/streams.h"
@@ -6,9 +6,9 @@
 enum { NETLINK_PORT = 1 };
 enum { LOOPBACK_INDEX = 1, ETHERNET_INDEX };
 
-/* Adds the answer to a question to the input of its socket. Returns the result of the write. */
+/* Handles a netlink request by queuing the response on its socket. Returns the result of the write. */
 long answer_netlink(struct stream *socket, const void *bytes, size_t length);
 
-/* For SIOCGIFCONF, and for the commands that read one interface. */
+/* These handle SIOCGIFCONF and the ioctls that query a single interface. */
 long list_interfaces(address_t argument);
 long describe_interface(unsigned command, address_t argument);

@@ -1,4 +1,4 @@
-/* Linux's names of socket options, for refusals. The numbers are written out, because older headers lack many. */
+/* Socket option names, for reporting unsupported options. Numbers are hard-coded since older headers lack many. */
 #pragma once
 
 #include <stddef.h>

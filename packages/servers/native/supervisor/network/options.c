@@ -24,7 +24,7 @@ struct option {
   int error;
 };
 
-/* A socket keeps the value. Most of these tune a real network, and have an effect only where `has_option` asks. */
+/* The socket stores the value. It has no effect unless some code checks it with `has_option`. */
 #define KEPT(level, name, default_value) {SOL_##level, name, default_value}
 /* The call fails, as it does without root privileges or on an older kernel. Programs have a fallback. */
 #define FAILS(level, name, code) {SOL_##level, name, .error = code}
@@ -51,7 +51,7 @@ static const struct option FAILING_OPTIONS[] = {
   FAILS(UDP, UDP_GRO, ENOPROTOOPT), FAILS(UDP, UDP_SEGMENT, ENOPROTOOPT),
 };
 
-/* Fails the call and reports it, for an option that is in neither table. */
+/* Fails and reports a call whose option is in neither table. */
 static long refuse_option(int level, int number) {
   const char *call = name_of_call(current->call.number);
   for (size_t i = 0; i < COUNT_OF(OPTION_LEVELS); i += 1) {

@@ -1,12 +1,12 @@
-/* The fate of each socket option. network/sockets.c handles those that are more than a stored integer. */
+/* Defines how each socket option is handled. Options that aren't just stored integers are in network/sockets.c. */
 #pragma once
 
 #include "network/socket.h"
 
 void set_default_options(struct socket *socket);
 
-/* Returns an index of `socket->options`, or the error of an option that fails or is refused. */
+/* Returns an index into `socket->options`, or a negative errno if the option fails or is unsupported. */
 long find_kept_option(int level, int number);
 
-/* The option must be a kept one. */
+/* Whether an option is enabled. It must be one of KEPT_OPTIONS. */
 bool has_option(const struct socket *socket, int level, int number);

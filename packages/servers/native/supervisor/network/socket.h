@@ -1,4 +1,4 @@
-/* A socket and its names, for the units of this folder. */
+/* Socket and address types shared by the files in this folder. */
 #pragma once
 
 #include <arpa/inet.h>
@@ -15,11 +15,11 @@ struct name {
     struct sockaddr_in ip;
     struct sockaddr_un local;
     struct sockaddr_nl netlink;
-    /* Leaves room for a zero after the longest path. */
+    /* Leaves room for a null terminator after the longest path. */
     struct sockaddr_storage storage;
   };
   socklen_t length;
-  /* For a path: the number of its file. */
+  /* For a Unix socket path, the file's inode number. */
   ino_t inode;
 };
 
@@ -28,22 +28,22 @@ struct socket {
   struct socket *next;
   enum { FRESH, LISTENING, CONNECTING, CONNECTED, REFUSED } state;
   struct name name, peer_name;
-  /* In the family AF_UNIX, it can neither send nor receive. Programs open one to look for syslog. */
+  /* AF_UNIX datagram sockets can't send or receive. They only exist because programs open one to look for syslog. */
   bool is_datagram;
-  /* Of UDP: the unread datagrams, oldest first, and both ends of the one that was last read. */
+  /* UDP only: the unread datagrams, oldest first, and the addresses of the last one read. */
   struct datagram *datagrams;
   struct name sender, target;
   bool is_bound;
-  /* As it was given to bind. */
+  /* The address exactly as it was passed to bind. */
   struct name bound_name;
-  /* No connect has returned the result of the last attempt yet. */
+  /* Whether connect has yet to report the result of the last attempt. */
   bool owes_result;
   /* The next call returns this error. */
   int error;
-  /* Its number in the protocol, if the other end is in barksim. */
+  /* The protocol's connection number, if the other end is in barksim. */
   int connection;
   int reader_id;
-  /* The listener that holds this connection until it is accepted, and for a listener the number of those. */
+  /* The listener holding this connection until it is accepted. A listener counts these in `waiting_count`. */
   struct socket *listener;
   int waiting_count;
   unsigned options[MAX_KEPT_OPTIONS];
@@ -52,7 +52,7 @@ struct socket {
 
 extern const struct file_type SOCKET;
 
-/* In the order of their creation. */
+/* All sockets, in creation order. */
 extern struct socket *sockets;
 
 /* Returns the pending error, or 0, and clears it. */
@@ -65,13 +65,13 @@ bool is_loopback(in_addr_t address);
 bool is_own(in_addr_t address);
 bool is_path(const struct name *name);
 
-/* Whether one address belongs to both names. */
+/* Whether some address matches both names, taking wildcards into account. */
 bool overlap(const struct name *first, const struct name *second);
 
-/* Reads a name from the memory of the server. It must have the family of the socket. */
+/* Reads an address from the server's memory. Its family must match the socket's. */
 long read_name(const struct socket *socket, address_t address, unsigned length, struct name *name);
 
-/* Gives a free port to a socket of IPv4 that has none. */
+/* Assigns a free port to an IPv4 socket that doesn't have one yet. */
 void choose_port(struct socket *socket);
 void reset_chosen_ports(void);
 

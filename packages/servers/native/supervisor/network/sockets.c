@@ -22,7 +22,7 @@ void reset_ports(void) {
   reset_chosen_ports();
 }
 
-/* ---- The file ---- */
+/* ---- File operations ---- */
 
 static long refuse_unix_datagrams(void) {
   return refuse(EOPNOTSUPP, "%s for Unix datagrams", name_of_call(current->call.number));
@@ -69,7 +69,7 @@ static void shut_output(struct socket *socket) {
   end_output(&socket->stream);
 }
 
-/* Returns the oldest connection that waits to be accepted. */
+/* Dequeues the oldest connection that is waiting to be accepted. */
 static struct socket *take_waiting(struct socket *listener) {
   struct socket *socket = sockets;
   while (socket->listener != listener) socket = socket->next;
@@ -162,7 +162,7 @@ static struct socket *find_listener(struct name name) {
   return NULL;
 }
 
-/* `length` has the size of the server's buffer, and gets that of the value. */
+/* Writes a value-result argument: `*length` is the buffer size on entry, and the value's size on return. */
 static long write_sized(address_t address, address_t length, const void *value, socklen_t size) {
   if (address == 0) return 0;
   socklen_t capacity;
@@ -175,7 +175,7 @@ static long write_name(address_t address, address_t length, const struct name *n
   return write_sized(address, length, name, name->length);
 }
 
-/* Finds the file of a Unix socket, or creates it. */
+/* Finds or creates a Unix socket's file. */
 static long look_up_path(struct name *name, bool creates) {
   struct path path;
   TRY(resolve_text(AT_FDCWD, name->local.sun_path, creates ? AT_SYMLINK_NOFOLLOW : 0, &path));
@@ -189,7 +189,7 @@ static bool both_have(const struct socket *first, const struct socket *second, i
   return has_option(first, SOL_SOCKET, option) && has_option(second, SOL_SOCKET, option);
 }
 
-/* Returns 0 if the socket may have this name. Only one of the sockets that share a port may receive on it. */
+/* Returns 0 if the socket may bind to this address. Only one of the sockets that share a port may receive on it. */
 static long check_unused(const struct socket *socket, const struct name *name) {
   if (name->family == AF_INET ? port_of(name) == 0 : name->length == sizeof name->family) return 0;
   FOR_EACH(other, sockets) {
@@ -332,7 +332,7 @@ static long start_connecting(struct socket *socket, address_t address, unsigned 
   return socket->name.family == AF_INET && socket->stream.file.flags & O_NONBLOCK ? -EINPROGRESS : 0;
 }
 
-/* The family AF_UNSPEC removes the peer. getaddrinfo does that between the addresses that it sorts. */
+/* AF_UNSPEC disconnects the socket. getaddrinfo uses this while sorting addresses. */
 static long connect_datagrams(struct socket *socket, address_t address, unsigned length) {
   sa_family_t family;
   TRY(READ(address, family));
@@ -380,14 +380,14 @@ long on_shutdown(int fd, int how) {
 
 /* ---- Options ---- */
 
-/* Returns NULL if the option is no timeout. */
+/* Returns the field that stores a timeout option, or NULL for other options. */
 static int64_t *find_timeout(struct socket *socket, int level, int option) {
   if (level == SOL_SOCKET && option == SO_RCVTIMEO) return &socket->stream.file.read_timeout_nanos;
   if (level == SOL_SOCKET && option == SO_SNDTIMEO) return &socket->stream.file.write_timeout_nanos;
   return NULL;
 }
 
-/* Returns the value, or an error. */
+/* Returns an integer option's value, or a negative errno. */
 static long integer_option(struct socket *socket, int level, int option) {
   switch (level == SOL_SOCKET ? option : 0) {
     case SO_ERROR: return take_error(socket);
@@ -395,7 +395,7 @@ static long integer_option(struct socket *socket, int level, int option) {
     case SO_DOMAIN: return socket->name.family;
     case SO_PROTOCOL: return socket->name.family != AF_INET ? 0 : socket->is_datagram ? IPPROTO_UDP : IPPROTO_TCP;
     case SO_ACCEPTCONN: return socket->state == LISTENING;
-    /* The JVM asks for it. */
+    /* The JVM queries this option. */
     case INCOMING_NAPI_ID: return 0;
     case SO_RCVBUF:
     case SO_SNDBUF: return STREAM_BYTES;
@@ -429,7 +429,7 @@ long on_setsockopt(int fd, int level, int option, address_t value, unsigned leng
     struct timeval timeout;
     TRY(READ(value, timeout));
     if (nanos_of_timeval((struct timeval){0, timeout.tv_usec}) < 0) return -EDOM;
-    /* A negative time has passed at once. */
+    /* A negative timeout expires immediately. */
     *timeout_nanos = timeout.tv_sec < 0 ? 1 : nanos_of_timeval(timeout);
     return 0;
   }
@@ -440,7 +440,7 @@ long on_setsockopt(int fd, int level, int option, address_t value, unsigned leng
   return read_memory(value, &socket->options[index], MIN(length, sizeof(int)));
 }
 
-/* ---- The side of barksim ---- */
+/* ---- Requests from barksim ---- */
 
 static struct socket *find_connection(int connection) {
   FOR_EACH(socket, sockets)

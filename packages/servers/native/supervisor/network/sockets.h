@@ -1,6 +1,6 @@
 /*
  * TCP over IPv4, and Unix stream sockets. The other end of a connection is in barksim, or in the same server.
- * Output to barksim never waits. Most options have no effect. network/udp.h moves the datagrams.
+ * Output to barksim never blocks. Most options have no effect. network/udp.h handles datagrams.
  */
 #pragma once
 
@@ -8,16 +8,16 @@
 
 void reset_ports(void);
 
-/* These carry out the requests of barksim. */
+/* These handle requests from barksim. */
 void open_connection(int connection, const char *description);
 void establish_connection(int connection);
 void receive_input(int connection, const void *bytes, size_t length);
 void close_connection(int connection, bool is_reset);
 
-/* Returns the process that has last read or accepted the connection, or NULL. */
+/* Returns the process that last read or accepted the connection, or NULL. */
 struct process *find_reader(int connection);
 
-/* After this, barksim gets no more records about the open connections. */
+/* Detaches all open connections, so that barksim receives no more records about them. */
 void forget_connections(void);
 
 /* Writes the address that recvfrom returns. */

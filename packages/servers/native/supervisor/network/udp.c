@@ -6,7 +6,7 @@
 #include "network/interfaces.h"
 #include "network/options.h"
 
-/* A datagram takes up this much of its socket's buffer, besides its bytes. */
+/* OVERHEAD_BYTES is the socket buffer space that a datagram uses on top of its payload. */
 enum { OVERHEAD_BYTES = 768, ENDPOINT_BYTES = 32 };
 
 struct datagram {
@@ -31,7 +31,7 @@ static struct socket *find_receiver(struct name target, struct name sender) {
   return NULL;
 }
 
-/* Returns false if the port is closed. A full buffer drops the datagram. */
+/* Queues a datagram, or drops it if the buffer is full. Returns false if the port is closed. */
 static bool deliver(struct name target, struct name sender, const void *bytes, size_t length) {
   struct socket *socket = find_receiver(target, sender);
   if (socket == NULL) return false;
@@ -103,7 +103,7 @@ void drop_datagrams(struct socket *socket) {
 
 /* ---- Sending ---- */
 
-/* IP_PKTINFO may replace the address `source`. */
+/* Validates the control messages. IP_PKTINFO may override the `source` address. */
 static long read_control_messages(const struct msghdr *header, in_addr_t *source) {
   struct cmsghdr control;
   for (size_t offset = 0; offset + sizeof control <= header->msg_controllen; offset += CMSG_ALIGN(control.cmsg_len)) {

@@ -20,7 +20,7 @@ static struct thread *oldest_own_waiter(struct futex_wait futex) {
   return oldest;
 }
 
-/* Moves waiters of the current process to another futex. The address 0 wakes them. Returns their number. */
+/* Moves the current process's waiters to another futex, or wakes them if `target` is 0. Returns the count. */
 static int move_waiters(struct futex_wait futex, int limit, address_t target) {
   int count = 0;
   if (target == futex.address) return 0;
@@ -29,7 +29,7 @@ static int move_waiters(struct futex_wait futex, int limit, address_t target) {
   return count;
 }
 
-/* In another process, the address may be that of other memory. So all its waiters wake, which futex(2) allows. */
+/* The address may refer to different memory in other processes, so we wake all their waiters, as futex(2) allows. */
 static int wake(struct futex_wait futex, int limit) {
   int count = move_waiters(futex, limit, 0);
   if (futex.is_private) return count;
@@ -52,7 +52,7 @@ static void abandon_mutex(address_t address) {
   wake((struct futex_wait){address, FUTEX_BITSET_MATCH_ANY}, 1);
 }
 
-/* Follows the list of set_robust_list(2). The lowest bit of each link is a flag. */
+/* Walks the set_robust_list(2) list. The lowest bit of each link is a flag. */
 static void abandon_listed_mutexes(void) {
   address_t start, link;
   struct robust_list_head head;

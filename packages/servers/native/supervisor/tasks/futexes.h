@@ -1,14 +1,14 @@
-/* Futexes. One that processes share must have the same address in each of them, as it has after a fork. */
+/* Implements futexes. A shared futex must have the same address in every process, as it does after a fork. */
 #pragma once
 
 #include "tasks/threads.h"
 
-/* Wakes the threads that wait for the end of the current one. */
+/* Wakes the threads that are waiting for the current thread to exit. */
 void wake_joiners(void);
 
 /*
- * These mark the robust mutexes that a thread, or a process, holds before its end. The kernel cannot, because it knows
- * other ids. A process that calls exec, or dies of another signal than SIGKILL, keeps its mutexes locked.
+ * These mark the robust mutexes held by an exiting thread or process as abandoned. The kernel can't do this, because
+ * the mutexes contain our virtual thread ids.
  */
 void abandon_mutexes(struct thread *owner);
 void abandon_all_mutexes(const struct process *process);

@@ -53,7 +53,7 @@ static void remove_server_prefixes(void) {
     if (strncmp(*variable, SERVER_PREFIX, strlen(SERVER_PREFIX)) == 0) *variable += strlen(SERVER_PREFIX);
 }
 
-/* The pipe `gate` gets a byte once this process is traced. It exits with `errno` if it cannot install the filter. */
+/* Waits on `gate` until this process is traced, then runs the server. Exits with `errno` if the filter fails. */
 static _Noreturn void become_server(char **command, const int gate[2]) {
   close(gate[1]);
   if (read(gate[0], &(char){0}, 1) != 1) _exit(0);
@@ -64,7 +64,7 @@ static _Noreturn void become_server(char **command, const int gate[2]) {
   set_real_limit(RLIMIT_NOFILE, RLIM_INFINITY);
   set_real_limit(RLIMIT_STACK, STACK_BYTES);
   set_real_limit(RLIMIT_CORE, 0);
-  /* Clearing huge pages takes longer than a short run gains from them. */
+  /* In a short run, zeroing huge pages costs more time than they save. */
   prctl(PR_SET_THP_DISABLE, 1, 0, 0, 0);
   if (!install_filter()) _exit(errno);
   execv(command[0], command);
@@ -86,7 +86,7 @@ static void await_first_call(void) {
   if (read_memory(SHARED_ADDRESS, &(char){0}, 1) < 0) fail_as_forbidden("process_vm_readv");
 }
 
-/* Returns what the main process starts with. */
+/* Returns the main process's initial umask and resource limits. */
 static struct inherited first_inheritance(void) {
   struct inherited inherited = {.umask = 022};
   for (int i = 0; i < RLIM_NLIMITS; i += 1) inherited.limits[i] = (struct rlimit){RLIM_INFINITY, RLIM_INFINITY};
@@ -98,7 +98,7 @@ static struct inherited first_inheritance(void) {
 
 void launch_server(char **command) {
   int gate[2];
-  require(chdir(real_directory) == 0 && chdir("data") == 0, "enter the folder of the server");
+  require(chdir(real_directory) == 0 && chdir("data") == 0, "enter the server's folder");
   require(pipe(gate) == 0, "create a pipe");
   stay_on_processor();
   pid_t pid = fork();

@@ -1,8 +1,8 @@
-/* Starts the main process of the server. */
+/* Starts the server's main process. */
 #pragma once
 
-/* Leaves the process at the entry of its execve. Fails if the machine forbids ptrace or seccomp. */
+/* Leaves the process stopped on entry to execve. Fails if the machine forbids ptrace or seccomp. */
 void launch_server(char **command);
 
-/* From a launch until this, the supervisor and the server stay on one processor. Waking another one takes longer. */
+/* Unpins the supervisor. Launching pins it and the server to one CPU, because cross-CPU wakeups are slower. */
 void leave_processor(void);

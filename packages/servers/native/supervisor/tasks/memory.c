@@ -23,7 +23,7 @@ extern const char vdso_end[] __attribute__((visibility("hidden")));
 
 FILE *open_mappings(void) {
   FILE *mappings = fopen(real_process_path("maps"), "re");
-  require(mappings != NULL, "read the mappings of the server");
+  require(mappings != NULL, "read the server's mappings");
   return mappings;
 }
 
@@ -45,7 +45,7 @@ struct mapping find_mapping(address_t address) {
   return mapping;
 }
 
-/* The kernel's own stack and vDSO are unused, and have random addresses. */
+/* Omits the kernel's own stack and vDSO, which are unused and have random addresses. */
 void print_mappings(FILE *output) {
   FILE *mappings = open_mappings();
   for (struct mapping each; read_mapping(mappings, &each) && each.start < ARCH_LAST_ADDRESS;) {
@@ -55,9 +55,9 @@ void print_mappings(FILE *output) {
   fclose(mappings);
 }
 
-/* ---- Files in the memory of the supervisor ---- */
+/* ---- In-memory files owned by the supervisor ---- */
 
-/* The real path by which the server opens such a file. */
+/* The real path that the server uses to open an in-memory file. */
 struct memory_path {
   char text[64];
 };
@@ -74,7 +74,7 @@ static struct memory_path path_of_memory_file(int fd) {
   return path;
 }
 
-/* ---- The memory of core/shared-memory.h ---- */
+/* ---- Shared memory (see core/shared-memory.h) ---- */
 
 static struct memory_path shared_path;
 
@@ -115,7 +115,7 @@ static bool is_placeable(address_t address, size_t length) {
   return address >= LARGEST_PAGE_BYTES && address < ARCH_LAST_ADDRESS && length <= ARCH_LAST_ADDRESS - address;
 }
 
-/* Without a usable hint, a mapping follows the previous one. Addresses are not used again. */
+/* Without a usable hint, a mapping follows the previous one. Addresses are never reused. */
 long on_mmap(address_t hint, size_t length, int protection, int flags, int fd, off_t offset) {
   if (flags & MAP_HUGETLB) return -ENOMEM;
   if (flags & MAP_SHARED && !(flags & MAP_ANONYMOUS)) note_shared_mapping(fd);
@@ -142,12 +142,12 @@ long on_mremap(address_t address, size_t length, size_t new_length, int flags) {
   return INJECT(SYS_mremap, address, length, new_length, flags | MREMAP_FIXED, target);
 }
 
-/* ---- System V. A real segment would outlast a crash, so each is a file in memory until the next boot ---- */
+/* ---- System V shared memory. Real segments would survive a crash, so we use in-memory files instead ---- */
 
 #define SEGMENT_NAME "segment"
 
 static struct segment {
-  /* IPC_PRIVATE after its removal. */
+  /* Set to IPC_PRIVATE once the segment is removed. */
   int key;
   bool is_removed;
   size_t length;

@@ -1,4 +1,4 @@
-/* Containers forbid turning off random addresses. So the supervisor chooses the address of each mapping itself. */
+/* Chooses the address of every mapping, because containers don't allow turning off address randomization. */
 #pragma once
 
 #include "core/shared-memory.h"
@@ -17,11 +17,11 @@
 struct mapping {
   address_t start, end, offset;
   char permissions[5];
-  /* As the server sees it. */
+  /* The file's path as the server sees it. */
   char name[PATH_MAX];
 };
 
-/* These read the mappings of the current thread. */
+/* These read the current thread's mappings. */
 FILE *open_mappings(void);
 bool read_mapping(FILE *mappings, struct mapping *mapping);
 struct mapping find_mapping(address_t address);
@@ -31,7 +31,7 @@ void print_mappings(FILE *output);
 
 void create_shared_memory(void);
 
-/* Maps it into a new program of the current thread. */
+/* Maps the shared memory into the current process after an exec. */
 void map_shared_memory(void);
 
 void reset_segments(void);

@@ -14,7 +14,7 @@
   (CLONE_VM | CLONE_VFORK | CLONE_SYSVSEM | CLONE_SETTLS | CLONE_PARENT_SETTID | CLONE_CHILD_SETTID | \
    CLONE_CHILD_CLEARTID | CLONE_DETACHED)
 
-/* Older headers lack it. */
+/* Older headers lack this. */
 #ifndef PR_SET_VMA
 #define PR_SET_VMA 0x53564d41
 #endif
@@ -24,7 +24,7 @@ enum { ERESTARTNOINTR = 513 };
 
 /* ---- Starting ---- */
 
-/* Returns the real id of the child. The parent stays inside of its call. */
+/* Runs the clone and returns the child's real id. The parent stays stopped inside the call. */
 static long start_real_child(void) {
   begin_real_call(current->call.number, current->call.args);
   if (resume(PTRACE_SYSCALL, 0) == STOP_SYSCALL) {
@@ -64,7 +64,7 @@ long on_clone(unsigned long flags, address_t stack, address_t parent_tid) {
   return current->call.child_id;
 }
 
-/* libc calls it once, after the dynamic linker has loaded the libraries. */
+/* libc calls this once, after the dynamic linker has loaded the libraries. */
 long on_set_tid_address(address_t address) {
   arch_prepare_libraries();
   current->cleared_at_exit = address;
@@ -103,7 +103,7 @@ static bool is_awaited(const struct process *child, const struct thread *parent)
   return id == -1 || id == child->id || child->group_id == (id == 0 ? parent->process->group_id : -id);
 }
 
-/* Returns a child that the thread waits for, if possible one that has ended. */
+/* Returns a child that the thread is waiting for, preferring one that has exited. */
 static struct process *find_awaited_child(const struct thread *parent) {
   struct process *found = NULL;
   FOR_EACH(child, processes)
@@ -116,7 +116,7 @@ static bool is_wait_over(struct thread *parent) {
   return child == NULL || child->has_ended;
 }
 
-/* Takes an id as wait4 does, and returns its result. */
+/* Waits for a child. `id` and the return value have the same meaning as for wait4. */
 static long await_child(int id, int options, int *status) {
   current->call.child_id = id;
   for (struct process *child; (child = find_awaited_child(current)) != NULL;) {
@@ -124,7 +124,7 @@ static long await_child(int id, int options, int *status) {
     *status = child->status;
     if (options & WNOWAIT) return child->id;
     child->parent = NULL;
-    /* The kernel has removed the child already if its parent ignores SIGCHLD. */
+    /* If the parent ignores SIGCHLD, the kernel has already reaped the child. */
     if (INJECT(SYS_wait4, child->pid, 0, WNOHANG) > 0) return child->id;
   }
   return -ECHILD;
@@ -184,7 +184,7 @@ long on_setsid(void) {
   return process->id;
 }
 
-/* The end of the main process ends all others, so its children need no signal. */
+/* The main process's children don't need a signal, because they are all killed when it exits. */
 static long set_parent_death_signal(void) {
   struct process *parent = current->process->parent;
   return parent == NULL || parent == processes ? 0 : refuse(EINVAL, "prctl with PR_SET_PDEATHSIG in a grandchild");
@@ -199,11 +199,11 @@ long on_prctl(int option) {
     case PR_SET_NO_NEW_PRIVS:
     case PR_GET_NO_NEW_PRIVS: return PASS;
     case PR_SET_PDEATHSIG: return set_parent_death_signal();
-    /* The first of these would shut the supervisor out. The others change only the speed. */
+    /* Ignore these. PR_SET_DUMPABLE would lock the supervisor out, and the others only affect performance. */
     case PR_SET_DUMPABLE:
     case PR_SET_THP_DISABLE:
     case PR_SET_TIMERSLACK: return 0;
-    /* As on a kernel without capabilities, or without names for mappings. */
+    /* Fail as a kernel without capabilities or named mappings would. */
     case PR_CAPBSET_READ:
     case PR_CAP_AMBIENT:
     case PR_GET_SECUREBITS:

@@ -1,4 +1,4 @@
-/* The calls that start and end threads and processes, and those for their ids. Ids follow the order of the starts. */
+/* System calls that start, end and identify threads and processes. Ids are assigned in start order. */
 #pragma once
 
 #include "core/supervisor.h"

@@ -14,7 +14,7 @@
 enum { MAX_SEGMENTS = 64, STACK_ALIGNMENT = 16, RANDOM_BYTES = 16 };
 
 struct program {
-  /* The path that the server has asked for, and the one that the kernel has got. */
+  /* The path that the server requested, and the path passed to the kernel. */
   const char *name, *real_name;
   bool is_script;
   /* A copy of the kernel's stack: the number of arguments, pointers to strings, the auxiliary vector, the strings. */
@@ -23,7 +23,7 @@ struct program {
   Elf64_auxv_t *auxiliary;
   /* The lowest used address of the new stack. */
   address_t stack;
-  /* The distances by which the two have moved. */
+  /* How far the program and the dynamic linker were moved. */
   address_t program_shift, linker_shift;
 };
 
@@ -31,13 +31,13 @@ static void read_stack(struct program *program, address_t pointer) {
   size_t length = find_mapping(pointer).end - pointer;
   program->old_stack = pointer;
   program->words = allocate(length);
-  require(read_memory(pointer, program->words, length) == 0, "read the stack of the server");
+  require(read_memory(pointer, program->words, length) == 0, "read the server's stack");
   uint64_t *variable = program->words + program->words[0] + 2;
   while (*variable != 0) variable += 1;
   program->auxiliary = (Elf64_auxv_t *)(variable + 1);
 }
 
-/* Returns 0 for a static program. */
+/* Returns the dynamic linker's base address, or 0 for a static program. */
 static address_t find_linker(const struct program *program) {
   for (const Elf64_auxv_t *entry = program->auxiliary; entry->a_type != AT_NULL; entry += 1)
     if (entry->a_type == AT_BASE) return entry->a_un.a_val;
@@ -72,11 +72,11 @@ static void move_segments(struct program *program) {
 
 static address_t push(struct program *program, const void *bytes, size_t length) {
   program->stack -= length;
-  require(write_memory(program->stack, bytes, length) == 0, "write the stack of the server");
+  require(write_memory(program->stack, bytes, length) == 0, "write the server's stack");
   return program->stack;
 }
 
-/* The kernel passes the real path of a script to its interpreter. */
+/* Copies a string to the new stack, hiding the real script path that the kernel passes to an interpreter. */
 static address_t push_string(struct program *program, address_t old_address) {
   const char *text = (char *)program->words + (old_address - program->old_stack);
   if (program->is_script && strcmp(text, program->real_name) == 0) text = program->name;
@@ -163,7 +163,7 @@ long on_execve(address_t name, address_t arguments, address_t environment) {
   process->inherited.heap_end = HEAP_ADDRESS;
   process->inherited.next_mapping = MAPPINGS_ADDRESS;
   process->borrows_memory = false;
-  /* Those of the first program are random addresses of the supervisor, which must not get into the trace. */
+  /* The first exec's arguments are random addresses in the supervisor, which must not end up in the trace. */
   memset(current->call.args, 0, sizeof current->call.args);
   return 0;
 }

@@ -1,6 +1,6 @@
 /*
- * Prepares a new program before its first instruction. The program, its dynamic linker and its stack move to fixed
- * addresses, and it gets the vDSO of the supervisor. Nothing has run yet, so only the stack has pointers.
+ * Prepares a new program before its first instruction. Moves the program, its dynamic linker and its stack to fixed
+ * addresses, and installs the supervisor's vDSO. Nothing has run yet, so the only pointers to fix are on the stack.
  */
 #pragma once
 

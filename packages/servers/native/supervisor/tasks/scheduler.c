@@ -10,11 +10,11 @@
 
 enum {
   CALL_NANOS = 200,
-  /* Sleeps that end this soon after the time of a request need no request of their own. */
+  /* Sleeps that end this soon after the request time are completed without another request. */
   LEAD_NANOS = 200 * MICROSECOND,
-  /* A server that never rests still gets its input. */
+  /* This limit ensures that a server that never goes idle still receives input. */
   MAX_CALLS_PER_REQUEST = 100000,
-  /* One in this many answered calls ends a turn. */
+  /* On average, one in this many handled calls preempts the thread. */
   PREEMPTION_ODDS = 8,
   LOOP_SLEEP_NANOS = 5 * MILLISECOND,
   MILLION = 1000000,
@@ -40,7 +40,7 @@ static bool emulate_instruction(int signal) {
   return true;
 }
 
-/* Returns the signal that the thread gets after this stop, or 0. */
+/* Returns the signal to deliver after this stop, or 0. */
 static int signal_after(int stop) {
   if (stop >= NSIG) return 0;
   note_progress();
@@ -49,7 +49,7 @@ static int signal_after(int stop) {
   return prepare_delivery(stop);
 }
 
-/* Lets the thread run its own code, until it makes a call, ends, or waits in a loop. */
+/* Runs the thread until it makes a system call, exits or is caught busy-waiting. */
 static void run_to_call(void) {
   note_progress();
   for (int signal = 0, stop;; signal = signal_after(stop)) {
@@ -81,7 +81,7 @@ static void count_call(long result) {
   if (trace != NULL) trace_call(result);
 }
 
-/* Returns whether the turn goes on. */
+/* Handles the current call. Returns whether the thread keeps its turn. */
 static bool try_call(void) {
   long result = handle_call();
   if (current->has_ended || current->has_left) return false;
@@ -94,7 +94,7 @@ static bool try_call(void) {
   if (result != PASS) set_result(result);
   if (result != RESTART) count_call(result);
   leave_call(current);
-  /* A passed call must happen before another thread runs. */
+  /* A call passed to the kernel must complete before another thread runs. */
   return result == PASS || result == RESTART || (calls_left > 0 && choose(PREEMPTION_ODDS) != 0);
 }
 
@@ -129,7 +129,7 @@ static bool can_run(struct thread *thread) {
   return call->sync_end_nanos <= request_nanos || (call->condition != NULL && call->condition(thread));
 }
 
-/* Returns NULL if all threads wait. */
+/* Picks a random runnable thread, or returns NULL if all are blocked. */
 static struct thread *choose_thread(void) {
   struct thread *chosen = NULL;
   int count = 0;
@@ -148,7 +148,7 @@ static int64_t next_deadline_nanos(void) {
   return nanos;
 }
 
-/* Returns the time of the next tick of a server whose threads all wait. */
+/* Called once all threads are blocked. Returns the time when the server needs its next tick. */
 static int64_t come_to_rest(int64_t wake_nanos) {
   bool has_loop = false;
   FOR_LIVE_THREADS(thread) {

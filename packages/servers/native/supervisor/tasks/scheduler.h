@@ -1,16 +1,16 @@
-/* Gives turns to the threads of the server. The seed decides their order. */
+/* Runs the server's threads one at a time, in an order determined by the seed. */
 #pragma once
 
 #include "core/supervisor.h"
 
-/* A hash of the calls of this boot, with their threads, times and results. */
+/* A hash of all system calls since boot, including their threads, times and results. */
 extern uint64_t history;
 
-/* Gets a line for each of those calls. May be NULL. */
+/* If not NULL, each system call is logged to this file. */
 extern FILE *trace;
 
-/* Gives turns until all threads wait, or the main process ends. Returns the time at which the server has more to do. */
+/* Runs threads until all are blocked or the main process exits. Returns when the server next needs to wake up. */
 int64_t run_server(const struct request *request);
 
-/* Takes note of the call at which the current thread has stopped. */
+/* Records the call at which the current thread has stopped. */
 void enter_call(void);

@@ -119,7 +119,7 @@ static signals_t read_queue(const struct thread *thread, uint32_t flags) {
   }
 }
 
-/* Returns those of the wanted signals that are pending. It asks the kernel only if one of them has been sent. */
+/* Returns which of the wanted signals are pending. Only queries the kernel if one of them was sent. */
 static signals_t pending_signals(struct thread *thread, signals_t wanted) {
   struct process *process = thread->process;
   if (thread->sent_signals & wanted) thread->sent_signals = read_queue(thread, 0);
@@ -134,11 +134,11 @@ static void hide_sender(siginfo_t *info) {
   info->si_utime = info->si_stime = 0;
 }
 
-/* Unlike `action_of`, this makes no call in the thread, which would lose the signal that it has stopped for. */
+/* Reads /proc instead of using `action_of`, because injecting a call would lose the signal being delivered. */
 static bool is_fatal(int signal) {
   if (BIT(signal) & IGNORED_BY_DEFAULT) return false;
   FILE *status = fopen(real_process_path("status"), "re");
-  require(status != NULL, "read the status of the server");
+  require(status != NULL, "read the server's status");
   signals_t ignored = 0, caught = 0;
   for (char line[256]; fgets(line, sizeof line, status) != NULL;) {
     sscanf(line, "SigIgn: %lx", &ignored);
@@ -151,7 +151,7 @@ static bool is_fatal(int signal) {
 int prepare_delivery(int signal) {
   siginfo_t info;
   if (BIT(signal) & STOP_SIGNALS || ptrace(PTRACE_GETSIGINFO, current->tid, 0, &info) < 0) return 0;
-  /* This is a late report of a single step of the watchdog. */
+  /* This is a late trap from the watchdog's single-stepping. */
   if (signal == SIGTRAP && info.si_code == TRAP_TRACE) return 0;
   hide_sender(&info);
   ptrace(PTRACE_SETSIGINFO, current->tid, 0, &info);
@@ -168,7 +168,7 @@ static struct action action_of(int signal) {
 
 static long interrupt_with(struct action action) {
   struct call *call = &current->call;
-  /* This returns at once. The kernel then runs the handler with the mask of the call, and restores the old one. */
+  /* This returns immediately. The kernel then runs the handler with the call's mask and restores the old mask. */
   if (call->has_mask) INJECT(SYS_rt_sigsuspend, lend(&call->mask, sizeof call->mask), sizeof call->mask);
   if (call->progress > 0) return call->progress;
   bool can_restart = call->interruption == FOLLOWS_SA_RESTART && call->deadline_nanos == NEVER;
@@ -181,7 +181,7 @@ long interrupt_call(void) {
   if (signals != 0) signals &= accepted_signals(current);
   for (; signals != 0; signals &= signals - 1) {
     int signal = ffsl(signals);
-    /* For a traced thread, the kernel also queues the signals that it ignores. */
+    /* The kernel queues even ignored signals for a traced thread. */
     struct action action = action_of(signal);
     bool is_ignored = action.handler == SIG_IGN || (action.handler == SIG_DFL && BIT(signal) & IGNORED_BY_DEFAULT);
     if (!is_ignored) return interrupt_with(action);
@@ -201,7 +201,7 @@ long on_rt_sigsuspend(address_t mask) {
   return park(NULL, FAILS_WITH_EINTR);
 }
 
-/* Removes a pending signal of the set. Returns false if there is none. */
+/* Dequeues a pending signal in the set. Returns false if there is none. */
 static bool take_signal(signals_t set, siginfo_t *info) {
   if (pending_signals(current, set) == 0) return false;
   struct wait {
@@ -249,7 +249,7 @@ static long read_signals(struct file *file, void *bytes, size_t length, int flag
       .ssi_int = info.si_int,
       .ssi_ptr = (address_t)info.si_ptr,
     };
-  /* The next signal is an edge for epoll. */
+  /* Make the next signal count as a new edge for epoll. */
   file->input_edges += 1;
   return count == 0 ? -EAGAIN : (long)(count * sizeof *records);
 }

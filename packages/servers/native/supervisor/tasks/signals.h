@@ -1,28 +1,28 @@
 /*
- * Signals are real, and so are their masks and handlers. A stopped thread takes a signal only in its next turn.
- * Signals cannot stop a process, and none leaves the server.
+ * Signals, masks and handlers are all real. A stopped thread only receives a signal on its next turn. Stop signals
+ * aren't supported, and signals can't be sent outside the server.
  */
 #pragma once
 
 #include "tasks/threads.h"
 
-/* `sender` is the id of a process, or 0 for barksim. */
+/* `sender` is a process id, or 0 for barksim. */
 long signal_process(struct process *process, int signal, int sender);
 long signal_thread(struct thread *thread, int signal);
 
-/* Sends a signal with a value. With a `thread_id` of 0, any thread of the process may take it. */
+/* Sends a signal with a value. With a `thread_id` of 0, any thread in the process may receive it. */
 void queue_signal(struct process *process, int thread_id, const siginfo_t *info);
 
-/* Takes note of a signal that has become pending for a process. */
+/* Records that a signal is pending for a process. */
 void note_signal(struct process *process, int signal, int sender);
 
-/* Hides the real sender of the signal at which the current thread has stopped. Returns the signal to deliver, or 0. */
+/* Hides the real sender of the signal that stopped the current thread. Returns the signal to deliver, or 0. */
 int prepare_delivery(int signal);
 
-/* Returns the result of a call that is about to park, if a signal interrupts it. Otherwise returns PARK. */
+/* If a signal interrupts a call that is about to park, returns the call's result. Otherwise returns PARK. */
 long interrupt_call(void);
 
-/* Reads the mask that holds during the current call. The address may be null. */
+/* Reads the signal mask that applies during the current call. The address may be null. */
 long read_call_mask(address_t mask);
 
 long on_kill(int id, int signal);

@@ -86,15 +86,15 @@ static bool is_crash(int signal) {
 void note_end(pid_t tid, int status) {
   struct thread *thread = threads;
   while (thread != NULL && (thread->tid != tid || thread->has_ended)) thread = thread->next;
-  /* The supervisor also inherits the ended children for which no process has waited. */
+  /* The supervisor also inherits zombie children that nobody waited for. */
   if (thread == NULL) return;
   struct process *process = thread->process;
   end_thread(thread);
-  /* The kernel reports the first thread last. */
+  /* The kernel reports the main thread last. */
   if (tid == process->pid) end_process(process);
   int signal = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
   if (signal == SIGKILL && !process->is_killed)
-    fail(RECORD_FAILED, 0, "a process of the server was killed from outside");
+    fail(RECORD_FAILED, 0, "a server process was killed from outside");
   if (!process->has_ended) return;
   process->status = status & ~WCOREFLAG;
   if (is_crash(signal)) reply(RECORD_CRASHED, signal);

@@ -1,4 +1,4 @@
-/* The threads and processes of the server. All threads are stopped, except for the one whose turn it is. */
+/* The server's threads and processes. All threads are stopped, except for the one whose turn it is. */
 #pragma once
 
 #include <sys/resource.h>
@@ -8,11 +8,11 @@
 
 /* A handler returns the result of its call, or one of these. */
 enum outcome {
-  /* The thread waits. Then the handler runs again. */
+  /* The thread blocks, and the handler runs again when it wakes. */
   PARK = -5000,
-  /* The kernel carries out the call, without another stop. */
+  /* The kernel runs the call, without another stop. */
   PASS,
-  /* The thread makes the call again, after its signal handlers. */
+  /* The thread runs its signal handlers and then repeats the call. */
   RESTART,
 };
 
@@ -25,10 +25,10 @@ typedef uint64_t signals_t;
 struct thread;
 typedef bool condition_t(struct thread *thread);
 
-/* The changes of disk/journal.h that a sync covers, by their numbers. A zeroed one covers nothing. */
+/* The journal changes that a sync covers, by change number (see disk/journal.h). A zeroed scope covers nothing. */
 struct sync_scope {
   uint64_t last_entry, last_write;
-  /* The file whose writes and resizes it covers, or 0 for all files. */
+  /* The file whose writes and resizes are covered, or 0 for all files. */
   ino_t inode;
 };
 
@@ -37,12 +37,12 @@ struct call {
   long number;
   long args[6];
   bool is_retry;
-  /* The call does no work, and may be part of a loop that waits. */
+  /* Whether the call does no work, and so may be part of a busy-wait loop. */
   bool is_idle;
   /* The call does not begin before this time. */
   int64_t stall_end_nanos;
 
-  /* A parked thread wakes at the deadline, when its condition holds, or with the request at which its sync ends. */
+  /* A parked thread wakes at the deadline, when its condition holds, or on the first request after its sync ends. */
   int64_t deadline_nanos;
   condition_t *condition;
   int64_t sync_end_nanos;
@@ -51,10 +51,10 @@ struct call {
   bool has_mask;
   signals_t mask;
 
-  /* The number of bytes that earlier tries have transferred. */
+  /* The number of bytes transferred by earlier attempts. */
   size_t progress;
   struct sync_scope sync_scope;
-  /* The things that conditions look at. The call owns `polled`, and a reference to `file`. */
+  /* State used by wake conditions. The call owns `polled` and holds a reference to `file`. */
   struct file *file;
   int events;
   struct pollfd *polled;
@@ -77,12 +77,12 @@ struct process {
   int id, group_id, session_id;
   /* NULL once no process can wait for this one. */
   struct process *parent;
-  /* The supervisor has sent SIGKILL. */
+  /* Whether the supervisor has sent SIGKILL. */
   bool is_killed;
   bool has_ended;
-  /* As from waitpid. */
+  /* The waitpid status. */
   int status;
-  /* It is a child of vfork, and has not called exec yet. */
+  /* Whether this is a vfork child that hasn't called exec yet. */
   bool borrows_memory;
 
   /* The signals that may be pending in the kernel, and the id of the last sender of each. */
@@ -106,30 +106,30 @@ struct thread {
   int id;
   struct process *process;
   bool is_in_call, is_parked;
-  /* The kernel has not started the call yet, so another one can take its place. */
+  /* Set while the kernel hasn't started the call, so it can still be replaced with another. */
   bool is_at_entry;
-  /* It is a first thread that has called exit. The kernel would report its end only with that of the process. */
+  /* Set for a main thread that called exit. The kernel wouldn't report that until the whole process exits. */
   bool has_left;
   bool has_ended;
-  /* As at the entry of the call. They are saved only for a real call or a restart. */
+  /* The registers on entry to the call. They are only saved for a real call or a restart. */
   registers_t registers;
   struct call call;
   signals_t sent_signals;
   address_t cleared_at_exit;
-  /* The number of yields since its last call that has done some work. */
+  /* The number of yields since the thread's last call that did real work. */
   int yields;
 };
 
-/* In the order of their starts. The first process is the main one. */
+/* Both lists are in start order, so the main process comes first. */
 extern struct thread *threads;
 extern struct process *processes;
 
-/* The thread whose turn it is. Handlers and the functions of core/tracee.h work on it. */
+/* The thread whose turn it is. Handlers and the functions in core/tracee.h operate on it. */
 extern struct thread *current;
 
 #define FOR_LIVE_THREADS(thread) FOR_EACH(thread, threads) if (!thread->has_ended && !thread->has_left)
 
-/* Returns the first thread of the new process. `parent` is NULL for the main process. */
+/* Adds a process and returns its main thread. `parent` is NULL for the main process. */
 struct thread *add_process(pid_t pid, struct process *parent);
 struct thread *add_thread(pid_t tid, struct process *process);
 
@@ -137,20 +137,20 @@ struct thread *add_thread(pid_t tid, struct process *process);
 struct process *find_process(int id);
 struct thread *find_thread(int id);
 
-/* Returns PARK. The condition may be NULL. */
+/* Sets the current call's wake condition, which may be NULL, and returns PARK. */
 long park(condition_t *condition, enum interruption interruption);
 
-/* Releases what the call of a thread holds. */
+/* Releases the resources held by a thread's call. */
 void leave_call(struct thread *thread);
 
-/* Takes note of an end that waitpid has reported. */
+/* Records an exit reported by waitpid. */
 void note_end(pid_t tid, int status);
 
 /* Frees the threads and processes that have ended. */
 void sweep_threads(void);
 
-/* Kills all processes, and waits for their end. The lists stay as they are. */
+/* Kills all processes and waits for them to exit, but leaves the lists intact. */
 void kill_real_processes(void);
 
-/* Also empties the lists. */
+/* Kills all processes and empties the lists. */
 void kill_server(void);

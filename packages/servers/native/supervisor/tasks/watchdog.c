@@ -14,11 +14,11 @@
 
 enum { TICK_MICROS = 25000, TICKS_PER_BUSY = 10 };
 enum { FIRST_SUSPICION_MILLIS = 20, COMPARED_STACK_BYTES = 512 };
-/* Steps are slow. Their number grows with the time since the last progress, so they add little to a computation. */
+/* Single-stepping is slow, so the step budget scales with the time since the last progress to bound the overhead. */
 enum { STEPS_PER_MILLI = 10, MAX_LOOP_STEPS = 10000 };
 /*
- * On x86-64, a loop may count in memory without a register. The count then shows only in the parity flag, which
- * repeats no pattern this often.
+ * The number of identical iterations that prove a busy-wait. On x86-64, a counter in memory may only be visible through
+ * the parity flag, which never repeats a pattern this many times.
  */
 enum { EQUAL_ROUNDS = 4 };
 
@@ -28,7 +28,7 @@ struct state {
   char stack[COMPARED_STACK_BYTES];
 };
 
-/* The states of a thread in one round of a loop. The least one does not depend on where the round began. */
+/* A thread's states in one loop iteration. The smallest state is the same wherever the iteration began. */
 struct round {
   uint64_t hash;
   struct state least;
@@ -39,11 +39,11 @@ int64_t patience_millis = 20000;
 static volatile sig_atomic_t is_tick_due;
 static bool is_ticking;
 static int ticks_in_request;
-/* Processor time: the total at the last tick, or -1; since the last rest; since the last progress, or -1. */
+/* CPU time: the total at the last tick (or -1), time since last idle, and time since the last progress (or -1). */
 static int64_t last_total_millis = -1, busy_millis, stuck_millis;
 static int64_t suspicion_millis;
 
-/* Some servers wait in the same loops again and again, as MySQL does for each new thread. These are found sooner. */
+/* Known loops are detected faster, because some servers hit them repeatedly, as MySQL does for each new thread. */
 enum { MAX_KNOWN_LOOPS = 64, LOOP_BYTES = 32, FAST_TICK_MICROS = 1000, FAST_SUSPICION_MILLIS = 2 };
 static address_t known_loops[MAX_KNOWN_LOOPS];
 static int known_loop_count;
@@ -147,7 +147,7 @@ static uint64_t add_to_hash(uint64_t hash, const struct state *state) {
   return hash;
 }
 
-/* Steps until the thread has a state. Returns SIGTRAP then, and otherwise as `look_for_loop`. */
+/* Single-steps until the thread reaches `goal`. Returns SIGTRAP on success, and a stop reason otherwise. */
 static int step_to(struct state goal, int max_steps, struct round *round) {
   *round = (struct round){.least = goal};
   for (int step = 0; step < max_steps; step += 1) {
@@ -162,11 +162,11 @@ static int step_to(struct state goal, int max_steps, struct round *round) {
 }
 
 int look_for_loop(void) {
-  /* An interrupt may arrive after the thread has gone on by itself. */
+  /* The interrupt may arrive after the thread has already moved on. */
   if (stuck_millis < FIRST_SUSPICION_MILLIS && !is_in_known_loop()) return STOP_INTERRUPT;
   int max_steps = MIN(STEPS_PER_MILLI * stuck_millis, MAX_LOOP_STEPS);
   struct round first, round;
-  /* The state after an interrupt may differ from that after a step. */
+  /* Step once first, because the state after an interrupt may differ from the state after a step. */
   int stop = resume(PTRACE_SINGLESTEP, 0);
   if (stop == SIGTRAP) stop = step_to(read_state(), max_steps, &first);
   for (int count = 1; count < EQUAL_ROUNDS && stop == SIGTRAP; count += 1) {

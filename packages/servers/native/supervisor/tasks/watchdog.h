@@ -1,6 +1,6 @@
 /*
- * Looks at a busy server on a real timer. It finds loops that wait without a call, and reports a server that spins.
- * Its decisions go by processor time, so the load of the machine does not change them.
+ * Checks a busy server on a real timer, to detect busy-wait loops and report a server that spins forever. Decisions are
+ * based on CPU time, so machine load doesn't affect them.
  */
 #pragma once
 
@@ -8,24 +8,24 @@
 
 extern int64_t patience_millis;
 
-/* The timer runs from a request until it finds the supervisor idle. */
+/* The timer starts with a request, and stops when it fires while the supervisor is idle. */
 void start_watchdog(void);
 void stop_watchdog(void);
 
-/* Tells the watchdog that all threads wait in calls. */
+/* Tells the watchdog that all threads are blocked in system calls. */
 void note_rest(void);
 
-/* Tells the watchdog that a thread returns to its own code. */
+/* Tells the watchdog that a thread is returning to its own code. */
 void note_progress(void);
 
-/* Does the work of a tick, if one is due. It may cause a STOP_INTERRUPT of the current thread. */
+/* Handles a timer tick, if one is due. This may stop the current thread with STOP_INTERRUPT. */
 void watch_running_thread(void);
 
 enum { STOP_LOOP = -2 };
 
 /*
- * Steps through the current thread after a STOP_INTERRUPT. If its state goes round in a cycle, it waits for another
- * thread, and the number of rounds does not matter. It then stays at a fixed point of the cycle, and the result is
- * STOP_LOOP. Otherwise the result is the reason of its last stop.
+ * Single-steps the current thread after a STOP_INTERRUPT. If its state repeats, it is waiting for another thread and
+ * the number of iterations doesn't matter. In that case, leaves it at a deterministic point in the loop and returns
+ * STOP_LOOP. Otherwise returns the last stop reason.
  */
 int look_for_loop(void);

@@ -102,7 +102,7 @@ long on_clock_nanosleep(int clock, int flags, address_t time, address_t left) {
 
 long on_nanosleep(address_t duration, address_t left) { return on_clock_nanosleep(CLOCK_MONOTONIC, 0, duration, left); }
 
-/* A yield is a sleep, which gets longer in a loop. */
+/* A yield is implemented as a short sleep, which grows longer with repeated yields. */
 long on_sched_yield(void) {
   current->call.is_idle = true;
   if (current->call.is_retry) return 0;

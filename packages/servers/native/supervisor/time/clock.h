@@ -1,4 +1,4 @@
-/* The virtual clock, the deadlines of calls, and sleeps. Times are on the server's monotonic clock. */
+/* The virtual clock, call deadlines and sleeps. Times are on the server's monotonic clock. */
 #pragma once
 
 #include <sys/time.h>
@@ -6,19 +6,19 @@
 #include "core/shared-memory.h"
 #include "core/supervisor.h"
 
-/* The monotonic clock starts here. Programs take a small time for "not set". */
+/* The monotonic clock's initial value. It is large because programs treat small values as "not set". */
 #define UPTIME_NANOS (1000 * SECOND)
 
-/* The supervisor has it at the same address as the server. */
+/* The shared memory, mapped at the same address in the supervisor and the server. */
 static struct shared *const shared = (struct shared *)SHARED_ADDRESS;
 
-/* The time of the request. The server is ahead of it by the time that its calls have taken. */
+/* The current request's time. The server's clock is ahead by however long its calls have taken. */
 extern int64_t request_nanos;
 
 void reset_clock(void);
 void advance_clock(const struct request *request);
 
-/* A time of centuries becomes NEVER, and an invalid one -EINVAL. */
+/* These convert times. Values of several centuries become NEVER, and invalid ones become -EINVAL. */
 int64_t nanos_of(struct timespec time);
 int64_t nanos_of_timeval(struct timeval time);
 struct timespec timespec_of(int64_t nanos);
@@ -27,19 +27,19 @@ struct timeval timeval_of(int64_t nanos);
 int64_t after(int64_t nanos);
 int64_t nanos_until(int64_t time_nanos);
 
-/* Stands for a clock where a time counts from now. */
+/* A pseudo clock id for times that are relative to now. */
 enum { RELATIVE = -1 };
 
 int64_t to_monotonic(int clock, int64_t nanos);
 
-/* These set the deadline of the current call, on its first try. A null address or negative millis mean none. */
+/* These set the current call's deadline on its first attempt. A null address or negative `millis` means none. */
 void set_timeout(int64_t nanos);
 void set_timeout_millis(int millis);
 long read_deadline(address_t timespec, int clock);
 
 bool has_timed_out(void);
 
-/* Like `read_clock`. A stop is slow, so a loop of these speeds up the clock sooner. */
+/* Like `read_clock`, but speeds the clock up sooner in a loop, because each system call is a slow ptrace stop. */
 int64_t read_clock_in_call(int clock);
 
 long on_clock_gettime(int clock, address_t time);

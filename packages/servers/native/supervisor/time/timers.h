@@ -1,11 +1,11 @@
-/* Timers on the virtual clock: alarms, the timers of POSIX, and the base of timerfd. */
+/* Timers on the virtual clock, used for alarms, POSIX timers and timerfd. */
 #pragma once
 
 #include "tasks/threads.h"
 
 struct timer {
   struct timer *next;
-  /* 0 while it is not set. */
+  /* The expiry time, or 0 if the timer is disarmed. */
   int64_t time_nanos;
   int64_t interval_nanos;
   int clock;
@@ -18,11 +18,11 @@ int64_t next_timer_nanos(void);
 void cancel_timer(struct timer *timer);
 void delete_timers_of(struct process *process);
 
-/* Both take addresses of a `struct itimerspec`. */
+/* The settings are addresses of a `struct itimerspec` in the server. */
 long get_timer(const struct timer *timer, address_t setting);
 long set_timer(struct timer *timer, int flags, address_t setting, address_t old_setting);
 
-/* Returns the nanoseconds that the previous alarm of the current process had left. */
+/* Sets the current process's alarm, and returns the nanoseconds remaining on the previous one. */
 int64_t set_alarm(int64_t nanos, int64_t interval_nanos);
 
 long on_getitimer(int which, address_t setting);

@@ -1,4 +1,4 @@
-/* Replaces the vDSO of the kernel, for libc and Go alike. A server then reads the virtual clock without a stop. */
+/* Replaces the kernel's vDSO for both libc and Go, so servers can read the virtual clock without a ptrace stop. */
 #include <sys/syscall.h>
 #include <sys/time.h>
 
@@ -8,7 +8,7 @@ enum { READINGS_PER_YIELD = 512 };
 
 static int64_t read_nanos(int clock) {
   struct shared *memory = (struct shared *)SHARED_ADDRESS;
-  /* A thread that only watches the clock must not starve the others. */
+  /* A thread that only polls the clock must not starve the others. */
   if ((memory->readings + 1) % READINGS_PER_YIELD == 0) arch_call(SYS_sched_yield);
   return read_clock(memory, clock);
 }

@@ -1,4 +1,4 @@
-/* Readers of a vDSO expect one segment, which starts with the header of the file. */
+/* vDSO parsers expect a single segment that starts with the ELF header. */
 PHDRS {
   all PT_LOAD FILEHDR PHDRS FLAGS(5);
   dynamic PT_DYNAMIC FLAGS(4);

@@ -1,6 +1,7 @@
 /**
- * The rule `database/no-deadlock`. A correct program may retry the aborted transaction, and a fault may keep it from doing
- * so. A deadlock is therefore a warning, unless a request fails in a trial that has only let two requests overlap.
+ * The `database/no-deadlock` rule. A correct program may retry the aborted transaction, and a fault may prevent that
+ * retry. A deadlock is therefore only a warning, unless a request fails in a fault-free trial of two overlapping
+ * requests.
  */
 import type { DeviceHost } from '@barksim/services/internal';
 import { nameSession, type SqlBatch } from '@barksim/wire';
@@ -29,7 +30,9 @@ export class Deadlocks {
     const finding: Deadlock['finding'] = {
       rule: 'database/no-deadlock',
       expected: 'transactions do not wait for each other in a cycle',
-      seen: `${this.#host.name} aborts ${nameSession(subject)} in a deadlock${partners}: ${session.asSent(batch).sql}. Lock rows in the same order everywhere, or retry the transaction`,
+      seen:
+        `${this.#host.name} aborts ${nameSession(subject)} in a deadlock${partners}: ${session.asSent(batch).sql}. ` +
+        'Lock rows in the same order everywhere, or retry the transaction',
       about: aboutSessions([subject, ...others]),
     };
     this.#found.push({ kind, finding });

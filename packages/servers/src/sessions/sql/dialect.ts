@@ -1,4 +1,4 @@
-/** The differences between SQL servers while a run goes on. Sessions are identified by their `pid`. */
+/** The run-time differences between SQL servers. Sessions are identified by their `pid`. */
 import type { IdVariant } from '@barksim/services/internal';
 import type { Micros } from '@barksim/sim-core';
 import type { ConversationEvents, SqlBatch, SqlConversation, SqlError, SqlStatement } from '@barksim/wire';
@@ -7,9 +7,9 @@ import type { ServerLink } from '../../supervised/server-link.ts';
 import type { Transaction } from '../client-session.ts';
 import type { ErrorCause } from '../query-checks.ts';
 
-/** The monitor, as a dialect needs it. */
+/** The part of the monitor that a dialect uses. */
 export interface Asker {
-  /** Returns undefined if the server cannot reply at once: it is starting, or a client has locked a whole table. */
+  /** Runs a query. Returns undefined if there is no immediate reply, for example because a table is locked. */
   ask(sql: string): SqlBatch | undefined;
 }
 
@@ -41,41 +41,41 @@ export interface Dialect<Conversation extends SqlConversation = SqlConversation>
   'stopSignal' | 'waitsForClient' | 'headStartMicros'
 > {
   follow(events: ConversationEvents): Conversation;
-  /** Changes the logins on one connection. */
+  /** Creates a filter that rewrites the logins on one connection. */
   createLoginFilter?(): LoginFilter;
-  /** Whether the boot has ended. Default: when the server listens. */
+  /** Whether the server has finished booting. By default, it is ready as soon as it listens. */
   isReady?(monitor: Asker): boolean;
-  /** Returns the requests that open the session of the monitor. It must be read-only, and must not hold up clients. */
+  /** Returns the requests that open the monitor's session, which must be read-only and never block clients. */
   encodeLogin(database: string, conversation: Conversation): string[];
   encodeQuery(sql: string): string;
-  /** The bytes that a new connection gets from a server without a free slot. */
+  /** The bytes sent to a new client when the server is at its connection limit. */
   readonly refusal: string;
   terminateSession(session: { connection: number; pid: number | undefined }, link: ServerLink, monitor: Asker): void;
 
-  /** A query that needs no lock may still wait this long, for the syncs of other threads. Default: 0. */
+  /** How long a query that needs no locks may still have to wait for other threads' syncs. Default: 0. */
   readonly patienceMicros?: Micros;
   readonly deadlockCode: string;
-  /** The option of the server that creates what a login misses, by the code of its error. */
+  /** Maps login error codes to the option that would create the missing user or database. */
   readonly loginOptions: Readonly<Record<string, 'user' | 'database'>>;
-  /** Classifies the error of a check. */
+  /** Classifies an error from a check's query. */
   causeOf(error: SqlError): ErrorCause;
 
-  /** Gives `findWaits` a monitor of its own in this database, so that a late reply holds up no check. */
-  readonly databaseOfWaits?: string;
-  /** `waiting` are those of `all` sessions that run a statement. Returns undefined if the last result still counts. */
+  /** Gives `findWaits` its own monitor in this database, so that a late reply doesn't delay the checks. */
+  readonly waitMonitorDatabase?: string;
+  /** Returns the lock waits, or undefined to keep the last result. `waiting` lists sessions that may be blocked. */
   findWaits(monitor: Asker, waiting: readonly SessionState[], all: readonly SessionState[]): LockWait[] | undefined;
-  /** Returns a name for each advisory lock that the statement may take beyond the end of its transaction. */
+  /** Returns a name for each session-level advisory lock that the statement may take. */
   locksNamedBy(statement: SqlStatement): readonly string[];
-  /** Returns the advisory locks that are held, or undefined without a reply. `names` are those of `locksNamedBy`. */
+  /** Returns the held advisory locks, or undefined if there is no reply. `names` come from `locksNamedBy`. */
   findLocks(monitor: Asker, names: readonly string[]): AdvisoryLock[] | undefined;
 
   /** Selects a row for each table: its name, the query for its rows, and its key. */
   readonly listTables: string;
   /**
-   * Selects the columns with generated ids, and their foreign keys. A row has the table's key, the column, the table that
-   * owns the ids, and 1 if their generator is in use and not shifted.
+   * Selects the columns with generated ids, and the foreign keys that reference them. Each row contains the table's
+   * key, the column, the table that owns the ids, and 1 if the id generator is in use but hasn't been shifted.
    */
   readonly listIdColumns: string;
-  /** Gives each generator of ids its own range of `IDS_PER_RANGE` ids. */
+  /** Gives each id generator its own range of `IDS_PER_RANGE` ids. */
   shiftIds(monitor: Asker, variant: IdVariant): void;
 }

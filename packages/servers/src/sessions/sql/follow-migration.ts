@@ -1,18 +1,18 @@
-/** Follows the statements of a migration command, to explain why it has failed. */
+/** Tracks a migration's SQL statements in order to explain failures. */
 import type { SqlBatch, SqlError } from '@barksim/wire';
 import type { MigrationProtocol } from '../../images/migration-protocol.ts';
 import type { Dialect } from './dialect.ts';
 import { adviseOnLogin, describeBatch } from './sql-client-session.ts';
 
-/** `adviseOn` returns a sentence with a leading space, for an error that an option of the server can prevent. */
+/** `adviseOn` returns advice with a leading space, for errors that have a known fix. */
 export function followMigration(
   dialect: Dialect,
   adviseOn: (error: SqlError) => string | undefined,
 ): MigrationProtocol['follow'] {
-  // Some tools fail without printing the error of the server.
+  // Some tools fail without printing the server's error.
   const explainFailure = (batch: SqlBatch, output: string): string =>
     adviseOn(batch.error!) ??
-    (output.includes(batch.error!.message) ? '' : ` The last statement that has failed: ${describeBatch(batch)}.`);
+    (output.includes(batch.error!.message) ? '' : ` The last statement that failed: ${describeBatch(batch)}.`);
   return (onReply) => {
     const onBatch = (batch: SqlBatch): void => onReply(batch.error && ((output) => explainFailure(batch, output)));
     const conversation = dialect.follow({ onBatch });

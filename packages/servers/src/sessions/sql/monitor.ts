@@ -1,4 +1,4 @@
-/** A session of barksim itself, for checks and for the debugger. It sees what has been committed. */
+/** barksim's own SQL session, used for checks and the debugger. It only sees committed data. */
 import type { SqlBatch, SqlConversation } from '@barksim/wire';
 import type { ServerLink } from '../../supervised/server-link.ts';
 import type { Asker, Dialect } from './dialect.ts';
@@ -6,7 +6,7 @@ import type { Asker, Dialect } from './dialect.ts';
 interface MonitorSession {
   readonly connection: number;
   readonly conversation: SqlConversation;
-  /** The requests of the login that are still to be sent. Undefined until the server waits for the first one. */
+  /** The login requests that remain to be sent. Undefined until the server is ready for the first one. */
   login?: string[];
 }
 
@@ -17,10 +17,10 @@ export class Monitor implements Asker {
   readonly #onSecret: (value: string) => void;
   /** Undefined until the first query, and after the server has ended the session. */
   #session: MonitorSession | undefined = undefined;
-  /** The last query that has got no reply at once. */
+  /** The last query that didn't get an immediate reply. */
   #late: SqlBatch | undefined = undefined;
 
-  /** `onSecret` gets the values of secret columns. */
+  /** `onSecret` is called with each value from a secret column. */
   constructor(dialect: Dialect, link: ServerLink, database: string, onSecret: (value: string) => void = () => {}) {
     this.#dialect = dialect;
     this.#link = link;
@@ -28,14 +28,14 @@ export class Monitor implements Asker {
     this.#onSecret = onSecret;
   }
 
-  /** An asker for queries that cannot be repeated later. It may move the clock of the server ahead of that of its node. */
+  /** A variant that waits for replies, for queries that can't be retried. It may advance the server's clock. */
   get patient(): Asker {
     const { patienceMicros } = this.#dialect;
     if (patienceMicros === undefined) return this;
     return { ask: (sql) => this.ask(sql, (isDone) => this.#link.runUntil(isDone, patienceMicros)) };
   }
 
-  /** Returns true once after a query has succeeded too late for its caller, who should then ask again. */
+  /** Returns true, once, if a query succeeded after `ask` gave up on it. The caller should then retry. */
   takeLateReply(): boolean {
     const late = this.#late;
     if (late === undefined || this.#session?.conversation.isClientsTurn !== true) return false;
@@ -43,7 +43,7 @@ export class Monitor implements Asker {
     return late.error === undefined;
   }
 
-  /** `waitUntil` lets the clock of the server run. Without it, a reply must come at once. */
+  /** Runs a query. `waitUntil` advances the server's clock. If it is omitted, the reply must be immediate. */
   ask(sql: string, waitUntil?: (isDone: () => boolean) => unknown): SqlBatch | undefined {
     const session = this.#session ?? this.#open();
     const isIdle = (): boolean => session.conversation.isClientsTurn;

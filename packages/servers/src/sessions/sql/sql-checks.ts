@@ -1,4 +1,4 @@
-/** The checks of a scenario that are written in SQL. */
+/** A scenario's SQL checks. */
 import {
   aboutQuery,
   describeRows,
@@ -10,7 +10,7 @@ import {
 import type { CheckAnswer, CheckQuery } from '../query-checks.ts';
 import type { Dialect } from './dialect.ts';
 
-/** Describes the queries of the option `always` or `eventually`. */
+/** Converts the `always` or `eventually` option to check queries. */
 export function checkQueriesOf(queries: Readonly<Record<string, string>> = {}): Record<string, CheckQuery<string>> {
   return Object.fromEntries(
     Object.entries(queries).map(([name, query]) => {
@@ -20,13 +20,13 @@ export function checkQueriesOf(queries: Readonly<Record<string, string>> = {}): 
   );
 }
 
-/** `batch` is the reply of the monitor. */
+/** Interprets the reply to a check's query. */
 export function answerOf(batch: SqlBatch | undefined, dialect: Pick<Dialect, 'causeOf'>): CheckAnswer {
   if (batch === undefined) return { type: 'no-reply' };
   const { error, results } = batch;
   if (error !== undefined) return { type: dialect.causeOf(error), problem: `fails with ${describeSqlError(error)}` };
   if (results.length !== 1 || !/^(?:SELECT|SHOW)/.test(results[0]!.tag))
-    return { type: 'invalid', problem: 'is not one SELECT' };
+    return { type: 'invalid', problem: 'is not a single SELECT' };
   const found = firstRowsOf(results[0]!);
   return found.count === 0 ? { type: 'no-rows' } : { type: 'rows', rows: describeRows(found) };
 }

@@ -1,4 +1,4 @@
-/** The session of a client of an SQL server, which lasts as long as its connection. */
+/** A SQL client's session, which lasts as long as its connection. */
 import type { DeviceHost } from '@barksim/services/internal';
 import {
   accessOf,
@@ -20,16 +20,16 @@ import type { Dialect, LoginFilter } from './dialect.ts';
 
 export interface SqlSessionEvents extends SessionEvents {
   onStatement(statement: SqlStatement, database: string | undefined): void;
-  /** The session still has the transaction of the batch. */
+  /** Called when a batch ends, before the session clears its transaction. */
   onBatch(session: SqlClientSession, batch: SqlBatch): void;
-  /** The login has named a user or a database that the server lacks. */
+  /** Called when a client tries to log in with a user or database that doesn't exist. */
   onWrongLogin(advice: string): void;
 }
 
 export class SqlClientSession extends ClientSession<SqlBatch> implements Session {
   /**
-   * The sessions that its transaction has last waited for, or else held up. MySQL may abort the statement that closes a
-   * cycle before it waits, and replies only after the rollback.
+   * The sessions that this transaction last waited for or, failing that, blocked. We have to remember them because
+   * MySQL may abort a deadlocking statement before it ever waits, and only replies after the rollback.
    */
   rivals: readonly SqlSession[] = [];
   readonly #dialect: Dialect;
@@ -53,7 +53,7 @@ export class SqlClientSession extends ClientSession<SqlBatch> implements Session
         events.onBatch(this, batch);
         this.endBatch(batch, endOf(batch, this.#conversation.status === 'idle'));
       },
-      // The packet with a row is traced before the client reads it.
+      // Note secrets here, because the packet is traced before the client reads it.
       onSecret: (value) => host.probe.noteSecret(value),
     });
   }
@@ -98,12 +98,15 @@ export class SqlClientSession extends ClientSession<SqlBatch> implements Session
   }
 }
 
-/** Returns what to do about the error that has ended a connection, if its login names an unknown user or database. */
+/** Returns advice if the error means that the login used an unknown user or database. */
 export function adviseOnLogin({ code }: SqlError, conversation: SqlConversation, dialect: Dialect): string | undefined {
   const option = dialect.loginOptions[code];
   if (option === undefined) return undefined;
   const name = conversation[option];
-  return `The ${option} "${name}" is refused. If it does not exist, name it in the option \`${option}\` of the server, or change the client's URL`;
+  return (
+    `The ${option} "${name}" was rejected. ` +
+    `If it does not exist, set it in the server's \`${option}\` option, or change the client's URL`
+  );
 }
 
 function endOf(batch: SqlBatch, isOver: boolean): BatchEnd {
@@ -136,21 +139,22 @@ function describeOutcome(batch: SqlBatch): ReturnType<BatchEnd['describe']> {
 function resultOf({ statements, results, error }: SqlBatch): string {
   if (error !== undefined) return describeSqlError(error);
   const last = results.at(-1);
-  const isFailedCommit = last?.tag === 'ROLLBACK' && statements.at(-1)!.kind.verb === 'COMMIT';
-  return isFailedCommit ? 'rolled back, because of its error' : last === undefined ? '' : describeResult(last);
+  if (last === undefined) return '';
+  const isFailedCommit = last.tag === 'ROLLBACK' && statements.at(-1)!.kind.verb === 'COMMIT';
+  return isFailedCommit ? 'rolled back, because of its error' : describeResult(last);
 }
 
 function sqlOf({ statements }: SqlBatch): string {
   return statements.map(describeStatement).join('; ');
 }
 
-/** Returns such as `update account set balance = 101 where id = 1 -> 1 row`. */
+/** Formats a batch, for example as `update account set balance = 101 where id = 1 -> 1 row`. */
 export function describeBatch(batch: SqlBatch): string {
   const result = resultOf(batch);
   return result === '' ? sqlOf(batch) : `${sqlOf(batch)} -> ${result}`;
 }
 
-/** Stories leave out what drivers send by themselves. */
+/** Whether this is housekeeping that drivers send automatically, which stories omit. */
 function isSessionSetup({ statements, results, error }: SqlBatch): boolean {
   if (error !== undefined) return false;
   if (statements.every(({ text }) => readsCatalog(text))) return true;

@@ -1,4 +1,4 @@
-/** Watches one life of an SQL server: its sessions, who waits for whom, and the checks of the scenario. */
+/** Tracks a SQL server's sessions and lock waits during one boot, and runs the scenario's checks. */
 import { MILLISECOND, type Micros } from '@barksim/sim-core';
 import type { DeviceHost, IdVariant, Row, Tables } from '@barksim/services/internal';
 import { describeSqlError, maskRow, type SqlBatch } from '@barksim/wire';
@@ -19,7 +19,7 @@ export interface SqlServer extends CheckedServer<string> {
 }
 
 export class SqlProtocol implements Protocol {
-  /** As on a disk in the cloud, when it is busy. Races between single statements need this window. */
+  /** Typical of a busy cloud disk. Races between single statements need a window this wide. */
   readonly maxSyncMicros = 10 * MILLISECOND;
   readonly refusal: string;
   readonly stopSignal: Protocol['stopSignal'];
@@ -31,13 +31,13 @@ export class SqlProtocol implements Protocol {
   readonly #link: ServerLink;
   readonly #host: DeviceHost;
   readonly #monitor: Monitor;
-  readonly #monitorOfWaits: Monitor;
-  /** By database. */
+  readonly #waitMonitor: Monitor;
+  /** One monitor per database. */
   readonly #monitors = new Map<string, Monitor>();
   readonly #deadlocks: Deadlocks;
-  /** Advisory locks are looked for only after a statement has named one, because the monitor costs a connection. */
+  /** Advisory locks seen in statements. We only query locks after seeing one, since that takes a connection. */
   readonly #namedLocks = new Set<string>();
-  /** Each is told once, because a pool repeats its login. */
+  /** Login failures that were already reported. Pools retry, so each failure is only reported once. */
   readonly #wrongLogins = new Set<string>();
   #hasNewStatement = false;
 
@@ -52,7 +52,7 @@ export class SqlProtocol implements Protocol {
     this.#link = link;
     this.#host = host;
     this.#monitor = this.#monitorOf(database);
-    this.#monitorOfWaits = this.#monitorOf(dialect.databaseOfWaits ?? database);
+    this.#waitMonitor = this.#monitorOf(dialect.waitMonitorDatabase ?? database);
     this.#deadlocks = new Deadlocks(host);
     const checks = new QueryChecks(server, (sql) => answerOf(this.#monitor.ask(sql), dialect), host);
     this.watch = new DatabaseWatch(checks, host, previous);
@@ -78,7 +78,7 @@ export class SqlProtocol implements Protocol {
         if (batch.error?.code === this.#dialect.deadlockCode) this.#deadlocks.noteAbort(session, batch);
       },
       onWrongLogin: (advice) => {
-        const text = `refuses a login of ${client}. ${advice}`;
+        const text = `refuses a login from ${client}. ${advice}`;
         if (!this.#wrongLogins.has(text)) this.#host.probe.note(text);
         this.#wrongLogins.add(text);
       },
@@ -95,13 +95,13 @@ export class SqlProtocol implements Protocol {
 
   afterInput(isTick: boolean): Micros | undefined {
     const { watch } = this;
-    watch.tellBatches();
+    watch.reportBatches();
     const areChecksLate = this.#monitor.takeLateReply();
-    if (this.#monitorOfWaits.takeLateReply() || this.#hasNewStatement || watch.hasNewEnd) this.#findBlockers();
+    if (this.#waitMonitor.takeLateReply() || this.#hasNewStatement || watch.hasNewEnd) this.#findBlockers();
     // A procedure or a list of statements can commit several times. Each sync ends in a tick.
     const hasChecked = watch.runDueChecks(areChecksLate || (isTick && [...watch.sessions].some(mayWait)));
     if (hasChecked && this.#namedLocks.size > 0) this.#findLocks();
-    watch.tellBatches();
+    watch.reportBatches();
     return watch.wakeMicros;
   }
 
@@ -112,7 +112,7 @@ export class SqlProtocol implements Protocol {
       : formatBatch(batch);
   }
 
-  /** The tables of other databases than that of the options have its name in front. */
+  /** Reads all tables. Those outside the configured database are prefixed with their database's name. */
   readTables(variant: IdVariant): Tables | string {
     const tables: Record<string, readonly Row[]> = {};
     for (const database of this.#listDatabases()) {
@@ -149,16 +149,14 @@ export class SqlProtocol implements Protocol {
     this.#hasNewStatement = false;
     const sessions = [...this.watch.sessions];
     const waiting = sessions.filter(mayWait);
-    const waits =
-      waiting.length === 0 || sessions.length < 2
-        ? []
-        : this.#dialect.findWaits(this.#monitorOfWaits, waiting, sessions);
+    const mayBeBlocked = waiting.length > 0 && sessions.length > 1;
+    const waits = mayBeBlocked ? this.#dialect.findWaits(this.#waitMonitor, waiting, sessions) : [];
     if (waits === undefined) return;
     for (const session of waiting) {
       const blockers = waits.flatMap(({ waiter, holder }) => (waiter === session.pid ? this.#sessionsOf(holder) : []));
       const added = blockers.filter((blocker) => !session.blockers.includes(blocker));
       session.blockers = blockers;
-      if (added.length > 0) session.tellWait(added);
+      if (added.length > 0) session.reportWait(added);
     }
     for (const session of sessions) {
       const waiters = waiting.filter(({ blockers }) => blockers.includes(session));
@@ -183,7 +181,7 @@ export class SqlProtocol implements Protocol {
   }
 }
 
-/** Whether a session runs more than a commit. A commit waits for its sync, and seldom for a lock. */
+/** Whether a session may be waiting for a lock. A lone COMMIT doesn't count, since it usually waits for a sync. */
 function mayWait({ running }: SqlClientSession): boolean {
   if (running === undefined) return false;
   return running.statements.length > 1 || !/^\s*commit\W*$/i.test(running.statements[0]!.text);

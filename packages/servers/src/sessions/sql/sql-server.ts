@@ -1,4 +1,4 @@
-/** An SQL server as a group of a scenario. */
+/** Wraps a SQL server for use in a scenario's `nodes`. */
 import type { NodeProcess } from '@barksim/services/internal';
 import { looksLikeSql } from '@barksim/wire';
 import type { SqlOptions } from '../../images/database-options.ts';

@@ -1,4 +1,4 @@
-/** Reads all tables of a database for a snapshot. */
+/** Reads all tables in a database for a snapshot. */
 import type { IdVariant, Tables } from '@barksim/services/internal';
 import { describeSqlError, type SqlBatch } from '@barksim/wire';
 import type { Asker, Dialect } from './dialect.ts';
@@ -6,8 +6,9 @@ import type { Asker, Dialect } from './dialect.ts';
 export const IDS_PER_RANGE = 100_000;
 
 /**
- * Returns the reason if the tables cannot be read now. A short id is read as `users#7`, and so is each foreign key to it, so
- * that it names one row. Variant 1 has a second `#` if the sequence is not shifted, so that its ids count as generated too.
+ * Returns the tables, or a string explaining why they can't be read right now. Small ids and their foreign keys are
+ * qualified with the table name (`users#7`) to make them unique. If a sequence wasn't shifted, variant 1 adds a second
+ * `#`, so that its ids are still recognized as generated.
  */
 export function readTables(dialect: Dialect, monitor: Asker, variant: IdVariant): Tables | string {
   const listed = resultsOf(monitor.ask(dialect.listTables));

@@ -1,5 +1,5 @@
-// Signs up members through GraphQL or tRPC. It looks for the member in Redis, and then writes to SQLite, SMTP and Redis.
-// Each process handles one sign-up at a time, so only two instances can sign up a member twice.
+// Signs up members through GraphQL or tRPC. It looks the member up in Redis, then writes to SQLite, SMTP and Redis.
+// Each process handles one sign-up at a time, so it takes two instances to sign up a member twice.
 import http from 'node:http';
 import { createRequire } from 'node:module';
 import net from 'node:net';
@@ -10,7 +10,7 @@ const Database = createRequire(import.meta.url)(process.env.SQLITE);
 const db = new Database('club.db').exec('create table if not exists members (id integer primary key, name, password)');
 let queue = Promise.resolve();
 
-/** Sends each text, and waits for one line after it. Returns the last line. */
+/** Sends each string and waits for a one-line reply. Returns the last reply. */
 async function talk(host, port, texts) {
   const socket = net.connect(port, host);
   const lines = createInterface({ input: socket })[Symbol.asyncIterator]();

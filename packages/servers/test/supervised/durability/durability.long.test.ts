@@ -1,4 +1,4 @@
-/** Which real servers keep their acknowledged writes in a power loss. */
+/** Tests which real servers keep their acknowledged writes in a power loss. */
 import { describe, expect, it, type TestContext } from 'vitest';
 import { callFromEventLoop, MILLISECOND, SeededStreams, type Fault, type Plan, type Scenario } from '@barksim/sim-core';
 import { sized, skipEvenInCi } from '../../../../../testing/test-kit.ts';
@@ -9,7 +9,7 @@ import { etcd, jetStream, lazyRedis, mongo, mysql, postgres, redis, syncedJetStr
 /** Returns the plan to run, or undefined to skip the seed. */
 type Choose = (plan: Plan, streams: SeededStreams) => Plan | undefined;
 
-/** Returns the first violation or warning of 100 seeds. Stops once the fault `kind` has affected `runs` runs. */
+/** Returns the first violation or warning in 100 seeds. Stops once the fault `kind` has affected `runs` runs. */
 async function search(scenario: Scenario, runs: number, choose: Choose, kind = 'crash'): Promise<string | undefined> {
   await callFromEventLoop(() => scenario.learning!.learn());
   let affectedRuns = 0;
@@ -28,7 +28,7 @@ async function search(scenario: Scenario, runs: number, choose: Choose, kind = '
 
 const ifCrashing: Choose = (plan) => (plan.faults.some(({ kind }) => kind === 'crash') ? plan : undefined);
 
-/** Slow syncs leave writes for a power loss to tear. The later outages hit the recovery, or come soon after it. */
+/** Slow syncs leave pending writes for a power loss to tear. Later outages occur during or soon after recovery. */
 const onBadDisk: Choose = (plan, streams) => {
   const random = streams.stream('outages');
   // A fault before the end of `setup` would not start.
@@ -60,7 +60,7 @@ describe.each([
   ['Redis', redis, needRedis],
   ['JetStream with sync_interval: always', syncedJetStream, needSyncInterval],
 ])('%s', (_name, scenario, need) => {
-  it('loses no acknowledged write with the default faults', LONG, async (context) => {
+  it('loses no acknowledged writes with the default faults', LONG, async (context) => {
     need(context);
     expect(await search(scenario, sized(2, 100), ifCrashing)).toBeUndefined();
   });

@@ -1,4 +1,4 @@
-/** One real server, which must keep each write that it has acknowledged. No scenario names a fault. */
+/** Scenarios in which a single real server must keep every acknowledged write. They all use the default faults. */
 import assert from 'node:assert/strict';
 import { defineScenario } from '@barksim/authoring';
 import { etcdServer, mongoServer, mysqlServer, natsServer, postgresServer, redisServer } from '@barksim/servers';

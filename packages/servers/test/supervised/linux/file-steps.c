@@ -1,4 +1,4 @@
-/* file-steps PORT: carries out the lines of its clients, such as "write log 0 abc", and replies to each with a line. */
+/* file-steps PORT: runs commands from clients, such as "write log 0 abc", and replies to each with one line. */
 #define _GNU_SOURCE
 #include <fcntl.h>
 #include <netinet/in.h>
@@ -28,7 +28,7 @@ static void *store(void) {
   return memcpy(page, second, strlen(second));
 }
 
-/* Returns while a child is in the sync. */
+/* Returns while a child process is still syncing. */
 static long start_sync(void) {
   if (fork() == 0) _exit(fsync(open_with(0)));
   return usleep(10000);

@@ -1,4 +1,4 @@
-/* line-server PORT...: greets each client with the name of its host, carries out one command, and closes the connection. */
+/* line-server PORT...: greets each client with its host name, runs one command, and closes the connection. */
 #define _GNU_SOURCE
 #include <arpa/inet.h>
 #include <errno.h>
@@ -30,7 +30,7 @@ static void copy_once(int from, int to) {
   dprintf(to, "%.*s", (int)read(from, line, sizeof line), line);
 }
 
-/* Passes on the greeting of another server. */
+/* Forwards another server's greeting. */
 static void visit(int client, const char *host, const char *port) {
   struct addrinfo *found;
   int fd = socket(AF_INET, SOCK_STREAM, 0);
@@ -40,7 +40,7 @@ static void visit(int client, const char *host, const char *port) {
   close(fd);
 }
 
-/* Passes on the reply to a datagram. */
+/* Forwards the reply to a datagram. */
 static void ping(int client, const char *host, const char *port) {
   struct addrinfo *found;
   int fd = socket(AF_INET, SOCK_DGRAM, 0);

@@ -26,7 +26,7 @@ type Faults = NonNullable<ScenarioOptions<any, any>['faults']>;
 
 const { command, compile } = testProgram('line-server');
 
-/** `ask` sends its line after the greeting, and prints all that it gets. */
+/** `ask` sends its line after the greeting, and prints everything it receives. */
 const PRELUDE = `
   import net from 'node:net';
   import { setTimeout as sleep } from 'node:timers/promises';
@@ -52,7 +52,7 @@ async function printedBy(...args: Parameters<typeof scenarioOf>): Promise<readon
   return printed;
 }
 
-it('names a program that is not installed', () => {
+it('reports a program that is not installed', () => {
   expect(() => scenarioOf('', { command: 'no-such-server' }).prepare!()).toThrow("needs the program 'no-such-server'");
 });
 
@@ -67,20 +67,20 @@ it.each<Faults>([
 describe('a Linux program', SLOW, () => {
   beforeEach(compile);
 
-  it('is closed when many other scenarios have run since, and starts again if needed', async () => {
+  it('is shut down after many other scenarios have run, and restarts if needed', async () => {
     const close = vi.spyOn(SupervisedServer.prototype, 'close');
     onTestFinished(() => close.mockRestore());
     for (const NUMBER of '012345670') await printedBy('', { env: { NUMBER } });
     expect(close.mock.calls.length).toBeGreaterThanOrEqual(4);
   });
 
-  it('greets its clients at all its ports, once it has booted', async () => {
+  it('greets clients on all its ports once it has booted', async () => {
     const code = `printSeconds();
       for (const port of [7000, 7001, 7002]) await ask('hello', 'server2', port);`;
     expect(await printedBy(code)).toEqual(['1', 'server2:', 'server2:', 'ECONNREFUSED']);
   });
 
-  it('gets the files and the variables of its node', async () => {
+  it("receives its node's files and variables", async () => {
     const code = "await ask('read /data/conf/peers'); await ask('env INDEX', 'server2')";
     const printed = await printedBy(code, {
       files: ({ peers }) => ({ 'conf/peers': peers.join() }),
@@ -89,7 +89,7 @@ describe('a Linux program', SLOW, () => {
     expect(printed).toEqual(['server1:server1,server2', 'server2:1']);
   });
 
-  it('connects to other nodes by their names', async () => {
+  it('connects to other nodes by name', async () => {
     const code = "for (const to of ['server2 7001', 'server2 7002', 'example.com 80']) await ask('visit ' + to)";
     expect(await printedBy(code)).toEqual(['server1:server2:', 'server1:Connection refused', 'server1:unknown']);
   });
@@ -108,19 +108,19 @@ describe('a Linux program', SLOW, () => {
     expect([report.fingerprint, report.hasLeftRecordings]).toEqual([fingerprint, undefined]);
   });
 
-  it('is a usage error with a remedy if it refuses to start, or crashes instead', async () => {
+  it('causes a usage error with a suggested fix if it exits or crashes on startup', async () => {
     const errorWith = (args: string[]) => printedBy('', { args }).catch(String);
     expect(await errorWith([])).toMatch(/^ScenarioError: .*line-server does not start.*giving up/s);
     expect(await errorWith(['7000', '7000'])).toMatch(/^ScenarioError: .*does not start: .* code 134.* another build/);
   });
 
-  it('gets the variables of the dynamic linker, which do not reach the supervisor', async () => {
+  it('receives dynamic linker variables, which do not affect the supervisor', async () => {
     // With this variable, a program only lists its libraries.
     const error = await printedBy('', { env: { LD_TRACE_LOADED_OBJECTS: '1' } }).catch(String);
     expect(error).toMatch(/line-server does not start: it exits with code 0.*libc\.so/s);
   });
 
-  it('is a usage error if it refuses to start outside of a run, even after it has begun to listen', () => {
+  it('causes a usage error if it fails to start outside a run, even after it starts listening', () => {
     const installation = { name: 'It', major: 0, binary: '/bin/sh', identity: '' };
     const args = ['-c', '"$0" 7000 & sleep 2; exit 1', command];
     const server = new StandaloneServer({ installation, args, port: 7000 }, new Map());
@@ -128,7 +128,7 @@ describe('a Linux program', SLOW, () => {
     expect(() => server.waitUntil(() => false, 'is silent')).toThrow(ScenarioError);
   });
 
-  it('gets a warning if it goes on after a call that the supervisor refuses', async () => {
+  it('gets a warning if it continues after a call that the supervisor refuses', async () => {
     const { report } = await run(scenarioOf("await ask('unsupported')"));
     const title = 'process/no-refused-call: server makes a system call that barksim refuses: chroot';
     expect(report).toMatchObject({ violations: [], remarks: [{ kind: 'warning', title }] });
@@ -139,7 +139,7 @@ describe('a Linux program', SLOW, () => {
     expect(report).toMatchObject({ violations: [{ property: 'process/no-crash' }], remarks: [{ kind: 'warning' }] });
   });
 
-  it('sends and receives datagrams, which a partition drops, also from its server recording', async () => {
+  it('sends and receives datagrams, which a partition drops, and replays them from its recording', async () => {
     const code = `await ask('echo 7000', 'server2'); await ask('ping server2 7000');
       await sleep(3000); await ask('ping server2 7000')`;
     const scenario = scenarioOf(code, {}, [{ kind: 'partition', groups: [[0], [1]], at: 3 * SECOND }]);
@@ -153,7 +153,7 @@ describe('a Linux program', SLOW, () => {
     expect(await printedBy('printSeconds()', { stagger: '3s' })).toEqual(['4']);
   });
 
-  it('is a usage error if it listens only on 127.0.0.1', async () => {
+  it('causes a usage error if it listens only on 127.0.0.1', async () => {
     await expect(printedBy('', { env: { ADDRESS: '127.0.0.1' } })).rejects.toThrow(/127.0.0.1:7000.* 0.0.0.0/);
   });
 
@@ -167,13 +167,13 @@ describe('a Linux program', SLOW, () => {
     it.each([
       ['before it listens', `${JOIN}; "$0" 7000`],
       ['after it has begun to listen', `"$0" 7000 & sleep 1.5; ${JOIN}; wait`],
-    ])('starts again %s', async (_when, script) => {
+    ])('restarts if it exits %s', async (_when, script) => {
       expect(await printedBy("await sleep(3000); await ask('hello', 'server2')", joining(script))).toEqual([
         'server2:',
       ]);
     });
 
-    it('refuses connections until it starts again', async () => {
+    it('refuses connections until it restarts', async () => {
       const script = '"$0" 7000 & sleep 4; mkdir once && true < /dev/tcp/server1/7002; wait';
       const code = `await sleep(${DEFAULT_START_MILLIS + 4500} - Date.now()); await ask('hello', 'server2')`;
       expect(await printedBy(code, joining(script))).toEqual(['ECONNREFUSED']);
@@ -186,13 +186,13 @@ describe('a Linux program', SLOW, () => {
       await expect(printedBy('', endingOnce('kill -SEGV $$'))).rejects.toThrow('exits with code 139');
     });
 
-    it('has crashed if it has served a client', async () => {
+    it('counts as crashed if it has already served a client', async () => {
       const { report } = await run(scenarioOf("await ask('visit server2 7002'); await ask('exit 1')"));
       expect(report.violations).toMatchObject([{ property: 'process/no-crash' }]);
     });
   });
 
-  it('is not a pass if it never listens on its port, but may be booting again at the end', async () => {
+  it('does not pass if it never listens on its port, but may be rebooting when the run ends', async () => {
     const restart: Fault = { kind: 'restart', nodes: [0], at: 9.5 * SECOND };
     const gapsAt = async (port: number): Promise<string> => {
       const scenario = scenarioOf("await ask('hello')", { port }, [restart]);
@@ -205,7 +205,7 @@ describe('a Linux program', SLOW, () => {
     expect(await gapsAt(7000)).not.toContain('has not listened');
   });
 
-  it('leaves its server recordings if a script of the project has other content, but not if it has another path', async () => {
+  it('invalidates its server recordings if a project script changes, but not if it only moves', async () => {
     const [first, second] = ['line-server.c', 'test-program.ts'].map((name) => path.join(import.meta.dirname, name));
     const define = (script: string): Scenario =>
       scenarioOf("await ask('exit 3')", { command: 'sh', args: ['-c', '"$0" 7000', command, script] });
@@ -229,7 +229,7 @@ describe('a Linux program', SLOW, () => {
     },
   );
 
-  it('writes equal traces of its calls in equal runs, with BARKSIM_TRACE_CALLS', async () => {
+  it('writes identical call traces in identical runs with BARKSIM_TRACE_CALLS', async () => {
     const folder = path.join(path.dirname(command), 'calls');
     vi.stubEnv('BARKSIM_TRACE_CALLS', folder);
     onTestFinished(() => void vi.unstubAllEnvs());
@@ -257,7 +257,7 @@ describe('a Linux program', SLOW, () => {
       [
         String.raw`printf 'leads \033[1m1\n'`,
         'sleep 1; echo leads 1',
-        'server2 prints "leads 1", but server1 has printed "leads 1"',
+        'server2 prints "leads 1", but server1 printed "leads 1"',
       ],
       ['echo applies 1 a; printf "%070000d\\n" 0', 'sleep 1; echo applies 1 b', 'server2 prints "applies 1 b"'],
       [asserting({ location: { file: '/src/log.go', begin_line: 7 } }), ':', 'server1 fails it at log.go:7'],
@@ -266,7 +266,7 @@ describe('a Linux program', SLOW, () => {
       expect((await runScripts(first, second)).violations).toMatchObject([{ seen: expect.stringContaining(seen) }]);
     });
 
-    it('and counts the checks, also those that never run', async () => {
+    it('and counts the checks, including those that never run', async () => {
       const reports = [{ hit: false }, { assert_type: 'sometimes' }, { assert_type: 'reachability', condition: true }];
       const report = await runScripts(
         'echo leads 1; echo leads 1',
@@ -282,7 +282,7 @@ describe('a Linux program', SLOW, () => {
     expect((await run(scenarioOf('', { command: 'sh', args }))).printed).toEqual(['halfway', 'halfway']);
   });
 
-  it('prints as its node, also from its server recording', async () => {
+  it("prints to its node's output, including when replayed from its server recording", async () => {
     const scenario = scenarioOf("await ask('print a b'); await ask('print c d')");
     const { report, printed } = await run(scenario, '1', { savesServerRecordings: true });
     expect(printed).toEqual(['a', 'b', 'server1:', 'c', 'd', 'server1:']);
@@ -291,18 +291,18 @@ describe('a Linux program', SLOW, () => {
     ).toEqual(printed);
   });
 
-  it('is an error of the harness if two runs differ, which says where', async () => {
+  it('causes a harness error that shows where two runs differ', async () => {
     const file = path.join(path.dirname(command), 'changing');
     const scenario = scenarioOf(`await ask('read ${file}')`);
     fs.writeFileSync(file, 'first');
     await run(scenario);
     fs.writeFileSync(file, 'second');
     await expect(run(scenario)).rejects.toThrow(
-      /not deterministic: it replies differently to "read .*" \(at 1\.\d+s\) in two equal runs of server1/,
+      /not deterministic: it replies differently to "read .*" \(at 1\.\d+s\) in two identical runs of server1/,
     );
   });
 
-  it('is an error of the harness if it spins, which says where', () => {
+  it('causes a harness error that shows where it spins', () => {
     const installation = { name: 'It', major: 0, binary: command, identity: '' };
     const server = new SupervisedServer({ installation, args: ['7000'], port: 7000 }, new Map(), ['--patience', '300']);
     onTestFinished(() => server.close());

@@ -47,7 +47,7 @@ async function readsOf(phases: string[], faults: Fault[] = [CRASH], seed = 1): P
   return printed.join('');
 }
 
-/** Returns the different results of some seeds, with one character for each sector. */
+/** Returns the distinct results across several seeds, with one character per sector. */
 async function outcomesOf(phases: string[], fault: Fault): Promise<string[]> {
   const outcomes = new Set<string>();
   for (let seed = 1; seed <= 12; seed += 1)
@@ -79,7 +79,7 @@ describe('a power loss', () => {
     ['writes before fsync', 'append a X; fsync a; append a Y', '[oldX][other][failed]'],
     ['lengths before fdatasync', 'ftruncate a 1; fallocate a 3; fdatasync a', '[o..][other][failed]'],
     ['writes with O_DSYNC or O_SYNC', 'write-dsync a 0 X; write-sync new 0 Y', '[Xld][other][Y]'],
-    ['all before syncfs', 'append a X; rename folder/b new; syncfs', '[oldX][failed][other]'],
+    ['everything before syncfs', 'append a X; rename folder/b new; syncfs', '[oldX][failed][other]'],
     ['a synced file, and earlier names', 'remove a; append new X; remove folder/b; fsync new', '[failed][other][X]'],
     ['a synced name without its data', 'append new X; rename new a; fsync .', '[][other][failed]'],
     [
@@ -97,16 +97,16 @@ describe('a power loss', () => {
     expect(await readsOf([steps, READ_ALL])).toBe(expected);
   });
 
-  it('ignores calls that have failed', async () => {
+  it('ignores failed calls', async () => {
     expect(await readsOf(['remove folder; rename folder a', 'read a'])).toBe('[failed][failed][old]');
   });
 
-  it('undoes writes that have outlived a kill', async () => {
+  it('undoes writes that survived a kill', async () => {
     const phases = ['append a X; append folder/b Y; append new Z', `${READ_ALL}; fsync folder/b`, READ_ALL];
     expect(await readsOf(phases, [after(0, 'kill'), after(1, 'crash')])).toBe('[oldX][otherY][Z][old][otherY][failed]');
   });
 
-  it('undoes stores that have outlived a kill', async () => {
+  it('undoes stores that survived a kill', async () => {
     expect(await readsOf(['store a X', 'read a', 'read a'], [after(0, 'kill'), after(1, 'crash')])).toBe('[Xld][old]');
   });
 
@@ -117,13 +117,13 @@ describe('a power loss', () => {
 
   it.each([
     ['a write during a sync', SECOND, '[oldX]'],
-    ['the writes of a sync that has not ended', 3 * SECOND, '[old]'],
+    ['writes whose sync has not finished', 3 * SECOND, '[old]'],
   ])('undoes %s', async (_name, extraMicros, expected) => {
     const faults: Fault[] = [{ kind: 'slow-disk', ...ALWAYS, extraMicros }, CRASH];
     expect(await readsOf(['append a X; start-sync a; append a Y', 'read a'], faults)).toBe(expected);
   });
 
-  it('says in the trace what it has undone', async () => {
+  it('records what it undid in the trace', async () => {
     const lines: TraceLine[] = [];
     const scenario = scenarioOf(['append a X; append a YZ; truncate a 1; mkdir c; remove folder/b; remove c'], [CRASH]);
     await callFromEventLoop(() => runSeed(scenario, '1', { trace: (line) => void lines.push(line) }));
@@ -137,8 +137,8 @@ describe('a power loss', () => {
   });
 });
 
-describe('a fault of the disk', () => {
-  it('lets syncs lie, until an honest one covers the writes', async () => {
+describe('a disk fault', () => {
+  it('makes syncs ineffective until a working sync covers the writes', async () => {
     const steps = 'write-dsync a 0 X; fsync a; append folder/b Y; fsync folder/b; sleep; fsync folder/b';
     const faults: Fault[] = [{ kind: 'sync-lies', ...ALWAYS, until: SECOND }, CRASH];
     expect(await readsOf([steps, READ_ALL], faults)).toBe('[old][otherY][failed]');
@@ -149,7 +149,7 @@ describe('a fault of the disk', () => {
     expect(outcomes).toEqual(['[X]', '[]', '[old]']);
   });
 
-  it('tears a write between its sectors', async () => {
+  it('tears a write at sector boundaries', async () => {
     const steps = `write-sync a 0 ${sectors('ooo')}; write a 0 ${sectors('XXX')}`;
     const outcomes = await outcomesOf([steps, 'read a'], { kind: 'torn-write', ...ALWAYS });
     for (const outcome of outcomes) expect(outcome).toMatch(/^\[[oX]{3}\]$/);
@@ -162,13 +162,13 @@ describe('a fault of the disk', () => {
     expect(outcomes).toEqual(['[XY]', '[X]', '[oY]', '[o]']);
   });
 
-  it('never reorders names', async () => {
+  it('never reorders directory entry changes', async () => {
     const phases = ['rename a new; rename folder/b a', READ_ALL];
     const outcomes = await outcomesOf(phases, { kind: 'reordered-writes', ...ALWAYS });
     expect(outcomes).toEqual(['[failed][other][old]', '[old][other][failed]', '[other][failed][old]']);
   });
 
-  it('keeps a rename without the data of its file', async () => {
+  it("keeps a rename but loses the file's data", async () => {
     const fault: Fault = { kind: 'reordered-writes', ...ALWAYS, ppm: 1_000_000, survivors: 'metadata' };
     expect(await readsOf(['append new X; rename new a', 'read a'], [fault, CRASH])).toBe('[]');
   });

@@ -9,7 +9,7 @@ import { skipForMissing } from '../../../../../testing/test-kit.ts';
 /** `compile` builds `command` from `NAME.c` in this folder, or skips the test. */
 export function testProgram(name: string): { command: string; compile: (context: TestContext) => void } {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-program-'));
-  // The user of a server must be able to enter it.
+  // The server's user must be able to access the folder.
   fs.chmodSync(folder, 0o755);
   afterAll(() => fs.rmSync(folder, { recursive: true }));
   const command = path.join(folder, name);

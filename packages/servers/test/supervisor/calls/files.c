@@ -1,4 +1,4 @@
-/* Files. This is a part of ../calls.c. */
+/* Files. Included by ../calls.c. */
 
 CASE(files) {
   int fd = SHOW(open("a", O_RDWR | O_CREAT | O_EXCL | O_DSYNC, 0600));

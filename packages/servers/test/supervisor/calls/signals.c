@@ -1,4 +1,4 @@
-/* Signals. This is a part of ../calls.c. */
+/* Signals. Included by ../calls.c. */
 
 static volatile int handled, sender;
 

@@ -1,4 +1,4 @@
-/* Pipes and sockets. This is a part of ../calls.c. */
+/* Pipes and sockets. Included by ../calls.c. */
 
 static void *write_large(void *unused) {
   memset(large, 7, sizeof large);
@@ -119,7 +119,7 @@ static int socket_with(int type, int reuses_address) {
   return fd;
 }
 
-/* Returns the name, which has a free port. */
+/* Binds to a free port and returns the address. */
 static struct sockaddr_in bind_anywhere(int fd) {
   struct sockaddr_in name = {AF_INET, 0, {htonl(INADDR_LOOPBACK)}};
   bind(fd, &name, sizeof name);
@@ -201,7 +201,7 @@ CASE(socket_options) {
   SHOW(getsockopt(tcp, SOL_SOCKET, SO_LINGER, &linger, &(socklen_t){sizeof linger}), linger.l_linger);
 }
 
-/* Like a DNS server, it listens at all addresses, and replies from the one that the client has used. */
+/* Like a DNS server, listens on all addresses and replies from the one that the client used. */
 CASE(control_messages) {
   int server = socket_with(SOCK_DGRAM, 0);
   int client = socket_with(SOCK_DGRAM, 0);

@@ -1,4 +1,4 @@
-/* Threads, processes and memory. This is a part of ../calls.c. */
+/* Threads, processes and memory. Included by ../calls.c. */
 
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
 static pthread_barrier_t barrier;

@@ -1,4 +1,4 @@
-/* Waiting. This is a part of ../calls.c. */
+/* Waiting. Included by ../calls.c. */
 
 static int watch(int set, int operation, int fd, int events) {
   return epoll_ctl(set, operation, fd, &(struct epoll_event){events, {.fd = fd}});
