@@ -1,4 +1,4 @@
-/** The main entry: writing scenarios, running them, and going through their runs. `internal.ts` has the engine. */
+/** The main entry point, for writing, running and inspecting scenarios. The engine is exported from `internal.ts`. */
 
 export * from './values/counts.ts';
 export * from './values/time.ts';
@@ -133,7 +133,7 @@ export * from './failure/failure-format.ts';
 export { toPlainJson } from './failure/plain-json.ts';
 export type * from './failure/story.ts';
 
-// Going through a run
+// Inspecting a run
 export type { Moments, MomentWatcher } from './contract/node-kind.ts';
 export { kindOfLine, readLogRecord } from './trace/log-records.ts';
 export { EVENT_KINDS } from './trace/tracer.ts';

@@ -1,6 +1,6 @@
 /**
- * The simulated cluster itself, for the packages of this repository that search runs, inspect them, or add kinds of
- * nodes. It has no name of the main entry. Scenarios do not need it, and it may change in any version.
+ * Engine internals, for the packages in this repository that search runs, inspect them or add node kinds. Nothing here
+ * is also exported from the main entry point. Scenarios don't need this module, and it may change in any release.
  */
 export { World } from './engine/world.ts';
 export { WorldSource } from './run/build-world.ts';

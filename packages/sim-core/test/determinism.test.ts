@@ -26,19 +26,19 @@ const faults: readonly Fault[] = [
 describe('a seed', () => {
   const scenario = ringScenario({ tokens: 32, faults });
 
-  it('gives the same report every time', () => {
+  it('produces the same report every time', () => {
     for (let seed = 0; seed < sized(4, 20); seed += 1) {
       expect(runSeed(scenario, String(seed))).toEqual(runSeed(scenario, String(seed)));
     }
   });
 
-  it('gives another run than other seeds', () => {
+  it('produces a different run from other seeds', () => {
     const length = sized(8, 50);
     const fingerprints = new Set(Array.from({ length }, (_, seed) => runSeed(scenario, String(seed)).fingerprint));
     expect(fingerprints.size).toBe(length);
   });
 
-  it('gives the same strict fingerprint directly and through Immer', SLOW, () => {
+  it('produces the same strict fingerprint with and without Immer', SLOW, () => {
     for (let seed = 0; seed < sized(4, 20); seed += 1) {
       const direct = runSeed(scenario, String(seed), { strict: true });
       const immer = runSeed(scenario, String(seed), { strict: true, handlers: 'immer' });

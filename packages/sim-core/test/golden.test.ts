@@ -61,7 +61,7 @@ const seeds = ['1', '2', '8812', 'any text'];
 
 describe('golden runs', () => {
   it.for(Object.entries(variants))(
-    'have the stored fingerprint for the first seed: %s',
+    'match the stored fingerprint for the first seed: %s',
     ([variant, scenario], context) => {
       if (isUpdatingSnapshots(context)) return;
       const stored = readFileSync(new URL('golden/fingerprints.txt', import.meta.url), 'utf8');
@@ -69,7 +69,7 @@ describe('golden runs', () => {
     },
   );
 
-  it('have the stored fingerprints', SLOW, async () => {
+  it('match the stored fingerprints', SLOW, async () => {
     const all = new Set<string>();
     const lines = Object.entries(variants).map(([variant, scenario]) => {
       const fingerprints = seeds.flatMap((seed) =>
@@ -82,7 +82,7 @@ describe('golden runs', () => {
     expect(all.size).toBe(2 * seeds.length * lines.length);
   });
 
-  it('have the stored trace', async () => {
+  it('match the stored trace', async () => {
     const faults: Fault[] = [
       { kind: 'one-way-partition', at: 1_000, until: 3_000, from: [0], to: [1] },
       { kind: 'crash', at: 4_000, until: 9_000, nodes: [1] },

@@ -16,11 +16,11 @@ function reportsOf(nodeOptions: readonly string[], environment: Record<string, s
 }
 
 describe('two processes', () => {
-  it('give the same strict reports in any time zone and language, interpreted or compiled', () => {
+  it('produce the same strict reports in any time zone and locale, with or without the JIT', () => {
     const reports = reportsOf([], { TZ: 'Asia/Tokyo', LANG: 'tr_TR.UTF-8' });
     expect(reports.map(({ events }) => events > 5_000)).toEqual([true, true, true]);
     expect(new Set(reports.map(({ fingerprint }) => fingerprint)).size).toBe(3);
-    // --jitless: no compiled code, and other bits in NaN.
+    // --jitless disables compilation, which also changes NaN's bit pattern.
     expect(reportsOf(['--jitless'], { TZ: 'UTC', LANG: 'C' })).toEqual(reports);
   });
 });

@@ -1,30 +1,30 @@
-/** The text and the name of a failure file. Needs no file system, because a page saves failures too. */
+/** Formats and names failure files. Avoids the file system, because the browser viewer also saves failures. */
 import type { Failure } from './failure.ts';
 import { toPlainJson } from './plain-json.ts';
 
-/** Each JSON file of barksim starts with the name and the version of its format. */
+/** The format name and version at the top of every JSON file that barksim writes. */
 export interface FormatVersion {
   readonly name: string;
   readonly version: number;
 }
 
-/** Version 2 added the interventions of the plan, and `foundIn`. */
+/** Version 2 added `plan.interventions` and `foundIn`. */
 export const FAILURE_FORMAT: FormatVersion = { name: 'barksim-failure', version: 2 };
 
 export function formatVersionedFile({ name, version }: FormatVersion, content: object): string {
   return `${JSON.stringify({ format: name, version, ...content }, undefined, 2)}\n`;
 }
 
-/** Returns the text of a failure file. */
+/** Serializes a failure as the contents of a failure file. */
 export function formatFailure(failure: Failure): string {
   return formatVersionedFile(FAILURE_FORMAT, { ...failure, lastEvents: failure.lastEvents.map(toPlainJson) });
 }
 
-/** Returns a name that depends on the scenario, seed, finding, bug, and on the options `onlyHarm` and `strict`. */
+/** Builds a file name from the scenario, seed, finding and bug, plus the `onlyHarm` and `strict` options. */
 export function failureFileName(failure: Failure): string {
   const { bug, strict } = failure.options;
   const parts = [failure.scenario.replaceAll('/', '-'), `seed-${failure.ruleSeed ?? failure.seed}`];
-  // A seed may have several findings of built-in rules.
+  // Built-in rules can report several findings for the same seed.
   if (failure.violation.title !== undefined) parts.push(shortHash(failure.violation.title));
   if (bug !== null) parts.push(`bug-${bug}`);
   if ((failure.failingSeed ?? failure.plan).onlyHarm === true) parts.push('harm');
@@ -32,13 +32,13 @@ export function failureFileName(failure: Failure): string {
   return `${safeFileName(parts.join('.'))}.json`;
 }
 
-/** Replaces characters that are not allowed in a file name. If there are any, adds a hash of the wanted name. */
+/** Sanitizes and truncates a file name. If that changes the name, appends a hash to keep it unique. */
 export function safeFileName(wanted: string): string {
   const safe = wanted.replaceAll(/[^A-Za-z0-9._-]/g, '_').slice(0, 150);
   return safe === wanted ? safe : `${safe}.${shortHash(wanted)}`;
 }
 
-/** FNV-1a. */
+/** Returns the 32-bit FNV-1a hash of a string, in hexadecimal. */
 export function shortHash(text: string): string {
   let hash = 0x811c9dc5;
   for (let index = 0; index < text.length; index += 1) hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193);

@@ -1,4 +1,4 @@
-/** A failing run: everything that is needed to reproduce it, its last events and its story. */
+/** A failing run: everything needed to reproduce it, plus its last events and its story. */
 import type { Starvation } from '../starvation/starvation.ts';
 import { titleOf } from '../properties/findings.ts';
 import type { ReportedViolation } from '../properties/observer.ts';
@@ -10,35 +10,33 @@ import type { Story } from './story.ts';
 
 export interface Failure {
   readonly scenario: string;
-  /** Gives the random numbers of the run, together with `plan`. Reports show `failingSeed` instead. */
+  /** The seed that reproduces the run when combined with `plan`. Reports show `failingSeed` instead. */
   readonly seed: string;
   /**
-   * The seed that fails without a plan. For a shrunk failure, it gives the run before shrinking. Missing if the plan does
-   * not come from a seed, as for a capture or a branch.
+   * The seed that fails on its own, without a saved plan. For a shrunk failure, it reproduces the original run. Absent
+   * if the plan wasn't generated from a seed, as with captures and branches.
    */
   readonly failingSeed?: SeedRun;
-  /** Set if the search for harm found this failure: the seed that it started from. The file is named after it. */
+  /** The seed that the search for harm started from, if that search found this failure. Used in the file name. */
   readonly ruleSeed?: string;
-  /** The commit at which the file was saved. Missing outside of a Git repository. */
+  /** The commit that was checked out when the file was saved. Absent outside a Git repository. */
   readonly commit?: Commit;
   readonly options: FailureOptions;
-  /** Indexed by node. Faults refer to nodes by index. */
+  /** Node names, indexed by the node ids that faults refer to. */
   readonly nodeNames: readonly string[];
-  /** Settings, faults and interventions. Roles are replaced by the nodes that had them. */
+  /** The run's settings, faults and interventions, with roles resolved to nodes. */
   readonly plan: Plan;
-  /** The nodes whose server recordings in `plan` have a credential. Recordings are not masked. */
+  /** The nodes whose server recordings in `plan` contain a credential. Recordings are not masked. */
   readonly recordingsWithCredentials?: readonly string[];
-  /**
-   * The nodes whose server recordings have a private value, such as one of `.env`. All recordings are then left out.
-   */
+  /** The nodes whose recordings contain a private value, such as a `.env` secret. If set, no recordings are saved. */
   readonly withheldRecordings?: readonly string[];
   readonly violation: ReportedViolation;
-  /** Set if runs list the violated check in `tested.checks` also while it holds. A replay then notices its removal. */
+  /** Whether passing runs also list the violated check in `tested.checks`, so that a replay can detect its removal. */
   readonly isCheckListed?: boolean;
   readonly events: number;
   /**
-   * The run before shrinking, with its `events` up to the violation. If a limit has ended the search, `maxEvents` is
-   * its budget. `isTimedOut` is true for the time limit, and `isInterrupted` after Ctrl-C.
+   * Describes the original run of a shrunk failure. `events` counts its events up to the violation. If shrinking hit a
+   * limit, `maxEvents` is the event budget. `isTimedOut` is set if time ran out, and `isInterrupted` after Ctrl-C.
    */
   readonly foundIn?: {
     readonly events: number;
@@ -47,20 +45,20 @@ export interface Failure {
     readonly isInterrupted?: boolean;
   };
   readonly simulatedMicros: Micros;
-  /** 16 hexadecimal digits. */
+  /** A hash of the run's events, as 16 hexadecimal digits. */
   readonly fingerprint: string;
   /** The last lines of the trace, up to the violation. */
   readonly lastEvents: readonly TraceLine[];
-  /** A campaign tells only the story of the first failure of each title, because it takes as long as many runs. */
+  /** The events that explain the violation. Stories are expensive, so a campaign builds only one per finding. */
   readonly story?: Story;
-  /** Undelivered messages, timers that did not fire, and cycles, if a healed core did not converge. */
+  /** Undelivered messages, unfired timers and loops that explain a failed liveness phase. */
   readonly starvation?: Starvation;
 }
 
-/** A commit of Git. */
+/** A Git commit. */
 export interface Commit {
   readonly hash: string;
-  /** Whether tracked files had changes that were not committed. */
+  /** Whether any tracked files had uncommitted changes. */
   readonly isDirty: boolean;
 }
 
@@ -71,7 +69,7 @@ export interface FailureOptions {
   readonly strict: boolean;
 }
 
-/** A seed, and the options that it needs besides the bug and the strictness of its failure. */
+/** A seed, plus the options needed to reproduce its run (other than `bug` and `strict`). */
 export interface SeedRun {
   readonly seed: string;
   readonly untilMicros?: Micros;
@@ -79,12 +77,12 @@ export interface SeedRun {
   readonly onlyHarm?: boolean;
 }
 
-/** Number of events before the violation in a failure file. */
+/** How many of the events leading up to the violation are kept in a failure file. */
 export const LAST_EVENTS_KEPT = 60;
 
 /**
- * Returns undefined if the run had no violation. `options` are those of the run. Without them, or with a plan among them,
- * the failure has no `failingSeed`.
+ * Builds a failure from a run's report, or returns undefined if there was no violation. `failingSeed` is set only if
+ * you pass the run's `options` and they don't include a plan.
  */
 export function failureOf(scenario: Scenario, report: RunReport, options?: RunOptions): Failure | undefined {
   const [violation] = report.violations;
@@ -121,13 +119,13 @@ function seedRunOf(seed: string, { untilMicros, liveness, onlyHarm }: RunOptions
   };
 }
 
-/** Returns the options that run a failure again. */
+/** Returns the run options that replay a failure. */
 export function replayOptions(failure: Failure): RunOptions {
   const { untilMicros, bug, strict } = failure.options;
   return { untilMicros, strict, plan: failure.plan, ...focusOn(failure.violation), ...(bug === null ? {} : { bug }) };
 }
 
-/** Returns the option with which a run reports this violation first. A check of the scenario needs none. */
+/** Returns the option that makes a run report this violation first. Only built-in rules need it. */
 export function focusOn({ title }: Pick<ReportedViolation, 'title'>): Pick<RunOptions, 'focus'> {
   return title === undefined ? {} : { focus: title };
 }
@@ -137,7 +135,7 @@ export function countFaults({ faults, interventions = [] }: Plan): number {
   return faults.length + interventions.length;
 }
 
-/** Returns the fields that say where a failure comes from, for another run of its plan. */
+/** Returns the fields that record where a failure came from, so that a rerun of its plan can keep them. */
 export function originOf({ failingSeed, foundIn }: Failure): Pick<Failure, 'failingSeed' | 'foundIn'> {
   return { ...(failingSeed && { failingSeed }), ...(foundIn && { foundIn }) };
 }

@@ -1,4 +1,4 @@
-/** Returns a deep copy to show as JSON. A Map or Set becomes an array. A bigint, NaN and Infinity become strings. */
+/** Makes a deep copy for display as JSON. Maps and Sets become arrays; bigints, NaN and Infinity become strings. */
 export function toPlainJson(value: unknown): unknown {
   if (typeof value === 'bigint' || (typeof value === 'number' && !Number.isFinite(value))) return String(value);
   if (typeof value !== 'object' || value === null) return value;

@@ -1,26 +1,26 @@
-/** The story of a failure: a few events that explain its violation, and the nodes involved. Plain data. */
+/** A failure's story, as plain data: the few events that explain the violation, and the nodes involved. */
 import type { Micros } from '../values/time.ts';
 import type { SourcePlace } from '../trace/call-records.ts';
 
 export interface Story {
   readonly lines: readonly StoryLine[];
-  /** At the time of the violation. */
+  /** A summary of each involved node at the time of the violation. */
   readonly nodes: readonly NodeSummary[];
-  /** For a race of two requests: the calls at which they take turns, with their lines. */
+  /** If two requests raced, the calls where they interleave, with source locations. */
   readonly overlap?: readonly string[];
-  /** Where to look first. The report names it, and the page, the terminal and the editor open there. */
+  /** Where to look first. The report points here, and the viewer, debugger and editor all open here. */
   readonly focus?: Focus;
-  /** For a race: the read of the other request. `focus` is the later of both reads. */
+  /** If two requests raced, the earlier of their two reads. `focus` is the later one. */
   readonly rival?: Focus;
 }
 
-/** An event of a story, and the code that ran in it. */
+/** An event in a story, and the code that it ran. */
 export interface Focus {
   readonly eventIndex: number;
   readonly node: string;
   /** The message, timer or request being handled, if known: `fetch`, `the timer tick` or `POST /pay`. */
   readonly handler?: string;
-  /** The line of a call or an exception. Other events have none, because any line of the handler may be wrong. */
+  /** The source location of a call or exception. Absent for other events, where any line could be at fault. */
   readonly place?: SourcePlace;
 }
 
@@ -28,7 +28,7 @@ export interface StoryLine {
   readonly eventIndex: number;
   readonly atMicros: Micros;
   readonly text: string;
-  /** Set if the line describes the focus or its rival. */
+  /** Set if the line describes the story's `focus` or `rival` event. */
   readonly isMarked?: true;
 }
 

@@ -1,4 +1,4 @@
-/** The definition of a kind of fault: its effect and its description. */
+/** Defines a fault kind: what it does, and how it is described to users. */
 import type { FaultEffect } from '../engine/faults/fault-effect.ts';
 import type { Target } from '../values/fault-data.ts';
 import type { NodeFeature } from '../contract/node-kind.ts';
@@ -9,10 +9,10 @@ export interface FaultDefinition<F = any> extends FaultEffect<F> {
   readonly family: FaultFamily;
   /** What happens, in one sentence. */
   readonly summary: string;
-  /** Where the fault is known from: a paper, an incident or another simulator. */
+  /** The paper, incident or simulator that the fault is based on. */
   readonly source: string;
-  /** The fault affects only those of its `nodes` whose kind has this feature. Swarms draw it for no others. */
+  /** The feature that a node must have for the fault to affect it. Swarms only target nodes with this feature. */
   readonly needs?: NodeFeature;
-  /** Tells what happens, for stories. Default: the fields and their values. */
+  /** Describes the fault in a story. By default, stories list its fields and their values. */
   inWords?(fault: F, namesOf: (targets: readonly Target[]) => string): string;
 }

@@ -1,12 +1,12 @@
-/** Fields that many kinds of faults have, and short forms for the usual types of fields. */
+/** Fields shared by many fault kinds, and shorthands for declaring common field types. */
 import type { FaultField, FaultWindow, FieldType, Target } from '../values/fault-data.ts';
 
-/** A lasting fault with the field `NODES_FIELD`. */
+/** A fault that affects a list of nodes for a period of time. */
 export interface NodesFault extends FaultWindow {
   readonly nodes: readonly Target[];
 }
 
-/** Returns a flag that is off by default. `description` says what holds if it is set. */
+/** Declares a flag that is off by default. `description` says what happens when it is on. */
 export function flag(name: string, description: string): FaultField {
   return { name, type: 'flag', default: false, description };
 }
@@ -15,7 +15,7 @@ export function choice(name: string, choices: readonly string[], byDefault: stri
   return { name, type: 'choice', choices, default: byDefault, description };
 }
 
-/** Returns a field without a default value. `ifAbsent` says what holds without it. */
+/** Declares an optional field with no default value. `ifAbsent` says what happens when it is omitted. */
 export function optional(name: string, type: FieldType, description: string, ifAbsent: string): FaultField {
-  return { name, type, default: null, description, details: `absent: ${ifAbsent}` };
+  return { name, type, default: null, description, details: `if omitted: ${ifAbsent}` };
 }

@@ -1,4 +1,4 @@
-/** The built-in kinds of faults. `kinds/` has a table for each family. */
+/** Lists and looks up fault kinds. The built-in kinds are defined in `kinds/`. */
 import { faultSchema } from '../engine/faults/fault-shape.ts';
 import type { TriggerOf } from '../engine/faults/trigger.ts';
 import * as s from '../validation/schema.ts';
@@ -14,30 +14,30 @@ type FaultOf<Definition> = Definition extends FaultDefinition<infer F> ? F : nev
 // oxlint-disable-next-line typescript/no-redundant-type-constituents -- empty until another package adds to it
 export type Fault = FaultOf<(typeof BUILT_IN_KINDS)[number]> | AddedFault;
 
-/** Name of a kind of fault, such as `crash`. */
+/** The name of a fault kind, such as `crash`. */
 export type FaultKind = Fault['kind'];
 
-/** A fault of any kind, without its times. */
+/** A fault of any kind, without its start and end times. */
 export type TriggeredFault<F = Fault> = F extends unknown ? Omit<F, 'at' | 'until'> : never;
 
-/** Starts a fault whenever a moment occurs, until the time at which all faults end. Plain JSON. */
+/** Starts a fault whenever something specific happens on a node, until the run's fault period ends. Plain JSON. */
 export interface Trigger extends TriggerOf<TriggeredFault> {}
 
 const FAMILIES: readonly FaultFamily[] = ['partitions', 'processes', 'links', 'disks', 'clocks', 'load'];
 
-/** The built-in definitions, by family, then by name. */
+/** The built-in fault definitions, sorted by family and then by name. */
 export const FAULT_DEFINITIONS: readonly FaultDefinition[] = sortFaultKinds<FaultDefinition>(BUILT_IN_KINDS);
 
-/** Returns the definitions by family, then by name. Swarms draw them in this order. */
+/** Sorts definitions by family and then by name. Swarms draw faults in this order. */
 export function sortFaultKinds<Kind extends FaultDefinition>(definitions: readonly Kind[]): Kind[] {
   const rankOf = ({ family }: FaultDefinition): number => FAMILIES.indexOf(family);
   return definitions.toSorted((left, right) => rankOf(left) - rankOf(right) || (left.kind < right.kind ? -1 : 1));
 }
 
-/** Names of the built-in kinds of faults. */
+/** The names of the built-in fault kinds. */
 export const FAULT_KINDS = FAULT_DEFINITIONS.map(({ kind }) => kind) as readonly FaultKind[];
 
-/** A scenario, as far as its kinds of faults depend on it. */
+/** The part of a scenario that determines which fault kinds are available. */
 export interface WithFaultKinds {
   readonly extension?: { readonly faultKinds: readonly ProgramFaultKind[] } | undefined;
 }
@@ -50,14 +50,14 @@ function byKind(definitions: readonly FaultDefinition[]): DefinitionsByKind {
 
 const BUILT_IN = byKind(FAULT_DEFINITIONS);
 
-/** Returns all kinds that the runs of a scenario can have, in the order of `sortFaultKinds`. */
+/** Returns every fault kind available to a scenario, in `sortFaultKinds` order. */
 export function faultKindsOf({ extension }: WithFaultKinds): DefinitionsByKind {
   if (extension === undefined) return BUILT_IN;
   return byKind(sortFaultKinds([...FAULT_DEFINITIONS, ...extension.faultKinds.map(withEffect)]));
 }
 
 /**
- * Returns the definition of a kind of fault, or undefined for an unknown kind. With a scenario, it also finds the kinds
+ * Returns the definition of a fault kind, or undefined if the kind is unknown. Pass a scenario to include the kinds
  * that its nodes add.
  *
  * @example
@@ -70,7 +70,7 @@ export function findFaultDefinition(kind: unknown, scenario?: WithFaultKinds): F
 }
 
 /**
- * All targets of a fault, in the order of its fields.
+ * Returns all the nodes and roles that a fault targets, in field order.
  *
  * @example
  * import { targetsOf } from 'barksim/protocols';
@@ -81,12 +81,12 @@ export function targetsOf(fault: Fault | AnyFault): readonly Target[] {
   return targetsIn(fault, fieldsOf(fault));
 }
 
-/** Returns a description of the first problem of a fault, or undefined. `where` is its path in the plan. */
+/** Validates a fault and describes the first problem, if any. `where` is the fault's path in the plan. */
 export function faultProblem(value: unknown, where: string, scenario: WithFaultKinds = {}): string | undefined {
   return s.findProblem(value, faultSchema(faultKindsOf(scenario)), { root: where });
 }
 
-/** Returns the fields of a fault. Of a kind that an extension adds, it returns only the one with the targets. */
+/** Returns a fault's field definitions. For kinds added by an extension, returns only the `nodes` field. */
 export function fieldsOf({ kind }: AnyFault): readonly FaultField[] {
   return BUILT_IN.get(kind)?.fields ?? [NODES_FIELD];
 }

@@ -1,19 +1,19 @@
 /**
- * The kinds of faults that an extension adds. The engine starts and ends them, and the program of each node carries them
- * out. The program reads lasting ones from `programFaults` of its probe, and its node kind gets the others in `onFault`.
+ * Fault kinds added by an extension. The engine starts and ends these faults, but each node's program implements them.
+ * Programs read ongoing faults from `probe.programFaults`. Instantaneous faults go to the node kind's `onFault` hook.
  */
 import { shutDown } from '../engine/node/node-life.ts';
 import type { FaultDefinition } from './fault-definition.ts';
 
 type Described = 'kind' | 'family' | 'summary' | 'source' | 'fields' | 'isMomentary' | 'inWords';
 
-/** Its faults name their targets in `nodes`. */
+/** A fault kind that programs implement themselves. Its faults must list their targets in `nodes`. */
 export interface ProgramFaultKind<F = any> extends Pick<FaultDefinition<F>, Described | 'needs' | 'impairs'> {
-  /** If set, the fault shuts its nodes down permanently. This gets the last state of each. */
+  /** If set, the fault shuts its nodes down permanently and calls this function with each node's final state. */
   readonly onShutdown?: (state: any) => void;
 }
 
-/** Returns the kind with the effect that passes its faults to the programs. */
+/** Completes a fault kind's definition with the hooks that forward its faults to programs. */
 export function withEffect(kind: ProgramFaultKind): FaultDefinition {
   const { onShutdown } = kind;
   if (onShutdown !== undefined)

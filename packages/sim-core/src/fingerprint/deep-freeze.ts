@@ -1,21 +1,21 @@
 /**
- * Freezes plain data completely. Strict runs freeze messages and records, so that a program that changes one later
- * throws at the line that does it. Frozen data never changes, so `digest.ts` hashes it only once.
+ * Deep-freezes plain data. Strict runs freeze messages and records, so a program that mutates one throws at the
+ * offending line. Frozen data never changes, so `digest.ts` only needs to hash it once.
  */
 
 /**
- * The completely frozen objects, each with its digest, or `NO_DIGEST` if it has not been computed. During
- * `deferFreezing`, it also has objects that only count as frozen.
+ * Maps each deep-frozen object to its digest, or to `NO_DIGEST` until that is computed. During `deferFreezing`, it also
+ * contains objects that are merely treated as frozen.
  */
 export const FROZEN = new WeakMap<object, number>();
 
-/** Not an integer, so it differs from all digests. */
+/** Marks a digest that hasn't been computed yet. It isn't an integer, so it can't collide with a real digest. */
 export const NO_DIGEST = 0.5;
 
-/** During `deferFreezing`: the objects that count as frozen, each with what it contained then. */
+/** During `deferFreezing`, maps each object that is treated as frozen to a snapshot of its contents. */
 let deferred: Map<object, readonly unknown[]> | undefined;
 
-/** Limits the memory that a long run takes. Further objects are frozen at once. */
+/** Caps the number of snapshots, to limit memory use in long runs. Any further objects are frozen immediately. */
 const MAX_DEFERRED = 200_000;
 
 /** Freezes `value` and returns it. Calls `onFreeze` with each object that was not frozen before. */
@@ -38,10 +38,12 @@ export function deepFreeze<T>(value: T, onFreeze?: (part: object) => void): T {
 }
 
 /**
- * Calls `body`, during which `deepFreeze` only remembers its objects. If one has changed by the end, undoes that and
- * calls `body` again with freezing, so that the change throws. A change that `body` undoes itself goes unnoticed.
+ * Calls `body` in a mode where `deepFreeze` snapshots objects instead of freezing them. If any of them changed,
+ * restores them and calls `body` again with real freezing, so that the mutation throws. A change that `body` reverts
+ * itself goes unnoticed.
  *
- * A frozen object has another shape in V8. Code that V8 has compiled for both shapes is slower in all later runs.
+ * This exists because freezing changes an object's shape in V8, and code compiled for both shapes stays slower in all
+ * later runs.
  */
 export function deferFreezing<T>(body: () => T): T {
   const remembered = new Map<object, readonly unknown[]>();
@@ -58,7 +60,10 @@ export function deferFreezing<T>(body: () => T): T {
   return body();
 }
 
-/** Returns whether an object had changed. Some outlive a run, and code that changes them only once must do so again. */
+/**
+ * Restores mutated objects, and returns whether there were any. Some objects outlive a run, so a one-time mutation has
+ * to be undone for the rerun to repeat it.
+ */
 function undoChanges(remembered: ReadonlyMap<object, readonly unknown[]>): boolean {
   let hasChanged = false;
   for (const [part, before] of remembered) {
@@ -92,7 +97,7 @@ function isSameList(one: readonly unknown[], other: readonly unknown[]): boolean
 }
 
 function freeze(part: object): void {
-  // Object.freeze does not prevent the methods that change a Map or Set.
+  // Object.freeze doesn't block the mutating methods of a Map or Set.
   const isCollection = part instanceof Map || part instanceof Set;
   if (isCollection && !Object.isFrozen(part)) Object.defineProperties(part, REFUSING_METHODS);
   Object.freeze(part);

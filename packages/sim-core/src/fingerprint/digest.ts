@@ -23,12 +23,14 @@ const NOT_A_NUMBER = 11;
 
 const bits = new DataView(new ArrayBuffer(8));
 
-/** Cache of digests of property names. Limited, because objects used as dictionaries can have many keys. */
+/**
+ * Caches the digests of property names. Its size is capped, because objects used as dictionaries can have many keys.
+ */
 const nameDigests = new Map<string, number>();
 const MAX_NAMES = 10_000;
 
 /**
- * Returns the digest of plain data. Throws ContractError with the path to anything else, which starts with `name`.
+ * Returns a 32-bit hash of plain data. Any other value throws a ContractError that gives its path, starting at `name`.
  *
  * @example
  * import { digest } from 'barksim/protocols';
@@ -69,14 +71,14 @@ function digestName(name: string): number {
 function digestNumber(value: number): number {
   // -0 counts as 0, because Immer ignores a write that only changes the sign of a zero.
   if ((value | 0) === value) return mix(NUMBER_START, value);
-  // The bits of NaN differ between platforms, and between interpreted and compiled code.
+  // NaN's bit pattern differs between platforms, and between interpreted and compiled code.
   if (Number.isNaN(value)) return mix(START, NOT_A_NUMBER);
   bits.setFloat64(0, value);
   return mix(mix(NUMBER_START, bits.getInt32(0)), bits.getInt32(4));
 }
 
 function digestOf(value: unknown): number {
-  // A switch would make V8 compute the name of the type.
+  // `switch (typeof value)` is slower, because V8 would have to produce the type name as a string.
   if (typeof value === 'number') return digestNumber(value);
   if (typeof value === 'object') return value === null ? mix(START, NULL) : digestObject(value);
   if (typeof value === 'string') return digestString(value);

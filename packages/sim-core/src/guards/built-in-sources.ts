@@ -1,47 +1,50 @@
 /**
- * Tells barksim's files from the user's, and finds the built-in nodes' sources, which a user can step through.
+ * Distinguishes barksim's files from the user's, and locates the built-in nodes' sources so users can step through
+ * them.
  *
- * The module hooks of the line debugger load this file by itself, so it imports nothing.
+ * This file must not import anything, because the line debugger's module hooks load it on its own.
  */
 
-/** Matches the sources of Raft and BarkFS, and of their known bugs. The group is the path below `packages/`. */
+/** Matches Raft and BarkFS source files, including their known bugs. Captures the path relative to `packages/`. */
 export const BUILT_IN_SOURCE = /[\\/]((?:barkfs-nodes[\\/]src|scenarios[\\/]src[\\/]\w+[\\/]zoo)[\\/].+\.ts)$/;
 
-/** The folder of the bundle that has copies of them. */
+/** The bundle folder that holds copies of the built-in sources. */
 export const SOURCE_COPIES = 'sources';
 
 /**
- * Returns the file to open for a path from a source map of barksim, or undefined if that is no source of a built-in
- * node. The maps lead to the repository. An installed package has only the copies.
+ * Resolves a path from barksim's source maps to a file on disk, or returns undefined if it isn't a built-in node's
+ * source. The maps point into the repository, so an installed package falls back to its bundled copies.
  */
 export function findBuiltInSource(mapped: string): string | undefined {
   const [, name] = BUILT_IN_SOURCE.exec(mapped) ?? [];
   if (name === undefined) return undefined;
-  // oxlint-disable-next-line eslint/no-restricted-globals -- no run calls this
-  const [fs, path] = [process.getBuiltinModule('node:fs'), process.getBuiltinModule('node:path')];
+  // oxlint-disable-next-line eslint/no-restricted-globals -- never called during a run
+  const { getBuiltinModule } = process;
+  const fs = getBuiltinModule('node:fs');
+  const path = getBuiltinModule('node:path');
   return [mapped, path.join(import.meta.dirname, SOURCE_COPIES, name)].find((file) => fs.existsSync(file));
 }
 
-/** The file or URL of a stack frame, without a query, and its line. */
+/** Captures a stack frame's file or URL (without the query string) and its line number. */
 const POSITION = /(?:\(|at (?:async )?)((?:file:\/\/|\/|[A-Z]:\\).*?)(?:\?[^:]*)?:(\d+):\d+\)?$/;
-/** The frames below these have started the run. */
+/** Matches the engine's entry points. Frames below these belong to the code that started the run. */
 const ENGINE_ENTRY = /^\s+at World\.(?:step|bootAll) /;
-/** The path of one of barksim's own files, relative to the folder with its packages. */
+/** Matches barksim's own files, given a path relative to its packages folder. */
 const PACKAGE_CODE = /^[\w-]+[\\/](?:src|dist|bundle)[\\/]/;
 
 interface Frame {
   readonly file: string;
   readonly line: number;
-  /** The file belongs to neither barksim nor an installed package. */
+  /** Whether the file is the user's own code, rather than part of barksim or an installed package. */
   readonly isOfUser: boolean;
-  /** The function only awaits the one that has thrown. */
+  /** Whether this is an async frame that was only awaiting the function that threw. */
   readonly isAwaiting: boolean;
 }
 
-/** Returns the stack frames that have a file, innermost first. A browser finds none. */
+/** Returns an exception's stack frames that point to a file, innermost first. Returns an empty list in browsers. */
 export function listFrames(exception: unknown): Frame[] {
   if (import.meta.dirname === undefined || !(exception instanceof Error)) return [];
-  // oxlint-disable-next-line eslint/no-restricted-globals -- no run calls this
+  // oxlint-disable-next-line eslint/no-restricted-globals -- never called during a run
   const { fileURLToPath } = process.getBuiltinModule('node:url');
   const packages = import.meta.dirname.replace(/[^\\/]+[\\/](?:bundle|\w+[\\/]guards)$/, '');
   const frames: Frame[] = [];
@@ -58,12 +61,12 @@ export function listFrames(exception: unknown): Frame[] {
 }
 
 /**
- * Returns the user's line that has caused an unexpected exception, such as `shop.sim.ts:12`. That makes it a usage error.
- * Returns undefined if barksim or something outside of the simulation has failed.
+ * Returns the location in user code that caused an unexpected exception, such as `shop.sim.ts:12`, so that it can be
+ * reported as a usage error. Returns undefined if the failure came from barksim or from outside the simulation.
  */
 export function findMistake(exception: unknown): string | undefined {
   if (exception instanceof Error && exception.name === 'OutsideError') return undefined;
-  // A string has no stack, but barksim never throws one.
+  // A thrown string has no stack trace, but it must be the user's, because barksim never throws strings.
   if (typeof exception === 'string') return 'an unknown line: throw an Error to see it';
   const frame = listFrames(exception).find(({ isOfUser, isAwaiting }) => isOfUser && !isAwaiting);
   return frame && `${frame.file.split(/[\\/]/).at(-1)}:${frame.line}`;

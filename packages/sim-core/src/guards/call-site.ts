@@ -1,4 +1,4 @@
-/** Finds lines of the user's code in stack traces. */
+/** Finds locations in user code from stack traces. */
 import {
   ContractError,
   CyclicDataError,
@@ -8,17 +8,17 @@ import {
 } from '../validation/contract-error.ts';
 import { withoutGuards } from './guards.ts';
 
-/** Frames of the engine's guards, and of Node.js. */
+/** Matches stack frames from the engine's guards and from Node.js itself. */
 const PLATFORM = /guards\/(guards|traps|promise-watch)\.[jt]s|[( ]node:|<anonymous>\)?$|at Array\./;
 
 function framesOf(stack: string | undefined): string[] {
   return (stack ?? '').split('\n').filter((line) => /^\s+at /.test(line) && !PLATFORM.test(line));
 }
 
-/** Returns the file and line of the first frame outside of the engine's guards and Node.js, such as `server.ts:12`. */
+/** Returns the location of the first frame outside the engine's guards and Node.js, such as `server.ts:12`. */
 export function callSite(stack: string | undefined): string | undefined {
   const frames = framesOf(stack);
-  // An assertion library throws from its own files.
+  // Prefer frames outside node_modules, because assertion libraries throw from their own files.
   const frame = frames.find((line) => !line.includes('node_modules')) ?? frames[0];
   return /([^/\\(]+?)(?:\?[^:]*)?(:\d+):\d+\)?$/
     .exec(frame ?? '')
@@ -26,7 +26,7 @@ export function callSite(stack: string | undefined): string | undefined {
     .join('');
 }
 
-/** Remembers who calls `callee` now. The result returns that file and line, which takes longer to find. */
+/** Captures the current caller of `callee`. Resolving its file and line is slow, so the result does that lazily. */
 export function rememberCaller(callee: Function): () => string | undefined {
   const trace: { stack?: string } = {};
   withoutGuards(() => Error.captureStackTrace?.(trace, callee));
@@ -46,22 +46,22 @@ export function listCallers(callee: Function): string[] {
   return stack;
 }
 
-/** Runs functions of a scenario, such as `draw`. Turns what they throw into a ScenarioError that names the line. */
+/** Calls a scenario's own code, such as `draw`, and wraps any error in a ScenarioError with the source location. */
 export function callOptions<Result>(
   locate: () => string | undefined,
   call: () => Result,
-  owner = 'an option of the scenario',
+  owner = 'a scenario option',
 ): Result {
   try {
     return checkArguments(locate, call);
   } catch (error) {
     if (!(error instanceof Error) || error instanceof ContractError) throw error;
     const place = withoutGuards(() => callSite(error.stack)) ?? locate();
-    throw new ScenarioError(`${owner} has thrown ${error.name}: ${error.message}`, place);
+    throw new ScenarioError(`${owner} threw ${error.name}: ${error.message}`, place);
   }
 }
 
-/** Runs `check`, which validates the arguments of a call. Turns its ContractError into a ScenarioError. */
+/** Runs an argument check, and converts any ContractError into a ScenarioError with the source location. */
 export function checkArguments<Result>(locate: () => string | undefined, check: () => Result): Result {
   try {
     return check();

@@ -1,12 +1,12 @@
-// Taken before a test installs fake timers. Browsers have none, and run no processes.
+// Captured before a test can install fake timers. Browsers lack `setImmediate`, but they don't run processes either.
 // oxlint-disable-next-line eslint/no-restricted-globals -- outside of runs
 const { setImmediate } = globalThis;
 
 /**
- * Calls `body` from the event loop, outside of promise reactions: after `await`, the caller is in one.
+ * Calls `body` directly from the event loop, rather than from a microtask (which is where code runs after `await`).
  *
- * Runs with Node.js processes must start this way. While a promise reaction runs, Node.js does not execute others, so
- * the processes would stop at their first `await`.
+ * Runs that include Node.js processes must start this way. Node.js can't drain the microtask queue from inside a
+ * microtask, so the processes would hang at their first `await`.
  */
 export function callFromEventLoop<T>(body: () => T): Promise<T> {
   // oxlint-disable-next-line eslint/no-restricted-globals -- outside of runs

@@ -1,6 +1,6 @@
 /**
- * Lists the functions and values of the platform that are forbidden during a run, and what to use instead. Some are
- * forbidden only in strict runs, because each guard costs time at the start and end of a run.
+ * Lists the platform functions and values that are forbidden during a run, and what to use instead. Some are only
+ * forbidden in strict runs, because every guard takes time to install and remove.
  */
 
 export interface GuardedCall {
@@ -8,22 +8,22 @@ export interface GuardedCall {
   readonly owner: readonly string[];
   readonly key: string;
   readonly instead: string;
-  /** Functions that the guarded function has as properties, such as `Date.now`. */
+  /** The guarded function's own methods, such as `now` for `Date`. */
   readonly members?: readonly string[];
-  /** Whether reading the property is forbidden, not only calling it. */
+  /** Whether even reading the property is forbidden, rather than just calling it. */
   readonly isValue?: boolean;
 }
 
 const VIRTUAL_TIME = 'node.clock.wall() or node.clock.monotonic()';
 const VIRTUAL_TIMER = 'node.after()';
 const SEEDED = 'node.random';
-const SYNCHRONOUS = 'handlers that finish before they return';
+const SYNCHRONOUS = 'handlers that finish their work before they return';
 const AN_OPTION = "the node's options";
-const NO_LOCALE = 'strings compared with < and >, and formatted without a locale';
-const NO_GARBAGE = 'ordinary references: when garbage is collected differs between runs';
-const ONE_THREAD = 'plain objects: a run has one thread';
-const A_MESSAGE = 'node.send() to a node that simulates the service';
-const INTEGERS = 'integers and tables: the last bits of the result differ between JavaScript engines';
+const NO_LOCALE = '< and > to compare strings, and format values without a locale';
+const NO_GARBAGE = 'ordinary references, because garbage collection timing differs between runs';
+const ONE_THREAD = 'plain objects, because a run is single-threaded';
+const A_MESSAGE = 'node.send() to reach a node that simulates the service';
+const INTEGERS = 'integers and lookup tables, because JavaScript engines round the result differently';
 
 function calls(owner: readonly string[], keys: readonly string[], instead: string): GuardedCall[] {
   return keys.map((key) => ({ owner, key, instead }));
@@ -73,7 +73,7 @@ export const GUARDED_STRICTLY: readonly GuardedCall[] = [
   ),
   ...values(['process'], ['env', 'pid', 'ppid', 'argv', 'title'], AN_OPTION),
   ...values([], ['navigator', 'localStorage', 'sessionStorage'], AN_OPTION),
-  ...values(['crypto'], ['subtle'], 'digest() of sim-core: real cryptography is asynchronous'),
+  ...values(['crypto'], ['subtle'], 'digest() from barksim/protocols, because Web Crypto is asynchronous'),
   ...calls(['String', 'prototype'], ['localeCompare', 'toLocaleUpperCase', 'toLocaleLowerCase'], NO_LOCALE),
   ...calls(['Number', 'prototype'], ['toLocaleString'], NO_LOCALE),
   ...calls(['BigInt', 'prototype'], ['toLocaleString'], NO_LOCALE),
@@ -90,7 +90,7 @@ export const GUARDED_STRICTLY: readonly GuardedCall[] = [
   ...calls(['Math'], ['hypot', 'log', 'log10', 'log1p', 'log2', 'pow', 'sin', 'sinh', 'tan', 'tanh'], INTEGERS),
 ];
 
-/** Modules of Node whose functions are forbidden in strict runs. */
+/** Node.js modules whose functions are forbidden in strict runs. */
 export const GUARDED_MODULES: readonly (readonly [name: string, instead: string])[] = [
   ['crypto', SEEDED],
   ['timers', VIRTUAL_TIMER],
@@ -111,5 +111,5 @@ export const GUARDED_MODULES: readonly (readonly [name: string, instead: string]
 ];
 
 export function describeRefusal(call: string, instead: string): string {
-  return `${call} was called during a run: expected ${instead}`;
+  return `${call} was called during a run. Instead, use ${instead}`;
 }

@@ -3,11 +3,11 @@
  * (`guarded-calls.ts`). The replacements throw an error that names the call and what to use instead. A run is
  * synchronous, so other code in the process never sees them.
  *
- * Kinds of nodes that use the clocks and timers of the platform, such as Node.js processes, bring a realm. The realms of
- * a run take the place of the guards.
+ * Node kinds that use the platform's clocks and timers, such as Node.js processes, provide a `Realm`. If a run has any
+ * realms, they are installed instead of the guards.
  *
- * Guards do not catch references that a module took before the run, such as `const { now } = Date` or functions
- * imported from `node:` modules. `traps.ts` catches them.
+ * Guards can't catch references that a module captured before the run, such as `const { now } = Date` or functions
+ * imported from `node:` modules. `traps.ts` handles those.
  */
 import { ContractError } from '../validation/contract-error.ts';
 import { describeRefusal, GUARDED_ALWAYS, GUARDED_STRICTLY, type GuardedCall } from './guarded-calls.ts';
@@ -19,18 +19,18 @@ type Owner = Record<string, unknown>;
 interface Guard {
   readonly owner: Owner;
   readonly key: string;
-  /** The replaced property. Read again at each run, since tests may install fake timers. */
+  /** The original property. It is reread for each run, since tests may install fake timers. */
   original: PropertyDescriptor | undefined;
   readonly replacement: PropertyDescriptor;
 }
 
 let installedDepth = 0;
-/** True from the start of `install` to the end of `lift`. A termination may interrupt both. */
-let needsLift = false;
+/** True from the start of `install` to the end of `uninstall`, since a terminated run can interrupt either one. */
+let needsUninstall = false;
 let isStrictlyInstalled = false;
-/** Take the place of the guards. */
+/** The realms that are currently installed instead of the guards. */
 let installedRealms: readonly Realm[] = [];
-/** The realms that `withoutGuards` has removed for the moment. */
+/** The realms that `withoutGuards` has temporarily removed. */
 let suspendedRealms: readonly Realm[] = [];
 let usualGuards: readonly Guard[] | undefined;
 let strictGuards: readonly Guard[] | undefined;
@@ -40,8 +40,8 @@ export function areGuardsInstalled(): boolean {
   return installedDepth > 0 && installedRealms.length === 0;
 }
 
-// `barksim/inside` imports nothing, and asks this to find calls from a run that are outside of any process.
-// oxlint-disable-next-line eslint/no-restricted-globals -- defines a global, and reads none
+// `barksim/inside` has no imports, so it uses this global to detect calls made during a run but outside any process.
+// oxlint-disable-next-line eslint/no-restricted-globals -- only defines a global
 Object.defineProperty(globalThis, Symbol.for('barksim.isRunning'), {
   value: () => installedDepth > 0,
   configurable: true,
@@ -57,8 +57,8 @@ function refuse({ instead }: GuardedCall, name: string, members: readonly string
 }
 
 /**
- * Creates the property that replaces a guarded one. Functions keep their property attributes. Changing those of
- * `Math.random` would make `Math` a slow object, and each `Math.imul` on the hot path a lookup and a call.
+ * Creates the replacement for a guarded property. Functions keep their property attributes, because changing them on
+ * `Math.random` would deoptimize `Math` and turn every `Math.imul` on the hot path into a lookup and a call.
  */
 function replacementFor(call: GuardedCall, originalProperty: PropertyDescriptor | undefined): PropertyDescriptor {
   const name = [...call.owner.filter((part) => part !== 'prototype'), call.key].join('.');
@@ -75,14 +75,14 @@ function replacementFor(call: GuardedCall, originalProperty: PropertyDescriptor 
   return { get, set: refuseReading, configurable: true, enumerable: true };
 }
 
-/** Wraps `process.env`, and allows only `NODE_ENV`, which many libraries read at any time. */
+/** Wraps `process.env` to forbid reading anything except `NODE_ENV`, which many libraries check at arbitrary times. */
 export function guardedEnvironment(environment: Owner, refuseReading: () => void): Owner {
   return new Proxy(environment, {
     get(target, key) {
       if (key !== 'NODE_ENV') refuseReading();
       return Reflect.get(target, key);
     },
-    // The default would define a property, which `process.env` refuses.
+    // Without this trap, the proxy would call `defineProperty`, which `process.env` rejects.
     set: (target, key, value) => Reflect.set(target, key, value),
     has(target, key) {
       refuseReading();
@@ -95,9 +95,9 @@ export function guardedEnvironment(environment: Owner, refuseReading: () => void
   });
 }
 
-/** Returns the object that has the guarded property, or undefined if this platform does not have it. */
+/** Returns the object that owns the guarded property, or undefined if the property doesn't exist on this platform. */
 export function ownerOf(call: GuardedCall): Owner | undefined {
-  // oxlint-disable-next-line eslint/no-restricted-globals -- what is replaced here is what the rule bans elsewhere
+  // oxlint-disable-next-line eslint/no-restricted-globals -- needed to replace the banned globals
   let owner: unknown = globalThis;
   for (const part of call.owner) owner = (owner as Owner | undefined | null)?.[part];
   return owner === undefined || owner === null || !(call.key in (owner as Owner)) ? undefined : (owner as Owner);
@@ -116,44 +116,44 @@ function collect(calls: readonly GuardedCall[]): Guard[] {
 function install(isStrict: boolean, realms: readonly Realm[]): void {
   if (realms.length === 0) usualGuards ??= collect(GUARDED_ALWAYS);
   if (realms.length === 0 && isStrict) strictGuards ??= collect(GUARDED_STRICTLY);
-  needsLift = true;
+  needsUninstall = true;
   installedRealms = realms;
   for (const realm of realms) realm.install();
   if (realms.length > 0) return;
   isStrictlyInstalled = isStrict;
-  // Install the strict guards first: those on `Date.prototype` must find `Date` before it is replaced.
+  // Install the strict guards first, because the `Date.prototype` guards need the original `Date`.
   if (isStrict) {
-    putUp(strictGuards!);
+    replaceProperties(strictGuards!);
     watchPromises();
   }
-  putUp(usualGuards!);
+  replaceProperties(usualGuards!);
 }
 
-function putUp(guards: readonly Guard[]): void {
+function replaceProperties(guards: readonly Guard[]): void {
   for (const guard of guards) {
     guard.original = Object.getOwnPropertyDescriptor(guard.owner, guard.key);
     Object.defineProperty(guard.owner, guard.key, guard.replacement);
   }
 }
 
-function lift(): void {
+function uninstall(): void {
   if (installedRealms.length > 0) {
     for (const realm of installedRealms.toReversed()) realm.remove();
   } else {
-    takeDownGuards();
+    uninstallGuards();
   }
-  needsLift = false;
+  needsUninstall = false;
   installedRealms = [];
 }
 
-function takeDownGuards(): void {
-  takeDown(usualGuards as readonly Guard[]);
+function uninstallGuards(): void {
+  restoreProperties(usualGuards as readonly Guard[]);
   if (!isStrictlyInstalled) return;
   unwatchPromises();
-  takeDown(strictGuards as readonly Guard[]);
+  restoreProperties(strictGuards as readonly Guard[]);
 }
 
-function takeDown(guards: readonly Guard[]): void {
+function restoreProperties(guards: readonly Guard[]): void {
   for (const { owner, key, original } of guards) {
     if (original === undefined) delete owner[key];
     else Object.defineProperty(owner, key, original);
@@ -161,8 +161,8 @@ function takeDown(guards: readonly Guard[]): void {
 }
 
 /**
- * Runs `body` with guards, or in realms. In nested calls, the outermost one decides, except that guards make way for
- * realms: a scenario may draw its faults from a first run.
+ * Runs `body` with the guards or the given realms installed. When calls are nested, the outermost one wins, except that
+ * realms override guards. That exception lets a scenario do a profiling run while it draws its faults.
  */
 export function withGuards<T>(body: () => T, isStrict = false, realms: readonly Realm[] = []): T {
   if (realms.length > 0 && areGuardsInstalled()) return withoutGuards(() => withGuards(body, isStrict, realms));
@@ -175,22 +175,23 @@ export function withGuards<T>(body: () => T, isStrict = false, realms: readonly 
     return body();
   } finally {
     if (--installedDepth === 0) {
-      lift();
+      uninstall();
       for (const realm of realms) realm.checkRun?.();
     }
   }
 }
 
-/** Runs `body` without guards, even during a run. For callbacks of the user. */
+/** Runs `body` without guards, even during a run. Use this for user callbacks. */
 export function withoutGuards<T>(body: () => T): T {
   if (installedDepth === 0) return body();
-  // The body may start a run of its own, which installs and removes the guards. So the depth must be 0 meanwhile.
+  // Reset the depth to 0, because `body` may start its own run, which needs to install and remove the guards.
   const depth = installedDepth;
-  const [isStrict, realms] = [isStrictlyInstalled, installedRealms];
+  const isStrict = isStrictlyInstalled;
+  const realms = installedRealms;
   const outer = suspendedRealms;
   if (realms.length > 0) suspendedRealms = realms;
   installedDepth = 0;
-  lift();
+  uninstall();
   try {
     return body();
   } finally {
@@ -200,20 +201,20 @@ export function withoutGuards<T>(body: () => T): T {
   }
 }
 
-/** Removes the guards of a run whose execution was terminated. */
+/** Removes the guards left behind by a run that was forcibly terminated. */
 export function liftGuards(): void {
   const suspended = suspendedRealms;
   suspendedRealms = [];
-  if (needsLift) endAndLift();
+  if (needsUninstall) endAndUninstall();
   installedDepth = 0;
   if (suspended.length === 0) return;
-  // The programs of that run may have queued code, which must not meet the real platform.
+  // The terminated run's programs may have queued callbacks, which must not run against the real platform.
   install(false, suspended);
-  endAndLift();
+  endAndUninstall();
 }
 
-function endAndLift(): void {
+function endAndUninstall(): void {
   installedDepth = 0;
   for (const realm of installedRealms) realm.endTerminatedRun?.();
-  lift();
+  uninstall();
 }

@@ -1,6 +1,6 @@
 /**
- * Detects promises that are created during a strict run. An async function that a handler calls could finish after the
- * run. Guards catch `then`, but not `await`. Node reports every new promise; other platforms only have the guard.
+ * Detects promises created during a strict run, because an async function called by a handler could outlive the run.
+ * Guards catch `then` but not `await`, so this uses Node's promise hooks. Other platforms rely on the guard alone.
  */
 
 interface V8Module {

@@ -1,31 +1,31 @@
-/** A realm takes the place of the guards while a program uses the clocks and timers of the platform. */
+/** Realms are used instead of guards for programs that call the platform's own clocks and timers. */
 
-/** Replaces the clocks, timers and randomness of the platform by those of the node whose code is running. */
+/** Redirects the platform's clocks, timers and randomness to the simulated node that is currently running. */
 export interface Realm {
-  /** Throws an error if programs cannot run here. */
+  /** Throws if programs can't be run from the current calling context. */
   checkCaller?(): void;
   install(): void;
-  /** Restores the platform. */
+  /** Restores the platform's original functions. */
   remove(): void;
-  /** Throws an error if the events since its last call cannot be trusted. Runs after the last `remove`. */
+  /** Throws if the events since the previous check can't be trusted. Called after the final `remove`. */
   checkRun?(): void;
-  /** Cleans up after a run whose execution was terminated. `remove` follows. */
+  /** Cleans up after a run that was forcibly terminated. Called just before `remove`. */
   endTerminatedRun?(): void;
-  /** Starts to watch programs for behavior that does not follow from the seed. Slows runs down. */
+  /** Starts watching programs for nondeterministic behavior. This slows runs down. */
   startDiagnosis?(): void;
-  /** Returns this behavior: a sentence for each place in the code. */
+  /** Returns the nondeterministic behavior that was found, as one sentence per source location. */
   endDiagnosis?(): readonly string[];
-  /** Starts to count the code that programs execute. Runs before `install`, and does not change the run. */
+  /** Starts collecting code coverage, without affecting the run. Called before `install`. */
   startCodeCoverage?(): void;
   endCodeCoverage?(): CodeCoverage;
 }
 
-/** How often the user's code ran in processes, by the path of its file from the working directory. */
+/** Execution counts for user code in processes, keyed by file path relative to the working directory. */
 export type CodeCoverage = Readonly<Record<string, FileCoverage>>;
 
 interface FileCoverage {
-  /** By the number of each line that has a statement. */
+  /** Execution counts by line number, for lines that contain a statement. */
   readonly lines: Readonly<Record<string, number>>;
-  /** The error handlers, by line, column and kind, such as `12:5 catch`. */
+  /** Execution counts for error handlers, keyed by line, column and kind, such as `12:5 catch`. */
   readonly handlers: Readonly<Record<string, number>>;
 }

@@ -1,10 +1,10 @@
 /**
- * Traps catch what guards cannot: references that a module takes when it is loaded, such as `const { now } = Date` or
- * `import { randomUUID } from 'node:crypto'`. Set the traps before importing the module. It then gets functions that
- * throw during a run, and behave normally otherwise. Traps are permanent.
+ * Traps catch what guards can't: references that a module captures at load time, such as `const { now } = Date` or
+ * `import { randomUUID } from 'node:crypto'`. If you set the traps before importing the module, it captures wrappers
+ * that throw during a run and behave normally otherwise. Traps are never removed.
  *
- * Traps do not catch values that a module computes when it is loaded, such as the time zone or an Intl formatter. The
- * option `--verify` detects those by running the seed in another process.
+ * Traps don't catch values that a module computes at load time, such as the time zone or an Intl formatter. `--verify`
+ * detects those by rerunning the seed in another process.
  */
 import { ContractError } from '../validation/contract-error.ts';
 import { describeRefusal, GUARDED_ALWAYS, GUARDED_MODULES, GUARDED_STRICTLY } from './guarded-calls.ts';
@@ -34,7 +34,7 @@ export function setTraps(): void {
     for (const member of call.members ?? []) trap(owner[call.key] as Owner, member, `${name}.${member}`, call.instead);
     trap(owner, call.key, name, call.instead);
   }
-  // oxlint-disable-next-line eslint/no-restricted-globals -- what is trapped here is what the rule bans elsewhere
+  // oxlint-disable-next-line eslint/no-restricted-globals -- needed to trap the banned globals
   const { process } = globalThis as Platform;
   if (process?.env !== undefined) {
     const refuse = (): void => check('process.env', "the node's options");
@@ -47,7 +47,7 @@ export function setTraps(): void {
   }
 }
 
-/** Traps the functions of Node's modules, including modules that were imported before. */
+/** Traps the functions in Node's built-in modules, even if they have already been imported. */
 export function trapModules(): void {
   if (areModulesTrapped) return;
   areModulesTrapped = true;

@@ -6,32 +6,32 @@ import type { EventPosition } from '../trace/trace-line.ts';
 /** How an operation ended. `unknown`: it may have taken effect, or may still do so. */
 export type Outcome = 'open' | 'ok' | 'failed' | 'unknown';
 
-/** An operation of a client. */
+/** A client operation. */
 export interface OperationRecord {
   readonly id: OperationId;
   readonly client: NodeId;
   readonly operation: any;
   readonly invokedAtMicros: Micros;
-  /** Position among all invocations and returns of the run, from 1. Orders operations at the same virtual time. */
+  /** The invocation's one-based position among all invocations and returns. Breaks ties at the same virtual time. */
   readonly invokedOrder: number;
-  /** `open` until the operation ends. An operation of a client that crashes becomes `unknown`. */
+  /** `open` until the operation ends. Becomes `unknown` if the client crashes first. */
   outcome: Outcome;
   result: any;
   returnedAtMicros: Micros;
   /** Index of the event in which the operation ended. A check can report its violation there. */
   returnedEventIndex: number;
-  /** Like `invokedOrder`. 0 if the outcome is `open` or `unknown`. */
+  /** The return's position in the same sequence as `invokedOrder`, or 0 if the outcome is `open` or `unknown`. */
   returnedOrder: number;
 }
 
 /** The operations that clients have recorded. */
 export interface History {
-  /** The operations in order of invocation, without those that `forgetEnded` has removed. */
+  /** The operations in invocation order, excluding any that `forgetEnded` removed. */
   readonly operations: readonly OperationRecord[];
   /** Number of operations that have ended since the start of the run. */
   readonly endedCount: number;
   readonly invokedCount: number;
-  /** The operations that have ended since the last `forgetEnded`, in order of their end. */
+  /** The operations that ended since the last `forgetEnded` call, in completion order. */
   readonly ended: readonly OperationRecord[];
   /** Removes all ended operations. Incremental checkers call this to limit memory use. */
   forgetEnded(): void;
@@ -76,7 +76,7 @@ export class SimHistory implements History {
     const at = this.#open.findIndex((open) => open.id === id);
     const record = this.#open[at];
     if (record === undefined || record.client !== client) {
-      throw new RangeError(`operation ${id} is not open for this client: expected each operation to end once`);
+      throw new RangeError(`operation ${id} is not open for this client; an operation can only be ended once`);
     }
     // Faster than `splice`, which creates an array.
     for (let next = at + 1; next < this.#open.length; next += 1) this.#open[next - 1] = this.#open[next]!;
@@ -109,7 +109,7 @@ export class SimHistory implements History {
 
   save(): HistorySave {
     return {
-      // Copy each record: open records still change.
+      // Copy each record, because open records can still change.
       operations: this.operations.map((record) => ({ ...record })),
       ended: this.ended.map((record) => record.id),
       endedCount: this.endedCount,

@@ -1,6 +1,6 @@
 /**
- * Applies the interventions of a plan. Counts the messages, timers and operations that they name, or all of them. Most
- * worlds have no interventions, and then no controller.
+ * Applies a plan's interventions. To do so, it counts the messages, timers and operations that they refer to (or, on
+ * request, all of them). Most worlds have no interventions and don't create a controller.
  */
 import type { SimHistory } from '../history/history.ts';
 import * as s from '../validation/schema.ts';
@@ -11,7 +11,7 @@ import { INTERVENTIONS, type Intervention } from './intervention.ts';
 /** Delay of a timer that never fires: ten years, which is longer than any run. */
 const NEVER_MICROS: Micros = 315_360_000 * SECOND;
 
-/** The interventions on one type of message, for example. */
+/** The running count and the interventions for one target, such as one message type on one link. */
 interface Occurrences {
   count: number;
   readonly single: Map<number, Intervention>;
@@ -19,7 +19,7 @@ interface Occurrences {
 }
 
 /** The parts of `World` that interventions use. */
-interface Surroundings {
+interface WorldParts {
   readonly nowMicros: Micros;
   readonly history: SimHistory;
 }
@@ -27,23 +27,23 @@ interface Surroundings {
 export class InterventionController {
   readonly #interventions: readonly Intervention[];
   readonly #endMicros: Micros;
-  readonly #world: Surroundings;
+  readonly #world: WorldParts;
   readonly #countsAll: boolean;
-  readonly #hasSilences: boolean;
-  /** By name without the occurrence, such as `n1>n2 append-entries`, `n1>n2`, `n1 timer election-timeout`. */
+  readonly #hasWildcards: boolean;
+  /** Keyed by target without the occurrence number, such as `n1>n2 vote`, `n1>n2` or `n1 timer election-timeout`. */
   readonly #occurrences = new Map<string, Occurrences>();
   /** Names of the interventions that have affected something. */
   readonly #matched = new Set<string>();
   /** The last skipped operation of each client. */
   readonly #skipped = new Map<string, OperationId>();
 
-  /** Interventions have no effect from `endMicros` on. Throws ContractError if one is invalid. */
-  constructor(interventions: readonly Intervention[], endMicros: Micros, world: Surroundings, countsAll = false) {
+  /** Interventions stop applying at `endMicros`. Throws ContractError if any of them is invalid. */
+  constructor(interventions: readonly Intervention[], endMicros: Micros, world: WorldParts, countsAll = false) {
     this.#interventions = interventions;
     this.#endMicros = endMicros;
     this.#world = world;
     this.#countsAll = countsAll;
-    this.#hasSilences = interventions.some(({ on }) => on.endsWith('*'));
+    this.#hasWildcards = interventions.some(({ on }) => on.endsWith('*'));
     s.checkValue(interventions, INTERVENTIONS, 'plan.interventions');
     for (const intervention of interventions) this.#add(intervention);
   }
@@ -82,19 +82,19 @@ export class InterventionController {
     return intervention;
   }
 
-  /** Call this for every message that is sent. An intervention on a single message has precedence. */
+  /** Call this for every message sent. An intervention on that specific message takes precedence over wildcards. */
   nextMessage(from: string, to: string, type: string): Intervention | undefined {
     const single = this.#next(`${from}>${to} ${type}`);
-    if (single !== undefined || !this.#hasSilences) return single;
+    if (single !== undefined || !this.#hasWildcards) return single;
     return this.#next(`${from}>${to}`) ?? this.#next(from) ?? this.#next(to);
   }
 
-  /** Returns how often a message was sent or a timer was set. `name` has no occurrence, as in `n1>n2 vote`. */
+  /** Returns how many times a message was sent or a timer was set. `name` omits the `#N` suffix, as in `n1>n2 vote`. */
   countOf(name: string): number {
     return this.#occurrences.get(name)?.count ?? 0;
   }
 
-  /** Whether the messages of this client are lost, because its current operation is skipped. */
+  /** Whether this client's messages are being dropped because its current operation is skipped. */
   isSkipping(client: string): boolean {
     const operation = this.#skipped.get(client);
     return operation !== undefined && this.#world.nowMicros < this.#endMicros && this.#world.history.isOpen(operation);
@@ -122,7 +122,7 @@ export class InterventionController {
     if (this.#next(`${client} operation`) !== undefined) this.#skipped.set(client, operation);
   }
 
-  /** Names of the interventions that have affected nothing. */
+  /** The names of the interventions that haven't matched anything. */
   get unmatched(): string[] {
     return this.#interventions.map(({ on }) => on).filter((on) => !this.#matched.has(on));
   }

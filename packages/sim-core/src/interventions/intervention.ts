@@ -1,32 +1,32 @@
 /**
- * An intervention decides one outcome of a run that would otherwise be random: whether a message is lost, or when a
- * timer fires. All other outcomes keep their random numbers.
+ * An intervention forces an outcome that would otherwise be random, such as whether a message is lost or when a timer
+ * fires. The random numbers behind all other outcomes stay the same.
  */
 import * as s from '../validation/schema.ts';
 import type { Micros } from '../values/time.ts';
 
 /**
- * An intervention of a plan. Plain JSON.
+ * A change to a specific message, timer or operation, stored in a plan as plain JSON.
  *
- * `on` names what it affects. The names do not depend on event numbers, so they stay valid when the program changes.
- * Occurrences count from 1.
+ * `on` selects the target. It doesn't depend on event numbers, so it stays valid when the program changes. Occurrences
+ * are numbered from 1.
  *
- * | `on`                           | affects                                             | actions                            |
- * | ------------------------------ | --------------------------------------------------- | ---------------------------------- |
- * | `n1>n2 append-entries #3`      | the third message of this type from n1 to n2        | `drop`, `delay`, `at`, `duplicate` |
- * | `n1>n2 append-entries *`       | all messages of this type from n1 to n2             | `drop`                             |
- * | `n1>n2 *`                      | all messages from n1 to n2                          | `drop`                             |
- * | `n1 *`                         | all messages from and to n1                         | `drop`                             |
- * | `n1 timer election-timeout #2` | the second time that n1 sets or resets such a timer | `now`, `delay`, `at`, `never`      |
- * | `c1 operation #5`              | the fifth operation that c1 invokes                 | `skip`                             |
+ * | `on`                   | affects                                      | actions                            |
+ * | ---------------------- | -------------------------------------------- | ---------------------------------- |
+ * | `n1>n2 vote #3`        | the third message of this type from n1 to n2 | `drop`, `delay`, `at`, `duplicate` |
+ * | `n1>n2 vote *`         | all messages of this type from n1 to n2      | `drop`                             |
+ * | `n1>n2 *`              | all messages from n1 to n2                   | `drop`                             |
+ * | `n1 *`                 | all messages to and from n1                  | `drop`                             |
+ * | `n1 timer election #2` | the second time n1 sets or resets this timer | `now`, `delay`, `at`, `never`      |
+ * | `c1 operation #5`      | the fifth operation that c1 invokes          | `skip`                             |
  *
- * `at` gives the virtual time at which the message arrives or the timer fires.
+ * `at` sets the virtual time at which the message arrives or the timer fires.
  *
- * Occurrences of a message are the `send` lines of the trace with this sender, receiver and type. They include lost
- * messages. Messages of a node to itself cannot be affected.
+ * Messages are numbered by counting the trace's `send` lines with the same sender, receiver and type, so lost messages
+ * count too. You can't intervene on a message that a node sends to itself.
  *
- * A skipped operation has no effect: the messages of the client are lost until the operation ends. The client behaves
- * as if nobody answers.
+ * Skipping an operation drops the client's messages until the operation ends. To the client, it looks as if nobody is
+ * responding.
  */
 export type Intervention =
   | { readonly on: string; readonly action: 'drop' | 'duplicate' | 'now' | 'never' | 'skip' }
@@ -58,13 +58,13 @@ const TIMED = new Map([
 
 export const INTERVENTIONS = s.listOf(s.both(s.fields({ on: NAME }, {}, s.anything), ACTION));
 
-/** A name in an intervention. */
+/** A node, message type or timer type that an intervention refers to. */
 export interface InterventionName {
   readonly kind: 'node' | 'message' | 'timer';
   readonly name: string;
 }
 
-/** Returns the nodes, message types and timer types that an intervention names. */
+/** Returns the nodes, message types and timer types that an intervention refers to. */
 export function namesIn({ on }: Intervention): InterventionName[] {
   const words = on.split(' ');
   const nodes = words[0]!.split('>').map((name) => ({ kind: 'node', name }) as const);

@@ -1,4 +1,4 @@
-/** Estimates the size of plain data on a link or a disk, as in a compact binary encoding that includes field names. */
+/** Estimates the size of plain data on the wire or on disk, assuming a compact binary encoding with field names. */
 
 const NUMBER_BYTES = 8;
 const FRAMING_BYTES = 2;

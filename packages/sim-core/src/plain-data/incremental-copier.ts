@@ -1,6 +1,6 @@
 /**
- * Copies a value again and again, such as a state that a program saves after each change. Each copy shares its
- * unchanged objects and arrays with the previous copy, so nobody may change a copy.
+ * Makes repeated copies of a value, such as state that a program saves after every change. Each copy shares unchanged
+ * objects and arrays with the previous one, so copies must never be mutated.
  */
 import { containerOf, copyOf, explainRefusal, setOwn } from './plain-data.ts';
 
@@ -8,15 +8,15 @@ import { containerOf, copyOf, explainRefusal, setOwn } from './plain-data.ts';
 const HOLE = Symbol('hole');
 
 export class IncrementalCopier {
-  /** The contents of the previous copy. Comparing with lists is much faster than comparing with an object. */
+  /** The keys and values of the previous copy. Comparing against arrays is much faster than against an object. */
   readonly #keys: string[] = [];
   readonly #items: unknown[] = [];
-  /** The copiers of the items that are objects, by position. */
+  /** A nested copier for each item that is an object, indexed by position. */
   readonly #children: IncrementalCopier[] = [];
-  /** Undefined once a difference has been found. */
+  /** The previous copy. Cleared as soon as a difference is found. */
   #previous: object | undefined = undefined;
 
-  /** The outermost object is always new. Throws ContractError if the value is not plain data. */
+  /** Returns a copy whose outermost object is always new. Throws ContractError if the value is not plain data. */
   copy<T>(value: T): T {
     this.#previous = undefined;
     try {

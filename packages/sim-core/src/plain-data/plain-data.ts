@@ -1,13 +1,14 @@
 /**
- * The definition of plain data: null, undefined, booleans, numbers, strings, and arrays, plain objects, Maps and Sets of
- * these. The engine copies, hashes, stores and shows only plain data. It refuses everything else, with the path to it.
+ * Defines plain data: null, undefined, booleans, numbers and strings, plus arrays, plain objects, Maps and Sets that
+ * contain plain data. The engine only copies, hashes, stores and displays plain data. Anything else is rejected with an
+ * error that gives its path.
  */
 import { isDraft } from 'immer';
 import { ContractError, CyclicDataError } from '../validation/contract-error.ts';
 
 export type Container = 'array' | 'object' | 'map' | 'set';
 
-/** Returns undefined if the object is not one of plain data, such as a Date, a Buffer or an instance of a class. */
+/** Returns an object's container type, or undefined if it isn't plain data (a Date, Buffer or class instance, say). */
 export function containerOf(value: object): Container | undefined {
   const prototype = Object.getPrototypeOf(value) as object | null;
   if (prototype === Object.prototype || prototype === null) return 'object';
@@ -15,7 +16,7 @@ export function containerOf(value: object): Container | undefined {
   if (prototype === Map.prototype) return 'map';
   if (prototype === Set.prototype) return 'set';
   if (isDraft(value)) return value instanceof Map ? 'map' : 'set';
-  // Another realm has prototypes of its own.
+  // Objects from another JavaScript realm have different prototypes.
   return value instanceof Object ? undefined : FOREIGN_CONTAINERS.get(classOf(value));
 }
 
@@ -31,7 +32,7 @@ function classOf(value: object): string {
 }
 
 /**
- * Returns a deep copy. Throws ContractError if the value is not plain data. `name` starts the path in the message.
+ * Returns a deep copy of plain data. Any other value throws a ContractError that gives its path, starting at `name`.
  *
  * @example
  * import { copyData } from 'barksim/protocols';
@@ -46,7 +47,7 @@ export function copyData<T>(value: T, name = 'value'): T {
   }
 }
 
-/** Throws an error from a walk over `value` again, or one with the path to the part that isn't plain data. */
+/** Rethrows an error from traversing `value`. If non-plain data caused it, throws an error with the path instead. */
 export function explainRefusal(error: unknown, value: unknown, name: string): never {
   // A cycle overflows the stack.
   if (error === NOT_PLAIN || error instanceof RangeError) checkPlainData(value, name);
@@ -69,10 +70,10 @@ function bytesAsText({ buffer, byteOffset, byteLength }: ArrayBufferView): strin
   return new Uint8Array(buffer, byteOffset, byteLength).reduce((text, byte) => text + String.fromCharCode(byte), '');
 }
 
-/** Thrown without a path, which is searched only after an error. */
+/** A cheap sentinel error. The path to the offending value is only computed once this has been thrown. */
 export const NOT_PLAIN = new TypeError('not plain data');
 
-/** Throws `NOT_PLAIN`. */
+/** Deep-copies a value. Throws `NOT_PLAIN` if it isn't plain data. */
 export function copyOf(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) {
     if (isPlainLeaf(value)) return value;
@@ -93,7 +94,7 @@ export function copyOf(value: unknown): unknown {
   }
 }
 
-/** A spread and `for in` are slow for objects of many shapes, and for keys that are numbers. */
+/** Avoids spread and `for in`, which are slow with numeric keys or many different object shapes. */
 function copyOfObject(object: Record<string, unknown>): object {
   const copy: Record<string, unknown> = {};
   const keys = Object.keys(object);
@@ -111,9 +112,9 @@ export function setOwn(object: Record<string, unknown>, key: string, value: unkn
   else Object.defineProperty(object, key, { value, enumerable: true, writable: true, configurable: true });
 }
 
-/** Keeps the holes of a sparse array. */
+/** Copies an array, preserving holes if it is sparse. */
 function copyOfArray(array: readonly unknown[]): unknown[] {
-  // The array may have methods of its own, as those of seamless-immutable do.
+  // The array may override its methods, as seamless-immutable arrays do.
   const copy: unknown[] = Array.prototype.slice.call(array);
   for (let at = 0; at < copy.length; at += 1) {
     const item = copy[at];
@@ -127,13 +128,13 @@ function isPlainLeaf(value: unknown): boolean {
 }
 
 export interface PlainDataLimits {
-  /** Whether to refuse what JSON would change: Map, Set, undefined, NaN and Infinity. */
+  /** Whether to reject values that don't survive JSON: Map, Set, undefined, NaN and Infinity. */
   readonly isJson?: boolean;
   /** Objects that are known to be plain data. */
   readonly checked?: { has(value: object): boolean };
 }
 
-/** Throws ContractError if the value is not plain data. `name` starts the path in the message. */
+/** Throws ContractError if the value is not plain data. The message gives the offending path, starting at `name`. */
 export function checkPlainData(value: unknown, name: string, limits: PlainDataLimits = {}): void {
   const path: object[] = [];
   const problem = findProblem(value, limits, path);
@@ -144,9 +145,9 @@ export function checkPlainData(value: unknown, name: string, limits: PlainDataLi
 
 const EXPECTED = 'expected plain data (objects, arrays, Map, Set, strings, numbers, booleans, null, undefined)';
 const EXPECTED_JSON =
-  'expected what a failure file can store (objects, arrays, strings, finite numbers, booleans, null)';
+  'expected data that a failure file can store (objects, arrays, strings, finite numbers, booleans, null)';
 
-/** Returns the rest of the path, and what is wrong there. Adds the objects on that path to `parents`. */
+/** Returns the relative path to the first problem, and its description. Leaves that path's objects in `parents`. */
 function findProblem(value: unknown, limits: PlainDataLimits, parents: object[]): string | undefined {
   const expected = limits.isJson === true ? EXPECTED_JSON : EXPECTED;
   if (typeof value !== 'object' || value === null) {
@@ -159,8 +160,12 @@ function findProblem(value: unknown, limits: PlainDataLimits, parents: object[])
   parents.push(value);
   if (isRepeated) return ' is an object that contains itself: expected data without cycles';
   const container = containerOf(value);
-  if (container === undefined || (limits.isJson === true && (container === 'map' || container === 'set')))
-    return ` is ${/^[AEIO]/.test(classOf(value)) ? 'an' : 'a'} ${classOf(value)}: ${expected}${adviceFor(value)}`;
+  const isCollection = container === 'map' || container === 'set';
+  if (container === undefined || (limits.isJson === true && isCollection)) {
+    const className = classOf(value);
+    const article = /^[AEIO]/.test(className) ? 'an' : 'a';
+    return ` is ${article} ${className}: ${expected}${adviceFor(value)}`;
+  }
   const entries = container === 'object' ? Object.entries(value) : (value as Map<unknown, unknown>).entries();
   let position = 0;
   for (const [key, item] of entries) {

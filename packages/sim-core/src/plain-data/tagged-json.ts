@@ -1,4 +1,4 @@
-/** Converts plain data to what JSON can express, and back. Values that JSON lacks become `{ $: tag, value }`. */
+/** Converts plain data to and from JSON. Values that JSON can't represent become `{ $: tag, value }`. */
 
 export interface Tagged {
   readonly $: string;
@@ -6,8 +6,8 @@ export interface Tagged {
 }
 
 /**
- * Returns `value` itself if JSON can express it. `tagOwn` gets each string and object first, and returns a tag of its
- * own for those that it stores elsewhere.
+ * Returns a JSON-safe equivalent of `value`. `tagOwn` is called first for each string and non-array object, and can
+ * return a custom tag for values that the caller stores elsewhere.
  */
 export function toTaggedJson(value: unknown, tagOwn?: (value: string | object) => Tagged | undefined): unknown {
   if (typeof value === 'number') {
@@ -32,7 +32,7 @@ export function toTaggedJson(value: unknown, tagOwn?: (value: string | object) =
   return copy ?? fields;
 }
 
-/** Parses the JSON text of a result of `toTaggedJson`. `readOwn` returns the values of own tags, in their order. */
+/** Parses serialized `toTaggedJson` output. `readOwn` is called for each custom tag, in order, to get its value. */
 export function parseTaggedJson(text: string, readOwn?: (tagged: Tagged) => unknown): any {
   const json: unknown = JSON.parse(text);
   return text.includes('{"$":') ? untag(json, readOwn) : json;

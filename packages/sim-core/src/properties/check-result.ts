@@ -1,20 +1,20 @@
-/** The meaning of a check. It is the same in scenarios, in handlers and inside processes. */
+/** Interprets the result of a check. The same rules apply in scenarios, in handlers and inside processes. */
 import { callSite } from '../guards/call-site.ts';
 import { ContractError, ScenarioError, UnreadableStateError } from '../validation/contract-error.ts';
 import { withoutGuards } from '../guards/guards.ts';
 
-/** `true`: the property holds. `false`, or a string that says what is wrong: it is violated. */
+/** `true` if the property holds. Otherwise `false`, or a string that says what is wrong. */
 export type CheckResult = boolean | string;
 
 /** Returns the file and line of a check, for an error message. */
 type Locate = () => string | undefined;
 
-/** JavaScript itself throws these. Assertions throw others. */
+/** Error types that JavaScript itself throws, as opposed to assertion errors. */
 const LANGUAGE_ERRORS = [TypeError, RangeError, ReferenceError, SyntaxError];
 
 /**
- * Calls a check, and returns what is wrong. Throws like `readCheckResult`. A thrown error is a violation too, but a
- * check that crashes is no proof of harm.
+ * Runs a check and describes the violation, if any. An invalid result throws, as in `readCheckResult`. An error thrown
+ * by the check counts as a violation, unless a harm check simply crashed, which doesn't prove harm.
  */
 export function runCheck(name: string, check: () => unknown, locate: Locate, isHarm = false): string | undefined {
   let result: unknown;
@@ -24,17 +24,16 @@ export function runCheck(name: string, check: () => unknown, locate: Locate, isH
     if (error instanceof ContractError) throw error;
     if (isHarm && LANGUAGE_ERRORS.some((type) => error instanceof type)) {
       const problem = `the check '${name}' crashed with ${describeThrown(error)}`;
-      throw new UnreadableStateError(
-        `${problem}: expected it to return false or to assert if there is harm`,
-        undefined,
-      );
+      throw new UnreadableStateError(`${problem}. To report harm, return false or fail an assertion`, undefined);
     }
     return describeThrown(error);
   }
   return readCheckResult(name, result, 'the check returned false', locate);
 }
 
-/** Returns what is wrong, given the arguments of a call of `always`. Throws ScenarioError if they are invalid. */
+/**
+ * Interprets the arguments to `always` and describes the violation, if any. Throws ScenarioError if they're invalid.
+ */
 export function readAlways(condition: unknown, name: unknown, seen: unknown, locate?: Locate): string | undefined {
   if (typeof name !== 'string' || name === '') {
     const problem = typeof condition === 'string' ? 'has its arguments in the wrong order' : 'has no name';
@@ -42,13 +41,13 @@ export function readAlways(condition: unknown, name: unknown, seen: unknown, loc
   }
   if (condition === undefined)
     throw new ScenarioError(
-      `always() gets undefined as the condition of '${name}': expected true or false`,
+      `always() received undefined as the condition for '${name}': expected true or false`,
       locate?.(),
     );
   return readCheckResult(name, condition, String(seen ?? 'the condition is false'), locate);
 }
 
-/** Returns what is wrong, or undefined if the property holds. Throws ScenarioError if this is no `CheckResult`. */
+/** Describes the violation, or returns undefined if there is none. Throws ScenarioError for an invalid result. */
 export function readCheckResult(
   name: string,
   result: unknown,
@@ -57,23 +56,26 @@ export function readCheckResult(
 ): string | undefined {
   if (result === true) return undefined;
   if (result === false) return seenIfFalse;
-  if (typeof result === 'string') return result === '' ? 'an empty text' : result;
+  if (typeof result === 'string') return result === '' ? 'an empty string' : result;
   throw new ScenarioError(`the check '${name}' ${describeInvalid(result)}`, locate?.());
 }
 
 function describeInvalid(result: unknown): string {
   if (result === undefined)
-    return 'returns undefined: expected true if it holds. Look for a misspelled field or a missing `return`. If it only asserts, end it with `return true`';
-  if (typeof result === 'function') return 'is a function that nothing calls: expected its result';
+    return (
+      'returned undefined instead of true or false. Look for a misspelled field or a missing `return`. ' +
+      'If the check only makes assertions, end it with `return true`'
+    );
+  if (typeof result === 'function') return 'is a function that is never called. Call it and pass the result';
   const { then } = (result ?? {}) as Partial<PromiseLike<unknown>>;
   if (typeof then !== 'function') {
     const value = typeof result === 'object' && result !== null ? 'an object' : String(result);
-    return `gives ${value}: expected true if it holds, and false, a string or a throw if it does not`;
+    return `returned ${value}. Return true to pass; to fail, return false or a string, or throw`;
   }
-  // Otherwise its rejection ends the process before this error is shown.
-  // oxlint-disable-next-line eslint/no-restricted-globals -- recognizes a promise in order to refuse it
+  // Swallow any rejection, which would otherwise crash the process before our error is shown.
+  // oxlint-disable-next-line eslint/no-restricted-globals -- only used to detect a promise
   if (result instanceof Promise) withoutGuards(() => void result.catch(() => {}));
-  return 'gives a promise, which nothing waits for: expected a result without async, or await it inside a process';
+  return "returned a promise, but checks aren't awaited. Make it synchronous, or await the value inside a process";
 }
 
 function describeThrown(error: unknown): string {

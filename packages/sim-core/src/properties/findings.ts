@@ -1,6 +1,6 @@
 /**
- * The findings of built-in rules. Unlike a violated check of the scenario, a finding does not stop the run, so that it
- * hides no later one.
+ * Findings reported by built-in rules. Unlike a failed scenario check, a finding doesn't normally stop the run, so it
+ * can't hide later findings.
  */
 import type { NodeId } from '../values/ids.ts';
 import type { Micros } from '../values/time.ts';
@@ -8,29 +8,29 @@ import type { TraceFact } from '../trace/facts.ts';
 import type { WorldView } from './observer.ts';
 import type { Rule } from './rules.ts';
 
-/** A defect that a built-in rule has seen. */
+/** A defect detected by a built-in rule. */
 export interface RuleFinding {
   readonly rule: Rule;
-  /** Completes the title. It has no ids, times or line numbers. */
+  /** The part of the title after the rule name. It must not contain ids, times or line numbers. */
   readonly subject: string;
   readonly expected: string;
   readonly seen: string;
-  /** The things that `seen` names, such as a request. Stories read these, and not the words. */
+  /** Structured data for the things that `seen` mentions, such as a request. Stories use this instead of the text. */
   readonly about?: readonly TraceFact[] | undefined;
-  /** Whether a correct program may cause it too. It then fails a run only with `failOnWarnings`. */
+  /** Whether a correct program could also cause this finding. Warnings only fail a run with `failOnWarnings`. */
   readonly isWarning?: boolean;
-  /** Set if the rest of the run would show only its consequences, or if each occurrence takes long to find. */
+  /** Stops the run. Set this if the rest would only show knock-on effects, or if each occurrence is slow to detect. */
   readonly endsRun?: 'at once' | 'if repeated';
-  /** The error that the program has thrown. Test runners show its stack. */
+  /** The error that the program threw. Test runners show its stack trace. */
   readonly error?: unknown;
 }
 
-/** The order of violations in reports, the most telling first. A hang often only follows from a missing timeout. */
+/** The order of violations in reports, most informative first. A hang is often just a symptom of a missing timeout. */
 export const SEVERITIES = ['wrong-data', 'crash', 'malfunction', 'missing-timeout', 'hang'] as const;
 
 export type Severity = (typeof SEVERITIES)[number];
 
-/** By rule. Any other property counts as wrong data, as the checks of a scenario do. */
+/** The severity of each rule. Unlisted properties, including a scenario's own checks, count as `wrong-data`. */
 export type Severities = Readonly<Partial<Record<string, Severity>>>;
 
 /** Returns the position in `SEVERITIES`. */
@@ -38,61 +38,61 @@ export function rankOf(severity: Severity = 'wrong-data'): number {
   return SEVERITIES.indexOf(severity);
 }
 
-/** Returns undefined for a property that counts as wrong data by default. */
+/** Returns a property's severity, or undefined if it has the default, `wrong-data`. */
 export function severityOf(property: string, severities: Severities = {}): Severity | undefined {
   return Object.hasOwn(severities, property) ? severities[property] : undefined;
 }
 
-/** Becomes a finding if it lasts. The run goes on until it is gone, or due. */
+/** A problem that becomes a finding if it persists. The run continues until it clears or its deadline passes. */
 export interface Suspicion extends RuleFinding {
   readonly node: NodeId;
-  /** In virtual time. */
+  /** The virtual time at which the suspicion becomes a finding. */
   readonly dueMicros: Micros;
-  /** A finding of an earlier rule that would explain this one. If it fails the run, it is reported alone. */
+  /** An earlier rule's finding that would explain this one. If that finding fails the run, this one is omitted. */
   readonly cause?: Pick<RuleFinding, 'rule' | 'subject'> | undefined;
 }
 
-/** The built-in rules that judge the end of a run. */
+/** The built-in rules that are checked at the end of a run. */
 export interface EndRules {
   readonly names: readonly Rule[];
-  /** The time of their first check. */
+  /** When these rules are first checked. */
   readonly atMicros: Micros;
-  /** Until then, a suspicion gets its time however much work that takes. */
+  /** Up to this time, the run waits for a suspicion to clear no matter how much work that takes. */
   readonly assuredUntilMicros?: Micros | undefined;
   suspect(view: WorldView): readonly Suspicion[];
 }
 
-/** A finding that fails no run: a warning, or one that the scenario accepts. */
+/** A finding that doesn't fail the run, because it is a warning or the scenario accepts it. */
 export interface Remark {
   readonly kind: 'warning' | 'accepted';
   readonly title: string;
   readonly seen: string;
 }
 
-/** Says which findings fail a run. */
+/** Controls which findings fail a run. */
 export interface FindingPolicy {
-  /** The reason for each finding that fails no run, by title. */
+  /** Findings that shouldn't fail a run. Maps each title to your reason for accepting it. */
   readonly accept?: Readonly<Record<string, string>> | undefined;
   readonly failOnWarnings?: boolean | undefined;
 }
 
-/** Returns the name of the rule, a colon, and the subject. */
+/** Returns a finding's title, in the form `rule: subject`. */
 export function titleOfFinding({ rule, subject }: Pick<RuleFinding, 'rule' | 'subject'>): string {
   return `${rule}: ${subject}`;
 }
 
-/** Returns the name under which reports list a violation. For a check of the scenario, this is its property. */
+/** Returns the heading for a violation in reports. For a scenario's own check, this is the property name. */
 export function titleOf({ property, title }: { readonly property: string; readonly title?: string }): string {
   return title ?? property;
 }
 
-/** Whether an entry of `accept` covers a title. A `*` in it stands for one word, or for one segment of a path. */
+/** Whether an `accept` entry matches a title. `*` matches one word or one path segment. */
 export function coversTitle(entry: string, title: string): boolean {
   const pattern = entry.replaceAll(/[^\w ]/g, (char) => (char === '*' ? String.raw`[^\s/]+` : `\\${char}`));
   return new RegExp(`^${pattern}$`).test(title);
 }
 
-/** Whether two titles differ only where one has a mask. Machines with different files `.env` mask different words. */
+/** Whether two titles match apart from masked text. Machines with different `.env` files mask different words. */
 export function mayBeSameTitle(left: string, right: string): boolean {
   const covers = (masked: string, title: string): boolean =>
     new RegExp(`^${masked.replaceAll(/\*+|[^\w ]/g, (part) => (part[0] === '*' ? '.+' : `\\${part}`))}$`).test(title);

@@ -1,11 +1,11 @@
 /**
- * Harm is what users of a system suffer. A violation without harm breaks a rule, which only may lead to harm
- * (docs/reference/scenario.md, Rules and harm).
+ * Harm is a violation that a system's users would notice. Any other violation breaks a rule, which may or may not lead
+ * to harm (see "Rules and harm" in docs/reference/scenario.md).
  */
 import type { NodeId } from '../values/ids.ts';
 import type { Micros } from '../values/time.ts';
 
-/** For each kind of harm, a description and a verdict on the system. */
+/** The wording that reports use for each kind of harm. */
 export const HARMS = {
   loss: { description: 'data is lost', verdict: 'This loses data' },
   disagreement: { description: 'nodes disagree on data', verdict: 'This lets nodes disagree on data' },
@@ -16,20 +16,20 @@ export const HARMS = {
   },
 } as const;
 
-/** The kind of harm that the violation of a property is. */
+/** The kind of harm caused by violating a property. */
 export type Harm = keyof typeof HARMS;
 
-/** The properties whose violation is harm, by name. */
+/** The properties whose violation counts as harm, keyed by name. */
 export type Harms = Readonly<Record<string, Harm>>;
 
-/** An event that has broken a rule, in a run that checks only harm. */
+/** An event that broke a rule during a run that only checks for harm. */
 export interface BrokenRule {
   readonly rule: string;
-  /** The first node that the rule blames, or else that of the event. -1 if there is none. */
+  /** The first node that the rule blames, falling back to the event's node, or -1 if there is neither. */
   readonly node: NodeId;
   readonly eventIndex: number;
   readonly atMicros: Micros;
 }
 
-/** Starts the coverage of the first rule that an observer has reported in a run that checks only harm. */
+/** Coverage name prefix for the first broken rule that an observer reports in a run that only checks for harm. */
 export const IGNORED = 'ignored/';

@@ -1,9 +1,9 @@
 /**
- * The liveness phase, a second phase at the end of some runs. A group of nodes, the core, is healed permanently. All
- * other faults remain, and no fault starts or ends anymore. The core must then make progress within a time limit.
+ * Some runs end with a liveness phase, in which a group of nodes (the core) is healed permanently. Faults on other
+ * nodes stay as they are: none start, and none end. The core must then make progress within a time limit.
  *
- * This finds systems that make progress only when faults change. TigerBeetle's simulator has a similar liveness mode.
- * Normal loss and delays of the network continue within the core.
+ * This catches systems that only make progress when the faults change. TigerBeetle's simulator has a similar liveness
+ * mode. The network's normal loss and delays still apply within the core.
  */
 import { LIVENESS } from '../events/event-kind.ts';
 import { LAST_TIE, type EventQueue } from '../events/event-queue.ts';
@@ -16,12 +16,12 @@ import type { Micros } from '../values/time.ts';
 import type { Tracer } from '../trace/tracer.ts';
 import { ContractError } from '../validation/contract-error.ts';
 
-/** The liveness phase of a plan. Plain JSON. */
+/** A plan's liveness phase, as plain JSON. */
 export interface LivenessPhase {
   readonly atMicros: Micros;
-  /** Time limit for the core, counted from the start of the phase. */
+  /** How long the core has to make progress, measured from the start of the phase. */
   readonly boundMicros: Micros;
-  /** Null: chosen when the phase starts. The report's plan then contains the choice. */
+  /** The nodes to heal. If null, they are chosen when the phase starts and recorded in the report's plan. */
   readonly core: LivenessCore | null;
 }
 
@@ -29,8 +29,8 @@ export interface LivenessCore {
   /** The nodes that are healed, including the links between them. */
   readonly members: readonly NodeId[];
   /**
-   * Members whose links to all other nodes are healed too. A client may depend on a healthy node outside the core, and
-   * could not make progress without it.
+   * Members whose links to all other nodes are also healed, because a client may need a healthy node outside the core
+   * to make progress.
    */
   readonly clients: readonly NodeId[];
 }
@@ -41,18 +41,20 @@ export interface LivenessDemand {
   readonly property: string;
   /** Description of the condition that must hold. */
   readonly expected: string;
-  /** Whether some seeds draw the phase. A campaign in which none does is then not a pass. Default: false. */
+  /**
+   * Whether some seeds are expected to include the phase. If so, a campaign can't pass until one does. Default: false.
+   */
   readonly isDrawn?: boolean;
-  /** Chooses nodes that can make progress alone, such as a quorum with all acknowledged data, and the clients. */
+  /** Chooses nodes that can make progress on their own, such as the clients and a quorum with all acknowledged data. */
   chooseCore(view: WorldView, random: RandomStream): LivenessCore;
-  /** Returns plain data that `check` needs from the start of the phase, such as the progress so far. */
+  /** Called when the phase starts. Returns plain data to pass to `check`, such as the progress so far. */
   begin?(view: WorldView, core: LivenessCore): unknown;
-  /** Returns undefined if the property holds, otherwise what was observed instead. Null if the run checks only harm. */
+  /** Describes what is wrong, or returns undefined if the property holds. Null if the run only checks for harm. */
   readonly check: ((view: WorldView, core: LivenessCore, begun: any) => string | undefined) | null;
 }
 
 /** The parts of `World` that the phase uses. */
-interface Surroundings {
+interface WorldParts {
   readonly nodes: { readonly length: number };
   readonly queue: EventQueue;
   readonly streams: RandomStreams;
@@ -72,12 +74,12 @@ export class Liveness {
   phase: LivenessPhase;
   #begun: unknown = undefined;
   readonly #demand: LivenessDemand;
-  readonly #world: Surroundings;
+  readonly #world: WorldParts;
 
-  /** Throws ContractError if the phase is invalid, or if the scenario has no demand. */
-  constructor(phase: LivenessPhase, demand: LivenessDemand | undefined, world: Surroundings) {
+  /** Throws ContractError if the phase is invalid or the scenario has no liveness property. */
+  constructor(phase: LivenessPhase, demand: LivenessDemand | undefined, world: WorldParts) {
     if (demand === undefined)
-      throw new ContractError('the plan has a liveness phase: expected none, because the scenario does not support it');
+      throw new ContractError('the plan has a liveness phase, but the scenario does not support one');
     s.checkValue(phase.atMicros, s.micros, "the liveness phase's atMicros");
     s.checkValue(phase.boundMicros, s.micros, "the liveness phase's boundMicros");
     if (phase.core !== null) checkCore(phase.core, world.nodes.length);
@@ -93,7 +95,7 @@ export class Liveness {
     queue.push(atMicros + boundMicros, LAST_TIE, LIVENESS, -1, CHECK, 0, 0, undefined);
   }
 
-  /** Executes a LIVENESS event. `source` is the one that `schedule` queued. */
+  /** Executes a LIVENESS event. `source` is `BEGIN` or `CHECK`, as queued by `schedule`. */
   execute(source: number): void {
     if (source === BEGIN) this.#begin();
     else this.#check();
@@ -139,18 +141,18 @@ function checkCore(core: LivenessCore, nodeCount: number): void {
   const { members, clients } = core ?? {};
   if (!Array.isArray(members) || !Array.isArray(clients))
     throw new ContractError(
-      'invalid core of the liveness phase: expected { members, clients }, with lists of node ids',
+      "the liveness phase's core is invalid: expected { members, clients }, each a list of node ids",
     );
   const unknown = [...members, ...clients].find((node) => !(Number.isInteger(node) && node >= 0 && node < nodeCount));
   if (unknown !== undefined) {
     throw new ContractError(
-      `the core of the liveness phase contains unknown node ${unknown}: expected a node id from 0 to ${nodeCount - 1}`,
+      `the liveness phase's core contains unknown node ${unknown}: expected a node id from 0 to ${nodeCount - 1}`,
     );
   }
   const outsider = clients.find((node) => !members.includes(node));
   if (outsider !== undefined) {
     throw new ContractError(
-      `the core of the liveness phase has node ${outsider} as a client: expected clients to be members`,
+      `the liveness phase's core lists node ${outsider} as a client but not as a member; add it to members`,
     );
   }
 }

@@ -1,20 +1,20 @@
 /**
- * Each thing that a scenario declares is an obligation: a node, a fault, a role, a check. Runs without a violation are a
- * pass only if every obligation is met, or waived in `rules.disable`.
+ * Everything that a scenario declares, such as a node, fault, role or check, creates an obligation to test it. Even
+ * without a violation, a campaign only passes if every obligation is met or waived in `rules.disable`.
  */
 import type { Rule } from './rules.ts';
 
 export interface Obligation {
   readonly rule: Rule;
-  /** The name of the declared thing. `RULE:SUBJECT` waives this obligation alone. */
+  /** The name of the node, fault, role or check. Disabling `RULE:SUBJECT` waives just this obligation. */
   readonly subject?: string | undefined;
-  /** Says what is missing, and what to do. Undefined if the obligation is met. */
+  /** Explains what is missing and how to fix it. Undefined if the obligation is met. */
   readonly missing: string | undefined;
-  /** Set if further seeds may meet it. Names what is missing in a few words, such as `the role leader`. */
+  /** A short label for what is missing, such as `the role leader`. Only set if more seeds could meet the obligation. */
   readonly pending?: string | undefined;
-  /** Set if the rest of the system can be tested without it. A campaign then goes on after the run without faults. */
+  /** Whether the rest of the system can still be tested. If so, the campaign continues past the fault-free run. */
   readonly isIsolated?: boolean;
-  /** The nodes whose output may explain it. */
+  /** The nodes whose output may explain why the obligation wasn't met. */
   readonly nodes?: readonly string[];
 }
 
@@ -23,12 +23,12 @@ export interface Gap {
   readonly rule: Rule;
   /** See `Obligation.subject`. */
   readonly subject?: string;
-  /** Says what was not tested, and what to do. */
+  /** Explains what was not tested and how to fix that. */
   readonly text: string;
   /** See `Obligation.pending`. */
   readonly pending?: string;
   /** See `Obligation.isIsolated`. */
   readonly isIsolated?: boolean;
-  /** The last lines that the nodes involved have printed, by node. */
+  /** The last lines of output from each node involved. */
   readonly output?: Readonly<Record<string, readonly string[]>>;
 }

@@ -27,31 +27,36 @@ export interface WorldView {
   stateOf(node: NodeId): any;
   isUp(node: NodeId): boolean;
   isPaused(node: NodeId): boolean;
-  /** Number of events that wait for a worker of the node. */
+  /** Returns how many events are waiting for one of the node's workers. */
   queueLengthOf(node: NodeId): number;
   /** Number of boots so far, including the first one. */
   bootCountOf(node: NodeId): number;
-  /** The disk as the node reads it, including unsynced writes. */
+  /** The disk as the node sees it, including unsynced writes. */
   diskOf(node: NodeId): Disk;
   /** The data that would survive a power loss now. */
   durableDiskOf(node: NodeId): DurableView;
-  /** Of a process: the size in bytes of each file that would survive, by path. Slow. Missing in an exhaustive search. */
+  /**
+   * For a process, returns the size in bytes of each file that would survive a power loss, keyed by path. This is slow,
+   * and isn't available in an exhaustive search.
+   */
   durableFileSizesOf?(node: NodeId): Readonly<Record<string, number>>;
-  /** Reading of the node's wall clock. */
+  /** Reads the node's wall clock. */
   wallClockOf(node: NodeId): Micros;
-  /** Reading of the node's monotonic clock. */
+  /** Reads the node's monotonic clock. */
   monotonicClockOf(node: NodeId): Micros;
   readonly nowMicros: Micros;
   /** The message or timer that the current event handles. Undefined for other events. */
   readonly handled: unknown;
-  /** The sender of that message, or -1 if the event does not handle a message. */
+  /** The sender of the message being handled, or -1 if the current event isn't a message. */
   readonly handledFrom: NodeId;
-  /** Whether the current event is a sync that has run no handler. It may have released messages, but changes no state. */
+  /** Whether the current event is a sync that ran no handler. Such a sync can release messages but not change state. */
   readonly isStateUntouched: boolean;
   /** Number of events executed. */
   readonly eventCount: number;
   readonly history: History;
-  /** The faults that have started so far, with node ids instead of roles. A check can excuse a loss by them. */
+  /**
+   * The faults that have started so far, with roles resolved. Checks can use them to decide if data loss is expected.
+   */
   readonly startedFaults: readonly AnyFault[];
 }
 
@@ -59,43 +64,46 @@ export interface WorldView {
 export interface Violation {
   /** Name of the property, such as `raft/election-safety`. */
   readonly property: string;
-  /** Absent if the property is a rule. */
+  /** The kind of harm done. Absent if the violation only breaks a rule. */
   readonly harm?: Harm;
-  /** Only for a built-in rule. Tells its findings apart, and is the same in all seeds. */
+  /** Identifies a built-in rule's finding, and stays the same across seeds. Absent for other violations. */
   readonly title?: string;
   /** Description of the condition that must hold. */
   readonly expected: string;
   /** Description of the observed state. */
   readonly seen: string;
-  /** Index of the event after which the property did not hold. The run may have continued until a check found it. */
+  /** Index of the event that violated the property. A check may not have noticed until later in the run. */
   readonly eventIndex: number;
   readonly atMicros: Micros;
   /** The nodes involved. */
   readonly nodes: readonly NodeId[];
-  /** Index of the other event of a conflict, such as the commit of an entry that a later leader lacks. */
+  /** Index of the conflicting event, such as the commit of an entry that a later leader is missing. */
   readonly evidence?: number;
-  /** The things that `seen` names, such as a request, as plain data. */
+  /** Structured data for the things that `seen` mentions, such as a request. */
   readonly about?: readonly TraceFact[];
 }
 
-/** The events of a violation. */
+/** The events involved in a violation. */
 export interface ViolationEvents {
   /**
-   * The event that violated the property, if it is an earlier one. For example, a check of the whole history runs at the
-   * end, but the wrong result was returned before. Default: the current event.
+   * The event that violated the property. Set this if the check runs later, as when a history check at the end of the
+   * run finds an earlier wrong result. Default: the current event.
    */
   readonly at?: EventPosition | undefined;
-  /** Index of the other event of a conflict. The debugger shows it with the violation. */
+  /** Index of the conflicting event. The debugger shows it alongside the violation. */
   readonly evidence?: number;
-  /** The things that `seen` names, as plain data. The page marks `{ type: 'entry', index, node }` in its grid of logs. */
+  /**
+   * Structured data for the things that `seen` mentions. For example, `{ type: 'entry', index, node }` highlights an
+   * entry in the viewer's log grid.
+   */
   readonly about?: readonly TraceFact[] | undefined;
 }
 
-/** Receives the findings of an observer. */
+/** The interface that an observer uses to report its results. */
 export interface Reporter {
   /** Reports that a property does not hold. The run stops after the current event. */
   violation(property: string, expected: string, seen: string, nodes: readonly NodeId[], events?: ViolationEvents): void;
-  /** Counts that an interesting state was reached. The count is part of the coverage. */
+  /** Records in the coverage that the run reached an interesting state. */
   sometimes(name: string): void;
   /** Reports that a check gave up, for example because a search was too large. */
   inconclusive(property: string, reason: string): void;
@@ -106,79 +114,81 @@ export interface Observer {
   /** Runs after every event. `node` is the node that the event touched, or -1 if it touched none or several. */
   afterEvent(node: NodeId): void;
   /**
-   * Runs when a crash or a disk error has interrupted a handler, before the node goes down. The state shows what the
-   * handler did until then, and may be inconsistent. `afterEvent(-1)` follows.
+   * Runs when a crash or disk error interrupts a handler, just before the node goes down. The state reflects the
+   * handler's partial work, so it may be inconsistent. `afterEvent(-1)` is called next.
    */
   afterAbort?(node: NodeId): void;
-  /** Runs when a message enters the network, before any loss. */
+  /** Runs when a message enters the network, even if it is then lost. */
   onSend?(from: NodeId, to: NodeId, message: any): void;
-  /** Runs after every boot of a node. */
+  /** Runs each time a node boots. */
   onBoot?(node: NodeId): void;
-  /** Runs at the end of a run without a violation. */
+  /** Runs at the end of the run, unless there was a violation. */
   atTheEnd?(): void;
-  /** Returns how often each of its checks ran, by name. A check that never ran has 0. */
+  /** Returns how many times each check ran, keyed by name. Includes checks that never ran, with a count of 0. */
   countChecks?(): Readonly<Record<string, number>>;
   /** Returns the observer's state as plain data. The caller copies it. */
   save(): unknown;
-  /** Restores a saved state, in a new world. The observer may keep and change `saved`. */
+  /** Restores saved state into a new world. The observer may keep and mutate `saved`. */
   load(saved: any): void;
 }
 
-/** Creates the observer of a run. */
+/** Creates the observer for a run. */
 export type ObserverFactory = (view: WorldView, report: Reporter) => Observer;
 
 /** A property that must hold at a given time, such as progress after all faults have ended. */
 export interface Deadline {
   /** Name of the property. */
   readonly property: string;
-  /** Its name in `Tested.checks`. Default: the property. */
+  /** The name to count this check under in `Tested.checks`. Default: the property name. */
   readonly countedAs?: string | undefined;
   readonly atMicros: Micros;
   /** Description of the condition that must hold. */
   readonly expected: string;
-  /** The subjects of a violation, such as the tables of a query. Stories prefer these. */
+  /** What a violation would be about, such as a query's tables. Stories give priority to related events. */
   readonly about?: readonly TraceFact[] | undefined;
   /** Whether there is anything to check, such as an operation in the history. Default: true. */
   readonly applies?: (view: WorldView) => boolean;
-  /** Returns undefined if the property holds, otherwise what was observed instead. */
+  /** Describes what is wrong, or returns undefined if the property holds. */
   readonly check: (view: WorldView) => string | undefined;
-  /** Gives the property more time if it does not hold yet. The run then goes on (`engine/overtime.ts`). */
+  /** Extends the run to give the property more time if it doesn't hold yet (see `engine/overtime.ts`). */
   readonly patience?: Patience;
-  /** Only with `patience`. Lets a miss count as the finding of a built-in rule, which does not stop the run. */
+  /** Reports a missed deadline as a built-in rule's finding, which doesn't stop the run. Requires `patience`. */
   readonly asFinding?: {
     readonly rule: RuleFinding['rule'];
-    /** Returns undefined if the miss violates `property`. */
+    /** Describes the finding, or returns undefined to report an ordinary violation of `property`. */
     readonly describe: (view: WorldView) => Pick<RuleFinding, 'subject' | 'expected' | 'endsRun'> | undefined;
   };
-  /** Set if an observer counts its checks. A run in which it holds then has no event for it. */
+  /** Whether the deadline only becomes an event when it is missed. Set this if an observer already counts the check. */
   readonly isEventOnlyIfMissed?: boolean;
 }
 
-/** The time that a system gets to recover. */
+/** How long a system is given to recover. */
 export interface Patience {
-  /** Returns when the recovery has started, or undefined if it has not. */
+  /** Returns when recovery started, or undefined if it hasn't started yet. */
   readonly sinceMicros: (view: WorldView) => Micros | undefined;
   readonly limitMicros: Micros;
-  /** Whether the scenario has set the limit. Otherwise it is so long that a system which exceeds it is stuck. */
+  /**
+   * Whether the scenario set the limit explicitly. The default is so long that exceeding it means the system is stuck.
+   */
   readonly isBound: boolean;
-  /** Whether a system that has had this time, and this many events since it missed the deadline, is stuck already. */
+  /** Whether to declare the system stuck early, given the time waited and the events since the missed deadline. */
   readonly isExhausted?: (view: WorldView, waitedMicros: Micros, events: number) => boolean;
 }
 
-/** A violation with the names of the nodes instead of their ids. */
+/** A violation with node names instead of node ids. */
 export interface ReportedViolation {
   readonly property: string;
-  /** Absent if the property is a rule. */
+  /** The kind of harm done. Absent if the violation only breaks a rule. */
   readonly harm?: Harm;
-  /** Only for a built-in rule. Tells its findings apart, and is the same in all seeds. */
+  /** Identifies a built-in rule's finding, and stays the same across seeds. Absent for other violations. */
   readonly title?: string;
   readonly expected: string;
   readonly seen: string;
   readonly eventIndex: number;
   readonly atMicros: Micros;
   readonly nodes: readonly string[];
-  /** Index of the other event of a conflict. */
+  /** Index of the conflicting event. */
   readonly evidence?: number;
-  /** The things that `seen` names, such as a request, as plain data. */
+  /** Structured data for the things that `seen` mentions, such as a request. */
   readonly about?: readonly TraceFact[];
 }

@@ -1,57 +1,59 @@
-/** Counts what a run has tested: what the nodes did, and how often each check ran. None of it affects the run. */
+/** Tracks what a run tested: what the nodes did and how often each check ran. Tracking never affects the run. */
 import type { AddedCounts } from '../values/extension-types.ts';
 import type { NodeId } from '../values/ids.ts';
 
 export type Counts = Readonly<Record<string, number>>;
 
-/** The counts of one or more runs. */
+/** Counts of what one or more runs tested. */
 export interface Tested extends AddedCounts {
-  /** By group, and then by name. */
+  /** Each node's activity, keyed by group and then by node name. */
   readonly nodes: Readonly<Record<string, Readonly<Record<string, NodeActivity>>>>;
   /** Number of events that nodes have handled. */
   readonly events: number;
-  /** How often each check ran. A check that was declared but never ran has 0. */
+  /** How many times each check ran. Declared checks that never ran have a count of 0. */
   readonly checks: Counts;
-  /** Number of runs that were cut short before this check ran. */
+  /** For each check, the number of runs that were cut short before it could run. */
   readonly skipped: Counts;
-  /** Number of named seeds that a campaign has left for one with a time budget. */
+  /** Number of named seeds that were skipped because they only run in campaigns with a time budget. */
   readonly deferredSeeds?: number;
 }
 
 export interface NodeActivity {
   readonly boots: number;
-  /** The operations that it recorded in the history: by their kind `f`, and then by outcome. */
+  /** The operations that the node recorded in the history, counted by kind (`f`) and then by outcome. */
   readonly operations: Readonly<Record<string, Counts>>;
-  /** The requests that a process made: by the group or host that it asked, and then by outcome. */
+  /** The requests that a process made, counted by target group or host and then by outcome. */
   readonly requests: Readonly<Record<string, Counts>>;
-  /** Only for processes: how often they exchanged data, changed a file, ran a check or exposed a value. */
+  /** How many times a process exchanged data, changed a file, ran a check or exposed a value. */
   readonly actions?: number;
 }
 
 export const NOTHING_TESTED: Tested = { nodes: {}, events: 0, checks: {}, skipped: {} };
 
-/** The outcome of a request until it has another one. */
+/** The initial outcome of every request. */
 const NO_RESPONSE = 'no response';
 
-/** The outcome of a request that finds no server. It is a key of `Counts`, so the port is a part of it. */
+/**
+ * The outcome of a request to a port that nothing is listening on. It includes the port, so each is counted separately.
+ */
 export type Refusal = `refused:${string}`;
 
-/** The port of a Unix socket is its path. */
+/** Returns the outcome for a refused connection. For a Unix socket, pass its path as the port. */
 export function refusalAt(port: number | string): Refusal {
   return `refused:${port}`;
 }
 
-/** Returns undefined if the outcome is no `Refusal`. */
+/** Returns the port from a `Refusal`, or undefined for any other outcome. */
 export function refusedPortOf(outcome: string): string | undefined {
   return /^refused:(.*)/s.exec(outcome)?.[1];
 }
 
-/** Adds two objects whose leaves are counts, such as two `Tested`. */
+/** Adds two trees of counts, such as two `Tested` objects. */
 export function addCounts<Tree extends object>(left: Tree, right: Tree): Tree {
   return new CountSum<Tree>().add(left).add(right).result();
 }
 
-/** Adds up many objects whose leaves are counts. Unlike `addCounts`, it does not copy the sum each time. */
+/** Sums many trees of counts. Unlike `addCounts`, it doesn't copy the running total each time. */
 export class CountSum<Tree extends object> {
   readonly #sums = new Map<string, number | CountSum<object>>();
 
@@ -72,24 +74,24 @@ export class CountSum<Tree extends object> {
   }
 }
 
-/** The counts of a run in progress. */
+/** The counters for a run in progress. */
 export class Tally {
   readonly checks = new Map<string, number>();
-  /** Number of events of faults, deadlines and the liveness phase. */
+  /** Number of events caused by faults, deadlines and the liveness phase. */
   engineEvents = 0;
   /** See `RunReport.extraWork`. */
   extraWork = 0;
   readonly actions = new Map<NodeId, number>();
-  /** The counts of the scenario's extension. */
+  /** Counters kept by the scenario's extension. */
   added: AddedCounts = {};
   readonly #requests = new Map<NodeId, Map<string, Map<string, number>>>();
 
-  /** With a count of 0, this only declares the check. */
+  /** Records that a check ran. Pass a count of 0 to just declare the check. */
   countCheck(name: string, count = 1): void {
     increase(this.checks, name, count);
   }
 
-  /** Counts a request without a response. The result changes its outcome. */
+  /** Counts a new request as unanswered, and returns a function that updates its outcome. */
   countRequest(from: NodeId, target: string): (outcome: string) => void {
     const targets = this.#requests.get(from) ?? new Map<string, Map<string, number>>();
     const outcomes = targets.get(target) ?? new Map<string, number>();
@@ -138,7 +140,7 @@ function describeOutcome(outcome: string): string {
   return port === undefined ? outcome : `refused at port ${port}`;
 }
 
-/** Whether no node has handled an event, or done anything at its start. */
+/** Whether the nodes did nothing at all, either at startup or in response to an event. */
 export function isEmptyRun(tested: Tested): boolean {
   return tested.events === 0 && activityOfGroups(tested).every(([, { actions = 0 }]) => actions === 0);
 }

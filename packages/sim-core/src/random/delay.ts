@@ -1,9 +1,9 @@
 /**
- * Distributions of delays, for links, disks and work. A delay is drawn from 32 random bits.
+ * Delay distributions for links, disks and workers. Each delay is computed from 32 random bits.
  *
- * Logarithms and powers may differ between platforms. The quantile functions of the exponential and Pareto
- * distributions are therefore tables with 256 steps and linear interpolation. Both distributions are self-similar:
- * their tails use the same table, shifted or scaled.
+ * Logarithms and powers can give different results on different platforms, so the exponential and Pareto quantile
+ * functions use 256-step tables with linear interpolation. Both distributions are self-similar, which lets their tails
+ * reuse the same tables, shifted or scaled.
  */
 import * as s from '../validation/schema.ts';
 import type { Micros } from '../values/time.ts';
@@ -11,7 +11,7 @@ import type { Micros } from '../values/time.ts';
 /** The distribution of a delay. */
 export type DelayShape =
   | { readonly kind: 'constant'; readonly micros: Micros }
-  /** Both ends are included. */
+  /** Uniform between the minimum and maximum, inclusive. */
   | { readonly kind: 'uniform'; readonly minMicros: Micros; readonly maxMicros: Micros }
   /** `minMicros` plus an exponential delay with mean `meanMicros`, limited to `maxMicros`. */
   | {

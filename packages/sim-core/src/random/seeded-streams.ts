@@ -6,15 +6,15 @@ import seedrandom from 'seedrandom';
 import { Stream, type RandomStream, type StreamState } from './stream.ts';
 
 export interface RandomStreams {
-  /** The seed of the run. The seeds of a campaign are consecutive integers. */
+  /** The run's seed. Campaigns use consecutive integers. */
   readonly seed: string;
-  /** Returns the stream of that name. Later calls return the same stream, which continues where it was. */
+  /** Returns the stream with this name. Later calls return the same stream, which continues where it left off. */
   stream(name: string): RandomStream;
 }
 
 /**
- * Hashes a seed into 128 bits. seedrandom repeats short keys, so "2", "22" and "222" would be the same seed. The length
- * in front prevents that. seedrandom also ignores the high byte of each character, so the high bytes are appended.
+ * Hashes a seed into 128 bits. seedrandom repeats short keys, so "2", "22" and "222" would be the same seed without a
+ * length prefix. It also ignores the high byte of each character, so those bytes are appended.
  */
 function rootState(seed: string): StreamState {
   if (recent?.seed === seed) return recent.state;
@@ -23,7 +23,9 @@ function rootState(seed: string): StreamState {
   return recent.state;
 }
 
-/** seedrandom is slow to start, and a run needs its state twice: for the plan, and for the world. */
+/**
+ * Caches the last root state, because seedrandom is slow to initialize and each run needs it for both plan and world.
+ */
 let recent: { readonly seed: string; readonly state: StreamState } | undefined;
 
 /** Returns the high byte of each character, or an empty string if all are 0. */
@@ -46,7 +48,7 @@ function deriveState(root: StreamState, name: string): StreamState {
   b = finalize(b ^ a);
   c = finalize(c ^ b);
   d = finalize(d ^ c);
-  // xoroshiro128+ must not start with all bits 0.
+  // xoroshiro128+ can't start from an all-zero state.
   if ((a | b | c | d) === 0) d = 1;
   return [a, b, c, d];
 }
@@ -58,7 +60,7 @@ function finalize(hash: number): number {
   return h ^ (h >>> 16);
 }
 
-/** The states of all streams, and the root of those that are created later. */
+/** The state of every stream, plus the root state that new streams are derived from. */
 export interface StreamsSave {
   readonly root: StreamState;
   readonly streams: readonly (readonly [name: string, state: StreamState])[];
@@ -85,17 +87,17 @@ export class SeededStreams implements RandomStreams {
     return stream;
   }
 
-  /** Returns a stream that the caller saves and reseeds itself. That is cheaper if there are very many. */
+  /** Creates an untracked stream that the caller must save and reseed. This is cheaper when there are many streams. */
   create(name: string): Stream {
     return new Stream(deriveState(this.#root, name));
   }
 
-  /** Returns a new stream that starts at its beginning. For values that are recomputed from the seed, not stored. */
+  /** Returns a fresh stream based on the original seed. Use it for values that are recomputed rather than stored. */
   fromItsStart(name: string): Stream {
     return new Stream(deriveState(this.#firstRoot, name));
   }
 
-  /** Starts all streams again from another seed. Existing references stay valid. */
+  /** Restarts every stream from a new seed. Existing references stay valid. */
   reseed(seed: string): void {
     this.#root = rootState(seed);
     for (const [name, stream] of this.#streams) stream.load(deriveState(this.#root, name));

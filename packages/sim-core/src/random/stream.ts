@@ -1,4 +1,4 @@
-/** A random stream: pure-rand's generator xoroshiro128+, with integers only, and a state that can be restored in place. */
+/** An integer-only random stream built on pure-rand's xoroshiro128+. Its state can be restored in place. */
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plusFromState } from 'pure-rand/generator/xoroshiro128plus';
 import type { RandomGenerator } from 'pure-rand/types/RandomGenerator';
@@ -28,12 +28,12 @@ export class Stream implements RandomStream {
     return asSmallInteger(isSmall ? low + this.#below(high - low + 1) : uniformInt(this.#generator, low, high));
   }
 
-  /** Draws the same numbers as `uniformInt`, whose remainder of floats is slow. */
+  /** Returns the same numbers as `uniformInt`, but avoids its slow floating-point modulo. */
   #below(count: number): number {
     for (;;) {
       const drawn = (this.#generator.next() ^ SIGN_BIT) >>> 0;
       const rest = (drawn % (count >>> 0)) >>> 0;
-      // The last, incomplete round of values would favor small results.
+      // Reject values from the final, incomplete range to avoid modulo bias.
       if (drawn - rest + count <= TWO_TO_32) return rest;
     }
   }
@@ -60,11 +60,11 @@ function refuseRange(low: number, high: number): never {
   throw new RangeError(`RandomStream.int(${low}, ${high}): expected low <= high, at most 2^53 - 1 apart`);
 }
 
-/** Random numbers that follow from the seed. */
+/** A stream of random numbers determined by the seed. */
 export interface RandomStream {
   /** Returns a uniform 32-bit integer, from -2^31 to 2^31 - 1. */
   next(): number;
-  /** Returns a uniform integer from `low` to `high`, both included. `high - low` is at most 2^53 - 1. */
+  /** Returns a uniform integer from `low` to `high`, inclusive. `high - low` must not exceed 2^53 - 1. */
   int(low: number, high: number): number;
   /** Returns true with a probability of `ppm` parts per million. */
   chance(ppm: number): boolean;

@@ -1,4 +1,4 @@
-/** Builds the world of a run from a scenario and a seed. The same arguments give the same world. */
+/** Builds a run's world from a scenario and a seed. The same arguments always produce the same world. */
 import type { WorldSpec } from '../engine/world-spec.ts';
 import { World, type WorldOptions } from '../engine/world.ts';
 import { faultKindsOf } from '../faults/fault.ts';
@@ -14,10 +14,10 @@ import type { Plan, Scenario } from './scenario.ts';
 import type { Micros } from '../values/time.ts';
 import { ContractError } from '../validation/contract-error.ts';
 
-/** The seed that draws no faults. Campaigns run it first. */
+/** The special seed for a run without random faults. Campaigns run it first. */
 export const NO_FAULTS = 'no-faults';
 
-/** The plan of a run. Creates any number of worlds from it. */
+/** Holds a run's plan, and can create any number of worlds from it. */
 export class WorldSource {
   readonly scenario: Scenario;
   readonly seed: string;
@@ -47,7 +47,7 @@ export class WorldSource {
     this.#shortOvertime = options.shortOvertime;
     this.#endsAt = options.endsAtFocus === true ? options.focus : options.shortOvertime?.violation.title;
     const { plan, built } = withGuards(() => {
-      // A seed has the same plan with `onlyHarm`, so that its run goes on where it would have failed.
+      // `onlyHarm` must not change the seed's plan, so that the same run continues past the broken rule.
       const drawn = options.plan ?? learnAndDraw(scenario, seed, { liveness: this.#isPhaseForced });
       const focused = options.focus === undefined ? drawn : { ...drawn, focus: options.focus };
       const checked = options.onlyHarm === true ? { ...focused, onlyHarm: true } : focused;
@@ -63,7 +63,7 @@ export class WorldSource {
       schedule === undefined ? interventions : [...arrivalsOf(spec, schedule), ...(interventions ?? [])];
   }
 
-  /** Returns a new world at time 0, in which no node has booted. Throws ScenarioError if the plan does not fit its nodes. */
+  /** Creates a world at time 0, before any node boots. Throws ScenarioError if the plan doesn't match the nodes. */
   create(options: WorldOptions = {}): World {
     if (options.strict === true) trapModules();
     const { faults, triggers, rounds, liveness, reseed, serverRecordings, focus, busyRoutes } = this.plan;
@@ -91,8 +91,8 @@ export class WorldSource {
 }
 
 /**
- * Lets the scenario learn its profile, and then draws the plan of a seed. The random streams are separate from those of
- * the world, which start from the beginning.
+ * Profiles the scenario if necessary, then draws the plan for a seed. This uses its own random streams, so the world's
+ * streams still start from the beginning.
  */
 export function learnAndDraw(
   scenario: Scenario,
@@ -101,7 +101,7 @@ export function learnAndDraw(
 ): Plan {
   scenario.learning?.learn(seed !== NO_FAULTS);
   const { namedSeeds } = scenario.extension ?? {};
-  // As in a campaign, only the runs of the search have guards, and not the work between them.
+  // As in a campaign, guards apply to the search's runs but not to the work between them.
   const found = namedSeeds && withoutGuards(() => namedSeeds.search(scenario, seed)?.plan);
   if (found !== undefined) return found;
   const streams = new SeededStreams(seed);
@@ -111,19 +111,19 @@ export function learnAndDraw(
   checkPlainData(plan.settings, `the drawn plan of ${scenario.name} is invalid: settings`, { isJson: true });
   if (!liveness || plan.liveness !== undefined) return plan;
   if (scenario.withLiveness === undefined) {
-    throw new ContractError(`the scenario ${scenario.name} has no liveness phase: expected one with withLiveness()`);
+    throw new ContractError(`the scenario ${scenario.name} has no liveness phase; add a liveness() check to it`);
   }
   return scenario.withLiveness(plan, streams);
 }
 
-/** Returns when a run ends by default: after the duration of the scenario, or with the liveness phase. */
+/** Returns a run's default end time: the scenario's duration or the end of the liveness phase, whichever is later. */
 export function usualEndMicros(scenario: Scenario, plan: Plan): Micros {
   const { liveness } = plan;
   const endMicros = scenario.plannedEndMicros?.(plan) ?? scenario.durationMicros;
   return liveness === undefined ? endMicros : Math.max(endMicros, liveness.atMicros + liveness.boundMicros);
 }
 
-/** Whether a run may go on beyond `untilMicros`. One that is told to end at another time than usual ends exactly then. */
+/** Whether a run may continue past `untilMicros`. A run with a custom end time always stops exactly then. */
 export function allowsOvertime(scenario: Scenario, plan: Plan, untilMicros: Micros): boolean {
   return scenario.plannedEndMicros !== undefined && untilMicros === usualEndMicros(scenario, plan);
 }

@@ -1,4 +1,4 @@
-/** A run whose caller decides, as it goes, how long it lasts and when a node boots. Scenarios learn from such runs. */
+/** A run driven step by step by its caller, who decides when nodes boot and when to stop. Used for profiling. */
 import { WorldSource } from './build-world.ts';
 import { boot, format } from '../engine/node/boot.ts';
 import { beginOutage, endOutage } from '../engine/node/node-life.ts';
@@ -11,7 +11,7 @@ import type { RunReport } from './run.ts';
 import type { Plan, Scenario } from './scenario.ts';
 import type { Micros } from '../values/time.ts';
 
-/** The methods throw like `runSeed`. They do nothing after a violation. Call `dispose` in any case. */
+/** Methods throw the same errors as `runSeed`, and do nothing after a violation. Always call `dispose` when done. */
 export class OpenRun {
   readonly #world: World;
 
@@ -19,7 +19,7 @@ export class OpenRun {
     this.#world = new WorldSource(scenario, seed, { plan, untilMicros: 0 }).create();
   }
 
-  /** Boots the nodes. The node `late` has no power until `bootLate`. */
+  /** Boots every node except `late`, which stays powered off until you call `bootLate`. */
   boot(late?: NodeId): void {
     const world = this.#world;
     this.#execute(() => {
@@ -35,7 +35,7 @@ export class OpenRun {
     this.#execute(() => endOutage(this.#world.nodes[node]!, this.#world));
   }
 
-  /** The node loses power, and stays down. */
+  /** Cuts the node's power and leaves it down. */
   crash(node: NodeId): void {
     this.#execute(() => beginOutage(this.#world.nodes[node]!, 'power', this.#world));
   }
@@ -65,12 +65,12 @@ export class OpenRun {
     return this.#world.eventCount;
   }
 
-  /** The node of the current event. */
+  /** The node that handles the current event. */
   get eventNode(): NodeId {
     return this.#world.queue.node;
   }
 
-  /** The number of messages in a row that have led to the current event. */
+  /** The length of the message chain that led to the current event. */
   get hops(): number {
     return this.#world.queue.hops;
   }

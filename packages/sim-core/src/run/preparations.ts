@@ -1,16 +1,16 @@
-/** Lets a tool say why it waits while a scenario is prepared, in any thread. That work has no heartbeat. */
+/** Lets any thread report slow scenario setup, which sends no heartbeats, so that tools can explain the wait. */
 import { withoutGuards } from '../guards/guards.ts';
 
 const CHANNEL = 'barksim/preparations';
 
-/** The texts that the current listeners have received. Several threads may do the same work. */
+/** Announcements that were already delivered. Filters out duplicates when several threads do the same work. */
 const announced = new Set<string>();
 let listener: ((text: string) => void) | undefined;
 
-/** Call this before slow work, or for a notice that isn't part of a run. Example: `building an image`. */
+/** Announces slow work, such as `building an image`, or any other notice that isn't part of a run. */
 export function announcePreparation(text: string): void {
   withoutGuards(() => {
-    // A message would reach this thread only after the work.
+    // Call a listener on this thread directly, because a broadcast wouldn't arrive until the work was done.
     if (listener !== undefined) return deliver(text);
     const channel = new BroadcastChannel(CHANNEL);
     // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel has no origin
@@ -19,7 +19,7 @@ export function announcePreparation(text: string): void {
   });
 }
 
-/** Calls `listen` once for each text, instead of the listener so far. Returns a function that restores that one. */
+/** Replaces the listener, which is called once per announcement. Returns a function that restores the previous one. */
 export function listenToPreparations(listen: (text: string) => void): () => void {
   const outer = listener;
   listener = listen;

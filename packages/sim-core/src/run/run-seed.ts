@@ -1,4 +1,4 @@
-/** Runs one seed of a scenario from start to end, and reports the result. */
+/** Runs one seed of a scenario from start to finish and reports the result. */
 import { usualEndMicros, WorldSource } from './build-world.ts';
 import type { FaultController } from '../engine/faults/fault-controller.ts';
 import { ImmerRunner } from '../engine/handlers/immer-runner.ts';
@@ -36,14 +36,14 @@ import {
 export const NO_EXCEPTION = 'node/no-exception';
 
 /**
- * Runs one seed. The same scenario, seed and options give the same report.
+ * Runs one seed. The same scenario, seed and options always produce the same report.
  *
- * Throws ContractError if a program or the scenario breaks the rules of the engine, and any error that the scenario
- * throws. An exception in a handler is not thrown: it violates `node/no-exception`.
+ * Throws ContractError if a program or the scenario misuses the engine, and propagates any error from the scenario
+ * itself. Exceptions in handlers are reported as violations of `node/no-exception` instead.
  */
 export function runSeed(scenario: Scenario, seed: string, options: RunOptions = {}): RunReport {
   const run = (): EndedRun => runWithShortcuts(new WorldSource(scenario, seed, options), options);
-  // Drawing, building and running each need guards. To install them once saves as much as a hundred events take.
+  // Drawing, building and running all need guards. Installing them just once saves about 100 events' worth of time.
   const hasSameGuards = options.strict !== true && nodeKindsOf(scenario).every(({ realm }) => realm === undefined);
   const { source, world, last, watch, thrown, codeCoverage } = hasSameGuards ? withGuards(run) : run();
   const [violation] = world.findings.violations;
@@ -63,15 +63,15 @@ interface EndedRun {
   readonly world: World;
   readonly last: LastEvents | undefined;
   readonly watch: StarvationWatch | undefined;
-  /** The exception of a handler. */
+  /** The exception that a handler threw, if any. */
   readonly thrown: unknown;
   readonly codeCoverage: CodeCoverage;
 }
 
-/** By scenario name, because the shrinker and other searches run modified copies of a scenario. */
+/** Shortcuts known to fail. Keyed by scenario name, because searches such as shrinking run modified scenario copies. */
 const ruledOutShortcuts = new Map<string, Set<Shortcut>>();
 
-/** A scenario's first run takes no shortcuts. It shows most of those that would fail. */
+/** Runs a seed, retrying if a shortcut fails. A scenario's first run uses no shortcuts and detects most unsafe ones. */
 function runWithShortcuts(source: WorldSource, options: RunOptions): EndedRun {
   const { trace, peek, lastEvents = 0, strict = false, handlers = 'direct' } = options;
   const isWatched = (trace ?? peek) !== undefined || lastEvents > 0 || strict || handlers !== 'direct';
@@ -121,13 +121,13 @@ function runToEnd(source: WorldSource, options: RunOptions, shortcuts: RunShortc
   return { source, world, last, watch, thrown, codeCoverage };
 }
 
-/** A run that checks its end is not cut off in overtime, because its violation is dated back to its start. */
+/** Runs up to `maxEvents` events. With `checksEnd`, overtime may exceed that, since its violation is backdated. */
 function runEvents(world: World, untilMicros: Micros, maxEvents: number, checksEnd = true): void {
   while (world.eventCount < maxEvents || (checksEnd && world.overtime.isRunning))
     if (!world.step(untilMicros)) return world.runUntil(untilMicros);
 }
 
-/** If a check found the violation after the run had continued, repeats the run up to the event of the violation. */
+/** Returns the trace leading up to the violation. If the run continued past that event, reruns it up to there. */
 function linesUpToViolation(
   { findings, eventCount, strict, secrets }: World,
   last: LastEvents,
@@ -152,15 +152,15 @@ function linesUpToViolation(
   return earlier.lines();
 }
 
-/** Runs `body`, which executes events of the world, with guards. Reports exceptions like `reportExceptions`. */
+/** Runs `body`, which steps the world, with guards installed. See `reportExceptions` for how errors are handled. */
 export function execute(world: World, body: () => void): unknown {
   return watchHandlers(world, () => withGuards(() => reportExceptions(world, body), world.strict, world.realms));
 }
 
 /**
- * Runs `body`. Turns an exception in a handler into a violation, and returns it. Rethrows other exceptions, such as
- * those of observers, because they are errors of the harness. After an ignored rule, they only make the run
- * inconclusive, and so does a state that is unreadable after a fault.
+ * Runs `body`. If a handler throws, records a violation and returns the exception. Other exceptions, such as an
+ * observer's, are harness errors and are rethrown. There are two cases that make the run inconclusive instead: any such
+ * exception after an ignored rule was broken, and unreadable state after a fault.
  */
 export function reportExceptions(world: World, body: () => void): unknown {
   try {
@@ -174,7 +174,7 @@ export function reportExceptions(world: World, body: () => void): unknown {
     if (!isViolation && firstIgnored !== undefined) {
       world.giveUp(
         firstIgnored.rule,
-        `the run could not go on after this broken rule: ${String(error).split('\n', 1)[0]}`,
+        `the run could not continue after this rule was broken: ${String(error).split('\n', 1)[0]}`,
       );
       return undefined;
     }
@@ -199,7 +199,9 @@ export function reportExceptions(world: World, body: () => void): unknown {
 
 const TRACE_BATCH = 256;
 
-/** Passes trace lines on in batches. To remove the guards for each line would take longer than its event. */
+/**
+ * Forwards trace lines in batches, because removing the guards for every line would cost more than the event itself.
+ */
 class TraceBatches {
   readonly #sink: (line: TraceLine) => void;
   readonly #secrets: () => World['secrets'];
@@ -224,7 +226,7 @@ class TraceBatches {
   }
 }
 
-/** Returns a sink that passes each trace line on to all given sinks, or undefined if there are none. */
+/** Returns a sink that forwards each trace line to all the given sinks, or undefined if there are none. */
 function joinSinks(
   batches: TraceBatches | undefined,
   last: LastEvents | undefined,
@@ -240,14 +242,14 @@ function joinSinks(
   };
 }
 
-/** Masks the texts again, because a run may go on after its violation. */
+/** Converts a violation for the report. Masks it again, because the run may have revealed more secrets since. */
 export function reportViolation({ nodes, secrets }: World, violation: Violation): ReportedViolation {
   const { expected, seen, about } = violation;
   const texts = secrets.mask({ expected, seen, ...(about && { about }) });
   return { ...violation, ...texts, nodes: violation.nodes.map((id) => (nodes[id] as SimNode).name) };
 }
 
-/** Returns the plan of a finished run, with nodes instead of roles, and with faults instead of triggers or rounds. */
+/** Returns a finished run's plan, with roles resolved to nodes, and triggers and rounds replaced by their faults. */
 export function resolvedPlan(given: Plan, { faults, liveness }: World): Plan {
   const { triggers = [], rounds, ...plan } = withoutServerRecordings(given);
   const phase = liveness === null ? {} : { liveness: liveness.phase };
@@ -288,7 +290,8 @@ function faultCoverage({ faults, fired }: FaultController, coverage: ReadonlyMap
 }
 
 /**
- * Returns what a failure keeps of its server recordings. They cannot be masked, and a run cannot use only some of them.
+ * Returns the server recordings to save with a failure. It's all or nothing, because recordings can't be masked and a
+ * replay can't use just some of them.
  */
 function reportRecordings(
   world: World,
@@ -298,7 +301,8 @@ function reportRecordings(
     (text) => world.secrets.texts?.hasPrivateValue(text) === true,
   );
   if (withheldRecordings.length > 0) return { withheldRecordings };
-  const [serverRecordings, recordingsWithCredentials] = [world.serverRecordings.save(), findCredentials(world, plan)];
+  const serverRecordings = world.serverRecordings.save();
+  const recordingsWithCredentials = findCredentials(world, plan);
   return {
     ...(serverRecordings && { serverRecordings }),
     ...(recordingsWithCredentials.length > 0 && { recordingsWithCredentials }),
@@ -306,8 +310,8 @@ function reportRecordings(
 }
 
 /**
- * A plan with a shared seed keeps data of other runs, as a server recording does. It counts for the node that has found
- * the violation.
+ * Returns the nodes whose recordings contain credentials. A plan with a shared seed also embeds data from other runs,
+ * so any credentials in it are attributed to the violation's nodes.
  */
 function findCredentials({ serverRecordings, secrets, findings, nodes }: World, plan: Plan): string[] {
   const found = serverRecordings.findCredentials(secrets.mask);
@@ -329,12 +333,13 @@ function reportRun(
   const tested = testedBy(world, isCutShort && isRuleOn(scenario.disabledRules, 'run/complete'));
   const serverRecordings = hasFailed ? reportRecordings(world, plan) : {};
   const isInconclusive = world.inconclusive.length > 0 || Object.keys(tested.skipped).length > 0;
+  const verdictWithoutViolation = isInconclusive ? 'inconclusive' : 'pass';
   return {
     scenario: scenario.name,
     seed: source.seed,
     bug: source.bug,
     untilMicros,
-    verdict: hasFailed ? 'violation' : isInconclusive ? 'inconclusive' : 'pass',
+    verdict: hasFailed ? 'violation' : verdictWithoutViolation,
     violations: violations.map((violation) => reportViolation(world, violation)),
     brokenRules: findings.brokenRules,
     remarks: [...findings.remarks.values()],

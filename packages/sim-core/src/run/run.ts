@@ -1,4 +1,4 @@
-/** Options and report of a run, and the lines of its trace. `runSeed` in `run-seed.ts` executes the run. */
+/** The options and report types for `runSeed`. */
 import type { FaultOutcome } from '../engine/faults/fault-controller.ts';
 import type { AffectedCall } from '../values/calls.ts';
 import type { ShortOvertime } from '../engine/overtime.ts';
@@ -14,47 +14,47 @@ import type { Plan } from './scenario.ts';
 import type { Micros } from '../values/time.ts';
 import type { TraceLine } from '../trace/trace-line.ts';
 
-/** The result of a run. `inconclusive`: there was no violation, but a check gave up or was skipped. */
+/** A run's overall result. `inconclusive` means that there was no violation, but a check gave up or was skipped. */
 export type Verdict = 'pass' | 'violation' | 'inconclusive';
 
-/** Options of a run. */
+/** Options for a single run. */
 export interface RunOptions {
-  /** Ends the run at this virtual time. Default: the duration of the scenario, and any overtime that its checks need. */
+  /** Ends the run at this virtual time. Default: the scenario's duration, plus any extra time that its checks need. */
   readonly untilMicros?: Micros;
-  /** Ends the run after this many events, if it has not ended before. Default: no limit. */
+  /** The maximum number of events to execute. Default: no limit. */
   readonly maxEvents?: number;
-  /** Whether observers check the end of the run. They may fail only because it was cut short. Default: true. */
+  /** Whether to run the observers' final checks, which can fail spuriously if the run is cut short. Default: true. */
   readonly checksEnd?: boolean;
-  /** Ends the overtime early if it leads to a violation that an earlier run has had. */
+  /** Stops waiting for recovery early if the run is heading for the same violation as an earlier run. */
   readonly shortOvertime?: ShortOvertime;
   /** Id of a known bug to plant. */
   readonly bug?: string;
   /** Runs this plan instead of drawing one from the seed. */
   readonly plan?: Plan;
-  /** Sets `focus` of the plan. */
+  /** The title of the finding to report first. Overrides `plan.focus`. */
   readonly focus?: string;
-  /** Ends the run as soon as a built-in rule reports the finding that `focus` names. */
+  /** Ends the run as soon as a built-in rule reports the `focus` finding. */
   readonly endsAtFocus?: boolean;
-  /** Adds a liveness phase to the plan if it has none. */
+  /** Adds a liveness phase if the plan doesn't already have one. */
   readonly liveness?: boolean;
-  /** Goes on after a broken rule, and fails only for harm. A handler that throws still ends the run. */
+  /** Continues past broken rules and only fails on harm. An exception in a handler still ends the run. */
   readonly onlyHarm?: boolean;
   /** Hashes messages and states into the fingerprint, and freezes values passed to the host. Slower. */
   readonly strict?: boolean;
-  /** Whether handlers run directly or through Immer, which is slow. Both give the same run. */
+  /** Whether handlers run directly or through Immer, which is slower. The run is the same either way. */
   readonly handlers?: 'direct' | 'immer';
-  /** Receives each line of the trace, in batches. A run that hangs loses the last batch. */
+  /** Receives every trace line. Lines are delivered in batches, so the last batch is lost if the run hangs. */
   readonly trace?: (line: TraceLine) => void;
   /**
-   * Receives each line at once, also in a run that hangs. It runs under the guards, so it should only keep the line. After
-   * the run, `mask` also hides the credentials that later events have revealed.
+   * Receives every trace line immediately, even if the run later hangs. The callback runs inside the simulation, so it
+   * should only store the line. Call `mask` after the run to also hide credentials that later events revealed.
    */
   readonly peek?: (line: TraceLine, mask: <T>(value: T) => T) => void;
-  /** Number of events whose trace lines the report contains: those up to the violation or the end. Default: 0. */
+  /** How many events to include in the report's trace, counting back from the violation or the end. Default: 0. */
   readonly lastEvents?: number;
-  /** Counts the lines and error handlers that processes reach. The run stays the same. */
+  /** Collects line and error handler coverage for processes, without affecting the run. */
   readonly codeCoverage?: boolean;
-  /** Whether the report has the recordings of real servers even without a violation. */
+  /** Whether to include server recordings in the report even if there is no violation. */
   readonly savesServerRecordings?: boolean;
 }
 
@@ -65,66 +65,66 @@ export interface RunReport {
   readonly bug: string | undefined;
   readonly untilMicros: Micros;
   readonly verdict: Verdict;
-  /** A violated check of the scenario stops the run, and comes first. Built-in rules add one for each title. */
+  /** The violations found. A failed scenario check stops the run and is listed first, then one entry per finding. */
   readonly violations: readonly ReportedViolation[];
-  /** With `onlyHarm`: the rules that the run has broken, in order. */
+  /** The rules that were broken during an `onlyHarm` run, in order. */
   readonly brokenRules: readonly BrokenRule[];
   /** Warnings, and the findings that the scenario accepts. */
   readonly remarks: readonly Remark[];
-  /** The error of a program, if this is the first violation. Its stack leads to the line in the program. */
+  /** The error that a program threw, if it caused the first violation. Its stack trace points into the program. */
   readonly exception: unknown;
   /** Checks that gave up, each with the reason. */
   readonly inconclusive: readonly string[];
-  /** Counts the activity of the nodes, the runs of each check, and the checks that a shortened run skipped. */
+  /** What the nodes did, how often each check ran, and which checks were skipped because the run was cut short. */
   readonly tested: Tested;
   /** The processes that were running at the end, by name. */
   readonly processes: Readonly<Record<string, ProcessStatus>>;
   readonly events: number;
-  /** Estimates the time for loading modules and for real servers: the number of events that would take as long. */
+  /** The estimated cost of loading modules and running real servers, expressed as an equivalent number of events. */
   readonly extraWork: number;
   readonly simulatedMicros: Micros;
-  /** 16 hexadecimal digits. */
+  /** A hash of the run's events, as 16 hexadecimal digits. */
   readonly fingerprint: string;
-  /** The fingerprints at the violations of built-in rules and of checks that got time to recover, by event index. */
+  /** The fingerprint at each violation of a built-in rule or a check that waits for recovery, keyed by event index. */
   readonly fingerprintsAt?: Readonly<Record<number, string>>;
   readonly strict: boolean;
   /**
-   * Counts by name:
+   * Coverage counters, keyed by name:
    *
    * - `fault/<kind>`: faults that started
-   * - `effect/<kind>`: times that such a fault changed what happened
+   * - `effect/<kind>`: how often a fault of this kind had an effect
    * - `idle/<kind>`: 1 if faults of this kind started, but had no effect
-   * - `unfired/<kind>`: faults of the plan that did not start, because no node had the role, the budget did not allow
+   * - `unfired/<kind>`: planned faults that did not start, because no node had the role, the budget did not allow
    *   them, or the run had ended
-   * - `role/<name>`, `unplayed-role/<name>`: times that a fault has found a node with this role, or none
-   * - `trigger/<moment>`: faults that triggers have added
+   * - `role/<name>`, `unplayed-role/<name>`: how often a fault did or didn't find a node with this role
+   * - `trigger/<moment>`: faults added by triggers
    * - `network/<outcome>`: messages with this outcome
    * - names that observers and programs passed to `sometimes`
    */
   readonly coverage: Readonly<Record<string, number>>;
-  /** Only with the option of this name. */
+  /** The lines and error handlers that processes reached. Only set with the `codeCoverage` option. */
   readonly codeCoverage?: CodeCoverage;
-  /** The plan, with nodes instead of roles, and faults instead of triggers. A replay then has the same faults. */
+  /** The plan, with roles resolved and triggers replaced by their faults, so that a replay injects the same faults. */
   readonly plan: Plan;
-  /** The replies of real servers, by node. Only if there is a violation, or with `savesServerRecordings`. */
+  /** Each real server's recorded replies, keyed by node. Only set after a violation or with `savesServerRecordings`. */
   readonly serverRecordings?: Readonly<Record<string, string>>;
-  /** The nodes whose server recordings have a credential. Recordings are not masked. */
+  /** The nodes whose server recordings contain a credential. Recordings are not masked. */
   readonly recordingsWithCredentials?: readonly string[];
   /**
-   * The nodes whose server recordings have a private value, such as one of `.env`. All recordings are then left out.
+   * The nodes whose recordings contain a private value, such as a `.env` secret. If set, all recordings are omitted.
    */
   readonly withheldRecordings?: readonly string[];
-  /** Set if the plan has server recordings, but the run has needed the installed servers. */
+  /** Whether the run had to fall back from the plan's server recordings to the installed servers. */
   readonly hasLeftRecordings?: boolean;
   readonly faultsFired: readonly Fault[];
-  /** The outcome of each fault that the scenario has written out. */
+  /** The outcome of each fault that the scenario lists explicitly. */
   readonly faultOutcomes: readonly FaultOutcome[];
-  /** The calls that faults of the kind `call-fault` have affected, in order. */
+  /** The calls that were hit by a `call-fault`, in order. */
   readonly affectedCalls: readonly AffectedCall[];
-  /** Names of the interventions that affected nothing, for example because the program now sends fewer messages. */
+  /** The interventions that never matched anything, for example because the program now sends fewer messages. */
   readonly unmatchedInterventions: readonly string[];
   /** The trace lines of the last events, up to the violation if there is one. */
   readonly lastEvents: readonly TraceLine[];
-  /** Why the core did not converge. Set if the liveness phase failed and `lastEvents` was requested. */
+  /** Why the healed nodes made no progress. Set if the liveness phase failed and `lastEvents` was requested. */
   readonly starvation: Starvation | undefined;
 }

@@ -1,8 +1,8 @@
 /**
- * Scenarios. A scenario describes a cluster, its clients, its faults and its properties.
+ * A scenario describes a cluster, its clients, its faults and its properties. It sets up a run in two steps:
  *
  * 1. `draw` makes all random choices before the run, and returns them as plain data: the plan.
- * 2. `build` turns a plan into the specification of a world.
+ * 2. `build` turns a plan into a world specification.
  *
  * A failure file contains the plan. To change a run, edit the plan and replay it.
  */
@@ -30,80 +30,85 @@ import type { Schema } from '../validation/schema.ts';
 
 /** The random choices made before a run. Plain JSON. */
 export interface Plan<Settings = any> extends AddedPlanFields {
-  /** Settings of the scenario, such as cluster size, timeouts, network and workload. */
+  /** Scenario settings, such as the cluster size, timeouts, network and workload. */
   readonly settings: Settings;
   readonly faults: readonly Fault[];
-  /** Add faults during the run. The plan of its report has those faults instead, and `drawn`. */
+  /**
+   * Triggers that add faults during the run. In the report's plan, they move to `drawn` and their faults to `faults`.
+   */
   readonly triggers?: readonly Trigger[];
-  /** Add faults during the run too. A plan has either triggers or rounds. */
+  /** Settings for rounds, which also add faults during the run. A plan can't have both triggers and rounds. */
   readonly rounds?: Rounds;
-  /** What was drawn and has led to `faults`. It does not change the run. The shrinker starts from it. */
+  /**
+   * The original faults, triggers and rounds that produced `faults`. Runs ignore this, but the shrinker starts from it.
+   */
   readonly drawn?: {
     readonly faults: readonly Fault[];
     readonly triggers: readonly Trigger[];
     readonly rounds?: Rounds;
   };
-  /** The mix of operations of the ready-made clients. Default: about as many reads as writes, at an even pace. */
+  /** The operation mix for ready-made clients. Default: about as many reads as writes, at an even pace. */
   readonly clientMix?: ClientMix;
-  /** Set if the run checks only the properties whose violation is harm. */
+  /** Whether the run ignores broken rules and only checks for harm. */
   readonly onlyHarm?: boolean;
-  /** The number of nodes of groups that are smaller than in the scenario. Set by the shrinker. */
+  /** The new size of each group that the shrinker made smaller. */
   readonly nodeCounts?: Readonly<Record<string, number>>;
-  /** The time by which all faults have ended, if it is not that of the scenario. The shrinker sets it too. */
+  /** Overrides the time by which all faults must end. The shrinker may set this. */
   readonly faultsEndMicros?: Micros;
-  /** The title of the violation that the run reports first, if it has several. It does not change the run. */
+  /** The title of the violation to report first if there are several. It doesn't affect the run. */
   readonly focus?: string;
   /**
-   * The messages that belong to long exchanges even without faults, such as `follower fetch`. Absent if no
-   * profiling run stands for the run. For the rule `run/exchanges-end`.
+   * Messages that take part in long exchanges even without faults, such as `follower fetch`. Used by the
+   * `run/exchanges-end` rule. Absent if there is no representative profiling run.
    */
   readonly busyRoutes?: readonly string[];
-  /** Set for the seed `no-faults`. */
+  /** True for the `no-faults` seed. */
   readonly drawsNoFaults?: boolean;
   /**
-   * Replaces the seed of the run. Set if the plan is compared with other runs of this seed, and has their results. These
-   * would not fit a changed plan, so it is not shrunk.
+   * Overrides the run's seed. Set if the plan embeds results from other runs of this seed for comparison. Such a plan
+   * is never shrunk, because those results would no longer apply.
    */
   readonly sharedSeed?: string;
-  /** Set for `barksim explore`, whose checks see states in no order. */
+  /** Set by `barksim explore`, where checks see states in no particular order. */
   readonly isExplored?: boolean;
-  /** Set for the one run that notices which fields of states the conditions read in vain. */
+  /** Set for the one run that detects conditions reading state fields that don't exist. */
   readonly watchesFields?: boolean;
-  /**
-   * Whether the run leaves out the scenario's `checks`. Built-in rules and the programs' own assertions still apply.
-   */
+  /** Whether to skip the scenario's `checks`. Built-in rules and the programs' own assertions still apply. */
   readonly skipsChecks?: boolean;
-  /** Liveness phase at the end of the run. Most runs have none. */
+  /** The liveness phase at the end of the run. Most runs don't have one. */
   readonly liveness?: LivenessPhase;
-  /** Outcomes that are decided instead of random. Added by the shrinker, or by hand. */
+  /** Forced outcomes for individual messages, timers and operations, added by the shrinker or by hand. */
   readonly interventions?: readonly Intervention[];
-  /** From some time on, all random numbers come from another seed. Shows what else could have happened. */
+  /** Switches to a different seed partway through the run, to explore what else could have happened. */
   readonly reseed?: Reseed;
-  /** Work that the nodes of a real cluster got from outside. */
+  /** The external requests that a real cluster's nodes received. */
   readonly inputs?: readonly NodeInput[];
-  /** The events of a real cluster. The run repeats them exactly, and its seed has no effect. */
+  /** Events captured from a real cluster. The run replays them exactly, so the seed has no effect. */
   readonly schedule?: Schedule;
-  /** The replies of real servers, by node. Only a failure has them. They stand in for the servers while the run is the same. */
+  /**
+   * Each real server's recorded replies, keyed by node. They are only saved with failures, and stand in for the servers
+   * as long as the run matches the recording.
+   */
   readonly serverRecordings?: Readonly<Record<string, string>>;
 }
 
-/** The purpose of the run that a plan is drawn for. */
+/** Tells `draw` what the plan will be used for. */
 export interface DrawPurpose {
-  /** Whether a search for harm draws the plan, which then needs no quiet time for checks of progress. */
+  /** Whether the plan is for a search for harm, which doesn't need a fault-free period for progress checks. */
   readonly onlyHarm: boolean;
 }
 
-/** The mix of operations of the ready-made clients in one run. */
+/** The operation mix that ready-made clients use in one run. */
 export interface ClientMix {
   /** Probability that an operation is a read, in parts per million. */
   readonly readPpm: number;
-  /** The mean number of operations between two pauses. */
+  /** The average number of operations between pauses. */
   readonly burstLength: number;
-  /** Whether clients avoid blind overwrites, which would hide that an earlier write is lost. */
+  /** Whether clients avoid blind overwrites, which could hide the loss of an earlier write. */
   readonly onlyAppends: boolean;
 }
 
-/** A known bug that a scenario can contain on request. */
+/** A known bug that can be turned on in a scenario. */
 export interface PlantedBug {
   /** Id in the list of known bugs, such as `R1` or `B47`. */
   readonly id: string;
@@ -111,24 +116,24 @@ export interface PlantedBug {
   readonly summary: string;
   /** Where the bug occurred. */
   readonly source: string;
-  /** The first violation must be one of these properties. */
+  /** The properties that should catch the bug. The first violation must be of one of them. */
   readonly expectedProperties: readonly string[];
   /** Names of the rules that the bug replaces. Empty if it wraps the program instead. */
   readonly replaces: readonly string[];
-  /** Faults and features that the bug needs to show. Empty if it needs none. */
+  /** The faults and features required to expose the bug, if any. */
   readonly needs: readonly string[];
 }
 
 /**
- * Returns a simpler plan, or undefined if the plan cannot be simplified in this way. `failedAtMicros` is the virtual time
- * of the violation.
+ * Returns a simpler plan, or undefined if this simplification doesn't apply. `failedAtMicros` is the virtual time of
+ * the violation.
  */
 export type Simplification<Settings = any> = (
   plan: Plan<Settings>,
   failedAtMicros: Micros,
 ) => Plan<Settings> | undefined;
 
-/** Limits of a search through all runs of a small cluster. */
+/** Limits for an exhaustive search of a small cluster's runs. */
 export interface ExploreBounds {
   /** Maximum number of messages in flight at the same time. */
   readonly messages: number;
@@ -144,170 +149,167 @@ export interface ExploreBounds {
 
 /** The small cluster that `barksim explore` searches. */
 export interface ExploreScope {
-  /** Its faults are not used. */
+  /** The plan used to build the cluster. Its faults are ignored. */
   readonly plan: Plan;
   readonly bounds: Partial<ExploreBounds>;
   /** The nodes that may crash. */
   readonly servers: readonly NodeId[];
-  /** Whether messages may be lost. If not, the search does not continue where more messages are in flight than allowed. */
+  /** Whether messages can be lost. If not, the search prunes states that have too many messages in flight. */
   readonly losesMessages: boolean;
   /** Groups of interchangeable nodes. Default: none. */
   readonly symmetric?: readonly (readonly NodeId[])[];
-  /** Whether handlers may depend on clocks, which stand still. Default: the search refuses such handlers. */
+  /** Whether handlers may read clocks, which are frozen during the search. By default, such handlers are rejected. */
   readonly stopsClocks?: boolean;
-  /** The search does not continue from a state for which this returns false. Default: from all states. */
+  /** Return false to stop exploring from the current state. By default, every state is explored. */
   isWithin?(view: WorldView): boolean;
   /** Returns the part of a node's state that matters. States that differ only in other parts are searched once. */
   relevantState?(node: NodeId, state: unknown): unknown;
 }
 
-/** A cluster with its faults and properties, as `defineScenario` returns it. */
+/** A cluster with its faults and properties, as returned by `defineScenario`. */
 export interface Scenario extends FindingPolicy {
   /** `family/name`, as on the command line. */
   readonly name: string;
-  /** The first line of the description, for lists. */
+  /** The first line of the description, shown in scenario lists. */
   readonly summary: string;
-  /** Describes the workload, the checks and the origin of the scenario in a few sentences. */
+  /** A few sentences about the scenario's workload, checks and origin. */
   readonly description: string;
-  /** The kinds of its nodes. Default: only state machines. */
+  /** The node kinds that the scenario uses. Default: only state machines. */
   readonly nodeKinds?: readonly NodeKind[];
-  /** False: runs never lose a message, so the shrinker does not lose any either. Default: true. */
+  /** Whether runs can lose messages. If not, the shrinker won't drop any either. Default: true. */
   readonly losesMessages?: boolean;
   /** Default duration of a run. */
   readonly durationMicros: Micros;
   readonly bugs: readonly PlantedBug[];
-  /** The properties whose violation is harm. All others are rules. Default: none. */
+  /** The properties whose violation counts as harm. All others are treated as rules. Default: none. */
   readonly harms?: Harms;
   /** Coverage that a campaign of a few hundred seeds should reach: fault kinds and `sometimes` names. */
   readonly expectedCoverage: readonly string[];
-  /** Default: no obligation concerns its faults. */
+  /** The faults that a campaign must exercise in order to pass. Default: none. */
   readonly declaredFaults?: DeclaredFaults;
-  /** Returns the file and line that define it, such as `shop.sim.ts:3`. */
+  /** Returns the file and line where the scenario is defined, such as `shop.sim.ts:3`. */
   readonly locate?: () => string | undefined;
   /** Whether nodes are meant to record operations in the history. */
   readonly hasClients?: boolean;
-  /** False if it lists no check, and its nodes bring none. Their handlers may still have some. Default: true. */
+  /** Whether the scenario or its nodes declare any checks, not counting assertions in handlers. Default: true. */
   readonly hasChecks?: boolean;
-  /** Whether it has conditions, which get the states of its nodes. */
+  /** Whether the scenario has conditions that read node state. */
   readonly readsStates?: boolean;
-  /** Built-in rules that do not apply. */
+  /** The built-in rules that are turned off. */
   readonly disabledRules?: readonly DisabledRule[];
-  /** The additions of its nodes, such as rules and kinds of faults. */
+  /** Extra rules, fault kinds and other features contributed by the scenario's nodes. */
   readonly extension?: Extension | undefined;
-  /** Does slow work that a first run would otherwise do, such as a migration. The time limit of a run leaves it out. */
+  /** Does slow setup, such as migrations, ahead of the first run. It doesn't count toward a run's time limit. */
   prepare?(): void;
-  /** Holds the profile, if plans may depend on a run without faults. */
+  /** Holds the scenario's profile. Set if plans depend on measurements from a fault-free run. */
   readonly learning?: Learning;
-  /** Runs nothing. Call `learning.learn` first. */
+  /** Generates a plan without running anything. Call `learning.learn` first. */
   draw(streams: RandomStreams, purpose?: DrawPurpose): Plan;
-  /** Draws only the settings and inputs, which needs no run. Default: those of `draw`. */
+  /** Generates just the settings and inputs, which doesn't require a profile. By default, they come from `draw`. */
   drawSettings?(streams: RandomStreams): Pick<Plan, 'settings' | 'inputs'>;
   /**
-   * Draws the plan of the seed `no-faults`, which campaigns run first. It has only the faults that every run has.
-   * Default: the settings of `draw`, and no faults.
+   * Generates the plan for the `no-faults` seed, which campaigns run first. It only includes faults that are part of
+   * every run. Default: the settings from `draw`, with no faults.
    */
   drawWithoutFaults?(streams: RandomStreams): Plan;
-  /** Returns what rounds may do in a branch of a run with this plan, or undefined if the scenario allows none. */
+  /** Returns what rounds are allowed to do when branching from this plan, or undefined if rounds aren't allowed. */
   roundScopeOf?(plan: Plan): RoundScope | undefined;
-  /** Adds a liveness phase to a plan that has none. Absent if the scenario does not support one. */
+  /** Adds a liveness phase to a plan. Absent if the scenario doesn't support one. */
   readonly withLiveness?: ((plan: Plan, streams: RandomStreams) => Plan) | undefined;
   /**
-   * Ways to simplify a plan, boldest first, such as one client, three servers or no loss. The shrinker keeps those after
-   * which the run still fails. A simplified plan must satisfy all assumptions of the properties. Its faults may still name
-   * nodes that it no longer has.
+   * Ways to simplify a plan, most aggressive first, such as using one client, three servers or no message loss. The
+   * shrinker keeps each simplification if the run still fails. A simplified plan must satisfy everything that the
+   * properties assume, although its faults may refer to nodes that were removed.
    */
   readonly simplifications?: readonly Simplification[];
   /**
-   * The earliest time at which a run of this plan may end, so that the checks at the end are meaningful. Default: the
-   * shrinker does not end a run earlier if such a check fails.
+   * Returns the earliest time at which a run can end and still have meaningful final checks. Without this method, the
+   * shrinker never shortens a run that fails a final check.
    */
   earliestEndMicros?(plan: Plan): Micros;
-  /**
-   * Set if runs have no fixed duration. Returns the time at which a run ends, unless a patient deadline needs overtime.
-   */
+  /** For scenarios with no fixed duration, returns when a run ends unless a check needs more time. */
   readonly plannedEndMicros?: ((plan: Plan) => Micros) | undefined;
   /** Absent if the scenario does not support `barksim explore`. */
   exploreScope?(): ExploreScope;
-  /** Throws on a bug id that is not in `bugs`. */
+  /** Builds the world specification for a plan. Throws if `bugId` is not in `bugs`. */
   build(plan: Plan, bugId?: string): WorldSpec;
-  /** Finds the credentials in what a run shows. Without it, nothing is masked. */
+  /** Creates the mask that hides credentials in a run's output. Without it, nothing is masked. */
   readonly createMask?: CreateMask;
 }
 
 /** The faults that a scenario declares. A campaign must test each entry. */
 export interface DeclaredFaults {
-  /** Whether barksim draws faults for it. Faults that the scenario draws itself do not count. */
+  /**
+   * Whether barksim generates random faults for the scenario. Faults that the scenario generates itself don't count.
+   */
   readonly isDrawn: boolean;
-  /** The kinds that it names. */
+  /** The fault kinds that the scenario asks for by name. */
   readonly kinds: readonly string[];
-  /** The faults that it has written out. Every plan starts with them. */
+  /** The faults that the scenario lists explicitly. They come first in every plan. */
   readonly written: readonly Fault[];
   readonly roles: readonly string[];
 }
 
-/** Returns the names by which written faults are waived, such as `crash #2` for the second crash. */
+/** Returns the names used to waive explicitly listed faults, such as `crash #2` for the second crash. */
 export function namesOfWritten(written: readonly Fault[]): string[] {
   return written.map(
     ({ kind }, at) => `${kind} #${written.slice(0, at + 1).filter((each) => each.kind === kind).length}`,
   );
 }
 
-/** The profile of a scenario, and the way to check it. Copies of a scenario share this object. */
+/** Computes and caches a scenario's profile. All copies of a scenario share this object. */
 export interface Learning {
-  /** Undefined until `learn` has needed it. Set it to the profile that another thread has learned. */
+  /** The cached profile, or undefined until `learn` computes it. You can also assign one from another thread. */
   profile: Profile | undefined;
-  /** Sets `profile`, if it is missing and plans need it. `hasFaults` is false for the seed `no-faults`. Default: true. */
+  /** Computes `profile` if it is needed and missing. Pass false for the `no-faults` seed. */
   learn(hasFaults?: boolean): void;
-  /** Runs the profiling run again. `profile` stays as it is. */
+  /** Repeats the profiling run without updating `profile`. */
   runProfiling(): Profile;
 }
 
-/**
- * The result of a profiling run: a run without faults. Plain JSON, with further fields that only the scenario reads.
- */
+/** The result of a fault-free profiling run, as plain JSON. Scenarios add their own private fields. */
 export interface Profile {
   readonly profilingRun: Pick<RunReport, 'events' | 'fingerprint'>;
 }
 
-/** Returns the plan for a run that asks the real servers. */
+/** Removes a plan's server recordings, so that the run uses the real servers. */
 export function withoutServerRecordings({ serverRecordings: _recordings, ...plan }: Plan): Plan {
   return plan;
 }
 
 /**
- * The additions of a scenario's nodes to the engine and the tools, which know no protocol. Each scenario has its own, so no
- * import changes a run. `extension-types.ts` has the types.
+ * Everything that a scenario's nodes add to the protocol-agnostic engine and tools. Each scenario carries its own
+ * extension, so importing a module can never change a run. See `extension-types.ts` for the related types.
  */
 export interface Extension {
-  /** The names of its built-in rules. */
+  /** The names of the built-in rules that the extension adds. */
   readonly rules: readonly Rule[];
   readonly severities?: Severities;
-  /** Its kinds of faults. */
   readonly faultKinds: readonly ProgramFaultKind[];
-  /** Checks its fields of a plan that comes from a file, by their names. */
+  /** Schemas for the extension's plan fields, keyed by field name. Used to validate plans read from files. */
   readonly planFields: Readonly<Record<string, Schema>>;
   readonly obligations?: Obligations;
-  /** Damages the system in a repetition of the run without faults. Returns warnings if the checks do not notice. */
+  /** Repeats the fault-free run while deliberately breaking the system. Returns warnings if the checks don't notice. */
   findBlindChecks?(
     scenario: Scenario,
     report: RunReport,
     runAgain: Parameters<RunObligations>[1],
   ): readonly RuleFinding[];
-  /** Whether nodes print lines of this kind all the time, also without faults. See `kindOfLine`. */
+  /** Whether nodes routinely print this kind of log line even without faults. See `kindOfLine`. */
   isUsualLine?(plan: Plan, kind: string): boolean;
   readonly work?: PlannedWork | undefined;
   readonly namedSeeds?: NamedSeeds | undefined;
 }
 
-/** Seeds with names instead of numbers. Their plans are not drawn: a search through other runs finds them. */
+/** Seeds that have names instead of numbers. Their plans come from a search over other runs, not from random draws. */
 export interface NamedSeeds {
-  /** The first of the seeds. Each name is a word, a hyphen and a number. */
+  /** The first seed's name. Names have the form `word-number`. */
   readonly first: string;
   /** Returns all the seeds, in the order in which they run. */
   list(scenario: Scenario, run: RunPlan): NamedGroup[];
-  /** Returns the run that the search has found, as its plan gives it without options. Undefined for any other seed. */
+  /** Returns the report of the run that the search found, with default options. Returns undefined for other seeds. */
   search(scenario: Scenario, seed: string, run?: RunPlan): RunReport | undefined;
-  /** Returns a plan that has a `sharedSeed`, with the results that the other runs have in the current code. */
+  /** Refreshes the comparison results in a plan with a `sharedSeed`, using the current code. */
   renew(scenario: Scenario, plan: Plan): Plan;
 }
 
@@ -321,41 +323,43 @@ export interface NamedGroup {
   readonly turn: 'before' | 'after' | 'deferred';
 }
 
-/** Executes one run of a search, within the limits of the campaign. */
+/** Executes one run for a search, subject to the campaign's limits. */
 export type RunPlan = (scenario: Scenario, plan: Plan) => RunReport;
 
-/** The sources of obligations. A source may leave out those that are met. */
+/** Functions that list a scenario's obligations. They may omit obligations that are already met. */
 export interface Obligations {
-  /** Judge the run without faults. The first source with a gap decides, because later ones would repeat its consequences. */
+  /**
+   * Checks for the fault-free run. Only the first to find a gap is reported, since later gaps tend to follow from it.
+   */
   readonly ofFirstRun: readonly RunObligations[];
-  /** Judges a single run with faults. They may explain a gap, so the run without faults then decides. */
+  /** Checks a single run with faults. The faults could explain a gap, so the fault-free run has to confirm it. */
   ofRunWithFaults?(report: RunReport): readonly Obligation[];
-  /** Judges the counts of all runs of a campaign. */
+  /** Checks the totals across all runs in a campaign. */
   ofCampaign(tested: Tested): readonly Obligation[];
 }
 
-/** Judges a run that had neither faults nor a violation. `runAgain` repeats it with further options. */
+/** Lists the obligations for a run with no faults or violations. `runAgain` repeats the run with extra options. */
 export type RunObligations = (
   report: RunReport,
   runAgain: (options: RunOptions) => RunReport,
   scenario: Scenario,
 ) => readonly Obligation[];
 
-/** A list in the plan of what one node does, and when. The shrinker removes any of its items, and moves them in time. */
+/** A node's scheduled work, stored as a list in the plan. The shrinker can remove or reschedule any item. */
 export interface PlannedWork<Item extends WorkItem = WorkItem> {
-  /** The name of that node. */
+  /** The name of the node that does the work. */
   readonly node: string;
-  /** Returns the items in the order of their times. */
+  /** Returns the items in chronological order. */
   itemsOf(plan: Plan): readonly Item[];
-  /** Returns the change of a plan that replaces its items. */
+  /** Returns the plan fields to override in order to replace the items. */
   replaceItems(plan: Plan, items: readonly Item[]): Partial<Plan>;
-  /** Returns what a reader counts, the most important first. Smaller is simpler. */
+  /** Returns measures of how complex the items are to read, most important first. Smaller is simpler. */
   sizesOf(items: readonly Item[]): readonly number[];
-  /** Removes whole sorts of items. The shrinker tries this before it removes faults. */
+  /** Removes entire categories of items. The shrinker tries this before it removes faults. */
   removeSorts(items: readonly Item[]): SimplerItems<Item>;
   /** Simplifies the items that cannot be removed. */
   simplify(items: readonly Item[]): SimplerItems<Item>;
-  /** Returns lists whose items overlap in time. One of them may fail without any fault. */
+  /** Returns variants of the list in which items overlap in time, since those may fail even without faults. */
   overlap(items: readonly Item[]): readonly (readonly Item[])[];
 }
 
@@ -363,5 +367,5 @@ export interface WorkItem {
   readonly atMicros: Micros;
 }
 
-/** Yields simpler lists, and receives whether the run still fails with each. */
+/** A generator that yields simpler lists, and is told after each one whether the run still fails. */
 export type SimplerItems<Item> = Generator<readonly Item[], void, boolean>;

@@ -8,11 +8,11 @@ import type { TraceLine } from '../trace/trace-line.ts';
 import { findCycle } from './cycle.ts';
 
 export interface Starvation {
-  /** Messages to or from the core of which none arrived, by link and type. */
+  /** Messages to or from the core that were sent repeatedly but never arrived, grouped by link and type. */
   readonly undelivered: readonly UndeliveredMessages[];
-  /** Pending timers of the core whose type has not fired since the phase started. */
+  /** Pending timers on core nodes, limited to types that haven't fired since the phase started. */
   readonly unfired: readonly UnfiredTimer[];
-  /** Nodes of the core that repeat the same steps. */
+  /** Core nodes that keep repeating the same steps. */
   readonly cycles: readonly NodeCycle[];
 }
 
@@ -28,7 +28,7 @@ export interface UndeliveredMessages {
 export interface UnfiredTimer {
   readonly node: string;
   readonly type: string;
-  /** Time between the end of the run and the deadline of the timer. */
+  /** How long after the end of the run the timer would have fired. */
   readonly dueInMicros: Micros;
 }
 
@@ -41,7 +41,7 @@ export interface NodeCycle {
   readonly periodMicros: Micros;
 }
 
-/** Fewer messages may still be in flight. */
+/** How many messages must be sent before they are reported as undelivered. Fewer could simply still be in flight. */
 const MIN_SENT = 3;
 /** Number of steps remembered per node. Enough for the longest cycle that `findCycle` detects. */
 const STEPS_KEPT = 2_000;
@@ -125,7 +125,7 @@ export class StarvationWatch {
     };
   }
 
-  /** Links within the core come first, because they are healthy. */
+  /** Lists undelivered messages, starting with links inside the core, since those are supposed to be healthy. */
   #undelivered(core: readonly string[]): UndeliveredMessages[] {
     const found: UndeliveredMessages[] = [];
     for (const [key, { sent, delivered, drops }] of this.#traffic) {

@@ -1,4 +1,4 @@
-/** A disk for tests of a single node. The test decides when writes become durable, and what goes wrong. */
+/** A disk for single-node tests. The test decides when writes become durable and what goes wrong. */
 import type { Cell, Disk, File, Log } from '../disk/disk.ts';
 import { SimDisk } from '../disk/sim-disk.ts';
 import type { SimFile } from '../disk/sim-file.ts';
@@ -8,11 +8,11 @@ import type { Typed } from '../values/ids.ts';
 import { SeededStreams } from '../random/seeded-streams.ts';
 import type { Micros } from '../values/time.ts';
 
-/** A disk whose syncs end when the test says so. */
+/** A disk whose syncs only complete when the test calls `endSync`. */
 export class ScriptedDisk implements Disk {
   readonly #disk: SimDisk;
 
-  /** `setTimer` sets a timer of the node, when it reads ahead. */
+  /** `setTimer` schedules the timer that tells the node when a prefetch completes. */
   constructor(setTimer: (timer: Typed, delay: Micros) => void) {
     const streams = new SeededStreams('scripted disk');
     const owner = {
@@ -50,7 +50,7 @@ export class ScriptedDisk implements Disk {
     return this.#disk.freeBytes();
   }
 
-  /** Does nothing. The test calls `endSync`. */
+  /** Does nothing. Call `endSync` from the test to complete the sync. */
   sync(): void {}
 
   barrier(): void {
@@ -67,7 +67,7 @@ export class ScriptedDisk implements Disk {
     this.#disk.makeAllDurable();
   }
 
-  /** Loses all writes since the last sync. Reads still return them until the power is lost. */
+  /** Fails the sync, so unsynced writes never become durable. Reads still return them until the next power loss. */
   failSync(): void {
     this.#disk.addConditions().syncFailures.push({ ppm: 1_000_000, revertsCache: false });
     this.#disk.sync();
@@ -76,12 +76,12 @@ export class ScriptedDisk implements Disk {
     this.#disk.restore();
   }
 
-  /** Loses all writes since the last sync, as in a crash of the machine. */
+  /** Discards all writes since the last sync, as a machine crash would. */
   losePower(): void {
     this.#disk.losePower();
   }
 
-  /** As `losePower`, but a random half of the writes survives, and another one is torn. */
+  /** Like `losePower`, but each write has a 50% chance of surviving, and one write is torn. */
   losePowerDuringSync(): void {
     const conditions = this.#disk.addConditions();
     conditions.scatterPpm = 500_000;
@@ -90,7 +90,7 @@ export class ScriptedDisk implements Disk {
     this.#disk.restore();
   }
 
-  /** Writes that need more space fail with ENOSPC, until `makeSpace`. */
+  /** Fills the disk, so writes that need more space fail with ENOSPC until you call `makeSpace`. */
   fill(): void {
     this.#disk.addConditions().capacityBytes = 0;
   }
@@ -99,12 +99,12 @@ export class ScriptedDisk implements Disk {
     this.#disk.restore();
   }
 
-  /** Reads of the first byte of a file fail with EIO, until it is written again. */
+  /** Makes reads of a file's first byte fail with EIO until that byte is rewritten. */
   damageFile(name: string): void {
     (this.#disk.file(name) as SimFile).damage({ label: 'scripted', offset: 0, length: 1, bytes: null });
   }
 
-  /** Makes a record of a log unreadable, until it is written again. */
+  /** Makes a log record unreadable until it is rewritten. */
   damageRecord(log: string, index: number, code: 'ECORRUPT' | 'ETORN'): void {
     (this.#disk.log(log) as SimLog).damage({ label: 'scripted', index, code });
   }

@@ -1,6 +1,6 @@
 /**
- * A host for tests of a single node. It records what the node does. Nothing happens by itself: the test sets the clocks,
- * fires timers and ends syncs.
+ * A host for single-node tests that records what the node does. Nothing happens automatically: the test sets the
+ * clocks, fires timers and completes syncs.
  */
 import { DiskError } from '../disk/disk-error.ts';
 import { deepFreeze } from '../fingerprint/deep-freeze.ts';
@@ -29,7 +29,7 @@ export class ScriptedHost<Message extends Typed = Typed, Timer extends Typed = T
   readonly id: NodeId;
   /** Messages that the node has sent. Tests may clear the list. */
   sent: Sent<Message>[] = [];
-  /** Messages and notifications that wait for `endSync`. */
+  /** Messages and notifications that are waiting for `endSync`. */
   awaitingSync: (Sent<Message> | { readonly timer: Timer })[] = [];
   readonly timers = new Map<TimerId, PendingTimer<Timer>>();
   /** Names that the program passed to `probe.sometimes`. */
@@ -60,7 +60,7 @@ export class ScriptedHost<Message extends Typed = Typed, Timer extends Typed = T
     this.awaitingSync.push({ timer: deepFreeze(timer) });
   }
 
-  /** Makes all writes durable, and sends the messages that waited for it. Returns the notifications, for `onTimer`. */
+  /** Makes all writes durable and sends the waiting messages. Returns the notifications to pass to `onTimer`. */
   endSync(): Timer[] {
     this.disk.endSync();
     const notifications: Timer[] = [];
@@ -71,14 +71,14 @@ export class ScriptedHost<Message extends Typed = Typed, Timer extends Typed = T
     return notifications;
   }
 
-  /** Loses all writes since the last sync, and what waited for them. Returns the error, for `onSyncFailed`. */
+  /** Fails the sync, dropping its writes and anything waiting on them. Returns the error to pass to `onSyncFailed`. */
   failSync(): DiskError {
     this.disk.failSync();
     this.awaitingSync = [];
     return new DiskError('EIO', 'sync', `the disk of node ${this.id}`);
   }
 
-  /** Loses the timers, and all writes since the last sync. The outcome of open operations becomes `unknown`. */
+  /** Discards all timers and unsynced writes, and marks open operations as `unknown`. */
   crash(): void {
     this.disk.losePower();
     this.awaitingSync = [];
@@ -112,7 +112,7 @@ export class ScriptedHost<Message extends Typed = Typed, Timer extends Typed = T
     this.timers.delete(id);
   }
 
-  /** Removes a pending timer and returns it, for `onTimer`. Of several with this type, takes the first that is due. */
+  /** Removes the earliest pending timer of this type and returns it, so you can pass it to `onTimer`. */
   takeTimer(type: Timer['type']): Timer {
     const pending = [...this.timers].sort(([, left], [, right]) => left.dueMicros - right.dueMicros);
     const found = pending.find(([, { timer }]) => timer.type === type);
@@ -145,7 +145,7 @@ export class ScriptedHost<Message extends Typed = Typed, Timer extends Typed = T
     unknown: (id, reason) => this.#history.end(this.id, id, 'unknown', reason),
   };
 
-  /** The operations of a client, with their outcomes. */
+  /** The operations that this node recorded, with their outcomes. */
   get operations(): readonly OperationRecord[] {
     return this.#history.operations;
   }

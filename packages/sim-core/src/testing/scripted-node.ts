@@ -1,4 +1,4 @@
-/** A node for unit tests of its program. The test delivers messages, fires timers and ends syncs. */
+/** Runs a single program in a unit test. The test delivers messages, fires timers and completes syncs. */
 import { learnAndDraw } from '../run/build-world.ts';
 import type { NodeId, Typed } from '../values/ids.ts';
 import type { NodeProgram } from '../contract/node-contract.ts';
@@ -31,12 +31,12 @@ export class ScriptedNode<State, Message extends Typed, Timer extends Typed, Opt
     this.#program.onTimer(this.state, this.host.takeTimer(type), this.host);
   }
 
-  /** Makes all writes durable, and releases everything that waited for it. */
+  /** Makes all writes durable and releases everything that was waiting for the sync. */
   endSync(): void {
     for (const notification of this.host.endSync()) this.#program.onTimer(this.state, notification, this.host);
   }
 
-  /** Loses the writes since the last sync, and calls `onSyncFailed`. Throws DiskError if the program does not have it. */
+  /** Fails the sync and calls the program's `onSyncFailed` handler. Throws DiskError if there is no such handler. */
   failSync(): void {
     const error = this.host.failSync();
     if (this.#program.onSyncFailed === undefined) throw error;
@@ -51,8 +51,8 @@ export class ScriptedNode<State, Message extends Typed, Timer extends Typed, Opt
 }
 
 /**
- * Returns a node of a scenario by its name, with the settings of a seed. The node knows the other nodes, but they do not
- * run. Throws RangeError if there is no node with this name.
+ * Boots one of a scenario's nodes on its own, using the settings for `seed`. The node knows about its peers, but they
+ * don't run. Throws RangeError if there is no node with this name.
  *
  * @example
  * import { scriptNode } from 'barksim/protocols';

@@ -1,7 +1,7 @@
-/** Random numbers that the test chooses. Without a choice, each draw returns the middle of its range. */
+/** Lets a test script its random numbers. Unscripted draws return the middle of their range. */
 import type { RandomStream } from '../random/stream.ts';
 
-/** Random numbers that the test chooses. */
+/** A random stream whose results are chosen by the test. */
 export class ScriptedRandom implements RandomStream {
   readonly #chosen: number[] = [];
 

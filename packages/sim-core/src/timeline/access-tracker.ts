@@ -1,6 +1,6 @@
 /**
- * Runs handlers through Immer, and records what each event takes from earlier ones: values of the state, data on the
- * disk, and what has awaited a sync. Only state machines are followed.
+ * Runs handlers through Immer and records how each event depends on earlier ones: through state, disk contents, or
+ * messages and notifications that waited for a sync. Only state machines are tracked.
  */
 import { isDraft } from 'immer';
 import { NOTIFICATION } from '../engine/node/awaiting-sync-queue.ts';
@@ -13,14 +13,14 @@ import type { StatePath } from './state-path.ts';
 import { StateWatcher } from './state-watcher.ts';
 
 export interface Accesses {
-  /** The values of the state that the handler has read. */
+  /** The state paths that the handler read. */
   readonly reads: readonly StatePath[];
-  /** The logs, cells and files that the event has read and written, such as `n1 cell vote`. */
+  /** The logs, cells and files that the event read and wrote, such as `n1 cell vote`. */
   readonly diskReads: ReadonlySet<string>;
   readonly diskWrites: ReadonlySet<string>;
-  /** The messages that the handler has sent with `sendWhenDurable`, and that await a sync. */
+  /** The messages that the handler sent with `sendWhenDurable` and that are waiting for a sync. */
   readonly awaitingSync: readonly TraceLine[];
-  /** For a sync: the events that have asked to be notified of it. */
+  /** If this event is a sync, the earlier events that asked to be notified of it. */
   readonly notified: readonly number[];
 }
 
@@ -33,7 +33,7 @@ const DISK_METHODS = {
 export class AccessTracker extends ImmerRunner {
   readonly #world: World;
   #accesses = noAccesses();
-  /** The event that has asked for each notification. */
+  /** The event that requested each notification. */
   readonly #askers = new WeakMap<Typed, number>();
 
   constructor(world: World) {
@@ -101,7 +101,7 @@ function noAccesses() {
   };
 }
 
-/** Replaces a method of one object, so that the engine needs no hooks on its hot path. */
+/** Patches one object's method to notify a listener, so that the engine doesn't need hooks on its hot path. */
 function afterCall(owner: any, method: string, listener: (result: any, args: any) => unknown): void {
   const original = owner[method].bind(owner);
   owner[method] = (...args: unknown[]): unknown => {

@@ -1,6 +1,6 @@
 /**
- * Finds the event that caused another event, by sending the message, setting the timer or starting the sync. Listens to
- * the trace and the node hosts of one world, because the engine does not record causes.
+ * Finds an event's cause: the earlier event that sent the message, set the timer or started the sync. The engine
+ * doesn't record causes, so this works them out by listening to a world's trace and node hosts.
  *
  * A corrupted message has no known cause, because corruption replaces the message object.
  */
@@ -18,7 +18,7 @@ export interface Cause {
   readonly atMicros: Micros;
   /** Describes the relation: `sent it`, `set it` or `began it`. */
   readonly how: string;
-  /** The event itself, without its data. Undefined for the start. */
+  /** The event's trace line, without its data. Undefined for the start of the run. */
   readonly header: TraceLine | undefined;
   /**
    * The name of the message or timer in interventions, such as `n1>n2 vote #3`. Undefined if no intervention can affect
@@ -57,12 +57,14 @@ export class CauseFinder {
   readonly #notifications = new WeakMap<object, number>();
   /** The event that started the last sync of each node. */
   readonly #syncs = new Map<string, number>();
-  /** The last event at each time of a node's monotonic clock, by node and time. Only for kinds with `whenSet`. */
+  /**
+   * The last event at each monotonic clock reading, keyed by node and time. Only kept for node kinds with `whenSet`.
+   */
   readonly #moments = new Map<string, number>();
   /** The headers of all events so far, by index. */
   readonly #headers: (TraceLine | undefined)[] = [undefined];
 
-  /** No node of the world may have booted yet. */
+  /** Must be called before any node in the world boots. */
   constructor(world: ListenedWorld) {
     this.#world = world;
     for (const node of world.nodes) this.#listenTo(node);
@@ -79,7 +81,7 @@ export class CauseFinder {
     } else if (line.kind === 'send' && typeof line.data === 'object' && line.data !== null) {
       const sends = this.#sends.get(line.data) ?? [];
       const { i: index, from, to, type } = line;
-      // The line precedes the count.
+      // Add 1, because a send is traced before it is counted.
       const on = from === to ? undefined : this.#nameOf(`${from}>${to} ${type}`, 1);
       sends.push({ index, from, to, on });
       if (sends.length > SENDS_KEPT) sends.shift();

@@ -1,18 +1,18 @@
 /**
- * Keeps checkpoints of a run within a memory limit. The history of a run can grow with its length, so the number of
- * checkpoints does not limit their memory.
+ * Stores a run's checkpoints within a memory limit. Capping their number wouldn't be enough, because each one includes
+ * the history, which can keep growing.
  */
 import type { World } from '../engine/world.ts';
 import { saveWorld, type Checkpoint } from './checkpoint.ts';
 
-/** Default limit for all checkpoints together. */
+/** The default limit on the total size of all checkpoints. */
 const MAX_BYTES = 64_000_000;
 
-/** Loading this many bytes takes about as long as executing an event. Checkpoints that are closer save no time. */
+/** Loading this many bytes costs about as much as executing one event. This sets the minimum useful spacing. */
 const BYTES_PER_EVENT = 50;
 
 export class CheckpointStore {
-  /** In order. The first one is the start of the run. */
+  /** Checkpoints in chronological order, beginning with the start of the run. */
   #checkpoints: { readonly checkpoint: Checkpoint; readonly bytes: number }[] = [];
   #interval: number;
   readonly #maxBytes: number;
@@ -25,7 +25,7 @@ export class CheckpointStore {
     this.#maxBytes = maxBytes;
   }
 
-  /** Call this after every event. Saves a checkpoint if one is due. Removes every other one above the limit. */
+  /** Call this after every event. Saves a checkpoint if one is due, and drops half of them if memory runs over. */
   update(world: World): void {
     if (world.eventCount < this.#nextAt) return;
     const checkpoint = saveWorld(world);
@@ -39,7 +39,7 @@ export class CheckpointStore {
     this.#nextAt = world.eventCount + Math.max(this.#interval, Math.ceil(bytes / BYTES_PER_EVENT));
   }
 
-  /** Returns the last checkpoint that is accepted. */
+  /** Returns the last checkpoint that matches the predicate. */
   findLast(accepts: (checkpoint: Checkpoint) => boolean): Checkpoint | undefined {
     return this.#checkpoints.findLast(({ checkpoint }) => accepts(checkpoint))?.checkpoint;
   }

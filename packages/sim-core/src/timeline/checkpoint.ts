@@ -39,7 +39,7 @@ export interface Checkpoint {
 }
 
 export function saveWorld(world: World): Checkpoint {
-  // A single clone of everything preserves references within the state, and shares nothing with the world.
+  // Cloning everything in one call preserves shared references, and leaves nothing shared with the live world.
   return clone({
     eventCount: world.eventCount,
     nowMicros: world.nowMicros,
@@ -63,7 +63,7 @@ export function saveWorld(world: World): Checkpoint {
   });
 }
 
-/** Loads a checkpoint. `world` must be a new world of the same run, in which no node has booted. */
+/** Loads a checkpoint into a fresh world for the same run. Call this before any node boots. */
 export function loadWorld(world: World, checkpoint: Checkpoint): void {
   const saved = clone(world.observer === null ? { ...checkpoint, observer: undefined } : checkpoint);
   world.eventCount = saved.eventCount;

@@ -3,8 +3,8 @@
  * a window of events. Two runs diverge at the first hash that differs. To see what differs there, record both runs
  * again with a window around that event.
  *
- * The hash covers the strict fingerprint, the trace lines of the event, the node's pending timers and its random
- * streams. So the runs diverge where a handler first does something else, not where its message arrives.
+ * The hash covers the strict fingerprint, the event's trace lines, and the node's pending timers and random streams. A
+ * divergence therefore shows up in the first handler that behaves differently, not later when its message arrives.
  */
 import { WorldSource } from '../run/build-world.ts';
 import { ImmerRunner } from '../engine/handlers/immer-runner.ts';
@@ -20,17 +20,17 @@ import { EVENT_KINDS } from '../trace/tracer.ts';
 import { ContractError } from '../validation/contract-error.ts';
 import { CauseFinder, type Cause } from './causes.ts';
 
-/** The events to record in detail, both ends included. */
+/** The inclusive range of events to record in detail. */
 export interface EventWindow {
   readonly from: number;
   readonly to: number;
 }
 
-/** An event with all details, as plain data. */
+/** The full details of an event, as plain data. */
 export interface TrailEvent {
-  /** Counted from 1. Index 0 is the start of the run, when all nodes boot. */
+  /** The event's index. Index 0 is the start of the run, when all nodes boot. */
   readonly index: number;
-  /** The trace line of the event itself. Undefined for the start. */
+  /** The event's own trace line. Undefined for the start of the run. */
   readonly header: TraceLine | undefined;
   /** The other trace lines since the previous event. */
   readonly lines: readonly TraceLine[];
@@ -40,11 +40,11 @@ export interface TrailEvent {
   readonly cause: Cause | undefined;
   /** The state of the node before the event. If the event has no node, the states of all nodes by name. */
   readonly before: unknown;
-  /** The same after the event. */
+  /** The state after the event, in the same form as `before`. */
   readonly after: unknown;
-  /** Pending timers after the event, of the node or of all nodes. */
+  /** The node's pending timers after the event. Covers all nodes if the event has no node. */
   readonly timers: readonly { readonly node: string; readonly type: string; readonly firesAtMicros: Micros }[];
-  /** Hash of the random streams after the event, of the node or of all nodes. */
+  /** A hash of the node's random streams after the event. Covers all nodes if the event has no node. */
   readonly streams: number;
 }
 
@@ -56,16 +56,16 @@ export interface EventTrail {
   readonly ending: string;
   /** The events in the window. */
   readonly events: readonly TrailEvent[];
-  /** Places in the code of processes that may make runs differ, each with its reason. */
+  /** Source locations in processes that may cause nondeterminism, each with an explanation. */
   readonly suspects: readonly string[];
 }
 
 export type EventTrailOptions = Pick<RunOptions, 'plan' | 'bug' | 'untilMicros' | 'maxEvents' | 'handlers'>;
 
-/** Limits the memory use. Later events of a run are not recorded. */
+/** The maximum number of events to record, which limits memory use. */
 const MAX_EVENTS = 500_000;
 
-/** Runs a seed strictly. An error ends the trail and is part of the result. */
+/** Runs a seed in strict mode and records its trail. Errors end the trail and are returned rather than thrown. */
 export function recordTrail(
   scenario: Scenario,
   seed: string,
@@ -210,7 +210,7 @@ class TrailBuilder {
   }
 }
 
-/** Returns 0 if the value is not plain data. Other checks report that. */
+/** Returns the value's digest, or 0 if it isn't plain data. That problem is reported elsewhere. */
 function tryDigest(value: unknown): number {
   try {
     return digest(value);

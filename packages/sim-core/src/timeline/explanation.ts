@@ -11,17 +11,17 @@ import { StateWatcher } from './state-watcher.ts';
 import type { Timeline } from './timeline.ts';
 
 export interface Explanation {
-  /** The event that sent the message, set the timer or began the sync. Undefined for other events, and for corrupted messages. */
+  /** The event that sent the message, set the timer or started the sync, if any. Unknown for corrupted messages. */
   readonly cause: Cause | undefined;
   /**
-   * The values that the handler read, by the event that last changed it. Latest event first.
-   * Undefined if the run cannot tell.
+   * The values that the handler read, grouped by the event that last changed them, newest first. Undefined for runs
+   * without checkpoints.
    */
   readonly reads: readonly StateWrite[] | undefined;
 }
 
 export interface StateWrite {
-  /** Index of the event. 0: unchanged since the start of the run, or for 100,000 events. */
+  /** Index of the writing event, or 0 if the values haven't changed since the start or in the last 100,000 events. */
   readonly index: number;
   readonly paths: readonly StatePath[];
 }
@@ -30,13 +30,13 @@ export function explainEvent(timeline: Timeline, index: number): Explanation {
   return { cause: findCause(timeline, index), reads: findReads(timeline, index) };
 }
 
-/** Number of earlier events in which the writes of a handler's state are searched. */
+/** How many events to search back for writes to the state that a handler read. */
 const READS_SEARCH = 100_000;
 
-/** Number of earlier events in which a cause is searched first. */
+/** How many events to search back at first. The window grows if nothing is found. */
 const FIRST_SEARCH = 1_000;
 
-/** Returns undefined if the cause is unknown, or if the event has none. */
+/** Returns an event's cause, or undefined if there is no known cause. */
 export function findCause(timeline: Timeline, index: number): Cause | undefined {
   if (index === 0) return undefined;
   if (!timeline.hasCheckpoints) return timeline.eventAt(index).cause;
@@ -47,7 +47,7 @@ export function findCause(timeline: Timeline, index: number): Cause | undefined 
   }
 }
 
-/** Returns the cause of event `index` if it is about as late as event `start`. */
+/** Looks for the cause of event `index`, going back as far as the checkpoint at or before event `start`. */
 function findCauseAfter(timeline: Timeline, start: number, index: number): Cause | undefined {
   let cause: Cause | undefined;
   const world = timeline.worldAt(start, (listened) => {
@@ -62,7 +62,7 @@ function findCauseAfter(timeline: Timeline, start: number, index: number): Cause
   return cause;
 }
 
-/** Returns undefined for runs without checkpoints, in which the search for writes would take too long. */
+/** Finds what an event read and who wrote it. Returns undefined without checkpoints, since that would be too slow. */
 function findReads(timeline: Timeline, index: number): StateWrite[] | undefined {
   if (!timeline.hasCheckpoints) return undefined;
   if (index === 0) return [];
@@ -76,15 +76,15 @@ function findReads(timeline: Timeline, index: number): StateWrite[] | undefined 
   return groupByWriter(paths, findLastWrites(timeline, node, paths, index - 1, index - READS_SEARCH));
 }
 
-/** `writers` has the event that last changed each path. The latest event comes first. */
+/** Groups paths by the event that last changed them, newest first. `writers[i]` is the event for `paths[i]`. */
 export function groupByWriter(paths: readonly StatePath[], writers: readonly number[]): StateWrite[] {
   const events = [...new Set(writers)].sort((a, b) => b - a);
   return events.map((index) => ({ index, paths: paths.filter((_, at) => writers[at] === index) }));
 }
 
 /**
- * Returns the values that the checks read from the states of nodes, after the event of a violation or at its deadline.
- * A check that remembers a state from an earlier event is not seen. Only for runs with checkpoints.
+ * Returns the state paths that checks read when they found a violation, either after its event or at its deadline.
+ * Misses reads from state that a check kept from an earlier event. Requires checkpoints.
  */
 export function findCheckedValues(timeline: Timeline, index: number): Map<NodeId, StatePath[]> {
   const world = timeline.checkedWorldAt(index - 1);
@@ -101,7 +101,7 @@ export function findCheckedValues(timeline: Timeline, index: number): Map<NodeId
     timeline.advance(world, index);
     if (index === timeline.totalEvents) world.finish();
   } catch {
-    // A check may refuse a Proxy, as `structuredClone` does. It has read something by then.
+    // A check may throw when given a Proxy, as `structuredClone` does. Keep whatever it read before that.
   } finally {
     world.dispose();
   }
@@ -109,8 +109,8 @@ export function findCheckedValues(timeline: Timeline, index: number): Map<NodeId
 }
 
 /**
- * Returns the index of the last event up to `last` that changed the value at a path in the state of a node. Returns 0
- * if the value is unchanged since the start of the run.
+ * Returns the index of the most recent event, up to `last`, that changed a path in a node's state. Returns 0 if the
+ * value hasn't changed since the start of the run.
  */
 export function findLastWrite(timeline: Timeline, node: NodeId, path: StatePath, last: number): number {
   return findLastWrites(timeline, node, [path], last)[0] as number;
@@ -131,7 +131,9 @@ export function findNextWrite(timeline: Timeline, node: NodeId, path: StatePath,
   }
 }
 
-/** Returns 0 for values that have not changed since event `oldest`, or somewhat earlier. */
+/**
+ * Like `findLastWrite`, for several paths. Stops searching once it passes event `oldest`, and returns 0 for the rest.
+ */
 function findLastWrites(
   timeline: Timeline,
   node: NodeId,
@@ -141,7 +143,7 @@ function findLastWrites(
 ): number[] {
   const writes = paths.map(() => 0);
   let end = last;
-  // Go back from checkpoint to checkpoint, in larger and larger steps. Loading a checkpoint takes time too.
+  // Search backward in growing steps, because each checkpoint takes time to load.
   for (let span = 0; end > Math.max(0, oldest) && writes.includes(0); span = 2 * span + FIRST_SEARCH) {
     const start = timeline.checkpointBefore(Math.max(1, end - span));
     const missing = [...paths.keys()].filter((position) => writes[position] === 0);
@@ -178,7 +180,7 @@ function findWritesBetween(
   return writes;
 }
 
-/** Returns undefined for a path without a value. */
+/** Returns the digest of the value at each path, or undefined where the path doesn't exist. */
 function digestsOf({ nodes }: World, node: NodeId, paths: readonly StatePath[]): (number | undefined)[] {
   const state = shownState(nodes[node] as SimNode);
   return paths.map((path) => {

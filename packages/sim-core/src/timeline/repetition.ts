@@ -1,4 +1,4 @@
-/** Executes events of a run again, and checks that they are the same as in its first execution. */
+/** Re-executes a run's events and checks that they match the first execution. */
 import { visit } from '../engine/handlers/state-parts.ts';
 import type { World } from '../engine/world.ts';
 import { digest } from '../fingerprint/digest.ts';
@@ -6,21 +6,20 @@ import type { ReportedViolation, Violation } from '../properties/observer.ts';
 import { execute, NO_EXCEPTION } from '../run/run-seed.ts';
 import type { Micros } from '../values/time.ts';
 
-/** The run is nondeterministic: executing an event again gave another result. */
+/** Thrown when re-executing an event produces a different result, which means that the run is nondeterministic. */
 export class DivergenceError extends Error {
   override readonly name = 'DivergenceError';
 }
 
-const IDENTITY_RULE =
-  'barksim repeats a run with copies of the states, so a state must not have one object in two places';
+const IDENTITY_RULE = 'barksim copies node state to repeat a run, so the same object must not appear in it twice';
 
-/** Limits the search for a shared object, which reads a whole state after every event. */
+/** Limits the search for a shared object, which has to scan the node's entire state after every event. */
 const MAX_SEARCHED_EVENTS = 10_000;
 
 interface FirstExecution {
   readonly untilMicros: Micros;
   readonly hashes: readonly number[];
-  /** The violation that ended the run, or null if the run ended at its time. */
+  /** The violation that ended the run, or null if the run reached its end time. */
   readonly ending: Violation | null;
   readonly violation: ReportedViolation | undefined;
 }
@@ -29,10 +28,10 @@ export class Repetition {
   readonly #first: FirstExecution;
   readonly #createWorld: () => World;
   readonly #totalEvents: number;
-  /** The digests of the states after the last event. Only for runs with checkpoints. */
+  /** The digest of each node's final state. Empty for runs without checkpoints. */
   readonly #lastStates: readonly number[];
 
-  /** `world` has just finished the first execution. */
+  /** `world` must have just finished the first execution. */
   constructor(world: World, first: FirstExecution, createWorld: () => World) {
     this.#createWorld = createWorld;
     this.#first = first;
@@ -40,7 +39,7 @@ export class Repetition {
     this.#lastStates = world.canCheckpoint ? world.nodes.map(({ state }) => digestOfState(state)) : [];
   }
 
-  /** Executes the next event, and compares its hash. Returns false at the end of the run. */
+  /** Executes the next event and verifies its hash. Returns false at the end of the run. */
   step(world: World): boolean {
     const { untilMicros, hashes } = this.#first;
     const hasStepped = world.step(untilMicros);
@@ -51,7 +50,8 @@ export class Repetition {
   }
 
   /**
-   * The hashes of events cover no states. Immer discards the changes of a handler that throws, so its node is left out.
+   * Checks that the final states match the first execution, since event hashes don't cover state. Skips a node whose
+   * handler threw, because Immer discards that handler's changes.
    */
   compareLastStates(world: World): void {
     const { nodes, queue } = world;
@@ -70,7 +70,7 @@ export class Repetition {
       shared === undefined
         ? 'Look for a module-level variable that a handler changes, an object that nodes share, or objects compared ' +
           'with ===. `barksim fuzz --verify` narrows it down'
-        : `${shared}. ${IDENTITY_RULE}. Keep it in one place, and its index or id in the other`;
+        : `${shared}. ${IDENTITY_RULE}. Store it once, and refer to it by index or id elsewhere`;
     return new DivergenceError(`${differing} differs when the run is repeated. ${advice}`);
   }
 
@@ -84,7 +84,7 @@ export class Repetition {
   }
 }
 
-/** Runs a new world, and describes the first change of an object that a state has in two places. */
+/** Runs a fresh world and describes the first change to an object that appears twice in a node's state. */
 function findSharedChange(world: World, maxEvents: number): string | undefined {
   let found: string | undefined;
   execute(world, () => {
@@ -113,7 +113,7 @@ function listSharedParts(state: unknown): { part: object; before: number; paths:
   return shared;
 }
 
-/** Returns 0 for a state that is not plain data. The run reports that itself. */
+/** Returns the state's digest, or 0 if it isn't plain data. That problem is reported elsewhere. */
 function digestOfState(state: unknown): number {
   try {
     return digest(state, 'state');

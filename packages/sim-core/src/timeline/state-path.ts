@@ -1,4 +1,4 @@
-/** Paths in the state of a node. They lead through objects, arrays, Maps and Sets. */
+/** Paths into a node's state, which can pass through objects, arrays, Maps and Sets. */
 
 /** Field names, array indexes and Map keys, such as `['log', 3, 'term']`. */
 export type StatePath = readonly (string | number)[];
@@ -20,7 +20,7 @@ function stepInto(value: unknown, step: unknown): Lookup {
   const missing: Lookup = { found: false, at: 0 };
   if (typeof value !== 'object' || value === null) return missing;
   if (value instanceof Map) {
-    // The path does not tell whether a key is a number or a string.
+    // A path doesn't say whether a key is a number or a string, so try both.
     for (const key of [step, String(step), Number(step)])
       if (value.has(key)) return { found: true, value: value.get(key) };
     return missing;

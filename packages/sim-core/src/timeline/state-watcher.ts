@@ -1,21 +1,21 @@
-/** Records which values of a state are read, through a Proxy for each object that the reader reaches. */
+/** Records which parts of a state are read, by wrapping each accessed object in a Proxy. */
 import type { StatePath } from './state-path.ts';
 
-/** If more parts of a value are read, it counts as a read of all of it. */
+/** Reading more than this many parts of a value counts as reading the whole value. */
 const MAX_PARTS = 8;
 
-/** Immer reads this key when it copies a draft, as for a message. */
+/** Immer reads this key when it copies a draft, for example into a message. */
 const DRAFT_STATE = Symbol.for('immer-state');
 
 const CHANGING_METHODS: ReadonlySet<PropertyKey> = new Set(['set', 'add', 'delete', 'clear']);
 
 type Step = StatePath[number];
 
-/** A value that the reader has reached. */
+/** Tracks the accesses to one value in the state. */
 class Reached {
   readonly path: StatePath;
   readonly parts = new Map<Step, Reached>();
-  /** The parts that the reader has written. Reading them afterward depends on no earlier event. */
+  /** The parts that were written. Reading them back doesn't create a dependency on an earlier event. */
   readonly written = new Set<Step>();
   isReadWhole = false;
 
@@ -29,7 +29,7 @@ class Reached {
     return part;
   }
 
-  /** An object that is only reached to write into it is not read. */
+  /** Lists the paths that were read. Accessing an object only to write to it doesn't count as a read. */
   listReads(): StatePath[] {
     if (this.parts.size > MAX_PARTS && this.path.length > 0) return [this.path];
     const isWhole = this.isReadWhole || this.parts.size + this.written.size === 0;
@@ -39,12 +39,12 @@ class Reached {
 }
 
 interface WatchOptions {
-  /** Whether an object belongs to the state. Others are returned as they are. Default: all do. */
+  /** Whether an object belongs to the state and should be watched. By default, all objects are watched. */
   readonly isPartOfState?: (value: object) => boolean;
 }
 
 export class StateWatcher {
-  /** Stands for the state, until `stop` is called. */
+  /** A proxy for the state that records reads until `stop` is called. */
   readonly state: unknown;
   readonly #root = new Reached([]);
   readonly #proxies = new Map<unknown, object>();
@@ -57,7 +57,7 @@ export class StateWatcher {
     this.state = this.#watch(state, this.#root);
   }
 
-  /** Returns the paths that were read, in the order of the first access to their fields. */
+  /** Stops watching and returns the paths that were read, in order of first access. */
   stop(): StatePath[] {
     this.#isWatching = false;
     return this.#root.listReads();
@@ -65,7 +65,7 @@ export class StateWatcher {
 
   #watch(value: unknown, reached: Reached): unknown {
     if (typeof value !== 'object' || value === null || this.#originals.has(value)) return value;
-    // A Proxy must return the very parts of a frozen object.
+    // Frozen objects can't be watched, because a Proxy has to return their properties unwrapped.
     if (this.#options.isPartOfState?.(value) === false || Object.isFrozen(value)) return value;
     const known = this.#proxies.get(value);
     if (known !== undefined) return known;
@@ -91,9 +91,8 @@ export class StateWatcher {
       get: (target, key) => {
         const value: unknown = Reflect.get(target, key);
         if (key === DRAFT_STATE) reached.isReadWhole = true;
-        if (!this.#isWatching || typeof key === 'symbol' || typeof value === 'function' || key === 'toJSON')
-          return value;
-        return this.#read(reached, stepOf(target, key), value);
+        const isData = typeof key !== 'symbol' && key !== 'toJSON' && typeof value !== 'function';
+        return this.#isWatching && isData ? this.#read(reached, stepOf(target, key), value) : value;
       },
       has: (target, key) => {
         if (this.#isWatching && typeof key === 'string') reached.part(stepOf(target, key));
@@ -114,7 +113,7 @@ export class StateWatcher {
     };
   }
 
-  /** The methods of a Map or a Set work only on the original. */
+  /** Forwards Map and Set methods to the original collection, because they don't work on a Proxy. */
   #collectionTraps(reached: Reached): ProxyHandler<any> {
     return {
       get: (target, name) => {

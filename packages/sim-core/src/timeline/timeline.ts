@@ -1,5 +1,5 @@
 /**
- * Gives access to every event of a run, in any order.
+ * Provides random access to the events of a run.
  *
  * The timeline executes the run once, and keeps checkpoints and a hash per event. To show an event, it restores the
  * checkpoint before it and executes the run from there. The handlers of nearby events run through Immer, which records
@@ -7,8 +7,8 @@
  *
  * Properties are checked only in the first execution.
  *
- * If a kind of node cannot be checkpointed (`NodeKind`), each world is executed from the start. The events of such a
- * run are recorded all at once, with their causes.
+ * If any `NodeKind` doesn't support checkpoints, every world has to be executed from the start. In that case, events
+ * and their causes are recorded in large batches.
  */
 import { WorldSource } from '../run/build-world.ts';
 import type { ActivityOptions } from '../engine/activity-tracer.ts';
@@ -29,49 +29,53 @@ import { loadWorld } from './checkpoint.ts';
 import { hashOf, Repetition } from './repetition.ts';
 
 export interface TimelineOptions extends Pick<RunOptions, 'plan' | 'bug' | 'untilMicros' | 'shortOvertime'> {
-  /** Minimum number of events between checkpoints. Default: 2000, so that most events are reached within milliseconds. */
+  /** Minimum number of events between checkpoints. The default, 2,000, keeps most seeks down to milliseconds. */
   readonly checkpointEvery?: number;
-  /** Number of events whose state changes are recorded at once. Default: 64, or 50,000 without checkpoints. */
+  /** How many events to record state changes for in one batch. Default: 64, or 50,000 without checkpoints. */
   readonly windowSize?: number;
-  /** Follows the first execution. Its lines may have credentials that only later events reveal, so do not show them. */
+  /**
+   * Receives the first execution's trace. Don't display it: it may contain credentials that are only detected later.
+   */
   readonly listener?: ActivityListener | undefined;
 }
 
-/** Gets a trace that also has the lines of `ACTIVITY_KINDS`, such as `call`. State machines have none. */
+/** Receives a trace that includes `ACTIVITY_KINDS` lines, such as `call`. State machines don't produce those. */
 export interface ActivityListener extends ActivityOptions {
   trace(line: TraceLine): void;
 }
 
-/** Takes part in an execution that records events, so that it needs none of its own. */
+/** Hooks into the execution that `eventsBetween` performs, so that callers don't need a separate one. */
 export interface ExecutionWatcher {
-  /** Gets the world before the first recorded event and after each one. With `listener`, also after all other events. */
+  /** Called before the first recorded event and after each one. With `listener`, it is called after every event. */
   readonly onWorld?: (world: World) => void;
-  /** Gets the trace of the whole run. */
+  /** Receives the trace of the whole run. */
   readonly listener?: ActivityListener | undefined;
-  /** Whether the events come with their accesses. That takes about twice as long. */
+  /** Whether to record each event's reads and writes, which takes about twice as long. */
   readonly withAccesses?: boolean;
 }
 
 export interface TimelineEvent {
-  /** Counted from 1. Index 0 is the start of the run, when all nodes boot. */
+  /** The event's index. Index 0 is the start of the run, when all nodes boot. */
   readonly index: number;
   readonly atMicros: Micros;
   /** The trace line of the event itself. Its kind is `start` for index 0. */
   readonly header: TraceLine;
-  /** The other trace lines of the event: sends, drops, notes, operations and so on. */
+  /** The event's other trace lines: sends, drops, notes, operations and so on. */
   readonly lines: readonly TraceLine[];
-  /** The change of the node's state. Undefined if the event ran no handler, or if a state machine threw. */
+  /** How the node's state changed. Undefined if no handler ran or a state machine threw. */
   readonly change: StateChange | undefined;
-  /** `eventAt` knows it only in runs without checkpoints. `explainEvent` finds it in all runs. */
+  /** What caused the event. `eventAt` only sets this in runs without checkpoints; otherwise, use `explainEvent`. */
   readonly cause?: Cause | undefined;
-  /** Only if `eventsBetween` is asked for them. */
+  /** What the event read and wrote. Only set if `eventsBetween` was called with `withAccesses`. */
   readonly accesses?: Accesses;
 }
 
-/** Number of events that `headers` and `findPrevious` execute at once. */
+/** How many events `headers` and `findPrevious` execute per batch. */
 const CHUNK_SIZE = 2_000;
 
-/** Runs a plan with triggers or rounds once, because checkpoints and changes of the plan need faults with times. */
+/**
+ * Turns triggers and rounds into timed faults by running the plan once. Checkpoints and plan edits need fixed times.
+ */
 function withTimedFaults(source: WorldSource, { listener: _listener, ...options }: TimelineOptions): WorldSource {
   const { scenario, seed, plan: given } = source;
   if ((given.triggers ?? given.rounds) === undefined) return source;
@@ -86,30 +90,30 @@ export class Timeline {
   readonly scenario: Scenario;
   readonly seed: string;
   readonly bug: string | undefined;
-  /** As in a report: with resolved roles, and without server recordings. */
+  /** The plan as it appears in a report, with roles resolved and server recordings removed. */
   readonly plan: Plan;
-  /** Those of the given plan. */
+  /** The server recordings from the original plan. */
   readonly serverRecordings: Plan['serverRecordings'];
   readonly untilMicros: Micros;
   /** Index of the last event. */
   readonly totalEvents: number;
   readonly endMicros: Micros;
   readonly violation: ReportedViolation | undefined;
-  /** The value that a handler has thrown, which has ended the run. Its credentials are not masked. */
+  /** The exception that ended the run, if a handler threw one. Credentials in it are not masked. */
   readonly exception: unknown;
-  /** In a run that checks only harm: each break of the rule that broke first. */
+  /** In a run that only checks for harm, every violation of the first rule that was broken. */
   readonly firstRuleBreaks: readonly BrokenRule[];
   readonly fingerprint: string;
   readonly #source: WorldSource;
   readonly #repetition: Repetition;
   /** For each event, a hash of all events up to it. */
   readonly #hashes: number[] = [];
-  /** Undefined if a kind of node cannot be checkpointed. */
+  /** Undefined if any node kind doesn't support checkpoints. */
   readonly #checkpoints: CheckpointStore | undefined;
   readonly #windowSize: number;
   #window: readonly TimelineEvent[] = [];
 
-  /** Executes the whole run once. Throws what `runSeed` throws. */
+  /** Executes the whole run once. Throws the same errors as `runSeed`. */
   constructor(scenario: Scenario, seed: string, options: TimelineOptions = {}) {
     this.#source = withTimedFaults(new WorldSource(scenario, seed, options), options);
     this.scenario = scenario;
@@ -136,7 +140,7 @@ export class Timeline {
           world.finish();
         }
       });
-      // A check has thrown after the last event. Repetitions have no checks, so they finish that event.
+      // A check threw after the last event. Re-executions skip checks and complete that event, so it needs a hash.
       if (!world.isInHandler && this.#hashes.at(world.eventCount) === undefined) {
         this.#hashes.push(hashOf(world));
         ending = world.firstViolation;
@@ -157,12 +161,12 @@ export class Timeline {
   }
 
   /**
-   * Returns a new world in the state right after event `index`. `advance` executes more events in it. The world checks
-   * no properties, but ends with the same violation as the run.
+   * Returns a new world as it was right after event `index`. Use `advance` to execute more events in it. The world
+   * doesn't check properties, but still ends with the run's violation.
    *
-   * `listen` gets the world before it executes any event, and returns a function that receives the trace. The trace
-   * contains at least the events after `index`, and for event 0 also the boot. `activity` adds the lines of an
-   * `ActivityListener`.
+   * `listen` is called with the world before any event executes, and returns a function that receives the trace. The
+   * trace includes at least the events after `index`, plus the boot if `index` is 0. Pass `activity` to include the
+   * extra lines that an `ActivityListener` receives.
    *
    * Like all methods, throws RangeError if there is no such event, and DivergenceError if the run is nondeterministic.
    */
@@ -185,9 +189,7 @@ export class Timeline {
     }
   }
 
-  /**
-   * Like `worldAt`, but the world checks the properties. Only for runs with checkpoints, and before their violation.
-   */
+  /** Like `worldAt`, but the world checks properties. Requires checkpoints and an index before the violation. */
   checkedWorldAt(index: number): World {
     const world = this.#source.create({ countsOccurrences: true });
     const checkpoint = this.#checkpoints!.findLast(({ eventCount }) => eventCount <= index)!;
@@ -196,7 +198,7 @@ export class Timeline {
     return world;
   }
 
-  /** Executes the same seed with another plan, for a listener. Checks no properties. */
+  /** Runs the same seed with a different plan and sends the trace to `listener`, without checking properties. */
   traceActivityOf(plan: Plan, untilMicros: Micros, listener: ActivityListener): void {
     const bug = this.bug === undefined ? {} : { bug: this.bug };
     const source = new WorldSource(this.scenario, this.seed, { ...bug, plan, untilMicros });
@@ -211,7 +213,7 @@ export class Timeline {
     }
   }
 
-  /** Returns the timeline of the same seed with another plan. */
+  /** Returns a timeline for the same seed with a different plan. */
   withPlan(plan: Plan, untilMicros: Micros = this.untilMicros): Timeline {
     const bug = this.bug === undefined ? {} : { bug: this.bug };
     return new Timeline(this.scenario, this.seed, { ...bug, plan, untilMicros });
@@ -223,12 +225,12 @@ export class Timeline {
     return [...longer.keys()].find((index) => this.#hashes[index] !== other.#hashes[index]);
   }
 
-  /** Without checkpoints, going back executes the run from its start, and events come with their causes. */
+  /** Whether the run has checkpoints. If not, seeking backward reruns it from the start, and events include causes. */
   get hasCheckpoints(): boolean {
     return this.#checkpoints !== undefined;
   }
 
-  /** Returns the index of the event after which the last checkpoint before event `index` was saved, or 0. */
+  /** Returns the event index of the last checkpoint before event `index`, or 0 if there is none. */
   checkpointBefore(index: number): number {
     return this.#checkpoints?.findLast(({ eventCount }) => eventCount < index)?.eventCount ?? 0;
   }
@@ -240,13 +242,11 @@ export class Timeline {
     let index = world.eventCount;
     try {
       execute(world, () => {
-        // In overtime, a step may go beyond the instant.
-        while (
-          index < this.totalEvents &&
-          world.step(Math.min(instant, this.untilMicros)) &&
-          world.nowMicros <= instant
-        )
+        while (index < this.totalEvents && world.step(Math.min(instant, this.untilMicros))) {
+          // In overtime, a step can overshoot the requested time.
+          if (world.nowMicros > instant) break;
           index = world.eventCount;
+        }
       });
       return index;
     } finally {
@@ -281,8 +281,8 @@ export class Timeline {
   }
 
   /**
-   * Returns the events from `first` to `last` or the end of the run. A message is the same object in all of them.
-   * `findsCauses` adds the causes since the checkpoint before `first`.
+   * Returns the events from `first` to `last`, or to the end of the run. Messages keep their object identity across
+   * these events. With `findsCauses`, events include causes that go back as far as the checkpoint before `first`.
    */
   eventsBetween(
     first: number,
@@ -318,7 +318,7 @@ export class Timeline {
       const runner = tracker ?? new ImmerRunner(true);
       world.runThroughImmer(runner);
       execute(world, () => {
-        // Execute one more event than needed. Messages dropped between two events are lines of the earlier event.
+        // Execute one extra event, because messages dropped between two events are listed under the earlier one.
         while (world.eventCount <= end) {
           lines = [];
           runner.lastChange = undefined;
@@ -343,10 +343,10 @@ export class Timeline {
         }
       });
       isCollecting = false;
-      // This runner records nothing. Without any, state machines would change the recorded states in place.
+      // Keep using Immer, without recording, so that state machines can't mutate the states that were recorded.
       world.runThroughImmer(new ImmerRunner(false));
       if (listener !== undefined) this.advance(world, this.totalEvents, () => onWorld?.(world));
-      // This spares `eventAt` an execution of its own.
+      // Cache the events so that `eventAt` doesn't have to execute the run again.
       if (!this.hasCheckpoints && findsCauses && first === 0) this.#window = events;
       return events;
     } finally {
@@ -370,7 +370,7 @@ export class Timeline {
         const target = Math.min(end + 1, world.eventCount + CHUNK_SIZE);
         this.advance(world, target);
         const isOver = world.eventCount < target;
-        // More lines of the last event may follow: messages that are dropped before the next event.
+        // The last event may still gain lines, if messages are dropped before the next event.
         const open = isOver ? Infinity : world.eventCount;
         const complete = lines.filter(({ i }) => i >= start && i < open);
         lines = lines.filter(({ i }) => i >= open);
@@ -382,17 +382,17 @@ export class Timeline {
     }
   }
 
-  /** Returns the index of the first event after `index` whose header is accepted. */
+  /** Returns the index of the first event after `index` whose header matches the predicate. */
   findNext(index: number, accepts: (header: TraceLine) => boolean): number | undefined {
     for (const { header } of this.headers(index + 1, this.totalEvents)) if (accepts(header)) return header.i;
     return undefined;
   }
 
-  /** Returns the index of the last event before `index` whose header is accepted. */
+  /** Returns the index of the last event before `index` whose header matches the predicate. */
   findPrevious(index: number, accepts: (header: TraceLine) => boolean): number | undefined {
     let end = index - 1;
     while (end >= 1) {
-      // Search from one checkpoint to the next, because all events between them are executed in any case.
+      // Search a whole checkpoint interval at a time, since all of its events have to be executed anyway.
       const start = this.checkpointBefore(end);
       let match: number | undefined;
       for (const { header } of this.headers(start + 1, end)) if (accepts(header)) match = header.i;

@@ -1,58 +1,60 @@
-/** The lines of an `ActivityListener` about calls, connections, output and exits. */
+/** The records that an `ActivityListener` receives about calls, connections, output and exits. */
 
-/** A line of the user's code. */
+/** A location in the user's source code. */
 export interface SourcePlace {
-  /** Relative to the working directory of barksim, with slashes. */
+  /** The path relative to barksim's working directory, with forward slashes. */
   readonly file: string;
   readonly line: number;
 }
 
-/** The user's lines of a call. The other data of a call depends on its protocol, and the engine does not read it. */
+/** The locations in user code related to a call. The engine doesn't read a call's other, protocol-specific data. */
 export interface CallPlaces {
-  /** Missing if it is not known for certain. */
+  /** Where the call was made. Absent unless it is known for certain. */
   readonly place?: SourcePlace;
-  /** The user's lines that have called `place`, innermost first. Helpful if `place` is in a function that makes all calls. */
+  /** The callers of `place` in user code, innermost first. Useful when all calls go through one helper. */
   readonly callers?: readonly SourcePlace[];
-  /** The user's line that the handler of the request has reached at its target, and then the callers of that line. */
+  /** The line that the request handler reached on the target node, followed by its callers. */
   readonly handlerPlaces?: readonly SourcePlace[];
 }
 
-/** Timers, connections or files of one kind that a node holds. */
+/** A group of similar resources that a node holds open, such as timers, connections or files. */
 export interface Holding {
-  /** Such as `a connection to db (src/pool.ts:4), idle for 70s`. */
+  /** A description, such as `a connection to db (src/pool.ts:4), idle for 70s`. */
   readonly text: string;
   readonly kind: 'timer' | 'file' | 'connection' | 'lost connection' | 'task';
-  /** The line that `text` names. */
+  /** The source location mentioned in `text`. */
   readonly place?: SourcePlace | undefined;
-  /** The ids of the connections, if the node has opened them. */
+  /** The connection ids, if this node opened the connections. */
   readonly connections?: readonly number[];
 }
 
-/** The data of a line of the kind `output`. */
+/** The data in an `output` trace line. */
 export interface OutputRecord {
   readonly text: string;
   readonly place?: SourcePlace;
 }
 
-/** The data of a line of the kind `own-exit`: a process ends, although no fault has killed it or asked it to stop. */
+/** The data in an `own-exit` trace line, which means that a process exited without being stopped by a fault. */
 export interface OwnExit {
   readonly code: number;
-  /** Such as `it calls process.exit`. Missing if it is not known. */
+  /** Why the process exited, if known, such as `it calls process.exit`. */
   readonly reason?: string;
-  /** The line that has called `process.exit`. For an unhandled rejection: that of its call, or else of its timer. */
+  /** Where `process.exit` was called. For an unhandled rejection, the location of the call or timer behind it. */
   readonly place?: SourcePlace | undefined;
-  /** The id of the request that an unhandled rejection goes back to. */
+  /** The id of the request that led to an unhandled rejection. */
   readonly request?: string;
-  /** Whether an error that nothing catches ends the process. */
+  /** Whether an uncaught error ended the process. */
   readonly isUncaught: boolean;
 }
 
-/** Where nodes record their calls and their output. All nodes of a run have the same one. */
+/** Collects the nodes' calls and output. All nodes in a run share one instance. */
 export interface ActivityTrace {
   nameOf(node: number): string;
-  /** Whether to take a stack trace for the promise or the callback that a process is creating. */
+  /** Whether to capture a stack trace for the promise or callback that a process is creating. */
   wantsOrigin(): boolean;
-  /** `arrival`: the target has got the first bytes of the call. A later `end` of the same call replaces an earlier one. */
+  /**
+   * Records a call's progress. `arrival` means its first bytes reached the target. A later `end` replaces earlier ones.
+   */
   addCall<Data extends { readonly id: string }>(
     node: number,
     type: 'start' | 'update' | 'arrival' | 'end',

@@ -1,7 +1,8 @@
 /**
- * Facts say as data what a trace line or a violation says in words. Code reads the fact, and only people read the words.
+ * A fact is the machine-readable form of a trace line or violation, so that code never has to parse prose.
  *
- * A fact is plain JSON. The engine carries facts of any type, such as those of a database server, and knows only these.
+ * Facts are plain JSON. The engine passes along facts of any type, such as those from a database server, but only
+ * understands the ones defined here.
  */
 import type { Call, CallAction } from '../values/calls.ts';
 import type { Micros } from '../values/time.ts';
@@ -11,37 +12,37 @@ export interface TraceFact {
   readonly type: string;
 }
 
-/** The fact of a `note`: a `call-fault` affects a call of the node. */
+/** Attached to a `note` when a `call-fault` hits one of the node's calls. */
 export interface CallFaultFact extends Pick<Call, 'kind' | 'medium' | 'receiver'> {
   readonly type: 'call-fault';
   readonly action: CallAction;
   readonly durationMicros: Micros;
-  /** For `answer`. */
+  /** The status code, for the `answer` action. */
   readonly code?: number;
-  /** For `crash-callee`: the node that loses power. */
+  /** The node that loses power, for the `crash-callee` action. */
   readonly callee?: string;
   /** The kind of call that ends a hold. */
   readonly awaits: string;
 }
 
-/** The fact of a `note` that is about a line of the user's code: output, or an error. */
+/** Attached to a `note` about output or an error from a specific line of user code. */
 export interface PlacedNote {
   readonly type: 'placed-note';
-  /** Without the place. */
+  /** The note's text, without the source location. */
   readonly text: string;
   readonly place?: SourcePlace | undefined;
-  /** Set for an error or a failed check. If that becomes a violation, its `seen` starts with this. */
+  /** Describes the error or failed check, if any. The `seen` text of a resulting violation starts with this string. */
   readonly problem?: string;
 }
 
-/** The fact of an `exit`: the program has ended by itself, or has not caught an error of its disk. */
+/** Attached to an `exit` line when a program exits on its own or fails to catch a disk error. */
 export type ProgramEndFact =
   | { readonly type: 'exit'; readonly code: number }
   | { readonly type: 'disk-error'; readonly message: string };
 
-/** A change of a file outside of the simulation, such as one of a real server. */
+/** A change to a file outside the simulation, such as a real server's data file. */
 export type UnsyncedChange =
-  /** `isTorn`: a power loss has kept some of its sectors. */
+  /** `isTorn` is set if only some of the write's sectors survived a power loss. */
   | { readonly type: 'write'; readonly name: string; readonly bytes: number; readonly isTorn?: boolean }
   /** `bytes` is the new length. */
   | { readonly type: 'resize'; readonly name: string; readonly bytes: number }
@@ -50,30 +51,30 @@ export type UnsyncedChange =
 
 export type LostWrite =
   | UnsyncedChange
-  /** The records from `first` to `last` are gone, or have their earlier content. */
+  /** The records from `first` to `last` were lost or reverted to their earlier contents. */
   | { readonly type: 'records'; readonly name: string; readonly first: number; readonly last: number }
-  /** The records from `first` to `last` were removed, and are back. */
+  /** The records from `first` to `last` had been removed, but have reappeared. */
   | { readonly type: 'removal'; readonly name: string; readonly first: number; readonly last: number }
-  /** A missing value stands for a cell that does not exist. */
+  /** `before` or `after` is absent if the cell didn't exist at that point. */
   | { readonly type: 'cell'; readonly name: string; readonly before?: unknown; readonly after?: unknown }
-  /** A length is null if the file does not exist. */
+  /** `before` and `after` are file lengths, or null if the file didn't exist at that point. */
   | { readonly type: 'file'; readonly name: string; readonly before: number | null; readonly after: number | null };
 
-/** The fact of `lost-writes`: a power loss has undone writes of a state machine or a real server. */
+/** Attached to a `lost-writes` line when a power loss undoes writes by a state machine or real server. */
 export interface LostWritesFact {
   readonly type: 'lost-writes';
   readonly writes: readonly LostWrite[];
 }
 
-/** A fact of a violation: it is about an entry of a replicated log. */
+/** Identifies the replicated log entry that a violation is about. */
 export interface EntryFact {
   readonly type: 'entry';
   readonly index: number;
-  /** Missing if it is about this index in all logs. */
+  /** The node whose log holds the entry. Absent if the violation concerns this index in every log. */
   readonly node?: string;
 }
 
-/** A fact of a violation: this operation of the history is part of the conflict. */
+/** Identifies a history operation that is involved in a violation. */
 export interface OperationFact {
   readonly type: 'operation';
   readonly id: number | string;
@@ -81,7 +82,7 @@ export interface OperationFact {
 
 export type EngineFact = CallFaultFact | LostWritesFact | OperationFact | PlacedNote | ProgramEndFact;
 
-/** Returns such as `saved (src/shop.ts:12)`, or only the text if no place is known. */
+/** Appends the source location to a string if it is known, as in `saved (src/shop.ts:12)`. */
 export function textAt(text: string, place: SourcePlace | undefined): string {
   return place === undefined ? text : `${text} (${place.file}:${place.line})`;
 }

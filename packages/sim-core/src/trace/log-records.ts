@@ -1,17 +1,17 @@
-/** Reads the lines of a log: the JSON of loggers such as pino, bunyan and winston, and the kind of any line. */
+/** Parses JSON log lines from loggers such as pino, bunyan and winston, and classifies log lines by template. */
 
 export interface LogRecord {
-  /** The message, and then the fields that the story does not already have. */
+  /** The message, followed by any fields that the story doesn't already show. */
   readonly text: string;
-  /** Whether the level is below that of a warning. */
+  /** Whether the log level is below `warn`. */
   readonly isRoutine: boolean;
-  /** The message, and that of the attached error. Missing if the record has no field `err` or `error`. */
+  /** The log message combined with the attached error's message. Absent if there is no `err` or `error` field. */
   readonly error?: string;
 }
 
 const JSON_LINE = /^\{.*\}\s*$/;
 const COMMON_FIELDS = new Set(['level', 'msg', 'message', 'time', 'timestamp', 'pid', 'hostname', 'v']);
-/** The number of the level `warn` in pino and bunyan. */
+/** The numeric value of the `warn` level in pino and bunyan. */
 const WARNING = 40;
 const ROUTINE_LEVEL = /^(?:trace|silly|debug|verbose|http|info)$/i;
 
@@ -41,8 +41,8 @@ function parseObject(json: string): Record<string, unknown> {
 const MAX_KIND_LENGTH = 160;
 
 /**
- * Returns what the lines of one statement in the source have in common. Each run of words with digits becomes `*`, as in
- * `* election won: term=*`. Log parsers call this a template (He et al., ICWS 2017).
+ * Reduces a log line to a template that is shared by all lines from the same log statement (He et al., ICWS 2017). Each
+ * sequence of words that contain digits becomes `*`, as in `* election won: term=*`.
  */
 export function kindOfLine(line: string): string {
   return (readLogRecord(line)?.text ?? line)

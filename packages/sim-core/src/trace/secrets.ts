@@ -1,53 +1,53 @@
 /**
- * Masks credentials in what a run shows: its trace, its violation, and the states in stories and pages. Programs and
- * properties see the real values, so masking never changes a run. The engine walks through data, and the `TextMask` of the
- * scenario decides what a credential is.
+ * Masks credentials in a run's output: its trace, its violation, and the states shown in stories and the viewer.
+ * Programs and properties see the real values, so masking never changes a run. The engine traverses the data, and the
+ * scenario's `TextMask` decides what counts as a credential.
  */
 import { containerOf } from '../plain-data/plain-data.ts';
 import type { TraceLine } from './trace-line.ts';
 
 export type Variables = Readonly<Record<string, string | undefined>>;
 
-/** Finds the credentials of one run in texts. A masked text keeps its length. */
+/** Finds and masks one run's credentials in strings. Masking preserves a string's length. */
 export interface TextMask {
-  /** Masks the secret values of these variables from now on, also those that the node sets later. */
+  /** Starts masking the secret values among these variables, including any that the node sets later. */
   watch(node: string, variables: Variables): void;
   /** Masks this value from now on. */
   add(value: string): void;
-  /** Masks the credentials in this text from now on, wherever they occur. */
+  /** Finds the credentials in a string, and masks them everywhere from now on. */
   search(text: string): void;
-  /** Runs before the texts of a value are masked. */
+  /** Called before each value is masked. */
   refresh(): void;
-  /** `isOpen`: the text may continue elsewhere. */
+  /** Masks the credentials in a string. Set `isOpen` if it may be a fragment of a longer string. */
   maskText(text: string, isOpen?: boolean): string;
   isSecretField(name: string): boolean;
-  /** The value of a secret field is also masked elsewhere from now on, unless the name is a guess. */
+  /** Masks a field's value. A secret field's value is then masked everywhere else too, unless `isGuess` is set. */
   maskField(name: string, value: string, isGuess?: boolean): string;
-  /** Masks a string that is any part of a known credential. */
+  /** Masks a string if it is a fragment of a known credential. */
   maskPiece(piece: string): string;
-  /** Returns undefined unless all items of this field are credentials. */
+  /** Masks a list field whose items are all credentials. Returns undefined for any other field. */
   maskList(name: string, items: readonly unknown[]): string[] | undefined;
-  /** Whether a text has a value that must not leave this machine, such as one of `.env`. */
+  /** Whether a string contains a value that must not leave this machine, such as a `.env` secret. */
   hasPrivateValue(text: string): boolean;
 }
 
-/** All executions of a run share `learned`: the values that have turned out to be credentials. The mask adds to them. */
+/** Creates a mask. It adds the credentials that it discovers to `learned`, which all executions of a run share. */
 export type CreateMask = (learned: Set<string>) => TextMask;
 
 const MAX_DEPTH = 256;
-/** Replaces an object that contains itself or is nested too deeply, because the original would show its credentials. */
+/** Stands in for cyclic or too deeply nested objects, which could otherwise leak credentials. */
 const OMITTED = '…';
 
 /** The secret field that holds a value, directly or inside lists. */
 interface Field {
   readonly name: string;
-  /** Set if the name may not describe the value. */
+  /** Whether the name is only a guess, and might not belong to this value. */
   readonly isGuess?: boolean;
 }
 
 const NO_FIELD: Field = { name: '' };
 
-/** The text before and after the `bytes` of a message that is a piece of a stream. */
+/** The stream contents just before and after a message's `bytes`. */
 interface Neighborhood {
   readonly before: string;
   readonly after: string;
@@ -56,23 +56,23 @@ interface Neighborhood {
 /** Messages that are pieces of a stream, such as TCP segments. A credential may span several of them. */
 export const STREAM_PIECES = new WeakMap<object, Neighborhood>();
 
-/** The credentials of one run. */
+/** Tracks and masks the credentials in one run. */
 export class Secrets {
   /** Undefined if the scenario masks nothing. */
   readonly texts: TextMask | undefined;
   readonly #learned: Set<string>;
-  /** A message has the same masked copy in all lines of a trace, because readers compare messages by identity. */
+  /** Each message's masked copy. Trace lines must share one copy, because consumers compare messages by identity. */
   #copies: WeakMap<object, object> | undefined;
-  /** The results for the parts of the value that is being masked. A result with a `field` is valid only there. */
+  /** Memoizes results while one value is being masked. A result that has a `field` only applies within that field. */
   readonly #visited = new Map<object, { readonly masked: unknown; readonly field?: Field }>();
 
-  /** With the `learned` of an earlier execution, a value is also masked before the event that shows it to be secret. */
+  /** Pass `learned` from an earlier execution to mask values even before the event that reveals them as secrets. */
   constructor(createMask?: CreateMask, learned = new Set<string>()) {
     this.texts = createMask?.(learned);
     this.#learned = learned;
   }
 
-  /** Masks trace lines again, with the values that the run has shown to be secret since. */
+  /** Masks trace lines again, to cover any secrets discovered since they were recorded. */
   maskAgain(lines: readonly TraceLine[]): readonly TraceLine[] {
     if (this.#learned.size === 0) return lines;
     return lines.map((line) => ({
@@ -82,7 +82,7 @@ export class Secrets {
     }));
   }
 
-  /** Returns a text or plain data with its credentials masked. Parts without credentials keep their identity. */
+  /** Masks the credentials in a string or other plain data. Parts without credentials keep their identity. */
   readonly mask = <T>(value: T): T => {
     if (this.texts === undefined) return value;
     const learnedCount = this.#learned.size;
@@ -91,7 +91,7 @@ export class Secrets {
     return this.#learned.size === learnedCount ? masked : this.#maskWhole(value);
   };
 
-  /** Masks the message, the stack and the fields of an error in place, because test runners print them. */
+  /** Masks an error's message, stack and fields in place, because test runners print them. */
   maskError(error: unknown, depth = 0): void {
     if (typeof error !== 'object' || error === null || depth === MAX_DEPTH) return;
     for (const name of new Set(['stack', 'message', ...Object.keys(error)])) {
@@ -122,7 +122,7 @@ export class Secrets {
     return masked;
   }
 
-  /** Returns the one copy of a message. More credentials may be known than when it was made. */
+  /** Updates and returns a message's shared masked copy, since more credentials may have been discovered. */
   #updateCopy(message: object, masked: object): object {
     const copy = Object.assign(this.#copies?.get(message) ?? masked, masked);
     (this.#copies ??= new WeakMap()).set(message, copy);
@@ -154,7 +154,7 @@ export class Secrets {
     return copy ?? value;
   }
 
-  /** A pair in a list may be a Map entry, because JSON shows entries that way. It may also be any two values. */
+  /** Masks a list's items. A pair could be a Map entry in JSON form or just two values, so its key is only a guess. */
   #maskItems(items: readonly unknown[], depth: number, field: Field, isMap = false): readonly unknown[] {
     const keyField = isMap ? NO_FIELD : { ...field, isGuess: true };
     const masked = items.map((item) => {

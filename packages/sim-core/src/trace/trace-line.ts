@@ -1,4 +1,4 @@
-/** The lines of a trace, and the position of their event in the run. */
+/** Types for trace lines and event positions. */
 import type { Micros } from '../values/time.ts';
 import type { TraceFact } from './facts.ts';
 
@@ -22,17 +22,17 @@ export interface TraceLine {
   readonly from?: string;
   /** Name of the receiver. */
   readonly to?: string;
-  /** Type of the message or timer, kind of the fault, name of the property or outcome of the operation. */
+  /** The message type, timer type, fault kind, property name or operation outcome. */
   readonly type?: string;
   /** The message, timer, fault, operation or text. */
   readonly data?: unknown;
-  /** The content of `exit`, `lost-writes` or `note`, as plain data. The notes of state machines have none. */
+  /** Structured data for an `exit`, `lost-writes` or `note` line. Absent for notes from state machines. */
   readonly fact?: TraceFact;
 }
 
-/** An event of the run. */
+/** Identifies an event by its index and time. */
 export interface EventPosition {
-  /** Counted from 1. The nodes boot in event 0. */
+  /** The event's index. Index 0 is the start of the run, when all nodes boot. */
   readonly eventIndex: number;
   readonly atMicros: Micros;
 }

@@ -1,8 +1,8 @@
-/** Passes trace lines to a sink. A world without a trace has no tracer, and then only checks for null. */
+/** Passes trace lines to a sink. Untraced worlds don't have a tracer, so they only pay for a null check. */
 import type { Secrets } from './secrets.ts';
 import type { EventPosition, TraceLine } from './trace-line.ts';
 
-/** Kinds of the trace lines that show an event. All other lines show what happened during one. */
+/** The kinds of trace line that begin an event. All other lines describe what happened during an event. */
 export const EVENT_KINDS: ReadonlySet<string> = new Set([
   'message',
   'timer',
@@ -16,7 +16,7 @@ export const EVENT_KINDS: ReadonlySet<string> = new Set([
   'liveness',
 ]);
 
-/** Kinds of the lines that only an `ActivityListener` gets. */
+/** The kinds of trace line that are only sent to an `ActivityListener`. */
 export const ACTIVITY_KINDS: ReadonlySet<string> = new Set(['call', 'connection', 'output', 'own-exit', 'crash']);
 
 export type LineDetails = Pick<TraceLine, 'node' | 'from' | 'to' | 'type' | 'data' | 'fact'>;
@@ -46,7 +46,7 @@ export class Tracer {
   }
 }
 
-/** Splits a trace that starts with the line of an event. */
+/** Groups trace lines by event. The first line must be the start of an event. */
 export function groupByEvent(lines: readonly TraceLine[]): { header: TraceLine; lines: TraceLine[] }[] {
   const events: { header: TraceLine; lines: TraceLine[] }[] = [];
   for (const line of lines) {

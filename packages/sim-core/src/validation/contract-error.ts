@@ -1,33 +1,35 @@
 /**
- * A node program, a scenario or a caller broke a rule of the engine, for example by reading a real clock during a run.
+ * Thrown when a program, scenario or caller misuses the engine, for example by reading the real clock during a run.
  * This is a usage error, not a violation.
  */
 export class ContractError extends Error {
   override readonly name: string = 'ContractError';
 }
 
-/** Something outside of the simulation has failed, such as a real server or the real disk. The scenario is not at fault. */
+/** Thrown when something outside the simulation fails, such as a real server or disk. The scenario is not at fault. */
 export class OutsideError extends ContractError {
   override readonly name: string = 'OutsideError';
 }
 
-/** A name is not among the known ones. It becomes a ScenarioError, also if a handler has used the name. */
+/** Thrown for an unknown name. It is reported as a ScenarioError, even if it comes from a handler. */
 export class UnknownNameError extends ContractError {}
 
-/** A handler has computed an invalid delay, receiver or message. After a fault, this is a violation. */
+/** Thrown when a handler uses an invalid delay, receiver or message. After a fault, this counts as a violation. */
 export class InvalidValueError extends ContractError {}
 
-/** A value contains itself. After a fault, a bug may have caused that, so only that run is inconclusive. */
+/**
+ * Thrown when a value contains itself. After a fault, a bug could be the cause, so it just makes the run inconclusive.
+ */
 export class CyclicDataError extends ContractError {}
 
-/** An option or a check of a scenario is invalid. This is a usage error, and its message names the file and line. */
+/** Thrown when a scenario has an invalid option or check. The message includes the file and line. */
 export class ScenarioError extends ContractError {
   override readonly name = 'ScenarioError';
 
-  /** The message without the place. */
+  /** The message without the source location. */
   readonly problem: string;
 
-  /** `place` is a file and a line, such as `shop.sim.ts:12`. */
+  /** `place` is a source location, such as `shop.sim.ts:12`. */
   constructor(problem: string, place: string | undefined) {
     super(place === undefined ? problem : `${problem} (${place})`);
     this.problem = problem;
@@ -35,7 +37,7 @@ export class ScenarioError extends ContractError {
 }
 
 /**
- * A check cannot make sense of a node's state or message. Before any fault, the scenario is wrong. Afterward, a bug may
- * have damaged the state, so only that run is inconclusive.
+ * Thrown when a check can't interpret a node's state or message. Before any fault, this means that the scenario is
+ * wrong. After a fault, a bug may have corrupted the state, so it just makes the run inconclusive.
  */
 export class UnreadableStateError extends ScenarioError {}

@@ -8,7 +8,7 @@ export function didYouMean(typed: string, names: readonly string[]): string {
   return similar.length === 0 ? '' : `; did you mean ${similar.join(' or ')}?`;
 }
 
-/** Returns the most similar names: several if they are equally similar. */
+/** Returns the closest matching name, or up to three if there is a tie. The list is empty if nothing is close. */
 export function similarNames(typed: string, names: readonly string[]): string[] {
   const wanted = typed.toLowerCase();
   const similar = names
@@ -21,13 +21,13 @@ export function similarNames(typed: string, names: readonly string[]): string[] 
     .map(({ name }) => name);
 }
 
-/** The edit distance. It is small if `typed` is the start or a part of the name, such as `swarm` for `raft/swarm`. */
+/** Returns the edit distance, but treats a prefix or path segment as a near match, such as `swarm` for `raft/swarm`. */
 function distanceBetween(typed: string, name: string): number {
   const isPart = typed.length >= 2 && (name.startsWith(typed) || name.split('/').includes(typed));
   return isPart ? 0.5 : editDistance(typed, name);
 }
 
-/** The Levenshtein distance, but a swap of two neighbors is one edit (optimal string alignment). */
+/** The Levenshtein distance, except that swapping adjacent characters is one edit (optimal string alignment). */
 function editDistance(from: string, to: string): number {
   const rows: number[][] = [Array.from({ length: to.length + 1 }, (_, column) => column)];
   for (let i = 1; i <= from.length; i += 1) {

@@ -38,7 +38,7 @@ export function callable(expected = 'a function'): Schema {
   return v.function(expected);
 }
 
-/** `meaning` names the unit, or says what the number stands for. */
+/** Accepts an integer in a range. `meaning` gives its unit or purpose for error messages. */
 export function integer(min = -Infinity, max = Infinity, meaning?: string): Schema {
   const range = max === Infinity ? `>= ${min}` : `from ${min} to ${max}`;
   const expected = min === -Infinity ? 'an integer' : `an integer ${range}`;
@@ -105,7 +105,7 @@ export function nonEmpty(collection: Schema, expected: string): Schema {
   return both(collection, hasItems);
 }
 
-/** Valibot's own object schemas also accept arrays, maps and promises. */
+/** Accepts objects but not arrays, Maps or promises, which Valibot's own object schemas let through. */
 export function anObject(expected = 'an object'): Schema {
   const tags = ['[object Object]', '[object Module]'];
   return satisfying((value) => tags.includes(Object.prototype.toString.call(value)), expected);
@@ -122,9 +122,9 @@ export interface ObjectDetails<Shape> {
   readonly required?: readonly (keyof Shape)[];
   /** Describes the whole object. Default: a list of its keys. */
   readonly expected?: string;
-  /** Follows the list of known keys in the message about an unknown one. */
+  /** Text to append to the list of known keys when reporting an unknown key. */
   readonly remark?: string;
-  /** The schema for all other keys. Default: they are errors, because nothing would read them. */
+  /** The schema for unlisted keys. By default they are rejected, because nothing would read them. */
   readonly others?: Schema | undefined;
 }
 
@@ -161,7 +161,7 @@ export function ordered(schema: Schema, low: string, high: string, maxGap = Infi
   return v.pipe(open(schema), v.forward(isOrdered, [high] as never));
 }
 
-/** Returns the keys that an unknown one may stand for: the same key one level down, or else similar ones. */
+/** Suggests replacements for an unknown key: the same key one level down or, failing that, similar keys. */
 export function suggestKeys(key: string, entries: Entries): string[] {
   const names = Object.keys(entries);
   const parents = names.filter((name) => hasKey(entries[name]!, key));
@@ -173,7 +173,7 @@ function hasKey(schema: Schema, key: string): boolean {
   return Object.hasOwn(entries, key) || (pipe ?? options ?? []).some((part) => hasKey(part, key));
 }
 
-/** Throws ContractError if the options are invalid. `owner` takes them, such as `nodeProcess()`. */
+/** Throws ContractError if the options are invalid. `owner` is what they were passed to, such as `nodeProcess()`. */
 export function checkOptions(options: unknown, schema: Schema, owner: string): void {
   const problem = findProblem(options, schema, { owner });
   if (problem !== undefined) throw new ContractError(problem);
@@ -212,7 +212,7 @@ export function findProblem(value: unknown, schema: Schema, { owner, root = '' }
 /** Picks the most helpful issue. A misspelled key comes first, because it also explains a missing one. */
 function pickIssue(issues: readonly v.GenericIssue[]): v.GenericIssue {
   const issue = issues.find(isUnknownKey) ?? issues[0]!;
-  // If the value has the outer shape of one of a union's alternatives, that is the one that the user meant.
+  // If the value has the outer shape of one union member, assume that the user meant that member.
   const deeper = issue.issues?.filter(({ path }) => path !== undefined) ?? [];
   if (deeper.length === 0) return issue;
   const inner = pickIssue(deeper);
@@ -233,7 +233,7 @@ function show(value: unknown): string {
     const json = JSON.stringify(value, (_key, part) => (typeof part === 'function' ? '[function]' : part));
     return json.length <= MAX_SHOWN_LENGTH ? json : `${json.slice(0, MAX_SHOWN_LENGTH - 3)}...`;
   } catch {
-    // It contains itself, or a bigint.
+    // The value is cyclic or contains a bigint.
     return `of type ${type}`;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Calls: what a node asks of the world outside it. A process makes requests and file operations, and a state machine sends
- * messages. A `call-fault` affects the calls of one kind.
+ * A call is anything that a node asks of the outside world: a request or file operation for a process, or a message for
+ * a state machine. A `call-fault` targets one kind of call.
  */
 import type { NodeId } from './ids.ts';
 import type { Micros } from './time.ts';
@@ -22,33 +22,34 @@ export const CALL_ACTIONS = [
 ] as const;
 
 /**
- * The effect of a `call-fault` on a call. `pause`, `kill` and `crash` affect the caller, right after the call.
- * `crash-callee` affects the node that gets the call, right after its reply.
+ * What a `call-fault` does to a call. `pause`, `kill` and `crash` hit the caller right after the call. `crash-callee`
+ * hits the receiving node right after it replies.
  */
 export type CallAction = (typeof CALL_ACTIONS)[number];
 
-/** `proxied` is a request that a proxy can answer by itself. `stream` is any other one on a connection. */
+/** How a call travels. `proxied` is a request that a proxy could answer; `stream` is any other call on a connection. */
 export type CallMedium = 'proxied' | 'stream' | 'file' | 'message';
 
 export interface Call {
-  /** The same for all calls that differ only in their data, such as `POST shop/orders/*` or `append-entries`. */
+  /** A label shared by calls that differ only in their data, such as `POST shop/orders/*` or `append-entries`. */
   readonly kind: string;
   readonly medium: CallMedium;
-  /** The node that gets the call, if `kind` names only its group. */
+  /** The receiving node's name, if `kind` only identifies its group. */
   readonly receiver?: string | undefined;
-  /** The node that gets the call. Only calls on connections have it. */
+  /** The receiving node's id. Only set for calls made over a connection. */
   readonly callee?: NodeId;
-  /** Whether it makes earlier calls take effect. Faults prefer it. */
+  /** Whether the call commits earlier calls. Faults give priority to commits. */
   readonly isCommit?: boolean;
-  /** The approximate size of a call that arrives in parts, so that the callee may start its work without the rest. */
-  readonly uploadBytes?: number;
   /**
-   * Whether it is known to change nothing. Faults try other calls first. Only a profiling run asks, because it is slow.
+   * The approximate size of a call that arrives in chunks, which the callee may start processing before it has them
+   * all.
    */
+  readonly uploadBytes?: number;
+  /** Whether the call is known to be read-only, so faults try it last. This is slow, so only profiling runs use it. */
   readonly isRead?: () => boolean;
 }
 
-/** A call that a `call-fault` has affected. */
+/** A call that was hit by a `call-fault`. */
 export interface AffectedCall {
   /** The position of the fault in the plan. */
   readonly position: number;
@@ -61,7 +62,7 @@ export interface AffectedCall {
 
 const ON_CONNECTIONS = CALL_ACTIONS.filter((action) => action !== 'cut-write');
 
-/** The actions that can affect some calls of a medium. */
+/** The actions that are available for each medium. */
 export const ACTIONS_BY_MEDIUM: Readonly<Record<CallMedium, readonly CallAction[]>> = {
   proxied: ON_CONNECTIONS,
   stream: ON_CONNECTIONS.filter((action) => action !== 'answer'),
@@ -78,19 +79,19 @@ export function stopsCaller(action: CallAction): action is 'pause' | 'kill' | 'c
   return action === 'pause' || action === 'kill' || action === 'crash';
 }
 
-/** The effect of a fault on one call. The program that runs the caller carries it out. */
+/** A fault's effect on one call. The caller's runtime is responsible for applying it. */
 export interface Interference {
   readonly action: CallAction;
   /** The length of a delay, or the maximum length of a hold. */
   readonly durationMicros: Micros;
-  /** For `answer`: the code of the proxy's reply. */
+  /** The status code that the proxy returns, for the `answer` action. */
   readonly code: number | undefined;
-  /** Says what happens to the caller, such as `is killed right after write orders.json`. */
+  /** Describes what happens to the caller, such as `is killed right after write orders.json`. */
   describe(): string;
-  /** For `hold`: `release` runs when the competing call starts, and gets the time that the call should still wait. */
+  /** For `hold`, registers a callback that runs when the competing call starts. It receives the remaining delay. */
   onCompetitor(release: (delay: Micros) => void): void;
-  /** For `pause`, `kill` and `crash`: call this right after the call. The last two throw a signal that ends the handler. */
+  /** For `pause`, `kill` and `crash`, invoke this right after the call. The last two throw to abort the handler. */
   stopCaller(): void;
-  /** For `crash-callee`: call this when the reply arrives. The callee loses power after the current event. */
+  /** For `crash-callee`, invoke this when the reply arrives. The callee loses power after the current event. */
   stopCallee(): void;
 }

@@ -1,18 +1,18 @@
 /**
- * The types that an `Extension` of a scenario adds to. Its package merges its declarations into these interfaces, so that
- * users get exact types although the engine knows none of them. Nothing of this exists at run time.
+ * Interfaces that an `Extension` adds to through declaration merging. This gives users exact types without the engine
+ * having to know about them. None of this exists at run time.
  */
 declare global {
   namespace Barksim {
-    /** The type of each further kind of fault, by its name. */
+    /** Additional fault types, keyed by kind. */
     interface Faults {}
-    /** The names of further built-in rules, as keys. */
+    /** Additional built-in rules, keyed by name. */
     interface Rules {}
-    /** The names of further features of nodes, as keys. */
+    /** Additional node features, keyed by name. */
     interface Features {}
-    /** Further fields of a plan. */
+    /** Additional plan fields. */
     interface PlanFields {}
-    /** Further counts of what a run has tested. Their leaves are numbers. */
+    /** Additional counters for what a run tested. All leaf values must be numbers. */
     interface Counts {}
   }
 }

@@ -1,10 +1,10 @@
-/** Faults are plain data: kind, time, duration and targets. A kind describes its other fields. */
+/** Faults are plain data with a kind, a time window and targets. Each kind defines its own additional fields. */
 import type { NodeId } from './ids.ts';
 import type { Micros } from './time.ts';
 
 /**
- * A node id, or a role of the scenario such as `leader`. A role is resolved when the fault starts. The choice is
- * recorded, so that a replay hits the same node.
+ * A node id, or a role such as `leader`. Roles are resolved when the fault starts, and the result is recorded so that a
+ * replay hits the same node.
  */
 export type Target = NodeId | string;
 
@@ -14,7 +14,7 @@ export interface FaultWindow {
   readonly until?: Micros;
 }
 
-/** A fault of any kind. The type `Fault` also has the fields of each built-in kind. */
+/** The fields common to all faults. Use `Fault` to get each kind's own fields as well. */
 export interface AnyFault extends FaultWindow {
   readonly kind: string;
 }
@@ -29,7 +29,7 @@ export type FieldType =
   | 'count'
   | 'target'
   | 'targets'
-  /** A list of target lists. A node belongs to the first group that names it. */
+  /** A list of target lists. A node belongs to the first group that includes it. */
   | 'groups'
   /** A list of target pairs. */
   | 'pairs'
@@ -43,16 +43,16 @@ export type FieldType =
 export interface FaultField {
   readonly name: string;
   readonly type: FieldType;
-  /** A phrase that a story puts before the value. For a flag, it says what holds if the flag is set. */
+  /** The label that stories show before the value. For a flag, it describes what happens when the flag is set. */
   readonly description: string;
-  /** Only for `barksim list`, such as the meaning of an absent field. */
+  /** Extra help shown only by `barksim list`, such as what omitting the field means. */
   readonly details?: string;
-  /** Limits of a number, if they are narrower than those of the type. */
+  /** Bounds for a numeric field, if they are narrower than its type allows. */
   readonly min?: number;
   readonly max?: number;
-  /** The values of a `choice`. */
+  /** The allowed values for a `choice` field. */
   readonly choices?: readonly string[];
-  /** The value of an absent field, or null if `details` explains it. A field without a default is required. */
+  /** The default value, or null for an optional field without one. If this is undefined, the field is required. */
   readonly default?: number | string | boolean | null;
 }
 
@@ -60,7 +60,7 @@ export const TARGET_FIELDS: readonly FieldType[] = ['target', 'targets', 'groups
 
 export const NODES_FIELD: FaultField = { name: 'nodes', type: 'targets', description: 'affected nodes' };
 
-/** Returns the targets that a fault has in these fields, in their order. */
+/** Collects a fault's targets from the given fields, in order. */
 export function targetsIn(fault: AnyFault, fields: readonly FaultField[]): readonly Target[] {
   const values = fault as unknown as Readonly<Record<string, Targets | undefined>>;
   const targets: Target[] = [];
@@ -74,7 +74,7 @@ export function targetsIn(fault: AnyFault, fields: readonly FaultField[]): reado
 
 type Targets = Target | readonly Targets[];
 
-/** Avoids `Array.flat`, which would take a tenth of the time to build a world. */
+/** Flattens nested targets by hand, because `Array.flat` would account for a tenth of the time to build a world. */
 function addTargets(value: Targets, targets: Target[]): void {
   if (typeof value === 'object') for (let at = 0; at < value.length; at += 1) addTargets(value[at]!, targets);
   else targets.push(value);

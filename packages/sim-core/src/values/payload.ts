@@ -1,13 +1,13 @@
 /**
- * Bytes in messages, records and states. The host decides how they are stored: the simulator uses text with one
- * character per byte, which is plain data. Hosts on real machines use Buffers, and never copy them.
+ * Binary data in messages, records and state. The representation depends on the host. The simulator uses strings with
+ * one character per byte, because strings are plain data. Real hosts use Buffers and never copy them.
  *
- * Payloads are immutable. Use the functions below, `length` and `slice`, which work for both.
+ * Payloads are immutable. Stick to `length`, `slice` and the payload functions, which work on both representations.
  */
 export type Payload = string | Uint8Array;
 
 /**
- * Returns the bytes, for files and checksums. They must not be changed.
+ * Returns a payload as bytes, for use in files and checksums. Don't modify the result.
  *
  * @example
  * import { payloadBytes } from 'barksim/protocols';
@@ -22,7 +22,7 @@ export function payloadBytes(payload: Payload): Uint8Array {
 }
 
 /**
- * Returns the bytes as text with one character per byte.
+ * Returns a payload as a string with one character per byte.
  *
  * @example
  * import { payloadText } from 'barksim/protocols';
@@ -31,13 +31,13 @@ export function payloadBytes(payload: Payload): Uint8Array {
  */
 export function payloadText(payload: Payload): string {
   if (typeof payload === 'string') return payload;
-  // Browsers have no Buffer, and their `latin1` is another encoding.
+  // Browsers don't have Buffer, and their `latin1` decoder is really windows-1252.
   if (typeof Buffer === 'undefined') return Array.from(payload, (byte) => String.fromCharCode(byte)).join('');
   return Buffer.from(payload.buffer, payload.byteOffset, payload.length).toString('latin1');
 }
 
 /**
- * Returns one payload with the bytes of all parts.
+ * Concatenates payloads.
  *
  * @example
  * import { joinPayloads } from 'barksim/protocols';
@@ -60,7 +60,7 @@ const CRC_TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
 });
 
 /**
- * Returns the CRC-32 of the bytes that `checksum` covers, followed by `payload[from..to)`. Pass 0 to start.
+ * Extends a running CRC-32 with the bytes in `payload[from..to)`. Pass 0 to start a new checksum.
  *
  * @example
  * import { extendChecksum } from 'barksim/protocols';

@@ -1,8 +1,8 @@
-/** Finds a node among a fault's targets, in a time that does not grow with the cluster. The list must never change. */
+/** Looks up a node in a fault's target list in constant time. Lookups are cached, so the list must never change. */
 import type { Target } from './fault-data.ts';
 import type { NodeId } from './ids.ts';
 
-/** Up to this length, a search is faster than an index. */
+/** Up to this length, a linear search is faster than building an index. */
 const MAX_SEARCHED = 32;
 
 const indexes = new WeakMap<readonly Target[], ReadonlyMap<Target, number>>();

@@ -1,6 +1,6 @@
 /**
- * Virtual time: an integer number of microseconds since the start of the run. Doubles are exact up to 285 years. Bitwise
- * operators such as `>>` overflow after 36 minutes, so never apply them to a time.
+ * Virtual time is an integer number of microseconds since the start of the run. Doubles represent it exactly for 285
+ * years, but bitwise operators such as `>>` overflow after 36 minutes, so never use them on times.
  */
 
 /** A point in virtual time, or a duration, in whole microseconds. */
@@ -17,13 +17,13 @@ const UNITS = { us: MICROSECOND, ms: MILLISECOND, s: SECOND, m: MINUTE, h: HOUR,
 
 export type TimeUnit = keyof typeof UNITS;
 
-/** Reads a duration such as `500ms`, `1.5h` or `30d`. Returns NaN for other texts. */
+/** Parses a duration such as `500ms`, `1.5h` or `30d`. Returns NaN if the string is invalid. */
 export function parseMicros(text: string): Micros {
   const match = /^(\d+(?:\.\d+)?)(us|ms|s|m|h|d)$/.exec(text);
   return match === null ? NaN : Math.round(Number(match[1]) * UNITS[match[2] as TimeUnit]);
 }
 
-/** Formats a duration for `parseMicros`, in the largest unit that keeps it exact: `1500ms`, `30d`. */
+/** Formats a duration in the largest exact unit, such as `1500ms` or `30d`. This is the inverse of `parseMicros`. */
 export function formatDuration(micros: Micros): string {
   const [unit, size] = Object.entries(UNITS).findLast(([, each]) => micros % each === 0)!;
   return `${micros / size}${unit}`;
@@ -45,5 +45,5 @@ export function formatMicros(micros: Micros): string {
   return `${sign}${seconds}.${fraction}s`;
 }
 
-/** Maximum random extra delay of a message, a sync or a crash: about 67 minutes. */
+/** The longest random delay that can be added to a message, sync or crash (about 67 minutes). */
 export const WIDEST_SPREAD: Micros = 4_000_000_000;

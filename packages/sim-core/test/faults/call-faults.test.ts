@@ -6,7 +6,7 @@ import { hostOf, received, worldOf } from '../support/inbox-worlds.ts';
 const UNTIL = 100_000;
 const onPing = { kind: 'call-fault', nodes: [0], call: 'Ping', at: 0, until: UNTIL } as const;
 
-/** The time, the sender and the type of a message to the third node. */
+/** The arrival time, sender and type of a message sent to the third node. */
 type Send = readonly [atMicros: number, from: NodeId, type: string];
 
 function send(faults: readonly CallFault[], sends: readonly Send[]): World {
@@ -25,20 +25,20 @@ function arrivals(world: World): string[] {
 
 const pings: Send[] = [1_000, 2_000, 3_000, 4_000].map((atMicros) => [atMicros, 0, 'Ping']);
 
-describe('a fault that targets a type of message', () => {
-  it('loses the chosen ones of this type and sender', () => {
+describe('a fault that targets a message type', () => {
+  it('drops the selected messages of that type and sender', () => {
     const sends: Send[] = [[500, 0, 'Note'], [600, 1, 'Ping'], ...pings];
     const world = send([{ ...onPing, action: 'fail', occurrence: 2, count: 2 }], sends);
     expect(arrivals(world)).toEqual(['Note 600', 'Ping 700', 'Ping 1100', 'Ping 4100']);
   });
 
-  it('delays one, but not beyond the end of the fault', () => {
+  it('delays a message, but not past the end of the fault', () => {
     const delayed = (durationMicros: number): string[] =>
       arrivals(send([{ ...onPing, action: 'delay', durationMicros }], pings.slice(0, 1)));
     expect([delayed(5_000), delayed(500_000)]).toEqual([['Ping 6100'], ['Ping 100100']]);
   });
 
-  it('holds one until another node sends the same', () => {
+  it('holds a message until another node sends one of the same type', () => {
     const world = send(
       [{ ...onPing, action: 'hold', durationMicros: UNTIL }],
       [...pings.slice(0, 2), [9_000, 1, 'Ping']],
@@ -46,17 +46,17 @@ describe('a fault that targets a type of message', () => {
     expect(arrivals(world)).toEqual(['Ping 2100', 'Ping 9100', 'Ping 9100']);
   });
 
-  it('holds one until another type has overtaken it', () => {
+  it('holds a message until one of a different type overtakes it', () => {
     const hold = { ...onPing, action: 'hold', awaits: 'Note', durationMicros: UNTIL } as const;
     expect(arrivals(send([hold], [pings[0]!, [9_000, 0, 'Note']]))).toEqual(['Note 9100', 'Ping 29100']);
   });
 
-  it('leaves the next one to a second fault on the same call', () => {
+  it('leaves the next message for a second fault with the same target', () => {
     const fail = { ...onPing, action: 'fail' } as const;
     expect(arrivals(send([fail, { ...fail }], pings))).toEqual(['Ping 3100', 'Ping 4100']);
   });
 
-  it('continues from a checkpoint', () => {
+  it('resumes from a checkpoint', () => {
     const faults = [{ ...onPing, action: 'fail', occurrence: 3 }] as const;
     const world = send(faults, []);
     world.faults.load(send(faults, pings.slice(0, 2)).faults.save());
@@ -65,7 +65,7 @@ describe('a fault that targets a type of message', () => {
   });
 });
 
-describe('the second fault of a pair', () => {
+describe('the second fault in a pair', () => {
   const first = { ...onPing, action: 'fail', occurrence: 2 } as const;
   const second = { kind: 'call-fault', nodes: [0], action: 'fail', at: 0, until: UNTIL } as const;
   const sends: Send[] = [[500, 0, 'Note'], ...pings.slice(0, 2), [3_000, 0, 'Note'], [4_000, 0, 'Pong']];
@@ -73,7 +73,7 @@ describe('the second fault of a pair', () => {
   it.each([
     ['any-call', ['Note 600', 'Ping 1100', 'Pong 4100'], { call: 'Note', occurrence: 2 }],
     ['new-call', ['Note 600', 'Ping 1100', 'Note 3100'], { call: 'Pong', occurrence: 1 }],
-  ] as const)('affects the next %s, and then names it', (follows, expected, named) => {
+  ] as const)('hits the next %s and records which call it was', (follows, expected, named) => {
     const world = send([first, { ...second, follows }], sends);
     expect(arrivals(world)).toEqual(expected);
     expect(world.faults.faults[1]).toEqual({ ...second, ...named });

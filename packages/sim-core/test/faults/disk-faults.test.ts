@@ -7,7 +7,7 @@ import { hostOf } from '../support/inbox-worlds.ts';
 /** Duration of each measurement. */
 const MEASURING = 5_000;
 
-/** Runs a disk operation as the first node's program. Returns its result, or the code of the error. */
+/** Runs a disk operation as the first node's program. Returns its result or error code. */
 function asProgram(world: World, body: (disk: Disk) => unknown): unknown {
   world.isInHandler = true;
   try {
@@ -30,7 +30,7 @@ function syncMicros(world: World): number {
   return world.nowMicros - startedAt;
 }
 
-/** Writes a cell and syncs. Returns whether the program considers it durable, and whether it is. */
+/** Writes a cell and syncs. Returns whether the program thinks the write is durable, and whether it really is. */
 function syncs(world: World): unknown {
   const { disk } = world.nodes[0]!;
   const startedAt = world.nowMicros;
@@ -41,7 +41,7 @@ function syncs(world: World): unknown {
   return [disk.isClean, disk.durable.readCell('measured') === startedAt];
 }
 
-/** Whether at least one of several power losses of the first node leaves the expected data. */
+/** Cuts the first node's power several times, and returns whether any attempt left the expected data. */
 function afterPowerLoss(write: (disk: Disk, round: string) => void, isThere: (disk: Disk, round: string) => boolean) {
   return (world: World): unknown => {
     let count = 0;
@@ -148,7 +148,7 @@ const demonstrations: Record<string, Demonstration> = {
 
 demonstrate(demonstrations);
 
-/** Builds a world where this data of the first node is durable from 2,000 microseconds on. */
+/** Builds a world in which the first node's test data is durable by 2,000 microseconds. */
 function holding(faults: readonly object[], write: (disk: Disk) => void): World {
   const world = worldWith(faults);
   const { disk } = hostOf(world, 0);
@@ -192,7 +192,7 @@ describe('bit rot', () => {
     expect(asProgram(world, (disk) => disk.cell('data').read())).toBe('ECORRUPT');
   });
 
-  it('affects only cells with the prefix, and counts when there are none', () => {
+  it('only affects cells with the prefix, and records when none match', () => {
     const { world, value: sound } = cellAfter({}, 'journal');
     expect(sound).toEqual(value);
     expect(world.coverage.get('fault/bit-rot-found-nothing')).toBe(1);
@@ -230,7 +230,7 @@ describe('bit rot outside of cells', () => {
     expect(read()).toEqual(['a', 'b', 'c']);
   });
 
-  it('can make the last log record unreadable, with another error than a torn write', () => {
+  it('can make the last log record unreadable, with a different error from a torn write', () => {
     const world = holding([place({ logPrefix: 'wal', hitsEnd: true })], (disk) => threeRecords(disk, 'wal'));
     world.runUntil(6_000);
     expect([1, 2, 3].map((index) => asProgram(world, (disk) => disk.log('wal').get(index)))).toEqual([
@@ -253,7 +253,7 @@ describe('bit rot outside of cells', () => {
     expect(read()).toEqual(Array.from({ length: 100 }, () => 0));
   });
 
-  it('ends in the part of a file that is rewritten', () => {
+  it('is repaired when that part of the file is rewritten', () => {
     const world = holding([place({ filePrefix: '' })], (disk) => disk.file('data').write(0, new Uint8Array(100)));
     world.runUntil(6_000);
     hostOf(world, 0).disk.file('data').write(0, new Uint8Array(100));
@@ -281,7 +281,7 @@ describe('a latent sector', () => {
   };
   const sound: Record<string, unknown> = { cellPrefix: 1, logPrefix: 'a', filePrefix: 600 };
 
-  it.each(Object.keys(reads))('(%s) makes reads of programs fail, but not of the data next to it', (hit) => {
+  it.each(Object.keys(reads))("(%s) fails a program's reads without affecting neighboring data", (hit) => {
     const world = holding([{ ...fault, [hit]: '' }], write);
     const all = (): unknown =>
       Object.fromEntries(Object.entries(reads).map(([place, read]) => [place, asProgram(world, read)]));
@@ -320,7 +320,7 @@ describe('a latent sector', () => {
     expect(sectors.toSorted()).toEqual([512, 512, 'EIO']);
   });
 
-  it('counts when there is no data to damage', () => {
+  it('records when there is no data to damage', () => {
     const world = worldWith([fault]);
     world.runUntil(6_000);
     expect(world.coverage.get('fault/latent-sector-found-nothing')).toBe(1);
@@ -328,7 +328,7 @@ describe('a latent sector', () => {
 });
 
 describe('rolling a disk back', () => {
-  it('restores the durable data from the start of the fault at its end', () => {
+  it('restores the data that was durable when the fault started', () => {
     const world = holding(
       [
         { kind: 'rollback-disk', at: 5_000, until: 20_000, nodes: [0] },

@@ -57,7 +57,7 @@ describe.each(FAULT_DEFINITIONS.map((definition) => [definition.kind, definition
       }
     });
 
-    it('rejects invalid values, and names the field', () => {
+    it('rejects invalid values and says which field is wrong', () => {
       for (const field of definition.fields) {
         expect(faultProblem({ ...complete, [field.name]: nonsense(field) }, 'it')).toMatch(
           new RegExp(`^it\\.${field.name}\\b.*; expected`),
@@ -65,7 +65,7 @@ describe.each(FAULT_DEFINITIONS.map((definition) => [definition.kind, definition
       }
     });
 
-    it('accepts an end only if the fault has a duration', () => {
+    it('only accepts an end time if the fault has a duration', () => {
       const problem = faultProblem({ ...complete, until: 5 }, 'it');
       if (definition.isMomentary === true) expect(problem).toMatch(/^it\.until is not a known field/);
       else expect(problem).toBeUndefined();

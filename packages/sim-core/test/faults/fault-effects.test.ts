@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { runSeed, type Fault, type RunReport } from '../../src/index.ts';
 import { ringScenario } from '../support/ring.ts';
 
-/** Tokens circulate all the time, except through nodes that are down. */
+/** Tokens circulate continuously, except through nodes that are down. */
 function run(faults: readonly Fault[], spec: object = {}): RunReport {
   return runSeed(ringScenario({ tokens: 4, faults, spec }), '1', { untilMicros: 1_000_000 });
 }
@@ -31,7 +31,7 @@ describe('coverage counts the effects of each fault', () => {
     expect(coverage).not.toHaveProperty(`unfired/${fault.kind}`);
   });
 
-  it('a fault without effects is idle, and counted once per run', () => {
+  it('a fault that has no effect is counted as idle, once per run', () => {
     const { coverage } = run([
       { kind: 'crash', nodes: [0, 1, 2, 3, 4], at: 50_000 },
       { kind: 'loss', ppm: 1_000_000, at: 500_000 },
@@ -49,7 +49,7 @@ describe('coverage counts the effects of each fault', () => {
     expect(coverage).not.toHaveProperty('idle/crash');
   });
 
-  it('a fault that does not start is counted, if no node has its role or the run ends earlier', () => {
+  it('a fault is counted as unfired if no node has its role or the run ends first', () => {
     const roles = { nobody: () => undefined };
     const { coverage } = run(
       [

@@ -19,7 +19,8 @@ function delays(world: World, from: NodeId, to: NodeId): number[] {
 /** Returns how far the first node's clocks advance in 1,000 microseconds, and the difference between them. */
 function clocks(world: World): number[] {
   const { clock } = hostOf(world, 0);
-  const [monotonic, wall] = [clock.monotonic(), clock.wall()];
+  const monotonic = clock.monotonic();
+  const wall = clock.wall();
   world.runUntil(world.nowMicros + 1_000);
   return [clock.monotonic() - monotonic, clock.wall() - wall, clock.wall() - clock.monotonic()];
 }
@@ -36,7 +37,7 @@ function wanders(world: World): unknown {
 }
 
 const twoLinks = (world: World): unknown => [delays(world, 0, 1).length, delays(world, 1, 0).length];
-/** From the first node to the second, directly and through the third. */
+/** Sends from the first node to the second, both directly and via the third. */
 const threeWays = (world: World): unknown => [
   delays(world, 0, 1).length,
   delays(world, 0, 2).length,
@@ -176,7 +177,7 @@ describe('overlapping faults of the same kind', () => {
     return world;
   };
 
-  it('add up their times or drifts', () => {
+  it('have cumulative delays and drifts', () => {
     expect(towardsSecond(both('slow-link', { extraMicros: 700 }))).toEqual([1_500]);
     expect(clocks(both('clock-drift', { nodes: [0], driftPpm: 100_000 })).slice(0, 2)).toEqual([1_200, 1_200]);
     expect(clocks(both('clock-step', { nodes: [0], stepMicros: -70 }))[2]).toBe(-140);
@@ -211,8 +212,8 @@ describe.each(onLinks)('the effect of %s', (kind, { fault, measure }) => {
   });
 });
 
-describe('impairments of a healthy link', () => {
-  it('are not counted as effects of a fault', () => {
+describe("a link's baseline impairments", () => {
+  it('are not counted as fault effects', () => {
     const world = worldOf({
       link: {
         ...link,
@@ -235,7 +236,7 @@ describe('impairments of a healthy link', () => {
 });
 
 describe('link faults', () => {
-  it('affect only the links that they name', () => {
+  it('only affect the selected links', () => {
     const world = worldWith([{ kind: 'slow-link', at: 0, extraMicros: 700, from: [0, 1], to: [1] }]);
     world.runUntil(0);
     expect([delays(world, 0, 1), delays(world, 1, 0), delays(world, 0, 2), delays(world, 2, 1)]).toEqual([
@@ -246,7 +247,7 @@ describe('link faults', () => {
     ]);
   });
 
-  it('treat an empty list of a one-way partition as all other nodes', () => {
+  it('treat an empty list in a one-way partition as all other nodes', () => {
     const cutFrom = worldWith([{ kind: 'one-way-partition', at: 0, from: [0], to: [] }]);
     cutFrom.runUntil(0);
     expect([delays(cutFrom, 0, 1), delays(cutFrom, 0, 2), delays(cutFrom, 1, 0), delays(cutFrom, 1, 2)]).toEqual([
@@ -265,7 +266,7 @@ describe('link faults', () => {
     ]);
   });
 
-  it('never separate a node from itself, or a node that is in no group of a partition', () => {
+  it("never cut a node off from itself, or cut off a node outside the partition's groups", () => {
     const world = worldWith([{ kind: 'partition', at: 0, groups: [[0], [1]] }]);
     world.runUntil(0);
     expect([delays(world, 0, 2), delays(world, 2, 1), delays(world, 0, 1), delays(world, 0, 0)]).toEqual([
@@ -276,7 +277,7 @@ describe('link faults', () => {
     ]);
   });
 
-  it('add to the impairments of the healthy link', () => {
+  it("add to the link's baseline impairments", () => {
     const world = worldOf({
       link: { ...link, lossPpm: 500_000, duplicatePpm: 100_000, duplicateSpreadMicros: 50 },
       faults: [{ kind: 'loss', at: 0, until: 10, ppm: 500_000 }],

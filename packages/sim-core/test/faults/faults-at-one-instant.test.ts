@@ -7,7 +7,7 @@ import { hostOf, note, inbox, worldOf } from '../support/inbox-worlds.ts';
 
 const AT = 5_000;
 
-/** Builds a world where this data of the first node is durable before the faults start. */
+/** Builds a world in which the first node's test data is durable before the faults start. */
 function holding(faults: readonly object[], write: (disk: Disk) => void): World {
   const world = worldWith(faults);
   const { disk } = hostOf(world, 0);
@@ -38,11 +38,11 @@ const isUp = (world: World, atMicros: number): boolean => {
   return world.view.isUp(0);
 };
 
-describe('two simultaneous faults of one kind on one node', () => {
+describe('two simultaneous faults of the same kind on one node', () => {
   it.each([
     ['bit-rot', { node: 0 }],
     ['latent-sector', { nodes: [0] }],
-  ])('that damage a disk (%s) are repaired one by one', (kind, on) => {
+  ])('have their disk damage (%s) repaired separately', (kind, on) => {
     const faults = [
       { kind, at: AT, until: 10_000, cellPrefix: 'a', ...on },
       { kind, at: AT, until: 20_000, cellPrefix: 'b', ...on },
@@ -60,7 +60,7 @@ describe('two simultaneous faults of one kind on one node', () => {
     ]);
   });
 
-  it('that misdirect writes repair their own damage', () => {
+  it('each repair only their own misdirected writes', () => {
     const faults = [
       { kind: 'misdirected-write', at: AT, until: 10_000, nodes: [0], ppm: 1_000_000, prefix: 'a' },
       { kind: 'misdirected-write', at: AT, until: 20_000, nodes: [0], ppm: 1_000_000, prefix: 'b' },
@@ -76,7 +76,7 @@ describe('two simultaneous faults of one kind on one node', () => {
     expect(soundCells(world)).toEqual([true, true]);
   });
 
-  it('each roll back the disk at their end', () => {
+  it('each roll back the disk when they end', () => {
     const faults = [
       { kind: 'rollback-disk', at: AT, until: 10_000, nodes: [0] },
       { kind: 'rollback-disk', at: AT, until: 20_000, nodes: [0] },
@@ -94,7 +94,7 @@ describe('two simultaneous faults of one kind on one node', () => {
     expect(world.coverage.get('effect/rollback-disk')).toBe(2);
   });
 
-  it('that crash it in a handler both have to end before it boots', () => {
+  it('must both end before the node reboots from a mid-handler crash', () => {
     const faults: Fault[] = [
       { kind: 'crash-at', at: AT, until: 10_000, nodes: [0], point: 'before-send' },
       { kind: 'crash-at', at: AT, until: 20_000, nodes: [0], point: 'before-write' },
@@ -106,7 +106,7 @@ describe('two simultaneous faults of one kind on one node', () => {
     expect([9_000, 10_000, 19_999, 20_000].map((at) => isUp(world, at))).toEqual([false, false, false, true]);
   });
 
-  it('that crash it at different times both have to end before it boots', () => {
+  it('must both end before the node reboots, even if they crash it at different times', () => {
     const world = worldWith([
       { kind: 'correlated-crash', at: AT, until: 10_000, nodes: [0], spreadMicros: 0 },
       { kind: 'correlated-crash', at: AT, until: 20_000, nodes: [0], spreadMicros: 0 },

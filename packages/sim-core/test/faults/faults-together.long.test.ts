@@ -10,7 +10,7 @@ import { linksOf } from '../support/inbox-worlds.ts';
 const LAST_END = 300_000;
 const lasting = FAULT_DEFINITIONS.filter(({ isMomentary }) => isMomentary !== true);
 
-/** A random lasting fault with extreme field values. */
+/** Generates a fault that has a duration and extreme field values. */
 const anyFault = fc
   .record({
     definition: fc.constantFrom(...lasting),
@@ -81,8 +81,8 @@ function conditions(world: World): object {
 
 const healthy = conditions(worldOf(vulnerableRing([]), '1'));
 
-describe('overlapping faults of any kinds', () => {
-  it('leave all nodes, links, disks and clocks healthy after they end', () => {
+describe('any combination of overlapping faults', () => {
+  it('leaves all nodes, links, disks and clocks healthy afterward', () => {
     fc.assert(
       fc.property(fc.array(anyFault, { maxLength: 8 }), fc.nat(99), (faults, seed) => {
         const world = worldOf(vulnerableRing(faults), String(seed));
@@ -95,7 +95,7 @@ describe('overlapping faults of any kinds', () => {
     );
   });
 
-  it('do not affect the core of a liveness phase, whenever it starts', () => {
+  it('stops affecting the core once a liveness phase starts', () => {
     const everybody = { members: [0, 1, 2, 3, 4], clients: [] };
     const demand: LivenessDemand = {
       property: 'test/heals',

@@ -5,7 +5,7 @@ import { hostOf, note, received, worldOf, type InboxState, type Setup } from '..
 
 const late: Fault = { kind: 'late-delivery', nodes: [1], ppm: 1_000_000, at: 0, until: 100_000 };
 
-/** Sends a message to the second node, which arrives at 100. */
+/** Sends the second node a message that is due to arrive at 100 microseconds. */
 function withMessage(setup: Setup, fifo = false): World {
   const world = worldOf({ link: { delay: { kind: 'constant', micros: 100 }, fifo }, ...setup });
   world.runUntil(0);
@@ -13,7 +13,7 @@ function withMessage(setup: Setup, fifo = false): World {
   return world;
 }
 
-/** Lets the second node handle a timer at each of these times. Returns when it has received messages. */
+/** Fires a timer on the second node at each given time. Returns the times at which the node received messages. */
 function arrivals(world: World, timersAtMicros: readonly number[]): number[] {
   for (const atMicros of timersAtMicros) {
     world.runUntil(atMicros);
@@ -26,12 +26,12 @@ function arrivals(world: World, timersAtMicros: readonly number[]): number[] {
 describe('a late message', () => {
   const epochOfTimers = [undefined, { epoch: ({ fired }: InboxState) => fired.length }];
 
-  it('survives a crash of its receiver, and arrives with the first event after the restart', () => {
+  it('survives a receiver crash and arrives with the first event after the restart', () => {
     const world = withMessage({ faults: [late, { kind: 'crash', nodes: [1], at: 2_000, until: 3_000 }] });
     expect(arrivals(world, [1_000, 4_000])).toEqual([4_000]);
   });
 
-  it('arrives with the first event after the epoch of its receiver has changed', () => {
+  it("arrives with the first event after the receiver's epoch changes", () => {
     expect(arrivals(withMessage({ faults: [late], nodes: epochOfTimers }), [1_000, 2_000, 3_000])).toEqual([2_000]);
   });
 

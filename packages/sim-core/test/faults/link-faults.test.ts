@@ -23,13 +23,13 @@ function sendMany(count: number, everyMicros: number, setup: Setup, trace?: (lin
   return world;
 }
 
-/** Returns for each note whether it was lost. */
+/** Returns whether each note was lost. */
 function missing(world: World, count: number): boolean[] {
   const arrived = new Set(notes(world, 1));
   return Array.from({ length: count }, (_, i) => !arrived.has(String(i)));
 }
 
-/** Returns the lengths of consecutive `true` values. */
+/** Returns the length of each streak of `true` values. */
 function runLengths(values: readonly boolean[]): number[] {
   const lengths: number[] = [];
   for (const [i, value] of values.entries()) {
@@ -45,8 +45,8 @@ describe('burst loss', () => {
   it('has the rate, burst lengths and gaps of the Gilbert-Elliott model', () => {
     const fault: Fault = { kind: 'burst-loss', at: 0, enterPpm: 20_000, leavePpm: 200_000 };
     const lost = missing(sendMany(COUNT, 10, { faults: [fault] }), COUNT);
-    // The link is bad for enter / (enter + leave) of all messages. Lengths are geometric, with means 1 / leave and 1 /
-    // enter.
+    // The link is bad for a fraction enter / (enter + leave) of all messages. Burst and gap lengths are geometric, with
+    // means of 1 / leave and 1 / enter.
     expect(Math.abs(rate(lost, (each) => each) - 20 / 220)).toBeLessThan(0.008);
     const bursts = runLengths(lost);
     expect(Math.abs(mean(bursts) - 5)).toBeLessThan(0.4);
@@ -118,7 +118,7 @@ describe('very low probabilities', () => {
     expect(link.isPlain).toBe(false);
   });
 
-  it.each([1, 4, 7, 8, 15, 100, 999])('of %i parts per million are exact', (ppm) => {
+  it.each([1, 4, 7, 8, 15, 100, 999])('are exact at %i parts per million', (ppm) => {
     const link = worldOf({ link: { ...CONSTANT, lossPpm: ppm, duplicatePpm: ppm } }).network.link(0, 1);
     // Tests all 65,536 values of the random bits, and the additional bits at the threshold.
     const sure = Array.from({ length: 65_536 }, (_, luck) => luck).filter(
@@ -126,7 +126,7 @@ describe('very low probabilities', () => {
     );
     const draws = Array.from({ length: 50_000 }, () => link.isLost(link.lossThreshold));
     const seen = ((sure.length + rate(draws, (hit) => hit)) / 65_536) * MILLION;
-    // One value stands for 15.3 parts per million. Four standard deviations of 50,000 samples are 0.009 of it.
+    // Each value represents 15.3 parts per million. With 50,000 samples, four standard deviations is 0.009 of that.
     expect(Math.abs(seen - ppm)).toBeLessThan(0.14);
     expect(link.isDuplicated(link.duplicateThreshold + 1)).toBe(false);
   });
@@ -154,7 +154,7 @@ describe('a flapping link', () => {
     expect(expected.filter(Boolean)).toHaveLength(55);
   });
 
-  it('is up only while both of two overlapping faults allow it', () => {
+  it('is only up when both overlapping faults allow it', () => {
     const flap = (periodMicros: number): Fault => ({ kind: 'flapping', at: 0, periodMicros, upPpm: 500_000 });
     const lost = missing(sendMany(160, 50, { faults: [flap(2_000), flap(4_000)] }), 160);
     const isDown = (now: number): boolean => now % 2_000 >= 1_000 || now % 4_000 >= 2_000;
@@ -178,7 +178,7 @@ describe('a clog', () => {
     expect(received(world, 1).every(({ atMicros }) => atMicros === 9_000)).toBe(true);
   });
 
-  it('loses messages to a node that is down when it ends', () => {
+  it('drops the messages if the receiver is down when the clog ends', () => {
     const world = worldOf({
       link: CONSTANT,
       faults: [
@@ -210,7 +210,7 @@ describe('link faults', () => {
     flapping: { periodMicros: 1_000, upPpm: 500_000 },
   };
 
-  it('are all tested here, except for those of Node.js processes and late deliveries', () => {
+  it('are all tested here, except for late delivery and faults specific to Node.js processes', () => {
     const known = FAULT_DEFINITIONS.filter(({ family, needs }) => family === 'links' && needs === undefined).map(
       ({ kind }) => kind,
     );
@@ -237,14 +237,14 @@ describe('link faults', () => {
   });
 });
 
-describe('the random outcome of a message with several faults', () => {
+describe('when several faults apply to a message, the random outcome', () => {
   const burst: Fault = { kind: 'burst-loss', at: 0, enterPpm: 30_000, leavePpm: 200_000 };
   const corrupt: Fault = { kind: 'corruption', at: 0, ppm: 100_000 };
   const replay: Fault = { kind: 'replay', at: 0, ppm: 100_000, afterMicros: 1_000_000 };
   const lossy: Fault = { kind: 'loss', at: 0, ppm: 100_000 };
   const cut: Fault = { kind: 'one-way-partition', at: 10_000, until: 20_000, from: [0], to: [1] };
 
-  /** Returns the outcomes of each message, by its number. */
+  /** Returns each message's outcomes, indexed by message number. */
   function fates(faults: readonly Fault[]): Map<string, string[]> {
     const byText = new Map<string, string[]>();
     let last = '';
@@ -320,11 +320,11 @@ describe('a corrupted message', () => {
     // 1 - 0.9 * 0.8
     expect(Math.abs(world.network.counts.corrupted / 20_000 - 0.28)).toBeLessThan(0.013);
     expect(received(world, 1)).toHaveLength(20_000 - world.network.counts.corrupted);
-    // Corruption by the healthy link does not count as an effect of the fault.
+    // The link's baseline corruption doesn't count as an effect of the fault.
     expect(Math.abs((world.coverage.get('effect/corruption') as number) / 20_000 - 0.18)).toBeLessThan(0.011);
   });
 
-  it('is dropped if it has only a type', () => {
+  it('is dropped if it has no fields other than its type', () => {
     const world = worldOf({ link: CONSTANT, faults: [fault(true)] });
     world.runUntil(0);
     hostOf(world, 0).send(1, { type: 'Ping' });

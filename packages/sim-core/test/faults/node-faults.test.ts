@@ -1,4 +1,4 @@
-/** Runs with every process, clock and load fault are deterministic, with Immer and from checkpoints. */
+/** Checks that process, clock and load faults are deterministic, including under Immer and across checkpoints. */
 import { describe, expect, it } from 'vitest';
 import { sampled, sized, SLOW } from '../../../../testing/test-kit.ts';
 import { runSeed, type Fault, type Scenario, type WorldSpec } from '../../src/index.ts';
@@ -77,7 +77,7 @@ describe('a run with every process, clock and load fault', () => {
     }
   });
 
-  it('continues in the same way from any checkpoint', () => {
+  it('resumes identically from any checkpoint', () => {
     const source = new WorldSource(scenario, '3', {});
     const first = source.create({ strict: true });
     first.bootAll();

@@ -12,7 +12,7 @@ function worldWith(nodeCount: number, faults: readonly Fault[], seed = '1', trac
   return worldOf({ programs, link: LINK, faults }, seed, trace === undefined ? {} : { trace });
 }
 
-/** The links between different nodes, such as `0>1`, that the predicate accepts. */
+/** Lists the links between distinct nodes, such as `0>1`, that match the predicate. */
 function pairsWhere(nodeCount: number, accepts: (from: NodeId, to: NodeId) => boolean): string[] {
   const pairs: string[] = [];
   for (let from = 0; from < nodeCount; from += 1) {
@@ -33,7 +33,7 @@ function cutBy(nodeCount: number, fault: object): string[] {
 }
 
 const nodeCount = fc.integer({ min: 2, max: 7 });
-/** A number of nodes, and some of the nodes in random order. */
+/** Generates a cluster size and a shuffled subset of its nodes. */
 const someNodes = nodeCount.chain((count) =>
   fc.tuple(
     fc.constant(count),
@@ -43,7 +43,7 @@ const someNodes = nodeCount.chain((count) =>
     ),
   ),
 );
-/** The group of each node. 0: none. */
+/** Assigns each node to a group, where 0 means no group. */
 const grouping = fc.array(fc.integer({ min: 0, max: 3 }), { minLength: 2, maxLength: 7 });
 const membersOf = (grouped: readonly number[], group: number): number[] =>
   grouped.flatMap((own, id) => (own === group ? [id] : []));
@@ -51,7 +51,7 @@ const groupsOf = (grouped: readonly number[]): number[][] => [1, 2, 3].map((grou
 const RUNS = { numRuns: 100, seed: 1 };
 
 describe('a partition', () => {
-  it('separates its groups, but not nodes that are in no group', () => {
+  it('separates its groups but leaves ungrouped nodes connected', () => {
     const property = fc.property(grouping, (grouped) => {
       const across = (a: NodeId, b: NodeId): boolean =>
         grouped[a] !== 0 && grouped[b] !== 0 && grouped[a] !== grouped[b];
@@ -62,7 +62,7 @@ describe('a partition', () => {
     fc.assert(property, RUNS);
   });
 
-  it('adds all other nodes to the group that they join', () => {
+  it('puts unlisted nodes in the othersJoin group', () => {
     const property = fc.property(grouping, fc.integer({ min: 0, max: 2 }), (grouped, othersJoin) => {
       const side = (node: NodeId): number => grouped[node] || othersJoin + 1;
       const fault = { kind: 'partition', groups: groupsOf(grouped), othersJoin };
@@ -71,7 +71,7 @@ describe('a partition', () => {
     fc.assert(property, RUNS);
   });
 
-  it('with a bridge never separates that node, even if a group includes it', () => {
+  it('never cuts off the bridge node, even if a group includes it', () => {
     const property = fc.property(grouping, fc.nat(6), (grouped, at) => {
       const bridge = at % grouped.length;
       const isCut = (a: NodeId, b: NodeId): boolean =>
@@ -82,7 +82,7 @@ describe('a partition', () => {
     fc.assert(property, RUNS);
   });
 
-  it('that isolates nodes cuts all their links, except those to the exceptions', () => {
+  it('cuts all links to isolated nodes, apart from the listed exceptions', () => {
     const property = fc.property(someNodes, fc.nat(6), ([count, nodes], at) => {
       const exception = at % count;
       const isCut = (a: NodeId, b: NodeId): boolean => nodes.includes(a) || nodes.includes(b);
@@ -94,7 +94,7 @@ describe('a partition', () => {
     fc.assert(property, RUNS);
   });
 
-  it('into a ring or a chain does not separate neighbors', () => {
+  it('keeps neighbors connected in a ring or chain', () => {
     const property = fc.property(someNodes, ([count, nodes]) => {
       const neighbours = new Set(nodes.slice(1).flatMap((node, i) => [`${nodes[i]}>${node}`, `${node}>${nodes[i]}`]));
       const isWithin = (a: NodeId, b: NodeId): boolean => nodes.includes(a) && nodes.includes(b);
@@ -106,7 +106,7 @@ describe('a partition', () => {
     fc.assert(property, RUNS);
   });
 
-  it('that is partial separates only the given pairs', () => {
+  it('only separates the given pairs if it is partial', () => {
     const pairs = fc.array(fc.tuple(fc.nat(4), fc.nat(4)), { maxLength: 6 });
     const property = fc.property(pairs, (named) => {
       const isNamed = (a: NodeId, b: NodeId): boolean =>
@@ -117,7 +117,7 @@ describe('a partition', () => {
   });
 });
 
-/** A random partition without start and end. */
+/** Generates a partition with no start or end time. */
 const anyPartition = fc.oneof(
   fc.record({
     kind: fc.constant('partition'),
@@ -180,7 +180,7 @@ describe('overlapping partitions', () => {
 describe('a partition that heals in steps', () => {
   const piecemeal = { at: 1_000, until: 2_000, healSpreadMicros: 5_000 } as const;
 
-  it('heals pairs one after the other, from its end until the healing time is over', () => {
+  it('reconnects pairs one by one over the healing period', () => {
     const property = fc.property(anyPartition, fc.string(), (fault, seed) => {
       const world = worldWith(5, [{ ...fault, ...piecemeal } as Fault], seed);
       world.runUntil(1_999);
@@ -209,7 +209,7 @@ describe('a partition that heals in steps', () => {
     expect(cutCounts).toHaveLength(1 + 16);
   });
 
-  it('heals at regular intervals, in a random order, and both directions of a pair at once', () => {
+  it('reconnects pairs at regular intervals, in random order, and in both directions together', () => {
     const orders = ['1', '2', '3', '4'].map((seed) => {
       const heals: [number, string][] = [];
       const world = worldWith(
@@ -275,7 +275,7 @@ describe('a partition with hold', () => {
     expect(notes(world, 1)).toEqual(['under way', 'a', 'b', 'c']);
   });
 
-  it('does not save messages that another partition drops', () => {
+  it('does not hold messages that another partition drops', () => {
     const world = worldWith(2, [
       { kind: 'isolation', nodes: [0], hold: true, at: 0, until: 5_000 },
       { kind: 'isolation', nodes: [0], at: 2_000, until: 8_000 },
@@ -291,8 +291,8 @@ describe('a partition with hold', () => {
   });
 });
 
-describe('the role of the bridge', () => {
-  it('is the bridge of the active bridge partition', () => {
+describe('the bridge role', () => {
+  it('resolves to the bridge node of the active bridge partition', () => {
     const world = worldWith(5, [
       { kind: 'crash', at: 500, nodes: ['bridge'], until: 600 },
       {

@@ -36,7 +36,7 @@ describe('a killed process', () => {
     }
   });
 
-  it('loses its state, its timers and messages that wait for a sync', () => {
+  it('loses its state, its timers and any messages waiting for a sync', () => {
     const world = worldWith([{ kind: 'kill', at: 5_000, until: 8_000, nodes: [0] }]);
     sendAt(world, 0, 'before');
     world.runUntil(4_900);
@@ -61,7 +61,7 @@ describe('a killed process whose machine writes back the page cache', () => {
     return hostOf(world, 0).disk.cell('term').read();
   };
 
-  it('has its unsynced writes on the disk', () => {
+  it('keeps its unsynced writes through a later power loss', () => {
     expect(afterwards(true)).toBe(1);
   });
 
@@ -74,7 +74,7 @@ describe('a restart', () => {
   it.each([
     ['process', 7],
     ['power', undefined],
-  ] as const)('that loses the %s boots the node immediately', (loss, value) => {
+  ] as const)('with loss: %s reboots the node immediately', (loss, value) => {
     const world = worldWith([{ kind: 'restart', at: 5_000, nodes: [1], loss }]);
     sendAt(world, 4_500, 'arrives after it');
     world.runUntil(4_999);
@@ -100,7 +100,7 @@ describe('a correlated crash', () => {
     return edges;
   }
 
-  it('crashes the nodes at different times within the spread, and boots all of them at its end', () => {
+  it('crashes the nodes at different times within the spread, and reboots them all when it ends', () => {
     const seen = Array.from({ length: 40 }, (_, seed) => outages(String(seed), fault));
     const downs = seen.flat().map(([down]) => down as number);
     expect(seen.flat().every((edges) => edges.length === 2 && edges[1] === 50_000)).toBe(true);
@@ -110,7 +110,7 @@ describe('a correlated crash', () => {
     expect(outages('7', fault)).toEqual(seen[7]);
   });
 
-  it('does not crash nodes after its end, and crashes all nodes at once without a spread', () => {
+  it('crashes no nodes after it ends, and crashes them all together if the spread is 0', () => {
     const cut = outages('7', { ...fault, until: 15_000 });
     const full = outages('7', fault);
     expect(cut).toEqual(full.map(([down]) => ((down as number) < 15_000 ? [down, 15_000] : [])));
@@ -138,7 +138,7 @@ describe('a boot loop', () => {
     expect(world.view.bootCountOf(1)).toBe(4);
   });
 
-  it('leaves the node up at its end', () => {
+  it('leaves the node up when it ends', () => {
     const whileDown = worldWith([{ ...fault, until: 12_000 }]);
     expect(upAt(whileDown, [11_999, 12_000, 15_000, 90_000])).toEqual([false, true, true, true]);
     expect(whileDown.view.bootCountOf(1)).toBe(2);
@@ -153,7 +153,7 @@ describe('a boot loop', () => {
   });
 });
 
-describe('a crash that wipes', () => {
+describe('a crash that wipes the disk', () => {
   it('boots the node with the same name and an empty disk', () => {
     const world = worldWith([{ kind: 'crash-and-wipe', at: 5_000, until: 6_000, nodes: [1] }]);
     hostOf(world, 1).disk.cell('term').write(7);
@@ -183,7 +183,7 @@ describe('a restart as another version', () => {
     return world.view.kindOf(1);
   };
 
-  it('keeps the version through crashes, and restores the previous one at its end', () => {
+  it('keeps the new version across crashes, and restores the old one when it ends', () => {
     const world = worldWith(
       [
         { kind: 'restart-as', at: 5_000, until: 20_000, nodes: [1], version: 'next', loss: 'process' },
@@ -222,15 +222,15 @@ describe('a restart as another version', () => {
   it('is rejected if the node has no such version', () => {
     const of = (node: number, version: string) => (): unknown =>
       worldWith([{ kind: 'restart-as', at: 1, nodes: [node], version }], setup);
-    expect(of(1, 'first')).toThrow("plan.faults[0].version is 'first'; expected a version of n2: next, last");
-    expect(of(0, 'next')).toThrow("plan.faults[0].version is 'next'; expected a version of n1: it has none");
+    expect(of(1, 'first')).toThrow("plan.faults[0].version is 'first', but n2 only has these versions: next, last");
+    expect(of(0, 'next')).toThrow("plan.faults[0].version is 'next', but n1 has no versions");
   });
 });
 
 describe('a gray failure', () => {
   const ping = { type: 'Ping' } as const;
 
-  it('blocks messages by type and sender, but no timers', () => {
+  it('blocks messages by type and sender, but does not block timers', () => {
     const world = worldWith([{ kind: 'gray-failure', at: 2_000, nodes: [1], types: ['Note'], from: [0] }]);
     world.runUntil(3_000);
     hostOf(world, 1).after(500, { type: 'Alarm' });
@@ -299,7 +299,7 @@ describe('a gray failure', () => {
   it('is rejected if the message type does not exist', () => {
     const run = (): unknown => worldWith([{ kind: 'gray-failure', at: 2_000, nodes: [1], types: ['Nope'] }]);
     expect(run).toThrow(
-      "plan.faults[0].types includes 'Nope'; expected message types of this scenario: Note, Ping, Pong",
+      "plan.faults[0].types includes 'Nope'; expected one of this scenario's message types: Note, Ping, Pong",
     );
   });
 });
@@ -324,7 +324,7 @@ describe('a slow node', () => {
     expect(fired(world, 1).map(({ atMicros }) => atMicros)).toEqual([20_000]);
   });
 
-  it('respects timers that are cancelled or reset while they wait', () => {
+  it('respects timers that are canceled or reset while queued', () => {
     const world = worldWith([{ kind: 'slow-node', at: 0, nodes: [1], handlerMicros: 5_000 }]);
     world.runUntil(100);
     const host = hostOf(world, 1);

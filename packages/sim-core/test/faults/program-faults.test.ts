@@ -22,7 +22,7 @@ const faultKinds: ProgramFaultKind[] = [
 ];
 const extension = { faultKinds, planFields: {}, rules: [] };
 
-/** Returns what the only node has noticed. It looks for lasting faults at 1, 2 and 3 ms. */
+/** Returns the faults that the single node observed. It checks for ongoing faults at 1, 2 and 3 ms. */
 function notice(faults: readonly object[], added: Pick<Scenario, 'extension'> = { extension }): string[] {
   const noticed: string[] = [];
   const program: AnyProgram = {
@@ -55,14 +55,14 @@ function notice(faults: readonly object[], added: Pick<Scenario, 'extension'> = 
   return noticed;
 }
 
-describe('a kind of fault that an extension adds', () => {
+describe('a fault kind added by an extension', () => {
   const rain = { kind: 'rain', nodes: [0], at: 1_500, until: 2_500 };
 
-  it('shows to the program while it lasts', () => {
+  it('is visible to the program while it lasts', () => {
     expect(notice([rain])).toEqual(['rain at 2000']);
   });
 
-  it('reaches the node kind once if it has no duration', () => {
+  it('is passed to the node kind once if it has no duration', () => {
     expect(notice([{ kind: 'lightning', nodes: [0], at: 1_500 }])).toEqual(['lightning']);
   });
 
@@ -70,11 +70,11 @@ describe('a kind of fault that an extension adds', () => {
     expect(() => notice([rain], {})).toThrow('plan.faults[0].kind is "rain"; expected one of');
   });
 
-  it('has its targets in `nodes`', () => {
+  it('lists its targets in `nodes`', () => {
     expect(targetsOf(rain as AnyFault)).toEqual([0]);
   });
 
-  it('takes its place by family and name, whatever the order of the list', () => {
+  it('is sorted by family and name, regardless of declaration order', () => {
     const kinds = [...faultKindsOf({ extension }).keys()];
     expect(kinds.slice(-4)).toEqual(['lightning', 'lost-workers', 'rain', 'slow-service']);
     expect(kinds.filter((kind) => kind !== 'rain' && kind !== 'lightning')).toEqual(FAULT_KINDS);

@@ -33,7 +33,7 @@ describe('a digest', () => {
     [new Map(), -906_350_674],
     [new Set(), 661_112_230],
     [{ term: 3, log: [{ index: 1 }], votes: new Set(['n1']), next: new Map([['n2', 4]]) }, 50_130_417],
-  ])('of %o is what it always was', (value, expected) => {
+  ])('of %o never changes', (value, expected) => {
     expect(digest(value)).toBe(expected);
   });
 
@@ -99,7 +99,7 @@ describe('a digest', () => {
     expect(new Set(notANumbers.map((value) => digest({ value }))).size).toBe(1);
   });
 
-  it('rejects other data, with its path', () => {
+  it('rejects non-plain data and reports its path', () => {
     class Term {}
     const cases: [unknown, string][] = [
       [() => {}, 'value is a function'],

@@ -19,7 +19,7 @@ function fingerprintOf(events: readonly Event[]): string {
 }
 
 describe('a fingerprint', () => {
-  it('has fixed values', () => {
+  it('matches known values', () => {
     expect(fingerprintOf([])).toBe('243f6a8813198a2e');
     expect(fingerprintOf([[1_000, 1, 0, 0]])).toBe('1cd584c6051b395e');
     expect(
@@ -69,7 +69,7 @@ describe('a fingerprint', () => {
     );
   });
 
-  it('depends on each digest and their order', () => {
+  it('depends on the digests and their order', () => {
     const mixed = (...digests: number[]): string => {
       const fingerprint = new Fingerprint();
       for (const each of digests) fingerprint.mixDigest(each);
@@ -78,7 +78,7 @@ describe('a fingerprint', () => {
     expect(new Set([mixed(), mixed(0), mixed(1), mixed(0, 1), mixed(1, 0), mixed(0, 0), mixed(-1)]).size).toBe(7);
   });
 
-  it('has no collisions among 100,000 runs that differ in one microsecond', SLOW, () => {
+  it('has no collisions among 100,000 runs that differ by one microsecond', SLOW, () => {
     const fingerprints = Array.from({ length: 100_000 }, (_, time) =>
       fingerprintOf([
         [time, 1, 0, 0],
@@ -88,7 +88,7 @@ describe('a fingerprint', () => {
     expect(new Set(fingerprints).size).toBe(100_000);
   });
 
-  it('continues after a save and load', () => {
+  it('resumes after being saved and loaded', () => {
     const whole = new Fingerprint();
     whole.mixEvent(1, 2, 3, 4);
     const restored = new Fingerprint();

@@ -52,7 +52,7 @@ function realWorld(): unknown[] {
   return places.flatMap(([owner, names]) => names.map((name) => Reflect.get(owner, name) as unknown));
 }
 
-/** Scenarios that make the call in one place. */
+/** One scenario for each place that a forbidden call can be made from. */
 const PLACES: readonly [place: string, scenario: (attempt: () => unknown) => Scenario][] = [
   ['boot', (attempt) => scenarioOf({ programs: [inbox({ start: () => void attempt() })] })],
   [
@@ -111,7 +111,7 @@ const PLACES: readonly [place: string, scenario: (attempt: () => unknown) => Sce
 ];
 
 describe('during a run', () => {
-  it.each(CALLS)('%s throws, and recommends %s', (call, instead, attempt) => {
+  it.each(CALLS)('%s throws and recommends %s', (call, instead, attempt) => {
     const run = (): unknown => withGuards(attempt);
     expect(run).toThrow(ContractError);
     expect(run).toThrow(`${call} was called during a run: expected `);
@@ -151,7 +151,7 @@ describe('guards', () => {
     expect(realWorld()).toEqual(before);
   });
 
-  it('keep the property attributes, since a change would make Math slow', () => {
+  it('preserve property attributes, since changing them would deoptimize Math', () => {
     const attributesOf = (owner: object, key: string): (boolean | undefined)[] => {
       const { enumerable, configurable, writable } = Object.getOwnPropertyDescriptor(owner, key) as PropertyDescriptor;
       return [enumerable, configurable, writable];

@@ -4,7 +4,7 @@ import { loadWorld, saveWorld, WorldSource, type World } from '../../src/interna
 import { hostOf, inbox, scenarioOf, worldOf } from '../support/inbox-worlds.ts';
 
 /** Operations as `client operation outcome result (invoked-returned)`. */
-function told(world: World): string[] {
+function describeOperations(world: World): string[] {
   return world.history.operations.map(
     ({ client, operation, outcome, result, invokedOrder, returnedOrder }) =>
       `${client} ${operation.f} ${outcome} ${result} (${invokedOrder}-${returnedOrder})`,
@@ -36,7 +36,7 @@ describe('a history', () => {
     expect(id).not.toBe(0);
   });
 
-  it('has a total order of invocations and returns, without unknown outcomes', () => {
+  it('totally orders invocations and returns, leaving out returns with unknown outcomes', () => {
     const world = worldOf();
     const [a, b, c] = [0, 1, 2].map((node) => hostOf(world, node).history);
     const first = a!.invoke({ f: 'a' });
@@ -46,7 +46,7 @@ describe('a history', () => {
     b!.unknown(second, 'timeout');
     c!.fail(third, 'refused');
     const open = a!.invoke({ f: 'd' });
-    expect(told(world)).toEqual([
+    expect(describeOperations(world)).toEqual([
       '0 a ok 1 (1-3)',
       '1 b unknown timeout (2-0)',
       '2 c failed refused (4-5)',
@@ -57,15 +57,15 @@ describe('a history', () => {
     expect(open).toBe(4);
   });
 
-  it('rejects the end of an operation that is not open for this client', () => {
+  it('does not let a client end an operation that it does not have open', () => {
     const world = worldOf();
     const id = hostOf(world, 0).history.invoke({ f: 'a' });
     expect(() => hostOf(world, 1).history.ok(id, 1)).toThrow(`operation ${id} is not open for this client`);
     hostOf(world, 0).history.unknown(id, 'timeout');
     for (const end of ['ok', 'fail', 'unknown'] as const) {
-      expect(() => hostOf(world, 0).history[end](id, 'late')).toThrow('expected each operation to end once');
+      expect(() => hostOf(world, 0).history[end](id, 'late')).toThrow('an operation can only be ended once');
     }
-    expect(told(world)).toEqual(['0 a unknown timeout (1-0)']);
+    expect(describeOperations(world)).toEqual(['0 a unknown timeout (1-0)']);
   });
 
   it('marks the open operations of a crashed client as unknown', () => {
@@ -77,7 +77,7 @@ describe('a history', () => {
     history.ok(done, 1);
     hostOf(world, 1).history.invoke({ f: 'of another' });
     world.runUntil(1_000);
-    expect(told(world)).toEqual([
+    expect(describeOperations(world)).toEqual([
       '0 done ok 1 (1-4)',
       '0 open unknown client crashed (2-0)',
       '0 open too unknown client crashed (3-0)',
@@ -96,10 +96,10 @@ describe('a history', () => {
     history.ok(first, 1);
     world.history.forgetEnded();
     expect(world.history.ended).toEqual([]);
-    expect(told(world)).toEqual(['0 b open undefined (2-0)']);
+    expect(describeOperations(world)).toEqual(['0 b open undefined (2-0)']);
     history.ok(second, 2);
     expect(history.invoke({ f: 'c' })).toBe(3);
-    expect(told(world)).toEqual(['0 b ok 2 (2-4)', '0 c open undefined (5-0)']);
+    expect(describeOperations(world)).toEqual(['0 b ok 2 (2-4)', '0 c open undefined (5-0)']);
     expect([world.history.invokedCount, world.history.endedCount]).toEqual([3, 2]);
   });
 
@@ -115,9 +115,9 @@ describe('a history', () => {
     const restored = source.create();
     loadWorld(restored, saveWorld(world));
     hostOf(restored, 0).history.ok(open, 2);
-    expect(told(restored)).toEqual(['0 a ok 1 (3-4)', '0 b ok 2 (5-6)']);
+    expect(describeOperations(restored)).toEqual(['0 a ok 1 (3-4)', '0 b ok 2 (5-6)']);
     // The saved world has not changed.
-    expect(told(world)).toEqual(['0 a ok 1 (3-4)', '0 b open undefined (5-0)']);
+    expect(describeOperations(world)).toEqual(['0 a ok 1 (3-4)', '0 b open undefined (5-0)']);
     expect(restored.history.ended.map(({ id }) => id)).toEqual([2, 3]);
   });
 

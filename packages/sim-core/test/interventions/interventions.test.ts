@@ -21,7 +21,7 @@ function deliver(interventions: readonly Intervention[], setup: Setup = QUIET): 
 const ALL = ['1', '2', '3', '4'];
 
 describe('an intervention on a message', () => {
-  it('drops it, and no other one', () => {
+  it('drops only that message', () => {
     expect(deliver([{ on: 'n1>n2 Note #3', action: 'drop' }])).toEqual({ n2: ['1', '2', '4'], n3: ALL });
   });
 
@@ -54,7 +54,7 @@ describe('the other messages on the link', () => {
     link: { lossPpm: 100_000, duplicatePpm: 100_000, reorderPpm: 100_000, reorderWindowMicros: 5_000 },
   };
 
-  /** n1 sends 300 notes to n2. Returns when they arrive, without note 20. */
+  /** n1 sends 300 notes to n2. Returns the arrival times of all notes except number 20. */
   function otherArrivals(interventions: readonly Intervention[]): unknown {
     const world = worldOf(unreliable, '1', { interventions });
     for (let text = 1; text <= 300; text += 1) {
@@ -73,8 +73,8 @@ describe('the other messages on the link', () => {
   });
 });
 
-describe('an intervention with an asterisk', () => {
-  it('drops all messages of one type, of one link, or of one node', () => {
+describe('a wildcard intervention', () => {
+  it('drops all messages for a type, link or node', () => {
     expect(deliver([{ on: 'n1>n2 Note *', action: 'drop' }])).toEqual({ n2: [], n3: ALL });
     expect(deliver([{ on: 'n1>n2 Ping *', action: 'drop' }])).toEqual({ n2: ALL, n3: ALL });
     expect(deliver([{ on: 'n1>n3 *', action: 'drop' }])).toEqual({ n2: ALL, n3: [] });
@@ -89,7 +89,7 @@ describe('an intervention with an asterisk', () => {
 });
 
 describe('an intervention on a timer', () => {
-  /** Sets an alarm of 10 ms three times, 100 ms apart. Returns when it fires, in milliseconds. */
+  /** Sets a 10 ms alarm three times, 100 ms apart. Returns the firing times in milliseconds. */
   function alarms(intervention: Intervention, setup: Setup = {}): number[] {
     const world = worldOf(setup, '1', { interventions: [intervention] });
     for (const at of [100, 200, 300]) {
@@ -100,7 +100,7 @@ describe('an intervention on a timer', () => {
     return fired(world, 0).map(({ atMicros }) => atMicros / MILLISECOND);
   }
 
-  it('fires it at once, later or never', () => {
+  it('makes it fire immediately, later or never', () => {
     expect(alarms({ on: 'n1 timer Alarm #2', action: 'now' })).toEqual([110, 200, 310]);
     expect(alarms({ on: 'n1 timer Alarm #2', action: 'delay', delayMicros: 25 * MILLISECOND })).toEqual([
       110, 235, 310,
@@ -108,7 +108,7 @@ describe('an intervention on a timer', () => {
     expect(alarms({ on: 'n1 timer Alarm #2', action: 'never' })).toEqual([110, 310]);
   });
 
-  it('keeps a timer from firing, even if the clock of the node changes its rate', () => {
+  it("keeps it from firing even if the node's clock rate changes", () => {
     const faults = [
       { kind: 'clock-freeze', at: 220 * MILLISECOND, until: 230 * MILLISECOND, nodes: [0] },
       { kind: 'clock-drift', at: 240 * MILLISECOND, driftPpm: -100_000, nodes: [0] },
@@ -116,7 +116,7 @@ describe('an intervention on a timer', () => {
     expect(alarms({ on: 'n1 timer Alarm #2', action: 'never' }, { faults })).toHaveLength(2);
   });
 
-  it('counts each time that the timer is reset', () => {
+  it('counts each reset as a new occurrence', () => {
     const world = worldOf({}, '1', { interventions: [{ on: 'n1 timer Alarm #3', action: 'now' }] });
     const timer = hostOf(world, 0).after(10_000, { type: 'Alarm' });
     for (const at of [5_000, 8_000]) {
@@ -144,7 +144,7 @@ describe('a skipped operation', () => {
     expect(notes(world, 1)).toEqual(['1', '1 again', '3', '3 again']);
   });
 
-  it('sends messages again once the properties expect a run without faults', () => {
+  it('resumes sending messages once the fault-free period begins', () => {
     const setup = { ...QUIET, spec: { quietFromMicros: 500 } };
     const world = worldOf(setup, '1', { interventions: [{ on: 'n1 operation #1', action: 'skip' }] });
     hostOf(world, 0).history.invoke('1');
@@ -156,7 +156,7 @@ describe('a skipped operation', () => {
   });
 });
 
-describe('the interventions of a plan', () => {
+describe("a plan's interventions", () => {
   const scenario = ringScenario({ link: { lossPpm: 100_000, duplicatePpm: 100_000, reorderPpm: 100_000 } });
   const interventions: readonly Intervention[] = [
     { on: 'n1>n2 Token #40', action: 'drop' },
@@ -167,13 +167,13 @@ describe('the interventions of a plan', () => {
   ];
   const plan = { settings: {}, faults: [], interventions };
 
-  it('are part of the report, which names those that affected nothing', () => {
+  it('appear in the report, which lists any that never matched', () => {
     const report = runSeed(scenario, '1', { plan });
     expect(report.plan).toEqual(plan);
     expect(report.unmatchedInterventions).toEqual(['n5>n1 Token #100000', 'n6>n1 Token #1']);
   });
 
-  it('continue from a checkpoint in the same way', () => {
+  it('resume identically from a checkpoint', () => {
     const expected = runSeed(scenario, '1', { plan });
     const source = new WorldSource(scenario, '1', { plan });
     const world = source.create();
@@ -188,7 +188,7 @@ describe('the interventions of a plan', () => {
     }
   });
 
-  it('have no effect once the properties expect a run without faults', () => {
+  it('have no effect once the fault-free period begins', () => {
     const quietFromMicros = 1_500;
     const all: Intervention = { on: 'n1>n2 *', action: 'drop' };
     expect(deliver([all], { ...QUIET, spec: { quietFromMicros } }).n2).toEqual(['3', '4']);
@@ -217,7 +217,7 @@ describe('the interventions of a plan', () => {
   });
 });
 
-describe('a plan with another seed from some time on', () => {
+describe('reseeding partway through a run', () => {
   const scenario = ringScenario({ tokens: 4 });
   const trace = (reseed?: Reseed): TraceLine[] => {
     const lines: TraceLine[] = [];
@@ -229,7 +229,8 @@ describe('a plan with another seed from some time on', () => {
 
   it('changes only what happens later', () => {
     const before = ({ atMicros }: TraceLine): boolean => atMicros <= SECOND / 2;
-    const [original, reseeded] = [trace(), trace({ atMicros: SECOND / 2, seed: 'other' })];
+    const original = trace();
+    const reseeded = trace({ atMicros: SECOND / 2, seed: 'other' });
     expect(reseeded.filter(before)).toEqual(original.filter(before));
     expect(reseeded).not.toEqual(original);
     expect(trace({ atMicros: SECOND / 2, seed: 'other' })).toEqual(reseeded);

@@ -7,7 +7,7 @@ it('copies a Buffer as a string only where bytes are accepted', () => {
   expect(() => copyData(log, 'log')).toThrow('log[0].command is a Buffer');
 });
 
-it('copies an array that has a method `map` of its own as a plain one', () => {
+it('copies an array that overrides `map` as a plain array', () => {
   const immutable = Object.defineProperty([1], 'map', { value: () => immutable });
   expect(Object.hasOwn(copyData(immutable), 'map')).toBe(false);
 });

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { IncrementalCopier } from '../../src/plain-data/incremental-copier.ts';
 import { copyData } from '../../src/plain-data/plain-data.ts';
 
-it('gives the same copies as copyData, whatever it has copied before', () => {
+it('produces the same copies as copyData, regardless of what it copied before', () => {
   // Few keys and values, so that consecutive values have parts in common.
   const data = fc.anything({
     key: fc.constantFrom('a', 'b', '0', '__proto__'),
@@ -34,7 +34,7 @@ it('shares the unchanged parts with the previous copy, and nothing with the orig
   expect(copier.copy(state)).not.toBe(second);
 });
 
-it('refuses an object that inherits its fields, and still works afterward', () => {
+it('rejects an object with inherited fields, and still works afterward', () => {
   const copier = new IncrementalCopier();
   copier.copy({ part: { a: 1, b: {} } });
   expect(() => copier.copy({ part: { a: 2, b: Object.create({ c: 1 }) } })).toThrow('value.part.b is an Object');

@@ -52,7 +52,7 @@ describe('a healed core', () => {
     expect(healed.coverage.has('load/stuck')).toBe(false);
   });
 
-  it('does not crash anymore', () => {
+  it('no longer crashes', () => {
     const healed = world([
       { kind: 'crash-at', at: 1_000, until: 90_000, nodes, point: 'before-send' },
       { kind: 'boot-loop', at: 2_000, nodes, crashes: 9, upMicros: 3_000, downMicros: 3_000 },
@@ -72,12 +72,12 @@ describe('a healed core', () => {
       world([], { liveness: { atMicros: AT, boundMicros: 1, core: { members, clients } } });
     expect(of([0, 9], [])).toThrow('contains unknown node 9: expected a node id from 0 to 3');
     expect(of([0], [0.5])).toThrow('contains unknown node 0.5: expected a node id from 0 to 3');
-    expect(of([0], [1])).toThrow('has node 1 as a client: expected clients to be members');
+    expect(of([0], [1])).toThrow('lists node 1 as a client but not as a member');
   });
 });
 
 describe('a restart as another version', () => {
-  it('does not restart a node at its end if a later fault requests the running version', () => {
+  it('skips the final restart if a later fault wants the version that is already running', () => {
     const running = world(
       [
         { kind: 'restart-as', at: 1_000, until: 5_000, nodes, version: 'next' },

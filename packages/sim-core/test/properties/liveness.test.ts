@@ -14,7 +14,7 @@ import { ringScenario } from '../support/ring.ts';
 
 const PHASE = { atMicros: 1_000_000, boundMicros: 500_000 };
 
-/** Faults affect everything when the phase starts. The third node is not in the core. */
+/** Every node is affected by a fault when the phase starts. The third node is not in the core. */
 const faults: readonly Fault[] = [
   { kind: 'crash', at: 100_000, until: 1_200_000, nodes: [1] },
   { kind: 'crash', at: 100_000, until: 1_200_000, nodes: [2] },
@@ -57,7 +57,7 @@ function worldInPhase(overrides: Partial<LivenessDemand> = {}): World {
 }
 
 describe('during the liveness phase', () => {
-  it('the members of the core work and reach each other', () => {
+  it('core members are healthy and can reach each other', () => {
     const world = worldInPhase();
     expect([0, 1].map((node) => world.view.isUp(node) && !world.view.isPaused(node))).toEqual([true, true]);
     hostOf(world, 0).send(1, note('within'));
@@ -68,7 +68,7 @@ describe('during the liveness phase', () => {
     expect(world.nodes[0]?.disk.extraSyncMicros).toBe(0);
   });
 
-  it('other faults do not end, and no fault starts', () => {
+  it('other faults stay active, and no new ones start', () => {
     const world = worldInPhase();
     world.runUntil(PHASE.atMicros + PHASE.boundMicros);
     expect([0, 1, 2, 3].map((node) => world.view.isUp(node))).toEqual([true, true, false, true]);
@@ -81,7 +81,7 @@ describe('during the liveness phase', () => {
     expect(world.nodes[3]?.disk.extraSyncMicros).toBe(7_000);
   });
 
-  it('clients of the core reach all nodes', () => {
+  it("the core's clients can reach all nodes", () => {
     const world = worldInPhase({ chooseCore: () => ({ members: [0, 1], clients: [0] }) });
     hostOf(world, 0).send(3, note('a request'));
     hostOf(world, 3).send(0, note('its answer'));
@@ -109,7 +109,7 @@ describe('a run with a liveness phase', () => {
     expect(runSeed(brief, '3').plan.liveness).toBeUndefined();
   });
 
-  it('is repeated by its reported plan', () => {
+  it('can be replayed from the plan in its report', () => {
     for (const seed of ['1', '2', '3', '4']) {
       const report = runSeed(ring, seed, { liveness: true, strict: true });
       expect(runSeed(ring, seed, { plan: report.plan, strict: true })).toEqual(report);
@@ -119,7 +119,7 @@ describe('a run with a liveness phase', () => {
     }
   });
 
-  it('continues from a checkpoint within the phase', () => {
+  it('resumes from a checkpoint within the phase', () => {
     const source = new WorldSource(ring, '5', { liveness: true });
     const first = source.create();
     first.bootAll();
@@ -167,7 +167,7 @@ describe('a run with a liveness phase', () => {
   });
 });
 
-describe('a core without progress', () => {
+describe('a core that makes no progress', () => {
   /** The first node sends a request to the second every 10 ms. The reply needs the third node, which is cut off. */
   const programs = [
     inbox({
@@ -192,7 +192,7 @@ describe('a core without progress', () => {
     }),
   );
 
-  it('violates the property, and names the members of the core', () => {
+  it("causes a violation that lists the core's members", () => {
     const [violation] = runSeed(scenario, '1', { liveness: true }).violations;
     expect(violation).toMatchObject({
       property: 'test/converges',

@@ -100,7 +100,7 @@ describe('a handler that throws', () => {
     ]);
   });
 
-  it('is reported for its node if it is a boot', () => {
+  it('is attributed to the right node during boot', () => {
     const boots = (at: number): (() => void) => {
       let count = 0;
       return () => {
@@ -150,7 +150,7 @@ describe('a program that breaks the node contract', () => {
     );
   });
 
-  it('by having the name of another node is rejected', () => {
+  it("by reusing another node's name is rejected", () => {
     const nodes = [{ name: 'n2' }];
     expect(() => runSeed(speakingTo({}, { nodes }), '1')).toThrow("two nodes are named 'n2': expected unique names");
   });
@@ -183,7 +183,7 @@ describe('an observer', () => {
     ]);
   });
 
-  it('sees a message of sendWhenDurable when it is sent', () => {
+  it('sees a sendWhenDurable message when it is actually sent', () => {
     const sends: number[] = [];
     const boot = (host: Host): void => {
       host.disk.cell('term').write(1);
@@ -262,7 +262,7 @@ describe('an observer', () => {
     expect(report.violations).toMatchObject([{ property: 'test/end', eventIndex: 6, atMicros: 10_000, nodes: ['n2'] }]);
   });
 
-  it('can name the event that a violation conflicts with', () => {
+  it('can point to the conflicting event in a violation', () => {
     const setup = observing((_view, report) => ({
       atTheEnd: () => report.violation('test/end', 'a', 'b', [], { evidence: 2 }),
     }));
@@ -293,7 +293,7 @@ describe('an observer', () => {
     expect(trace.at(-1)).toMatchObject({ i: 6, kind: 'violation' });
   });
 
-  it('ends the run with its exception, which is an error of the harness', () => {
+  it('aborts the run with a harness error if it throws', () => {
     const thrown = new Error('the observer is wrong');
     const broken = (): never => {
       throw thrown;
@@ -333,7 +333,7 @@ describe('an observer', () => {
     expect(names).toEqual(seen);
   });
 
-  it('can make the verdict inconclusive, with each reason once', () => {
+  it('can make the run inconclusive, and each reason is listed once', () => {
     const undecided = observing((_, report) => ({
       atTheEnd: () => [1, 2].forEach(() => report.inconclusive('test/linear', 'out of budget')),
     }));
@@ -373,11 +373,11 @@ describe('a deadline', () => {
     },
   });
 
-  it('passes if it holds after all events at its time', () => {
+  it('passes if the property holds after all events at that time', () => {
     expect(runSeed(speakingTo({}, heardTwo(2_100)), '1')).toMatchObject({ verdict: 'pass', events: 7 });
   });
 
-  it('is violated if it does not hold', () => {
+  it('is missed if the property does not hold', () => {
     expect(runSeed(speakingTo({}, heardTwo(2_099)), '1').violations).toEqual([
       {
         property: 'test/progress',
@@ -395,7 +395,7 @@ describe('a deadline', () => {
     expect(runSeed(speakingTo({}, heardTwo(1_999)), '1', { untilMicros: 1_999 }).verdict).toBe('violation');
   });
 
-  it('ends the run with its exception, which is an error of the harness', () => {
+  it('aborts the run with a harness error if its check throws', () => {
     const check = (): never => {
       throw new Error('the check is wrong');
     };

@@ -64,12 +64,12 @@ describe('the quantile tables', () => {
   });
 });
 
-describe('a delay', () => {
-  it('that is constant does not vary', () => {
+describe('a delay distribution', () => {
+  it('does not vary when constant', () => {
     expect(new Set(sample({ kind: 'constant', micros: 7 }, 100))).toEqual(new Set([7]));
   });
 
-  it('that is uniform has every value of its range equally often', () => {
+  it('produces every value in its range equally often when uniform', () => {
     const delays = sample({ kind: 'uniform', minMicros: 100, maxMicros: 115 });
     expect(
       chiSquare(
@@ -79,7 +79,7 @@ describe('a delay', () => {
     ).toBeLessThan(44.3);
   });
 
-  it('that is exponential has the right mean, quantiles and tail', () => {
+  it('has the right mean, quantiles and tail when exponential', () => {
     const delays = sample({ kind: 'exponential', minMicros: 500, meanMicros: 10_000, maxMicros: 10_000_000 });
     expect(mean(delays)).toBeGreaterThan(10_400);
     expect(mean(delays)).toBeLessThan(10_600);
@@ -91,7 +91,7 @@ describe('a delay', () => {
     expect(Math.min(...delays)).toBeGreaterThanOrEqual(500);
   });
 
-  it('that is heavy-tailed has the mean, quantiles and tail of a Pareto distribution', () => {
+  it('has a Pareto mean, quantiles and tail when heavy-tailed', () => {
     const delays = sample({ kind: 'heavy-tailed', minMicros: 1_000, maxMicros: 1_000_000_000 });
     expect(mean(delays)).toBeGreaterThan(1_940);
     expect(mean(delays)).toBeLessThan(2_060);
@@ -103,7 +103,7 @@ describe('a delay', () => {
     expect(Math.min(...delays)).toBe(1_000);
   });
 
-  it('that is bimodal is slow at the given rate, and uniform within each mode', () => {
+  it('picks the slow mode at the given rate when bimodal, and is uniform within each mode', () => {
     const shape = { fastMinMicros: 0, fastMaxMicros: 15, slowMinMicros: 1_000, slowMaxMicros: 1_015 } as const;
     for (const slowPpm of [0, 20_000, 500_000, 1_000_000]) {
       const delays = sample({ kind: 'bimodal', ...shape, slowPpm });
@@ -122,7 +122,7 @@ describe('a delay', () => {
     }
   });
 
-  it('is within the limits of its distribution, for all random bits', () => {
+  it('stays within its bounds for any random bits', () => {
     const micros = fc.nat(10_000_000);
     const span = fc.tuple(micros, micros).map(([min, more]) => ({ min, max: min + more }));
     const arbitrary = fc.tuple(span, span, micros, fc.nat(1_000_000), anyBits);

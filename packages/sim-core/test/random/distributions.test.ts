@@ -1,6 +1,6 @@
 /**
- * Compares random distributions with their definitions, by chi-square tests, and checks that draws are independent. The
- * seeds are fixed, so the results never change.
+ * Uses chi-square tests to check that distributions match their definitions and that draws are independent. The seeds
+ * are fixed, so the results never change.
  */
 import { describe, expect, it } from 'vitest';
 import { SeededStreams, type DelayShape, type Stream } from '../../src/index.ts';
@@ -34,7 +34,8 @@ describe('the distribution', () => {
   });
 
   it('of integers from a large range is uniform', () => {
-    const [low, span] = [-1_000_000_007, 2_999_999_989];
+    const low = -1_000_000_007;
+    const span = 2_999_999_989;
     const stream = streamOf('wide');
     const classes = Array.from({ length: SAMPLE }, () =>
       Math.floor((16 * (stream.int(low, low + span - 1) - low)) / span),
@@ -79,7 +80,8 @@ describe('a draw is independent', () => {
   });
 
   it('of draws from similar stream names and consecutive seeds', () => {
-    const [here, there] = [streamOf('link/n1>n2'), streamOf('link/n2>n1')];
+    const here = streamOf('link/n1>n2');
+    const there = streamOf('link/n2>n1');
     const other = new SeededStreams('distributionr').stream('link/n1>n2');
     for (const neighbour of [there, other]) {
       expect(

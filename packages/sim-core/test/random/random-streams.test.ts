@@ -18,7 +18,7 @@ describe('named random streams', () => {
     ['8812', 'faults', [276534027, -2070053250, 1623266790, -934334538]],
     ['', '', [-383371793, 899027605, -890933079, -938815411]],
     ['Grüße, 世界', 'disk/n3', [-1139976885, -1674927076, 1164264421, -62473819]],
-  ])('give for seed "%s" and name "%s" the outputs they always gave', (seed, name, expected) => {
+  ])('produce stable output for seed "%s" and name "%s"', (seed, name, expected) => {
     expect(firstDraws(seed, name)).toEqual(expected);
   });
 
@@ -71,7 +71,7 @@ describe('named random streams', () => {
     expect(chiSquare(seeds, 16)).toBeLessThan(CHI_SQUARE_15_LIMIT);
   });
 
-  it('continue after a save and load, without new stream objects', () => {
+  it('resume in place after being saved and loaded', () => {
     const streams = new SeededStreams('5');
     const held = streams.stream('node/n1');
     held.next();
@@ -91,7 +91,7 @@ const CHI_SQUARE_15_LIMIT = 44.3;
 describe('a random stream', () => {
   const stream = (): ReturnType<SeededStreams['stream']> => new SeededStreams('stream').stream('test');
 
-  it('draws integers within the bounds, both included', () => {
+  it('draws integers within inclusive bounds', () => {
     const range = fc.tuple(fc.integer(), fc.nat(0xffff_ffff)).map(([low, span]) => [low, low + span] as const);
     const source = stream();
     fc.assert(
@@ -168,11 +168,12 @@ describe('a random stream', () => {
   });
 });
 
-it('draws the same integers as pure-rand, also where it rejects many draws', () => {
+it('draws the same integers as pure-rand, even for ranges with many rejected samples', () => {
   const count = fc.oneof(fc.integer({ min: 1, max: 9 }), fc.integer({ min: 2 ** 29, max: 2 ** 30 + 2 }));
   fc.assert(
     fc.property(fc.string(), fc.integer(), count, (seed, low, size) => {
-      const [own, reference] = [new SeededStreams(seed).stream('s'), new SeededStreams(seed).stream('s')];
+      const own = new SeededStreams(seed).stream('s');
+      const reference = new SeededStreams(seed).stream('s');
       for (let draw = 0; draw < 20; draw += 1)
         expect(own.int(low, low + size - 1)).toBe(uniformInt(reference as never, low, low + size - 1));
     }),

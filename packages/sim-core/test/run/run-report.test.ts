@@ -27,8 +27,8 @@ function traceOf(options: RunOptions = {}): TraceLine[] {
   return lines;
 }
 
-describe('the report of a run', () => {
-  it('names the scenario, seed and options', () => {
+describe('a run report', () => {
+  it('includes the scenario, seed and options', () => {
     expect(runSeed(scenario, '8812')).toMatchObject({
       scenario: 'test/ring',
       seed: '8812',
@@ -88,7 +88,7 @@ describe('the report of a run', () => {
 });
 
 describe('a trace', () => {
-  it('numbers the events without gaps, in order of time', () => {
+  it('numbers events consecutively in time order', () => {
     const headers = traceOf().filter(({ kind }) => ['message', 'timer', 'sync', 'fault', 'heal'].includes(kind));
     expect(headers.map(({ i }) => i)).toEqual(headers.map((_, at) => at + 1));
     expect(headers.every(({ atMicros }, at) => at === 0 || atMicros >= (headers[at - 1] as TraceLine).atMicros)).toBe(
@@ -122,7 +122,7 @@ describe('a run', () => {
     expect(runSeed(scenario, '1', { untilMicros: until }).simulatedMicros).toBe(until);
   });
 
-  it('is the start of a longer run of the same seed', () => {
+  it('is a prefix of any longer run with the same seed', () => {
     const short = traceOf({ untilMicros: 300_000 });
     expect(traceOf({ untilMicros: 900_000 }).slice(0, short.length)).toEqual(short);
   });
@@ -141,7 +141,7 @@ describe('a run', () => {
     });
   });
 
-  it('draws its plan independently of the random numbers during the run', () => {
+  it("draws its plan without consuming the run's random numbers", () => {
     const draws: number[] = [];
     const drawing = {
       ...scenario,
@@ -150,7 +150,8 @@ describe('a run', () => {
         return { settings: { from: draws.at(-1) }, faults: [] };
       },
     };
-    const [first, second] = [runSeed(drawing, '5'), runSeed(drawing, '5')];
+    const first = runSeed(drawing, '5');
+    const second = runSeed(drawing, '5');
     expect(second).toEqual(first);
     expect(first.plan.settings).toEqual({ from: draws[0] });
     // The run is the same if the plan is given.

@@ -12,11 +12,11 @@ describe('the repeated pattern at the end of a sequence', () => {
     ['xyabcabcabcabc', { length: 3, repeats: 4 }],
     // A pattern must continue to the end.
     ['abababc', undefined],
-  ])('of %j is %j', (steps, cycle) => {
+  ])('for %j is %j', (steps, cycle) => {
     expect(findCycle(steps.split(''))).toEqual(cycle);
   });
 
-  it('is the shortest one, and has the returned number of occurrences', () => {
+  it('is the shortest possible, and repeats as many times as reported', () => {
     const letters = fc.array(fc.constantFrom('a', 'b', 'c'), { minLength: 1, maxLength: 6 });
     fc.assert(
       fc.property(letters, letters, fc.integer({ min: 3, max: 6 }), (lead, round, times) => {

@@ -5,9 +5,9 @@ import type { World } from '../../src/internal.ts';
 import type { WorldOptions } from '../../src/engine/world.ts';
 import { inbox, worldOf } from './inbox-worlds.ts';
 
-/** A measurement with its results in a healthy world and during the fault. */
+/** A measurement, and its expected results with and without the fault. */
 export interface Demonstration {
-  /** The fault without kind, start and end. */
+  /** The fault's fields, other than its kind, start and end. */
   readonly fault: object;
   readonly measure: (world: World) => unknown;
   readonly healthy: unknown;
@@ -16,7 +16,7 @@ export interface Demonstration {
 
 export const link = { delay: { kind: 'constant', micros: 100 } } as const;
 
-/** Always satisfied. */
+/** A liveness property that always holds. */
 export const liveness: LivenessDemand = {
   property: 'test/converges',
   expected: 'the core converges',
@@ -40,7 +40,7 @@ export function healedAt(atMicros: number): WorldOptions {
 
 export function demonstrate(demonstrations: Readonly<Record<string, Demonstration>>): void {
   describe.each(Object.entries(demonstrations))('a fault of kind %s', (kind, { fault, measure, healthy, faulty }) => {
-    it('has an effect from its start to its end', () => {
+    it('is in effect from start to end', () => {
       const world = worldWith([{ kind, at: 20_000, until: 60_000, ...fault }]);
       expect(measure(world)).toEqual(healthy);
       world.runUntil(20_000);

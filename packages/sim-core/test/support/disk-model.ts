@@ -1,6 +1,6 @@
 /**
- * A simple model of a disk, for comparison: a list of writes, of which a prefix is durable. The cached and the durable
- * data are computed from the list.
+ * A simple reference model of a disk: a list of writes with a durable prefix. Both the cached and the durable contents
+ * are computed from that list.
  */
 export type Write =
   | { readonly kind: 'append'; readonly log: string; readonly value: number }
@@ -17,14 +17,14 @@ export interface Image {
 export class DiskModel {
   #writes: Write[] = [];
   #durable = 0;
-  /** Number of writes that the sync in progress covers, or undefined without a sync. */
+  /** Number of writes covered by the sync in progress, or undefined if no sync is running. */
   #syncCovers: number | undefined;
   #syncWanted = 0;
 
   write(write: Write): void {
     const before = JSON.stringify(entries(imageOf(this.#writes)));
     const writes = [...this.#writes, write];
-    // Operations without effect do not count as writes, except for writes of cells.
+    // No-ops don't count as writes, except for cell writes.
     if (write.kind === 'write' || JSON.stringify(entries(imageOf(writes))) !== before) this.#writes = writes;
   }
 

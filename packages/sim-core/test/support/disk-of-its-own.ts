@@ -1,4 +1,4 @@
-/** A disk without a world. The test decides when syncs end. */
+/** A standalone disk, outside any world. The test decides when syncs complete. */
 import { SimDisk } from '../../src/disk/sim-disk.ts';
 import { SeededStreams, type DiskOptions } from '../../src/index.ts';
 
@@ -6,7 +6,7 @@ export interface DiskOfItsOwn {
   readonly disk: SimDisk;
   /** The scheduled duration of each sync. */
   readonly delays: number[];
-  /** The kinds of the faults that had an effect. */
+  /** The fault kinds that had an effect. */
   readonly effects: string[];
 }
 

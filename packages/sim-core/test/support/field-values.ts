@@ -1,4 +1,4 @@
-/** Extreme valid values for the fields of faults, in a ring of five nodes. */
+/** Extreme but valid values for fault fields, for a five-node ring. */
 import type { Fault, FaultDefinition, FaultField } from '../../src/index.ts';
 import { ringProgram, ringScenario } from './ring.ts';
 
@@ -41,14 +41,14 @@ export function valuesOf({ type, min, max, choices }: FaultField): readonly unkn
   }
 }
 
-/** Returns a fault without start and end, with the chosen value for each field. */
+/** Builds a fault with no start or end time, using the chosen value for each field. */
 export function faultOf({ kind, fields }: FaultDefinition, pick: (values: readonly unknown[]) => unknown): object {
   return { kind, ...Object.fromEntries(fields.map((field) => [field.name, pick(valuesOf(field))])) };
 }
 
 /**
- * A ring that every kind of fault can affect: its nodes have a capacity and a second version. The version has the name
- * of a message type, because both are string fields.
+ * A ring that every fault kind can affect, because its nodes have a capacity and a second version. The version is named
+ * after a message type so that one value is valid for every string field.
  */
 export function vulnerableRing(faults: readonly Fault[], tokens = 3): ReturnType<typeof ringScenario> {
   const ring = ringScenario({ tokens, faults });

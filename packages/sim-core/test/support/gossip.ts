@@ -1,13 +1,13 @@
 /**
- * Four nodes that spread rumours, for tests that compare direct runs with runs through Immer. The state contains Maps,
- * Sets, nested arrays and objects. The program passes copies of its parts to the host.
+ * Four nodes that spread rumors, for comparing runs with and without Immer. The state contains Maps, Sets, nested
+ * arrays and objects. The program copies any part of its state before passing it to the host.
  */
 import { QUIET_LINK, SECOND, type Fault, type Host, type NodeProgram, type Scenario } from '../../src/index.ts';
 
 interface Rumour {
   readonly topic: string;
   versions: number[];
-  /** The nodes that have sent it. */
+  /** The nodes that this rumor was received from. */
   tellers: Set<number>;
 }
 

@@ -37,7 +37,7 @@ export interface InboxState {
   readonly fired: Fired[];
 }
 
-/** Additional handlers of an inbox. */
+/** Extra handlers for an inbox node. */
 export interface Handlers {
   start?(host: Host, options: any): void;
   onMessage?(state: any, message: any, from: NodeId, host: Host): unknown;
@@ -69,7 +69,7 @@ export function inbox(handlers: Handlers = {}): AnyProgram {
 export interface Setup {
   /** The programs of nodes `n1`, `n2` and so on. Default: three inboxes. */
   readonly programs?: readonly AnyProgram[];
-  /** Other options of the nodes. */
+  /** Extra node options. */
   readonly nodes?: readonly (Partial<NodeSpec> | undefined)[];
   readonly link?: Partial<LinkOptions>;
   readonly links?: NetworkOptions['links'];
@@ -121,7 +121,7 @@ export function received(world: World, node: NodeId): readonly Received[] {
   return stateOf(world, node).received;
 }
 
-/** The texts of the notes that reached a node, in order of arrival. */
+/** Returns the text of each note that reached a node, in arrival order. */
 export function notes(world: World, node: NodeId): string[] {
   return received(world, node).map(({ message }) => message.text as string);
 }
@@ -134,7 +134,7 @@ export function note(text: string): { readonly type: 'Note'; readonly text: stri
   return { type: 'Note', text };
 }
 
-/** Runs the world until a time, and then sends a note to n2. */
+/** Runs the world up to the given time, then sends a note to n2. */
 export function sendAt(world: World, atMicros: Micros, text: string, from = 0): void {
   world.runUntil(atMicros);
   hostOf(world, from).send(1, note(text));

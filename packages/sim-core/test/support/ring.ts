@@ -90,7 +90,7 @@ export function ringScenario(setup: RingSetup = {}): Scenario {
   };
 }
 
-/** The plan of a report names nodes instead of roles, so its replay does not count those that were found. */
+/** Drops the role counters. A report's plan has its roles resolved, so replaying it doesn't count them. */
 export function withoutFoundRoles(report: RunReport): RunReport {
   const coverage = Object.entries(report.coverage).filter(([name]) => !name.startsWith(PLAYED_ROLE));
   return { ...report, coverage: Object.fromEntries(coverage) };

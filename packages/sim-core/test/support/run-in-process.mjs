@@ -1,7 +1,7 @@
 /**
- * Runs a scenario with the built package and prints the reports, to compare processes. Plain JavaScript, so that every
- * supported Node version can run it. The program uses fractions and NaN, because compiled and interpreted code could treat
- * them differently.
+ * Runs a scenario with the built package and prints the reports, so that they can be compared across processes. It is
+ * plain JavaScript so that every supported Node version can run it. The program uses fractions and NaN, which compiled
+ * and interpreted code could treat differently.
  */
 import { runSeed } from '../../dist/index.js';
 

@@ -16,7 +16,7 @@ export function quantile(values: readonly number[], part: number): number {
   return sorted[Math.floor(part * (sorted.length - 1))] as number;
 }
 
-/** Returns the fraction of accepted values. */
+/** Returns the fraction of values that match the predicate. */
 export function rate<T>(values: readonly T[], accepts: (value: T) => boolean): number {
   return values.filter((value) => accepts(value)).length / values.length;
 }

@@ -36,7 +36,7 @@ const adder: NodeProgram<State, Message, Timer, { readonly start: number }> = {
 };
 
 describe('a scripted node', () => {
-  it('sends a message that waits for the disk when the test ends the sync', () => {
+  it('holds a message until the test completes the sync', () => {
     const node = new ScriptedNode(adder, { start: 10 });
     node.receive(3, { type: 'add', amount: 5 });
     expect(node.host.sent).toEqual([]);
@@ -72,7 +72,7 @@ describe('a scripted node', () => {
     expect(node.state.total).toBe(10);
   });
 
-  it('calls onSyncFailed if the program has it', () => {
+  it('calls onSyncFailed if the program defines it', () => {
     const retrying = { ...adder, onSyncFailed: (state: State) => void (state.total = -1) };
     const node = new ScriptedNode(retrying, { start: 10 });
     node.receive(3, { type: 'add', amount: 5 });
@@ -84,7 +84,7 @@ describe('a scripted node', () => {
 });
 
 describe('a scripted host', () => {
-  it('has clocks that the test sets', () => {
+  it('lets the test set its clocks', () => {
     const host = new ScriptedHost();
     host.monotonicMicros = 500;
     host.wallOffsetMicros = 1_000_000;
@@ -95,7 +95,7 @@ describe('a scripted host', () => {
     expect(host.timers.get(timer)).toEqual({ timer: { type: 'retry' }, dueMicros: 515 });
   });
 
-  it('draws the random numbers that the test chooses, and otherwise the middle of the range', () => {
+  it('returns scripted random numbers, falling back to the middle of the range', () => {
     const { random } = new ScriptedHost();
     random.choose(7, 1, 0, 2);
     expect([random.int(1, 10), random.chance(1), random.chance(999_999), random.pick(['a', 'b', 'c'])]).toEqual([
@@ -111,7 +111,7 @@ describe('a scripted host', () => {
     );
   });
 
-  it('keeps files, and loses unsynced bytes with the power', () => {
+  it('stores files, and drops unsynced bytes on power loss', () => {
     const { disk } = new ScriptedHost();
     disk.file('data').write(0, Uint8Array.of(1, 2));
     disk.endSync();
@@ -148,7 +148,7 @@ describe('a scripted host', () => {
     );
   });
 
-  it('throws where a program changes a message that it has sent', () => {
+  it('throws if a program mutates a message after sending it', () => {
     const host = new ScriptedHost<{ type: 'list'; items: number[] }>();
     const items = [1];
     host.send(1, { type: 'list', items });

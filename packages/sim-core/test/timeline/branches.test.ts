@@ -32,7 +32,7 @@ const CHANGES: readonly (readonly [name: string, change: Partial<Plan>])[] = [
   ['nothing changes', {}],
 ];
 
-describe('the timeline of another plan is the same as without the first one if', () => {
+describe('a branched timeline matches one built from scratch when', () => {
   it.each(CHANGES)('%s', (_, change) => {
     const changed = { ...plan, ...change };
     const branch = timeline.withPlan(changed);

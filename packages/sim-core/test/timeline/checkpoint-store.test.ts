@@ -33,6 +33,6 @@ it('checkpoints are further apart if the state is large', () => {
   expect(events[1]).toBeGreaterThan(4_000);
 });
 
-it('every other checkpoint is removed above the memory limit', () => {
+it('every other checkpoint is dropped when the memory limit is exceeded', () => {
   expect(checkpointsOf(new CheckpointStore(1_000, 100_000), 4_000)).toEqual([0, 2_000, 5_000]);
 });

@@ -11,7 +11,7 @@ interface State {
   unused: number;
 }
 
-/** n1 sends `Add`, `Rename` and `Read` to n2 on timers. Each handler of n2 reads other parts of its state. */
+/** n1 sends `Add`, `Rename` and `Read` to n2 on timers. Each of n2's handlers reads a different part of its state. */
 const program: AnyProgram = {
   kind: 'notebook',
   messageTypes: ['Add', 'Rename', 'Read'],
@@ -55,7 +55,7 @@ describe('the cause of an event', () => {
     expect(causeOf('message', 'Read')).toMatchObject({ how: 'sent it', header: { kind: 'timer', type: 'Read' } });
   });
 
-  it('is the start of the run for a timer that was set in the boot', () => {
+  it('is the start of the run for a timer set during boot', () => {
     expect(causeOf('timer', 'Read')).toMatchObject({ how: 'set it', index: 0 });
   });
 
@@ -78,7 +78,7 @@ describe('the cause of an event', () => {
   });
 });
 
-describe('the reads of an event', () => {
+describe('the values that an event read', () => {
   it('are grouped by the event that last changed them', () => {
     const { timeline, index } = locate('message', 'Read');
     const [rename, add] = ['Rename', 'Add'].map((type) => locate('message', type).index);
@@ -88,7 +88,7 @@ describe('the reads of an event', () => {
     ]);
   });
 
-  it('do not change the run', () => {
+  it('are tracked without changing the run', () => {
     const { timeline, index } = locate('message', 'Read');
     const before = timeline.eventAt(index);
     explainEvent(timeline, index);
@@ -96,8 +96,8 @@ describe('the reads of an event', () => {
   });
 });
 
-describe('the last write of a value', () => {
-  it('is the last event up to the given one that changed it', () => {
+describe('the last write to a value', () => {
+  it('is the most recent event that changed it, up to the given index', () => {
     const { timeline, index: secondAdd } = locate('message', 'Add');
     const firstAdd = findLastWrite(timeline, 1, ['sum'], secondAdd - 1);
     expect(timeline.eventAt(firstAdd).header).toMatchObject({ kind: 'message', type: 'Add' });

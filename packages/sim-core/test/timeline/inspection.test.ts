@@ -21,8 +21,8 @@ function world(): ReturnType<typeof worldOf> {
   return built;
 }
 
-describe('the inspection of a world', () => {
-  it('lists messages in flight by arrival, without lost ones', () => {
+describe('inspecting a world', () => {
+  it('lists in-flight messages in arrival order, excluding lost ones', () => {
     const inside = world();
     hostOf(inside, 0).send(1, note('to a node that is down'));
     hostOf(inside, 0).send(0, note('to itself'));
@@ -54,7 +54,7 @@ describe('the inspection of a world', () => {
     expect(messagesWaiting(inside)).toEqual([]);
   });
 
-  it('lists pending timers with their current deadlines, without cancelled ones', () => {
+  it('lists pending timers with their current deadlines, excluding canceled ones', () => {
     const inside = world();
     const host = hostOf(inside, 2);
     const pushedBack = host.after(10, { type: 'Alarm' });

@@ -5,7 +5,7 @@ import { loadWorld, saveWorld, WorldSource } from '../../src/internal.ts';
 import { linksOf } from '../support/inbox-worlds.ts';
 import { ringScenario } from '../support/ring.ts';
 
-/** Faults that use all state of a link: bursts, send queues, blocked messages and partly healed partitions. */
+/** Faults that exercise all link state: bursts, send queues, blocked messages and partly healed partitions. */
 const faults: readonly Fault[] = [
   { kind: 'burst-loss', at: 0, enterPpm: 20_000, leavePpm: 200_000, badLossPpm: 500_000 },
   { kind: 'bandwidth', at: 50_000, until: 900_000, bytesPerSecond: 4_000, queueMessages: 8, drop: 'random' },
@@ -37,7 +37,7 @@ const SEED = '5';
 const UNTIL = 2_000_000;
 
 describe('a checkpoint of impaired links', () => {
-  it('can be loaded into a new world, which then continues in the same way', () => {
+  it('can be loaded into a new world, which then behaves identically', () => {
     const expected = runSeed(scenario, SEED, { strict: true });
     const source = new WorldSource(scenario, SEED, {});
     const world = source.create({ strict: true });
@@ -61,7 +61,7 @@ describe('a checkpoint of impaired links', () => {
       restored.runUntil(UNTIL);
       expect(restored.fingerprint.toString()).toBe(expected.fingerprint);
     }
-    // The checkpoints contain state that could have been lost.
+    // Make sure that the checkpoints really did contain link state.
     expect(Math.min(...Object.values(seen))).toBeGreaterThan(3);
   });
 
@@ -83,7 +83,7 @@ describe('a checkpoint of impaired links', () => {
     expect(stops).toBeGreaterThan(10);
   });
 
-  it('gives a timeline the same lines as the trace of the run', SLOW, () => {
+  it("produces a timeline that matches the run's trace", SLOW, () => {
     const lines: TraceLine[] = [];
     runSeed(scenario, SEED, { trace: (line) => lines.push(line) });
     const timeline = new Timeline(scenario, SEED, { checkpointEvery: 100, windowSize: 16 });

@@ -20,7 +20,7 @@ function readsOf(handler: (state: State) => unknown): string[] {
 describe('a watched state', () => {
   it.each<[string, (state: State) => unknown, string[]]>([
     ['a field of an item', (state) => state.log.at(-1)!.term, ['log.length', 'log.1.term']],
-    ['a field of a value of a Map', (state) => state.leases.get('a')!.owner, ['leases.a.owner']],
+    ['a field of a Map value', (state) => state.leases.get('a')!.owner, ['leases.a.owner']],
     ['a key that is missing', (state) => [state.leases.has('b'), 'c' in state.peers], ['leases.b', 'peers.c']],
     [
       'a Map that is iterated',
@@ -28,8 +28,8 @@ describe('a watched state', () => {
       ['leases', 'leases.a.expiry'],
     ],
     ['a Set as a whole', (state) => state.votes.has(2), ['votes']],
-    ['nothing that was written before', (state) => [(state.term = 3), state.term], []],
-    ['no object that is only written to', (state) => (state.log[0]!.term = 5), []],
+    ['no read for a value that was just written', (state) => [(state.term = 3), state.term], []],
+    ['no read for an object that is only written to', (state) => (state.log[0]!.term = 5), []],
   ])('records %s', (_what, handler, expected) => {
     expect(readsOf(handler)).toEqual(expected);
   });
@@ -42,7 +42,8 @@ describe('a watched state', () => {
       state.votes.forEach((vote) => (state.peers[vote] = state.votes.size));
       return [state.log.indexOf(state.log[2]!), [...state.leases.values()].includes(lease), JSON.stringify(state)];
     };
-    const [plain, watched] = [createState(), createState()];
+    const plain = createState();
+    const watched = createState();
     expect(handler(new StateWatcher(watched).state as State)).toEqual(handler(plain));
     expect(watched).toEqual(plain);
   });

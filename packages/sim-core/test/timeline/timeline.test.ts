@@ -35,7 +35,7 @@ const scenario = ringScenario({ tokens: 16, faults });
 const UNTIL = 2_000_000;
 
 describe('a checkpoint', () => {
-  it('restores a world that continues like the original', SLOW, () => {
+  it('restores a world that behaves like the original', SLOW, () => {
     const expected = runSeed(scenario, '7', { strict: true });
     for (const stop of [1, 100, 999, 2500, 5000]) {
       const source = new WorldSource(scenario, '7', {});
@@ -47,7 +47,7 @@ describe('a checkpoint', () => {
       loadWorld(restored, checkpoint);
       restored.runUntil(UNTIL);
       expect(restored.fingerprint.toString()).toBe(expected.fingerprint);
-      // The second run has not changed the first world.
+      // The second run didn't change the first world.
       first.runUntil(UNTIL);
       expect(first.fingerprint.toString()).toBe(expected.fingerprint);
       expect(saveWorld(first)).toEqual(saveWorld(restored));
@@ -113,7 +113,7 @@ describe('a timeline', () => {
     expect(timeline.plan).toEqual(report.plan);
   });
 
-  it('shows the same lines as the trace of the run', SLOW, () => {
+  it("shows the same lines as the run's trace", SLOW, () => {
     const byIndex: TraceLine[][] = [];
     for (const line of trace) (byIndex[line.i] ??= []).push(line);
     expect(trace.some(({ kind }) => kind === 'drop')).toBe(true);
@@ -145,7 +145,7 @@ describe('a timeline', () => {
     expect(timeline.eventAt(2222).change).toBeDefined();
   });
 
-  it('has patches that lead from each state to the next', () => {
+  it('has patches that turn each state into the next', () => {
     enablePatches();
     for (let index = 1_000; index < 1_200; index += 1) {
       const { change } = timeline.eventAt(index);
@@ -159,7 +159,7 @@ describe('a timeline', () => {
     expect(timeline.eventAt(fault).change).toBeUndefined();
   });
 
-  it('returns worlds that continue like the run', () => {
+  it('returns worlds that continue exactly as the run did', () => {
     const expected = runSeed(scenario, '9').fingerprint;
     for (const index of [1, 699, 700, 701, 1_400, 3_333, timeline.totalEvents]) {
       const world = timeline.worldAt(index);
@@ -169,7 +169,7 @@ describe('a timeline', () => {
     }
   });
 
-  it('is not affected by changes of a returned world', () => {
+  it('is not affected by changes to a returned world', () => {
     const world = timeline.worldAt(1_000);
     world.view.stateOf(0).bytes.push(-1);
     world.runUntil(UNTIL);
@@ -216,7 +216,7 @@ describe('a timeline', () => {
     expect(timeline.findPrevious(crash, isCrash)).toBeUndefined();
   });
 
-  it('shows messages dropped after the last event in that event', () => {
+  it('attaches messages dropped at the very end to the last event', () => {
     const boot = (host: Host): void => host.send(1, { type: 'Ping' });
     const crash: Fault = { kind: 'crash', at: 0, nodes: [1] };
     const short = new Timeline(scenarioOf({ programs: [inbox({ start: boot }), inbox()], faults: [crash] }), '1');
@@ -240,7 +240,7 @@ describe('a timeline', () => {
     }
   });
 
-  it('limits the number of checkpoints of a long run', () => {
+  it('limits the number of checkpoints in a long run', () => {
     const long = new Timeline(scenario, '9', { checkpointEvery: 1 });
     expect(long.totalEvents).toBeGreaterThan(10 * 256);
     for (const index of [1, 255, 256, 257, 1_023, long.totalEvents - 1, long.totalEvents]) {
@@ -273,7 +273,7 @@ describe('the timeline of a run that ends early', () => {
   it.each([
     ['an exception', throwing],
     ['a violation', violating],
-  ])('ends with the event of %s', (_, scenarioThatFails) => {
+  ])('ends at the event with %s', (_, scenarioThatFails) => {
     const lines: TraceLine[] = [];
     const report = runSeed(scenarioThatFails, '9', { trace: (line) => lines.push(line) });
     const timeline = new Timeline(scenarioThatFails, '9', { checkpointEvery: 50, windowSize: 32 });
@@ -301,13 +301,13 @@ describe('the timeline of a run that ends early', () => {
     expect(timeline.eventAt(0).lines.map(({ kind }) => kind)).toEqual(['boot', 'violation']);
   });
 
-  it('cannot be created after an error of the harness', () => {
+  it('cannot be created after a harness error', () => {
     const broken = failing((host) => host.send(0, { type: 'Undeclared' }));
     expect(() => new Timeline(broken, '9')).toThrow('Undeclared');
   });
 });
 
-describe('a repeated event', () => {
+describe('a re-executed event', () => {
   function timelineOf(first: () => object, onTimer: (state: any) => void): Timeline {
     const start = (host: Host): object => {
       host.after(10, { type: 'Tick' });
@@ -355,7 +355,7 @@ describe('the timeline of a nondeterministic run', () => {
   });
 });
 
-describe('an execution of a timeline', () => {
+describe('executing a timeline', () => {
   const fail = (): never => {
     throw new Error('broken listener');
   };
@@ -363,9 +363,9 @@ describe('an execution of a timeline', () => {
   const options = { untilMicros: 20_000 };
 
   it.each([
-    ['the first one', () => new Timeline(scenario, '7', { ...options, listener })],
-    ['one for a world', (timeline: Timeline) => timeline.worldAt(5, () => listener.trace)],
-    ['one for events', (timeline: Timeline) => timeline.eventsBetween(1, 5, false, { onWorld: fail })],
+    ['the initial execution', () => new Timeline(scenario, '7', { ...options, listener })],
+    ['in worldAt', (timeline: Timeline) => timeline.worldAt(5, () => listener.trace)],
+    ['in eventsBetween', (timeline: Timeline) => timeline.eventsBetween(1, 5, false, { onWorld: fail })],
   ])('disposes of its world after an exception: %s', (_, look) => {
     const timeline = new Timeline(scenario, '7', options);
     const dispose = vi.spyOn(World.prototype, 'dispose');
@@ -374,7 +374,7 @@ describe('an execution of a timeline', () => {
     expect(dispose).toHaveBeenCalledTimes(1);
   });
 
-  it('records no changes after the last wanted event, and leaves the recorded states as they are', () => {
+  it('stops recording after the last requested event, and leaves recorded states untouched', () => {
     const timeline = new Timeline(scenario, '7', options);
     let runner: unknown;
     const onWorld = (world: World): void => void (runner = world.runner);

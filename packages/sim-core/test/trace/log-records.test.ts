@@ -8,6 +8,6 @@ it.each([
   ['{"level":"INFO","message":"up","port":80}', { text: 'up {"port":80}', isRoutine: true }],
   ['{"level":"warn","message":"slow"}', { text: 'slow', isRoutine: false }],
   ['{"level":40,"msg":"lost","err":"EIO"}', { text: 'lost {"err":"EIO"}', error: 'lost: EIO', isRoutine: false }],
-])('the line %s is the record %j', (line, record) => {
+])('parses %s as %j', (line, record) => {
   expect(readLogRecord(line)).toEqual(record);
 });

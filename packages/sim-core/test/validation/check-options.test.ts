@@ -60,7 +60,7 @@ describe('invalid network options are rejected', () => {
     expect(run({ delay })).toThrow(message);
   });
 
-  it('with the name of the link', () => {
+  it('with a message that identifies the link', () => {
     const network = {
       defaults: ringScenario().build({ settings: {}, faults: [] }).network.defaults,
       links: [{ from: 1, to: 2, options: { lossPpm: 2e6 } }],
@@ -72,14 +72,14 @@ describe('invalid network options are rejected', () => {
 });
 
 describe('other invalid options are rejected', () => {
-  it('the duration of a sync', () => {
+  it('an invalid sync duration', () => {
     const spec = { disk: { syncMinMicros: 5, syncMaxMicros: 4 } };
     expect(() => runSeed(ringScenario({ spec }), '1')).toThrow(
       'disk.syncMaxMicros is 4; expected at least 5 (its "syncMinMicros"), and at most 4000000000 more',
     );
   });
 
-  it('the end of the run', () => {
+  it('an invalid end time', () => {
     expect(() => runSeed(ringScenario(), '1', { untilMicros: -1 })).toThrow(
       'the end of the run (untilMicros) is -1; expected microseconds, an integer >= 0',
     );

@@ -6,7 +6,8 @@ export const callFault: FaultDefinition<CallFault> = {
   kind: 'call-fault',
   needsItsEnd: true,
   family: 'processes',
-  summary: 'a request, file operation or message fails or is late, its reply is lost, or a node stops after it',
+  summary:
+    'a request, file operation or message fails, is delayed, loses its reply, or is followed by a crash or pause',
   source: 'Filibuster (Meiklejohn et al., SoCC 2021); lineage-driven fault injection (Alvaro et al., SIGMOD 2015)',
   fields: [
     { name: 'nodes', type: 'targets', description: 'callers' },
@@ -16,22 +17,22 @@ export const callFault: FaultDefinition<CallFault> = {
       type: 'text',
       default: null,
       description: 'kind of call, such as `GET shop/cart/*`',
-      details: 'absent: any',
+      details: 'if omitted: any call',
     },
     { name: 'occurrence', type: 'count', min: 1, default: 1, description: 'affect the Nth such call' },
-    { name: 'count', type: 'count', min: 1, default: 1, description: 'number of calls in a row to affect' },
+    { name: 'count', type: 'count', min: 1, default: 1, description: 'number of consecutive calls to affect' },
     {
       name: 'durationMicros',
       type: 'micros',
       default: 0,
       description: 'length of a delay, pause or outage',
-      details: 'maximum length of a hold; time until an abort',
+      details: 'for `hold`, the maximum wait; for `abort`, the time until the reset',
     },
     {
       name: 'code',
       type: 'count',
       default: null,
-      description: 'code with which a proxy answers',
+      description: 'status code that the proxy returns',
       details: 'required for `answer`',
     },
     {
@@ -39,13 +40,13 @@ export const callFault: FaultDefinition<CallFault> = {
       type: 'text',
       default: null,
       description: 'kind of call that ends a hold',
-      details: 'absent: the same kind',
+      details: 'if omitted: the same kind',
     },
     {
       name: 'callees',
       type: 'targets',
       default: null,
-      description: 'count only the calls to these nodes',
+      description: 'only count calls to these nodes',
       details: 'required for `crash-callee`',
     },
     {
@@ -53,14 +54,17 @@ export const callFault: FaultDefinition<CallFault> = {
       type: 'choice',
       choices: ['any-call', 'new-call'],
       default: null,
-      description: 'count only calls, or new kinds of calls, after the previous fault of the plan has affected one',
+      description: "only count calls (or new kinds of calls) made after the plan's previous fault took effect",
     },
   ],
   problem: ({ action, callees }) =>
     action === 'crash-callee' && callees === undefined
-      ? 'callees is missing: expected the nodes that may lose power after their reply'
+      ? 'callees is missing: list the nodes that may lose power after replying'
       : undefined,
-  impairs: ({ nodes, action, callees }) => (action === 'crash-callee' ? callees! : stopsCaller(action) ? nodes : []),
+  impairs({ nodes, action, callees }) {
+    if (action === 'crash-callee') return callees!;
+    return stopsCaller(action) ? nodes : [];
+  },
   begin: (fault, _nodes, { faults }) => faults.calls.begin(faults.faults.indexOf(fault)),
   step: (_fault, effect, _nodes, { faults }) => faults.calls.step(effect),
   end: (fault, nodes, { faults }) => faults.calls.end(faults.faults.indexOf(fault), nodes),

@@ -1,4 +1,4 @@
-/** Faults of clocks. Each node has a wall clock and a monotonic clock, and a fault affects one or both. */
+/** Clock faults. Each node has a wall clock and a monotonic clock, and a fault can affect either or both. */
 import type { ClockChoice } from '../../clock/sim-clock.ts';
 import { NODES_FIELD, type FaultField, type FaultWindow } from '../../values/fault-data.ts';
 import { formatDuration, formatMicros, SECOND, type Micros } from '../../values/time.ts';
@@ -15,11 +15,11 @@ const CLOCK_FIELD: FaultField = {
   type: 'choice',
   choices: ['both', 'wall', 'monotonic'],
   default: 'both',
-  description: 'affected clock of each node',
+  description: 'which clock is affected',
   details: 'timers use the monotonic clock',
 };
 
-/** Adds to the node's own drift. The time gained or lost remains after the fault. */
+/** Adds to a node's normal clock drift. Any time gained or lost persists after the fault ends. */
 export interface ClockDriftFault extends NodesFault, WithClock {
   readonly kind: 'clock-drift';
   readonly driftPpm: number;
@@ -28,7 +28,7 @@ export interface ClockDriftFault extends NodesFault, WithClock {
 const clockDrift: FaultDefinition<ClockDriftFault> = {
   kind: 'clock-drift',
   family: 'clocks',
-  summary: 'clocks run fast or slow, and pending timers with them',
+  summary: 'clocks run fast or slow, which also affects pending timers',
   source: 'Jepsen: clock-skew nemesis; quartz drifts by up to 200 parts per million (Spanner, OSDI 2012)',
   fields: [
     NODES_FIELD,
@@ -43,10 +43,10 @@ const clockDrift: FaultDefinition<ClockDriftFault> = {
     CLOCK_FIELD,
   ],
   inWords({ nodes, driftPpm, clock = 'both', until }, namesOf) {
-    const speed = `${Math.abs(driftPpm) / 10_000} % ${driftPpm < 0 ? 'slower' : 'faster'}`;
+    const speed = `${Math.abs(driftPpm) / 10_000}% ${driftPpm < 0 ? 'slower' : 'faster'}`;
     const clocks = clock === 'both' ? 'clocks' : `${clock} clock`;
     const end = until === undefined ? 'permanently' : `until ${formatMicros(until)}`;
-    return `the ${clocks} of ${namesOf(nodes)} ${clock === 'both' ? 'run' : 'runs'} ${speed}, ${end}`;
+    return `the ${clocks} on ${namesOf(nodes)} ${clock === 'both' ? 'run' : 'runs'} ${speed}, ${end}`;
   },
   takesEffectImmediately: true,
   applyToClock(fault, clock) {
@@ -54,7 +54,7 @@ const clockDrift: FaultDefinition<ClockDriftFault> = {
   },
 };
 
-/** Programs keep running and handle messages. After the fault, the clocks stay behind. */
+/** Stops clocks while programs keep handling messages. The clocks don't catch up when the fault ends. */
 export interface ClockFreezeFault extends NodesFault, WithClock {
   readonly kind: 'clock-freeze';
 }
@@ -62,19 +62,18 @@ export interface ClockFreezeFault extends NodesFault, WithClock {
 const clockFreeze: FaultDefinition<ClockFreezeFault> = {
   kind: 'clock-freeze',
   family: 'clocks',
-  summary: 'clocks stand still; timers do not fire while the monotonic clock is frozen',
-  source:
-    'virtual machines whose clock source stops under a busy or migrated host (VMware, Timekeeping in Virtual Machines)',
+  summary: "clocks stop, and timers don't fire while the monotonic clock is frozen",
+  source: 'VM clocks that stop during host overload or migration (VMware, Timekeeping in Virtual Machines)',
   fields: [NODES_FIELD, CLOCK_FIELD],
   takesEffectImmediately: true,
-  // Without timers, a node sends no heartbeats and retries nothing.
+  // Without timers, a node can't send heartbeats or retry.
   impairs: ({ nodes, clock }) => (clock === 'wall' ? [] : nodes),
   applyToClock(fault, clock) {
     clock.addFreeze(fault.clock ?? 'both');
   },
 };
 
-/** See `ClockJitter` for the model. A monotonic clock never runs backward, and timers are not affected. */
+/** Adds noise to clock readings (see `ClockJitter`). Monotonic clocks never go backward, and timers are unaffected. */
 export interface ClockJitterFault extends NodesFault, WithClock {
   readonly kind: 'clock-jitter';
   readonly amplitudeMicros: Micros;
@@ -98,7 +97,7 @@ const clockJitter: FaultDefinition<ClockJitterFault> = {
       min: 1,
       max: 100_000_000,
       default: DEFAULT_INTERVAL,
-      description: 'time from one random error to the next',
+      description: 'time between random changes in the error',
       details: 'at least twice the amplitude for a monotonic clock',
     },
     CLOCK_FIELD,
@@ -121,8 +120,8 @@ const CENTURY: Micros = 3_155_760_000_000_000;
 const clockStep: FaultDefinition<ClockStepFault> = {
   kind: 'clock-step',
   family: 'clocks',
-  summary: 'wall clocks jump, and jump back at the end',
-  source: 'Jepsen: clock bumps; a time server that corrects a clock at once',
+  summary: 'wall clocks jump, then jump back when the fault ends',
+  source: 'Jepsen: clock bumps; time servers that correct a clock in a single step',
   fields: [
     NODES_FIELD,
     {
@@ -140,7 +139,7 @@ const clockStep: FaultDefinition<ClockStepFault> = {
   },
 };
 
-/** A `clock-step` that swarms draw without an end. */
+/** Like `clock-step`, except that swarms make it permanent. */
 export interface ClockCorrectionFault extends NodesFault {
   readonly kind: 'clock-correction';
   readonly stepMicros: Micros;
@@ -154,12 +153,14 @@ const clockCorrection: FaultDefinition<ClockCorrectionFault> = {
   fields: clockStep.fields,
   needs: 'dates',
   takesEffectImmediately: true,
-  inWords: ({ nodes, stepMicros }, namesOf) =>
-    `the wall clock of ${namesOf(nodes)} is set ${stepMicros < 0 ? 'back' : 'forward'} by ${formatDuration(Math.abs(stepMicros))}`,
+  inWords({ nodes, stepMicros }, namesOf) {
+    const direction = stepMicros < 0 ? 'back' : 'forward';
+    return `the wall clock on ${namesOf(nodes)} is set ${direction} by ${formatDuration(Math.abs(stepMicros))}`;
+  },
   applyToClock: (fault, clock) => clock.addWallStep(fault.stepMicros),
 };
 
-/** A time daemon corrects clocks in this way where a step would do harm. At the end, the clocks jump back. */
+/** Adjusts wall clocks gradually, as time daemons do to avoid a jump. The clocks jump back when the fault ends. */
 export interface ClockSlewFault extends NodesFault {
   readonly kind: 'clock-slew';
   readonly slewMicros: Micros;
@@ -167,13 +168,13 @@ export interface ClockSlewFault extends NodesFault {
   readonly ratePpm?: number;
 }
 
-/** The limit of adjtime and ntpd. */
+/** The maximum slew rate of adjtime and ntpd. */
 const DEFAULT_RATE_PPM = 500;
 
 const clockSlew: FaultDefinition<ClockSlewFault> = {
   kind: 'clock-slew',
   family: 'clocks',
-  summary: 'wall clocks gain or lose time gradually, up to a total',
+  summary: 'wall clocks gradually gain or lose a set amount of time',
   source: 'ntpd, adjtime(3): 500 parts per million; chronyd: up to 100,000 (maxslewrate)',
   fields: [
     NODES_FIELD,
@@ -183,19 +184,22 @@ const clockSlew: FaultDefinition<ClockSlewFault> = {
       min: -3_600_000_000,
       max: 3_600_000_000,
       description: 'total time that the wall clocks gain',
-      details: 'negative: lose',
+      details: 'negative: they lose time',
     },
-    { name: 'ratePpm', type: 'ppm', min: 1, max: 500_000, default: DEFAULT_RATE_PPM, description: 'rate of the slew' },
+    { name: 'ratePpm', type: 'ppm', min: 1, max: 500_000, default: DEFAULT_RATE_PPM, description: 'slew rate' },
   ],
   takesEffectImmediately: true,
-  inWords: ({ nodes, slewMicros }, namesOf) =>
-    `the wall clock of ${namesOf(nodes)} runs ${slewMicros < 0 ? 'slow' : 'fast'} by up to ${formatDuration(Math.abs(slewMicros))} in all, so timers are ${slewMicros < 0 ? 'early' : 'late'} by the date`,
+  inWords({ nodes, slewMicros }, namesOf) {
+    const isSlow = slewMicros < 0;
+    const change = `gradually ${isSlow ? 'loses' : 'gains'} up to ${formatDuration(Math.abs(slewMicros))}`;
+    return `the wall clock on ${namesOf(nodes)} ${change}, so timers appear to fire ${isSlow ? 'early' : 'late'}`;
+  },
   applyToClock(fault, clock) {
     clock.addWallSlew(fault.at, fault.slewMicros, fault.ratePpm ?? DEFAULT_RATE_PPM);
   },
 };
 
-/** At the end, the wall clocks return to the time without the leap second. */
+/** Inserts or deletes a leap second. The change is undone when the fault ends. */
 export interface LeapSecondFault extends NodesFault {
   readonly kind: 'leap-second';
   /** Default: repeated. */
@@ -206,15 +210,14 @@ export interface LeapSecondFault extends NodesFault {
   readonly smearPpm?: number;
 }
 
-/** Google's smear takes 24 hours: 11.6 parts per million. */
+/** Google smears a leap second over 24 hours, which works out to 11.6 parts per million. */
 const DEFAULT_SMEAR_PPM = 12;
 
 const leapSecond: FaultDefinition<LeapSecondFault> = {
   kind: 'leap-second',
   family: 'clocks',
-  summary: 'wall clocks repeat or skip a second, in one step or smeared',
-  source:
-    'leap seconds of June 2012 (Linux timers) and January 2017 (Cloudflare DNS: time ran backwards); Google: leap smear',
+  summary: 'wall clocks repeat or skip a second, either in one step or smeared over time',
+  source: "leap seconds in June 2012 (Linux timers) and January 2017 (Cloudflare DNS); Google's leap smear",
   fields: [
     NODES_FIELD,
     choice('style', ['repeated', 'smeared'], 'repeated', 'whether the clocks change in one step or gradually'),
@@ -243,18 +246,19 @@ export interface StartDateFault extends FaultWindow {
   readonly reason?: string;
 }
 
-/** The year 2200. Later dates have no exact number of microseconds. */
+/** The year 2200. Much later dates can't be represented exactly in microseconds. */
 export const LATEST_START_MILLIS = 7_258_118_400_000;
 
 /**
- * Chooses the date at which a run starts. Nodes boot before the first fault, so the scenario reads the date from the plan
- * when it builds them. As a fault, the date is part of stories and failure files, and the shrinker can remove it.
+ * Sets the date on which a run starts. Nodes boot before any fault begins, so the scenario reads the date from the plan
+ * when it builds them. Modeling the date as a fault puts it in stories and failure files, and lets the shrinker remove
+ * it.
  */
 const startDate: FaultDefinition<StartDateFault> = {
   kind: 'start-date',
   family: 'clocks',
-  summary: 'the run starts shortly before midnight, the end of a month or a year, or a change of summer time',
-  source: 'Microsoft Azure on February 29, 2012; node-cron #509 (a job stops at a change of summer time)',
+  summary: 'the run starts shortly before midnight, the end of a month or year, or a daylight saving time change',
+  source: 'Microsoft Azure on February 29, 2012; node-cron #509 (a job stops at a daylight saving time change)',
   fields: [
     {
       name: 'dateMillis',
@@ -266,7 +270,7 @@ const startDate: FaultDefinition<StartDateFault> = {
   ],
   needs: 'dates',
   inWords({ dateMillis, reason }) {
-    // oxlint-disable-next-line no-restricted-globals -- reads no clock
+    // oxlint-disable-next-line no-restricted-globals -- only formats a date
     const date = new Date(dateMillis).toISOString();
     return `the run starts at ${date}${reason === undefined ? '' : `, ${reason}`}`;
   },

@@ -1,4 +1,4 @@
-/** Faults of connections and host names, for the kinds of nodes that have them. They belong to the family `links`. */
+/** Connection and DNS faults, for nodes that use connections or host names. They belong to the `links` family. */
 import { NODES_FIELD, type Target } from '../../values/fault-data.ts';
 import type { NodeId } from '../../values/ids.ts';
 import { formatDuration, MILLISECOND, SECOND, type Micros } from '../../values/time.ts';
@@ -15,8 +15,8 @@ export interface ConnectionResetFault {
 const connectionReset: FaultDefinition<ConnectionResetFault> = {
   kind: 'connection-reset',
   family: 'links',
-  summary: 'the next data that each node sends is cut off, and its connection is reset or closed',
-  source: 'proxies, load balancers and firewalls that restart or time out; half an answer is what clients handle worst',
+  summary: "each node's next transmission is cut short, and the connection is reset or closed",
+  source: 'proxies, load balancers and firewalls that restart or time out, leaving clients with a partial response',
   fields: [NODES_FIELD, flag('closes', 'the connection is closed normally instead of reset')],
   needs: 'connections',
   takesEffectImmediately: true,
@@ -27,7 +27,7 @@ const connectionReset: FaultDefinition<ConnectionResetFault> = {
   },
 };
 
-/** An outage as its clients see it. The processes keep their memory, so the fault also suits a stub. */
+/** An outage from the clients' point of view. The processes keep their state, so this fault also works on stubs. */
 export interface RefusedConnectionsFault extends NodesFault {
   readonly kind: 'refused-connections';
   readonly closes?: boolean;
@@ -36,14 +36,16 @@ export interface RefusedConnectionsFault extends NodesFault {
 const refusedConnections: FaultDefinition<RefusedConnectionsFault> = {
   kind: 'refused-connections',
   family: 'links',
-  summary: 'the connections that the nodes have accepted are reset, and new ones are refused or closed at once',
-  source: 'failovers of managed databases; Kubernetes services without a ready endpoint; proxies without a backend',
-  fields: [NODES_FIELD, flag('closes', 'new connections are accepted, and closed at once')],
+  summary: 'existing connections to the nodes are reset, and new ones are refused or closed immediately',
+  source: 'managed database failovers; Kubernetes services with no ready endpoint; proxies with no backend',
+  fields: [NODES_FIELD, flag('closes', 'new connections are accepted and then closed immediately')],
   needs: 'connections',
   takesEffectImmediately: true,
   impairs: ({ nodes }) => nodes,
-  inWords: ({ nodes, closes = false }, namesOf) =>
-    `the connections to ${namesOf(nodes)} are reset, and new ones are ${closes ? 'accepted and closed at once, as by a proxy without a backend' : 'refused'}`,
+  inWords({ nodes, closes = false }, namesOf) {
+    const outcome = closes ? 'accepted and immediately closed, as if by a proxy with no backend' : 'refused';
+    return `the connections to ${namesOf(nodes)} are reset, and new ones are ${outcome}`;
+  },
   applyToNode({ closes = false }, node) {
     node.newConnections = closes ? 'closed' : 'refused';
   },
@@ -61,34 +63,35 @@ export interface IdleDropFault {
   readonly resets?: boolean;
 }
 
-/** `real` is that of the NAT gateways of AWS. Common settings of keepalive, up to five minutes, are below it. */
+/** Idle timeouts. `real` matches AWS NAT gateways, and exceeds common keepalive intervals (up to five minutes). */
 export const IDLE_LIMITS = { real: 350 * SECOND, short: 500 * MILLISECOND } as const;
 
 /**
- * A NAT gateway or a firewall forgets idle connections. Real devices do so after minutes, and most runs last seconds. A
- * swarm therefore uses a short limit too, but only for connections that are known to stay idle beyond the real one.
+ * Models a NAT gateway or firewall that drops idle connections. Real devices wait minutes, but most runs last only
+ * seconds. Swarms therefore also use a short timeout, but only on connections known to stay idle past the real one.
  */
 const idleDrop: FaultDefinition<IdleDropFault> = {
   kind: 'idle-drop',
   family: 'links',
-  summary: 'a device between the nodes and their peers forgets idle connections, and tells neither end',
+  summary: 'a device between the nodes and their peers silently drops idle connections',
   source: 'NAT gateways and firewalls (RFC 5382, section 5; AWS: 350 seconds)',
   fields: [
-    { name: 'nodes', type: 'targets', description: 'nodes that have opened the connections' },
-    { name: 'peers', type: 'targets', description: 'nodes that have accepted them' },
-    { name: 'idleMicros', type: 'micros', description: 'least time since the last segment, in either direction' },
+    { name: 'nodes', type: 'targets', description: 'nodes that opened the connections' },
+    { name: 'peers', type: 'targets', description: 'nodes that accepted the connections' },
+    { name: 'idleMicros', type: 'micros', description: 'minimum time since the last segment in either direction' },
     {
       name: 'resets',
       type: 'flag',
       default: false,
-      description: 'the sender of a later segment gets a reset',
-      details: 'otherwise the segment vanishes',
+      description: 'sending on a dropped connection causes a reset',
+      details: 'otherwise the data is silently discarded',
     },
   ],
   needs: 'connections',
   isMomentary: true,
   inWords: ({ nodes, peers, idleMicros }, namesOf) =>
-    `a NAT forgets the connections from ${namesOf(nodes)} to ${namesOf(peers)} that have been idle for ${formatDuration(idleMicros)}, and tells neither end; TCP keepalive or heartbeats prevent this`,
+    `a NAT silently drops connections from ${namesOf(nodes)} to ${namesOf(peers)} that have been idle for ` +
+    `${formatDuration(idleMicros)}; TCP keepalive or heartbeats prevent this`,
   begin({ nodes, peers, idleMicros, resets = false }, _targets, world) {
     const idle = { peers: peers as readonly NodeId[], idleMicros, resets };
     for (const id of nodes as readonly NodeId[]) {

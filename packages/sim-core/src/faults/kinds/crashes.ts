@@ -1,4 +1,4 @@
-/** Process faults in which a process dies: alone, or together with the power of its machine. */
+/** Faults that kill a process, with or without a power loss on its machine. */
 import { armCrash, CRASH_POINTS, disarmCrash, type CrashPoint } from '../../engine/node/crash-points.ts';
 import {
   beginOutage,
@@ -17,7 +17,9 @@ import type { FaultDefinition } from '../fault-definition.ts';
 import { choice, flag, optional, type NodesFault } from '../fault-fields.ts';
 
 export interface WithLoss {
-  /** `process`: loses volatile state and timers. `power`: also loses unsynced writes. Default: power. */
+  /**
+   * With `process`, the node loses its memory and timers. With `power` (the default), it also loses unsynced writes.
+   */
   readonly loss?: CrashLoss;
 }
 
@@ -25,14 +27,14 @@ const LOSS_FIELD: FaultField = choice(
   'loss',
   ['process', 'power'],
   'power',
-  'whether only the process dies, or a power loss also discards unsynced writes',
+  'whether only the process dies, or the machine loses power and unsynced writes',
 );
 
 function endOutages(_fault: AnyFault, nodes: readonly SimNode[], world: World): void {
   for (const node of nodes) endOutage(node, world);
 }
 
-/** Ends only the outages that the fault has begun with `beginOutageFor`. */
+/** Ends only the outages that this fault started with `beginOutageFor`. */
 function endOwnOutages(fault: AnyFault, nodes: readonly SimNode[], world: World): void {
   for (const node of nodes) endOutageFor(world.faults.labelOf(fault), node, world);
 }
@@ -44,7 +46,7 @@ export interface CrashFault extends NodesFault {
 const crash: FaultDefinition<CrashFault> = {
   kind: 'crash',
   family: 'processes',
-  summary: 'the nodes lose power: volatile state, timers and unsynced writes are lost; they boot at the end',
+  summary: 'the nodes lose power, along with their memory, timers and unsynced writes, and reboot when the fault ends',
   source: 'Pillai et al., All File Systems Are Not Created Equal, OSDI 2014',
   fields: [NODES_FIELD],
   takesEffectImmediately: true,
@@ -55,7 +57,7 @@ const crash: FaultDefinition<CrashFault> = {
   end: endOutages,
 };
 
-/** Unlike `crash`, the machines stay up: unsynced writes remain in the page cache. */
+/** Kills processes but, unlike `crash`, leaves their machines up, so unsynced writes stay in the page cache. */
 export interface KillFault extends NodesFault {
   readonly kind: 'kill';
   readonly writesBack?: boolean;
@@ -64,9 +66,9 @@ export interface KillFault extends NodesFault {
 const kill: FaultDefinition<KillFault> = {
   kind: 'kill',
   family: 'processes',
-  summary: 'the processes die, but unsynced writes remain in the page cache; the nodes boot at the end',
+  summary: 'the processes die, and restart when the fault ends; unsynced writes stay in the page cache',
   source: 'Jepsen: kill nemesis (kill -9); the out-of-memory killer',
-  fields: [NODES_FIELD, flag('writesBack', 'the operating system starts to write back the page cache at once')],
+  fields: [NODES_FIELD, flag('writesBack', 'the operating system immediately starts flushing the page cache')],
   takesEffectImmediately: true,
   impairs: ({ nodes }) => nodes,
   begin({ writesBack = false }, nodes, world) {
@@ -87,7 +89,7 @@ export interface RestartFault extends WithLoss {
 const restart: FaultDefinition<RestartFault> = {
   kind: 'restart',
   family: 'processes',
-  summary: 'the nodes crash and boot immediately, before other nodes can notice',
+  summary: 'the nodes crash and reboot immediately, before other nodes can notice',
   source: 'restarts within an election timeout (Ongaro, Consensus: Bridging Theory and Practice, 3.8: persisted state)',
   fields: [NODES_FIELD, LOSS_FIELD],
   takesEffectImmediately: true,
@@ -106,9 +108,8 @@ export interface CrashAndWipeFault extends NodesFault {
 const crashAndWipe: FaultDefinition<CrashAndWipeFault> = {
   kind: 'crash-and-wipe',
   family: 'processes',
-  summary: 'the nodes crash and lose their disks, and boot at the end with the same names and empty disks',
-  source:
-    'a machine replaced under its old name (TigerBeetle VOPR: reformat); Jepsen: MongoDB and Elasticsearch on lost volumes',
+  summary: 'the nodes crash, and come back with the same names but empty disks when the fault ends',
+  source: 'replaced machines (TigerBeetle VOPR: reformat); Jepsen: MongoDB and Elasticsearch on lost volumes',
   fields: [NODES_FIELD],
   takesEffectImmediately: true,
   damagesDurable: () => true,
@@ -123,8 +124,8 @@ const crashAndWipe: FaultDefinition<CrashAndWipeFault> = {
 };
 
 /**
- * Each node crashes once, when it reaches the given point. Effects of the handler before that point remain. Nodes that
- * never reach the point do not crash.
+ * Crashes each node once, when it reaches the given point in a handler. Whatever the handler did before that point
+ * still takes effect. Nodes that never reach the point don't crash.
  */
 export interface CrashAtFault extends NodesFault, WithLoss {
   readonly kind: 'crash-at';
@@ -139,11 +140,11 @@ const crashAt: FaultDefinition<CrashAtFault> = {
   kind: 'crash-at',
   family: 'processes',
   summary: 'the nodes crash in the middle of a handler, before or after a send, write or sync',
-  source: 'crash-consistency tests (ALICE, OSDI 2014); crash points of FATE and DESTINI, NSDI 2011',
+  source: 'crash-consistency tests (ALICE, OSDI 2014); crash points in FATE and DESTINI, NSDI 2011',
   fields: [
     NODES_FIELD,
     { name: 'point', type: 'choice', choices: CRASH_POINTS, description: 'where in the handler to crash' },
-    optional('handling', 'text', 'only in handlers of this message or timer type', 'in every handler'),
+    optional('handling', 'text', 'only in handlers for this message or timer type', 'in every handler'),
     {
       name: 'occurrence',
       type: 'count',
@@ -157,7 +158,7 @@ const crashAt: FaultDefinition<CrashAtFault> = {
   problem({ handling }, { codes }) {
     const known = [...codes.messageNames, ...codes.timerNames];
     if (handling === undefined || known.includes(handling)) return undefined;
-    return `handling names '${handling}'; expected a message or timer type of this scenario: ${known.join(', ')}`;
+    return `handling is '${handling}'; expected one of this scenario's message or timer types: ${known.join(', ')}`;
   },
   begin(fault, nodes, world) {
     for (const node of nodes) armCrash(fault, world.faults.labelOf(fault), node, world);
@@ -180,7 +181,7 @@ export interface CorrelatedCrashFault extends NodesFault, WithLoss {
 const correlatedCrash: FaultDefinition<CorrelatedCrashFault> = {
   kind: 'correlated-crash',
   family: 'processes',
-  summary: 'the nodes crash shortly after each other, and boot together at the end',
+  summary: 'the nodes crash in quick succession, and reboot together when the fault ends',
   source: 'Ford et al., Availability in Globally Distributed Storage Systems, OSDI 2010: bursts of correlated failures',
   fields: [
     NODES_FIELD,
@@ -188,7 +189,7 @@ const correlatedCrash: FaultDefinition<CorrelatedCrashFault> = {
       name: 'spreadMicros',
       type: 'micros',
       max: WIDEST_SPREAD,
-      description: 'maximum time from the start of the fault to the crash of a node',
+      description: 'maximum delay before each node crashes',
     },
     LOSS_FIELD,
   ],
@@ -206,7 +207,7 @@ const correlatedCrash: FaultDefinition<CorrelatedCrashFault> = {
   end: endOwnOutages,
 };
 
-/** The nodes stay up after the last crash. At `until` the loop ends, and nodes that are down boot. */
+/** Crashes nodes a set number of times, then leaves them up. At `until`, the loop stops and any down nodes reboot. */
 export interface BootLoopFault extends NodesFault, WithLoss {
   readonly kind: 'boot-loop';
   readonly crashes: number;
@@ -256,9 +257,9 @@ export interface RestartAsFault extends NodesFault, WithLoss {
 const restartAs: FaultDefinition<RestartAsFault> = {
   kind: 'restart-as',
   family: 'processes',
-  summary: 'the nodes restart with another version of their program, and with the previous one at the end',
+  summary: 'the nodes restart with a different version of their program, and switch back when the fault ends',
   source: 'Zhang et al., Understanding and Detecting Software Upgrade Failures in Distributed Systems, SOSP 2021',
-  fields: [NODES_FIELD, { name: 'version', type: 'text', description: "one of the nodes' versions" }, LOSS_FIELD],
+  fields: [NODES_FIELD, { name: 'version', type: 'text', description: 'the version to switch to' }, LOSS_FIELD],
   takesEffectImmediately: true,
   impairs: ({ nodes }) => nodes,
   problem: ({ nodes, version }, world) => findUnknownVersion(nodes, version, world),
@@ -277,14 +278,15 @@ const restartAs: FaultDefinition<RestartAsFault> = {
   },
 };
 
-/** Describes the problem if one of the nodes has no such version. */
+/** Returns an error message if any target node doesn't have this version. */
 export function findUnknownVersion(targets: readonly Target[], version: string, world: World): string | undefined {
   for (const target of targets) {
     const node = world.nodes.find(({ id, name }) => id === target || name === target);
-    // Any node may get a role.
+    // A role could resolve to any node, so accept every node's versions.
     const known = node?.versionNames ?? [...new Set(world.nodes.flatMap(({ versionNames }) => versionNames))];
-    if (!known.includes(version))
-      return `version is '${version}'; expected a version of ${node?.name ?? target}: ${known.join(', ') || 'it has none'}`;
+    if (known.includes(version)) continue;
+    const hint = known.length === 0 ? 'has no versions' : `only has these versions: ${known.join(', ')}`;
+    return `version is '${version}', but ${node?.name ?? target} ${hint}`;
   }
   return undefined;
 }

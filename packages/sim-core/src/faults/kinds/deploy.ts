@@ -1,7 +1,7 @@
 /**
- * A rolling deploy, in the order of Kubernetes. An instance leaves the name of its group, gets SIGTERM a moment later, and
- * SIGKILL after the grace period. Its successor starts when it has ended. The next instance follows when the whole group
- * is ready, so deploys that overlap never stop two instances at once.
+ * A Kubernetes-style rolling deploy. Each instance is taken out of rotation, receives SIGTERM a moment later, and
+ * receives SIGKILL after the grace period. Its replacement starts once it exits. The deploy only moves on when the
+ * whole group is ready, so overlapping deploys never stop two instances at the same time.
  */
 import { endOutage, killProcess } from '../../engine/node/node-life.ts';
 import type { SimNode } from '../../engine/node/sim-node.ts';
@@ -11,7 +11,7 @@ import { MILLISECOND, SECOND, type Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { findUnknownVersion } from './crashes.ts';
 
-/** An instance whose grace period would not end before `until` is left alone. */
+/** Replaces instances one at a time, skipping any whose grace period wouldn't end before `until`. */
 export interface DeployFault extends FaultWindow {
   readonly kind: 'deploy';
   readonly nodes: readonly Target[];
@@ -20,17 +20,17 @@ export interface DeployFault extends FaultWindow {
   readonly version?: string;
 }
 
-/** The default of Kubernetes. */
+/** The default grace period in Kubernetes. */
 export const USUAL_GRACE: Micros = 30 * SECOND;
-/** The deploy looks at its instances this often. */
+/** How often a deploy polls its instances. */
 const STEP_MICROS: Micros = 100 * MILLISECOND;
 
 export const deploy: FaultDefinition<DeployFault> = {
   kind: 'deploy',
   needsItsEnd: true,
   family: 'processes',
-  summary: 'one process after the other gets SIGTERM, then SIGKILL if it has not ended, and starts again',
-  source: 'Kubernetes: rolling updates, and the termination of pods',
+  summary: 'each process in turn receives SIGTERM, then SIGKILL if it is still running, and is restarted',
+  source: 'Kubernetes: rolling updates and pod termination',
   fields: [
     NODES_FIELD,
     {
@@ -38,15 +38,15 @@ export const deploy: FaultDefinition<DeployFault> = {
       type: 'micros',
       default: null,
       description: 'time from SIGTERM to SIGKILL',
-      details: 'absent: 30 s, or half the duration of the fault if that is less',
+      details: "if omitted: 30 s or half the fault's duration, whichever is shorter",
     },
     { name: 'changesAddress', type: 'flag', default: false, description: 'each node gets a new IP address' },
     {
       name: 'version',
       type: 'text',
       default: null,
-      description: 'the version that starts',
-      details: 'absent: the same one',
+      description: 'the version to deploy',
+      details: 'if omitted: the current version',
     },
   ],
   needs: 'signals',
@@ -55,10 +55,11 @@ export const deploy: FaultDefinition<DeployFault> = {
     version === undefined ? undefined : findUnknownVersion(nodes, version, world),
   inWords(fault, namesOf) {
     const { nodes, changesAddress = false, version } = fault;
-    const begin = `a deploy of ${namesOf(nodes)}${nodes.length > 1 ? ' in turn' : ''} begins`;
+    const begin = `a ${nodes.length > 1 ? 'rolling ' : ''}deploy of ${namesOf(nodes)} begins`;
     const graceSeconds = Math.round(graceOf(fault) / MILLISECOND) / (SECOND / MILLISECOND);
-    const start = `${version === undefined ? '' : ` as version ${version}`}${changesAddress ? ' with a new address' : ''}`;
-    return `${begin}; SIGTERM will follow, SIGKILL ${graceSeconds}s after it, then a new start${start}`;
+    const asVersion = version === undefined ? '' : ` as version ${version}`;
+    const withAddress = changesAddress ? ' with a new address' : '';
+    return `${begin}: SIGTERM, then SIGKILL ${graceSeconds}s later, then a restart${asVersion}${withAddress}`;
   },
   begin: (fault, nodes, world) => takeStep(fault, 0, nodes, world),
   step: takeStep,
@@ -75,7 +76,7 @@ function graceOf({ at, until = Infinity, graceMicros }: DeployFault): Micros {
   return graceMicros ?? Math.min(USUAL_GRACE, Math.floor((until - at) / 2));
 }
 
-/** `position` says whose turn it is. */
+/** Advances the deploy by one step. `position` is the index of the node being replaced. */
 function takeStep(fault: DeployFault, position: number, nodes: readonly SimNode[], world: World): void {
   const node = nodes[position];
   if (node === undefined) return;
@@ -84,7 +85,7 @@ function takeStep(fault: DeployFault, position: number, nodes: readonly SimNode[
   world.faults.scheduleStep(fault, world.nowMicros + STEP_MICROS, isDone ? position + 1 : position);
 }
 
-/** Takes the node out of rotation, if its group is ready. Returns false if the deploy leaves the node alone. */
+/** Takes the node out of rotation if its group is ready. Returns false if the deploy should skip the node. */
 function tryToStart(fault: DeployFault, node: SimNode, world: World): boolean {
   const killAtMicros = world.nowMicros + STEP_MICROS + graceOf(fault);
   if (node.hasExited || node.nodeKind.askToStop === undefined || killAtMicros >= (fault.until ?? Infinity))
@@ -97,7 +98,7 @@ function tryToStart(fault: DeployFault, node: SimNode, world: World): boolean {
   return true;
 }
 
-/** Returns whether the successor is ready. */
+/** Moves a node's replacement to its next phase, if possible. Returns whether the deploy is done with the node. */
 function advance(node: SimNode, world: World): boolean {
   const replacement = node.replacement!;
   if (replacement.phase === 'leaving' && node.isUp) {
@@ -115,7 +116,7 @@ function advance(node: SimNode, world: World): boolean {
 function kill(node: SimNode, world: World): void {
   world.tracer?.within('note', {
     node: node.name,
-    data: 'still runs at the end of its grace period, and gets SIGKILL',
+    data: 'is still running at the end of its grace period, so it gets SIGKILL',
   });
   world.sometimes('fault/deploy-had-to-kill');
   killProcess(node, world);

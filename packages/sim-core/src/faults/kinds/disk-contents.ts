@@ -1,4 +1,4 @@
-/** Disk faults that decide what survives a power loss, or that damage data which is already durable. */
+/** Disk faults that change what survives a power loss, or damage data that is already durable. */
 import { flipBit, loseSector, type Places } from '../../disk/damage-at-rest.ts';
 import type { SimDisk } from '../../disk/sim-disk.ts';
 import type { RandomStream } from '../../random/stream.ts';
@@ -12,12 +12,12 @@ const PLACE_FIELDS: readonly FaultField[] = ['cell', 'log', 'file'].map((type) =
   optional(
     `${type}Prefix`,
     'text',
-    `${type}s whose name starts with this`,
-    'none, unless all three prefixes are absent',
+    `${type}s whose names start with this prefix`,
+    'none, unless all three prefixes are omitted',
   ),
 );
 
-/** Returns the effect of a fault that damages one piece of data on each disk, until its end. */
+/** Builds the hooks for a fault that damages one piece of data on each disk, and repairs it when the fault ends. */
 function damageAtRest<F extends AnyFault>(
   kind: string,
   damage: (disk: SimDisk, fault: F, label: string, stream: RandomStream) => boolean,
@@ -36,7 +36,7 @@ function damageAtRest<F extends AnyFault>(
   };
 }
 
-/** The surviving writes are a prefix: they keep their order. */
+/** Lets a prefix of the unsynced writes survive a power loss, in their original order. */
 export interface PartialSyncFault extends NodesFault {
   readonly kind: 'partial-sync';
 }
@@ -45,7 +45,7 @@ const partialSync: FaultDefinition<PartialSyncFault> = {
   kind: 'partial-sync',
   family: 'disks',
   summary: 'a random number of the oldest unsynced writes survive a power loss',
-  source: 'what writing back in the background leaves; TigerBeetle VOPR crash faults',
+  source: 'background writeback; TigerBeetle VOPR crash faults',
   fields: [NODES_FIELD],
   applyToDisk(_fault, disk) {
     disk.addConditions().keepsPrefix = true;
@@ -53,8 +53,8 @@ const partialSync: FaultDefinition<PartialSyncFault> = {
 };
 
 /**
- * Reads of a torn log record fail with ETORN. Each sector of a torn file write is written, missing or garbled. A cell
- * write is atomic unless `tearsCells` is set.
+ * Tears a write during a power loss. Reading a torn log record fails with ETORN. In a torn file write, each sector ends
+ * up written, missing or garbled. Cell writes are atomic unless `tearsCells` is set.
  */
 export interface TornWriteFault extends NodesFault {
   readonly kind: 'torn-write';
@@ -76,7 +76,7 @@ const tornWrite: FaultDefinition<TornWriteFault> = {
   },
 };
 
-/** Newer writes may survive without older ones. */
+/** Lets newer writes survive a power loss even if older ones are lost. */
 export interface ReorderedWritesFault extends NodesFault {
   readonly kind: 'reordered-writes';
   /** Default: 500,000. */
@@ -99,7 +99,7 @@ const reorderedWrites: FaultDefinition<ReorderedWritesFault> = {
       choices: ['any', 'metadata'],
       default: 'any',
       description: 'which writes are reordered',
-      details: 'metadata: only cells, truncations and removals, as in the journal of a file system',
+      details: 'metadata: only cells, truncations and removals, as in a file system journal',
     },
   ],
   applyToDisk({ ppm = 500_000, survivors = 'any' }, disk) {
@@ -109,7 +109,9 @@ const reorderedWrites: FaultDefinition<ReorderedWritesFault> = {
   },
 };
 
-/** After the fault, the next sync makes all writes durable that are still in the cache. */
+/**
+ * Makes syncs report success without persisting anything. The first sync after the fault persists all cached writes.
+ */
 export interface SyncLiesFault extends NodesFault {
   readonly kind: 'sync-lies';
   /** Default: 1,000,000. */
@@ -119,9 +121,9 @@ export interface SyncLiesFault extends NodesFault {
 const syncLies: FaultDefinition<SyncLiesFault> = {
   kind: 'sync-lies',
   family: 'disks',
-  summary: 'syncs report success, but a power loss discards the writes that they cover',
+  summary: 'syncs report success, but a power loss still discards the writes',
   source: 'drives that ignore cache flushes; LazyFS (Jepsen); lost fsyncs in Jepsen: NATS 2.12.1',
-  fields: [NODES_FIELD, { name: 'ppm', type: 'ppm', default: 1_000_000, description: 'probability for each sync' }],
+  fields: [NODES_FIELD, { name: 'ppm', type: 'ppm', default: 1_000_000, description: 'probability per sync' }],
   damagesDurable: () => true,
   applyToDisk({ ppm = 1_000_000 }, disk) {
     disk.addConditions().syncLies.push(ppm);
@@ -129,8 +131,8 @@ const syncLies: FaultDefinition<SyncLiesFault> = {
 };
 
 /**
- * Flips a bit of a file, whose reads then return wrong data. Logs and cells have checksums, as on the real host: reads of
- * a corrupt record or cell fail. The damage lasts until the data is rewritten or the fault ends.
+ * Flips a bit on disk. A damaged file returns wrong data, while reads of a damaged log record or cell fail, because
+ * those are checksummed (as on the real host). The damage lasts until the data is rewritten or the fault ends.
  */
 export interface BitRotFault extends FaultWindow, Places {
   readonly kind: 'bit-rot';
@@ -142,7 +144,7 @@ export interface BitRotFault extends FaultWindow, Places {
 const bitRot: FaultDefinition<BitRotFault> = {
   kind: 'bit-rot',
   family: 'disks',
-  summary: 'a bit flips in a cell, a file or a log record, until the data is rewritten',
+  summary: 'a bit flips in a cell, file or log record, and stays flipped until the data is rewritten',
   source: 'Bairavasundaram et al., An Analysis of Data Corruption in the Storage Stack, FAST 2008',
   fields: [
     { name: 'node', type: 'target', description: 'affected node' },
@@ -154,7 +156,7 @@ const bitRot: FaultDefinition<BitRotFault> = {
   ...damageAtRest<BitRotFault>('bit-rot', flipBit),
 };
 
-/** The data can be read again after the fault. */
+/** Makes one piece of data unreadable until it is rewritten or the fault ends. */
 export interface LatentSectorFault extends NodesFault, Places {
   readonly kind: 'latent-sector';
 }
@@ -181,8 +183,8 @@ export interface RollbackDiskFault extends NodesFault {
 const rollbackDisk: FaultDefinition<RollbackDiskFault> = {
   kind: 'rollback-disk',
   family: 'disks',
-  summary: 'at the end, the disk returns to its durable state from the start',
-  source: 'restored snapshots of virtual machines; MooseFS #151 (months-old metadata promoted)',
+  summary: 'when the fault ends, the disk reverts to the data that was durable when the fault started',
+  source: 'restored VM snapshots; MooseFS #151 (months-old metadata promoted)',
   fields: [NODES_FIELD],
   damagesDurable: () => true,
   begin(fault, nodes, world) {
@@ -193,11 +195,11 @@ const rollbackDisk: FaultDefinition<RollbackDiskFault> = {
     for (const { disk } of nodes) if (disk.rollBack(label)) world.sometimes('effect/rollback-disk');
   },
   heal() {
-    // The disk is intact until the rollback, which is skipped.
+    // Skip the rollback. The disk is still intact, so there is nothing to repair.
   },
 };
 
-/** The nodes should be down at `at`, because a running program keeps its memory. */
+/** Erases disks. The nodes should be down at the time, because a running program keeps its in-memory state. */
 export interface WipeDiskFault {
   readonly kind: 'wipe-disk';
   readonly at: Micros;
@@ -208,7 +210,7 @@ const wipeDisk: FaultDefinition<WipeDiskFault> = {
   kind: 'wipe-disk',
   family: 'disks',
   summary: 'the disks are erased, but the nodes keep their names',
-  source: 'a replaced disk under an old name (TigerBeetle VOPR: reformat)',
+  source: 'a disk replaced on an existing node (TigerBeetle VOPR: reformat)',
   fields: [NODES_FIELD],
   damagesDurable: () => true,
   isMomentary: true,

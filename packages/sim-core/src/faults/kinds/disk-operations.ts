@@ -1,11 +1,11 @@
-/** Disk faults that make reads, writes and syncs slow, fail, or reach the wrong location. */
+/** Disk faults that cause reads, writes and syncs to slow down, fail or hit the wrong location. */
 import type { DelayShape } from '../../random/delay.ts';
 import { NODES_FIELD, type FaultField } from '../../values/fault-data.ts';
 import type { Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { choice, optional, type NodesFault } from '../fault-fields.ts';
 
-/** Limits faults of single reads and writes. */
+/** Selects which reads or writes a fault affects. */
 export interface OperationFilter {
   readonly ppm: number;
   readonly prefix?: string;
@@ -14,12 +14,12 @@ export interface OperationFilter {
 /** The fields of `OperationFilter`. */
 function operationFields(operation: 'read' | 'write'): readonly FaultField[] {
   return [
-    { name: 'ppm', type: 'ppm', description: `probability for each ${operation}` },
+    { name: 'ppm', type: 'ppm', description: `probability per ${operation}` },
     {
       name: 'prefix',
       type: 'text',
       default: '',
-      description: 'only logs, cells and files whose name starts with this',
+      description: 'only logs, cells and files whose names start with this prefix',
     },
   ];
 }
@@ -32,9 +32,9 @@ export interface SlowDiskFault extends NodesFault {
 const slowDisk: FaultDefinition<SlowDiskFault> = {
   kind: 'slow-disk',
   family: 'disks',
-  summary: 'syncs and reads of the disk take longer by a fixed time',
+  summary: 'every disk sync and read takes a fixed amount of extra time',
   source: 'fail-slow hardware (Gunawi et al., Fail-Slow at Scale, FAST 2018)',
-  fields: [NODES_FIELD, { name: 'extraMicros', type: 'micros', description: 'extra time of each sync or read' }],
+  fields: [NODES_FIELD, { name: 'extraMicros', type: 'micros', description: 'extra time per sync or read' }],
   applyToDisk(fault, disk) {
     disk.extraSyncMicros += fault.extraMicros;
   },
@@ -49,12 +49,12 @@ export interface DiskLatencyFault extends NodesFault {
 const diskLatency: FaultDefinition<DiskLatencyFault> = {
   kind: 'disk-latency',
   family: 'disks',
-  summary: 'syncs take longer by random delays',
-  source: 'Hao et al., The Tail at Store, FAST 2016; io_latency of turmoil',
+  summary: 'syncs take a random amount of extra time',
+  source: 'Hao et al., The Tail at Store, FAST 2016; turmoil: io_latency',
   fields: [
     NODES_FIELD,
-    optional('syncDelay', 'delay', 'extra delay of each sync', 'none'),
-    optional('writeDelay', 'delay', 'extra delay of a sync for each write that it covers', 'none'),
+    optional('syncDelay', 'delay', 'extra delay per sync', 'none'),
+    optional('writeDelay', 'delay', 'extra delay per write being synced', 'none'),
   ],
   applyToDisk({ syncDelay, writeDelay }, disk) {
     if (syncDelay !== undefined) disk.addConditions().syncDelays.push(syncDelay);
@@ -62,7 +62,7 @@ const diskLatency: FaultDefinition<DiskLatencyFault> = {
   },
 };
 
-/** A sync in progress stops, and continues after the fault with its remaining time. New reads of the disk wait. */
+/** Suspends any sync in progress until the fault ends, when it picks up where it left off. New disk reads wait too. */
 export interface StalledDiskFault extends NodesFault {
   readonly kind: 'stalled-disk';
 }
@@ -70,7 +70,7 @@ export interface StalledDiskFault extends NodesFault {
 const stalledDisk: FaultDefinition<StalledDiskFault> = {
   kind: 'stalled-disk',
   family: 'disks',
-  summary: 'syncs and reads of the disk wait, but the page cache still works',
+  summary: 'disk syncs and reads stall, but the page cache still works',
   source: 'FoundationDB disk stalls; Gunawi et al., Fail-Slow at Scale, FAST 2018',
   fields: [NODES_FIELD],
   impairs: ({ nodes }) => nodes,
@@ -85,7 +85,7 @@ const stalledDisk: FaultDefinition<StalledDiskFault> = {
   },
 };
 
-/** Unlike `stalled-disk`, a sync that is already in progress completes. */
+/** Blocks new syncs. Unlike `stalled-disk`, it lets a sync that is already in progress complete. */
 export interface SyncHangsFault extends NodesFault {
   readonly kind: 'sync-hangs';
 }
@@ -105,7 +105,7 @@ const syncHangs: FaultDefinition<SyncHangsFault> = {
   },
 };
 
-/** A later sync does not write the lost data again. */
+/** Makes syncs fail and lose their writes. A later sync does not retry those writes. */
 export interface SyncFailsFault extends NodesFault {
   readonly kind: 'sync-fails';
   /** Default: 1,000,000. */
@@ -117,11 +117,11 @@ export interface SyncFailsFault extends NodesFault {
 const syncFails: FaultDefinition<SyncFailsFault> = {
   kind: 'sync-fails',
   family: 'disks',
-  summary: 'syncs fail, and the writes that they cover are lost',
+  summary: 'syncs fail, and the writes being synced are lost',
   source: 'fsyncgate (PostgreSQL, 2018); Rebello et al., Can Applications Recover from fsync Failures?, ATC 2020',
   fields: [
     NODES_FIELD,
-    { name: 'ppm', type: 'ppm', default: 1_000_000, description: 'probability for each sync' },
+    { name: 'ppm', type: 'ppm', default: 1_000_000, description: 'probability per sync' },
     choice(
       'cache',
       ['kept', 'reverted'],
@@ -136,7 +136,7 @@ const syncFails: FaultDefinition<SyncFailsFault> = {
   },
 };
 
-/** Truncating, removing and writing smaller values still work. Sizes are those of `estimateBytes`. */
+/** Limits disk space, as measured by `estimateBytes`. Truncating, deleting and writing smaller values still work. */
 export interface DiskFullFault extends NodesFault {
   readonly kind: 'disk-full';
   readonly capacityBytes?: number;
@@ -147,14 +147,15 @@ const diskFull: FaultDefinition<DiskFullFault> = {
   family: 'disks',
   summary: 'writes that need more space fail with ENOSPC',
   source:
-    'SeaweedFS #3924 (disk full during compaction); Ganesan et al., Redundancy Does Not Imply Fault Tolerance, FAST 2017',
+    'SeaweedFS #3924 (disk full during compaction); ' +
+    'Ganesan et al., Redundancy Does Not Imply Fault Tolerance, FAST 2017',
   fields: [
     NODES_FIELD,
     {
       name: 'capacityBytes',
       type: 'count',
       default: 0,
-      description: 'capacity of the disk',
+      description: 'disk capacity',
       details: '0: no free space',
     },
   ],
@@ -165,7 +166,7 @@ const diskFull: FaultDefinition<DiskFullFault> = {
   },
 };
 
-/** A retry of the same read may succeed. */
+/** Makes reads fail at random, so retrying the same read may succeed. */
 export interface ReadErrorsFault extends NodesFault, OperationFilter {
   readonly kind: 'read-errors';
 }
@@ -182,7 +183,7 @@ const readErrors: FaultDefinition<ReadErrorsFault> = {
   },
 };
 
-/** Affects all changes: writes, truncations and removals. */
+/** Makes writes, truncations and removals fail at random. */
 export interface WriteErrorsFault extends NodesFault, OperationFilter {
   readonly kind: 'write-errors';
 }
@@ -200,8 +201,8 @@ const writeErrors: FaultDefinition<WriteErrorsFault> = {
 };
 
 /**
- * A read of a cell returns the value of another cell. A read of a file returns bytes of another sector. Logs detect the
- * misdirection, and the read fails with ECORRUPT.
+ * Makes a cell read return another cell's value, and a file read return bytes from another sector. Logs detect the
+ * misdirection, so log reads fail with ECORRUPT.
  */
 export interface MisdirectedReadFault extends NodesFault, OperationFilter {
   readonly kind: 'misdirected-read';
@@ -220,8 +221,8 @@ const misdirectedRead: FaultDefinition<MisdirectedReadFault> = {
 };
 
 /**
- * A synced write overwrites another cell, sector or record, and the old data remains at its own location. Logs detect
- * both: reads of the two records fail with ECORRUPT. The end of the fault repairs what has not been rewritten.
+ * Makes a synced write overwrite the wrong cell, sector or record, leaving the old data at the intended location. Logs
+ * detect this, so reading either record fails with ECORRUPT. Any remaining damage is repaired when the fault ends.
  */
 export interface MisdirectedWriteFault extends NodesFault, OperationFilter {
   readonly kind: 'misdirected-write';

@@ -1,4 +1,4 @@
-/** Every built-in kind of fault. The order does not matter. */
+/** All built-in fault kinds, in no particular order. */
 import { callFault } from './call-fault.ts';
 import { CLOCK_KINDS } from './clocks.ts';
 import { CONNECTION_KINDS } from './connections.ts';

@@ -1,4 +1,4 @@
-/** Faults that lose, change, repeat or delay single messages. */
+/** Faults that drop, corrupt, duplicate or delay individual messages. */
 import type { LinkEnds } from '../../engine/faults/fault-effect.ts';
 import type { BurstLoss } from '../../network/burst-loss.ts';
 import type { Link } from '../../network/link.ts';
@@ -10,20 +10,20 @@ import { HOUR, WIDEST_SPREAD, type Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { choice, flag, optional, type NodesFault } from '../fault-fields.ts';
 
-/** `from` and `to` select the links. Absent: every node. */
+/** A fault on the links selected by `from` and `to`. Both default to all nodes. */
 export interface LinkFault extends FaultWindow {
   readonly from?: readonly Target[];
   readonly to?: readonly Target[];
 }
 
-/** A kind of fault that changes the selected links. It leaves out the selection and the times. */
+/** The definition of a link fault, without the link selection that `onLinks` adds. */
 interface LinkKind<F> extends Pick<FaultDefinition, 'kind' | 'summary' | 'source' | 'fields'> {
-  /** Whether no message gets through, at least for a part of the duration. */
+  /** Whether the fault blocks all messages for at least part of its duration. */
   readonly cuts?: (fault: F) => boolean;
   readonly apply: (fault: F, link: Link) => void;
 }
 
-/** All messages, in parts per million. */
+/** 100%, in parts per million. */
 const ALL = 1_000_000;
 
 function onLinks<F extends LinkFault>({ fields, cuts, apply, ...rest }: LinkKind<F>): FaultDefinition<F> {
@@ -60,7 +60,7 @@ const loss = onLinks<LossFault>({
   apply: (fault, link) => link.addLoss(fault.ppm),
 });
 
-/** Each link changes between a good and a bad state on its own. See `BurstLoss` for the model. */
+/** Switches each link independently between a good and a bad state. See `BurstLoss` for the model. */
 export interface BurstLossFault extends LinkFault, Pick<BurstLoss, 'enterPpm' | 'leavePpm'> {
   readonly kind: 'burst-loss';
   /** Default: all messages. */
@@ -74,12 +74,12 @@ const burstLoss = onLinks<BurstLossFault>({
   summary: 'messages are lost in bursts',
   source: 'Gilbert 1960 and Elliott 1963, two-state model of burst noise',
   fields: [
-    { name: 'enterPpm', type: 'ppm', description: 'probability for each message that a good link turns bad' },
-    { name: 'leavePpm', type: 'ppm', description: 'probability for each message that a bad link turns good' },
+    { name: 'enterPpm', type: 'ppm', description: 'probability per message that a good link turns bad' },
+    { name: 'leavePpm', type: 'ppm', description: 'probability per message that a bad link turns good' },
     { name: 'badLossPpm', type: 'ppm', default: ALL, description: 'loss probability while the link is bad' },
     { name: 'goodLossPpm', type: 'ppm', default: 0, description: 'loss probability while the link is good' },
   ],
-  // Shorter bursts are over after some messages.
+  // Only a burst that never ends counts as cutting the link.
   cuts: (fault) => fault.leavePpm === 0 && (fault.badLossPpm ?? ALL) === ALL,
   apply({ enterPpm, leavePpm, badLossPpm = ALL, goodLossPpm = 0 }, link) {
     link.addBurstLoss({ enterPpm, leavePpm, badLossPpm, goodLossPpm });
@@ -100,7 +100,7 @@ const corruption = onLinks<CorruptionFault>({
   source: 'Stone and Partridge, When the CRC and TCP Checksum Disagree, SIGCOMM 2000; Amazon S3, 20 July 2008',
   fields: [
     { name: 'ppm', type: 'ppm', description: 'probability that a message is corrupted' },
-    flag('evadesChecksum', 'checksums miss the corruption, so that the receiver gets the message'),
+    flag('evadesChecksum', 'checksums miss the corruption, so the message is delivered'),
   ],
   cuts: (fault) => fault.ppm === ALL,
   apply: (fault, link) => link.addCorruption(fault.ppm, fault.evadesChecksum ?? false),
@@ -122,13 +122,13 @@ const duplication = onLinks<DuplicationFault>({
       name: 'spreadMicros',
       type: 'micros',
       max: WIDEST_SPREAD,
-      description: 'maximum extra delay of the copy, on top of its own link delay',
+      description: 'maximum extra delay for the copy, on top of the normal link delay',
     },
   ],
   apply: (fault, link) => link.addDuplication(fault.ppm, fault.spreadMicros),
 });
 
-/** Affects messages that are sent during the fault. Their second delivery may come after it. */
+/** Redelivers messages sent during the fault. The second delivery may happen after the fault ends. */
 export interface ReplayFault extends LinkFault {
   readonly kind: 'replay';
   readonly ppm: number;
@@ -136,7 +136,7 @@ export interface ReplayFault extends LinkFault {
   readonly spreadMicros?: Micros;
 }
 
-/** Limits both fields, so that their sum is at most `WIDEST_SPREAD`. */
+/** Caps `afterMicros` and `spreadMicros` so that their sum never exceeds `WIDEST_SPREAD`. */
 const MAX_WAIT: Micros = WIDEST_SPREAD / 2;
 
 const replay = onLinks<ReplayFault>({
@@ -145,7 +145,7 @@ const replay = onLinks<ReplayFault>({
   source: 'TigerBeetle, packet simulator: packets are replayed',
   fields: [
     { name: 'ppm', type: 'ppm', description: 'probability that a message is replayed' },
-    { name: 'afterMicros', type: 'micros', max: MAX_WAIT, description: 'minimum time from sending to the replay' },
+    { name: 'afterMicros', type: 'micros', max: MAX_WAIT, description: 'minimum time between the send and the replay' },
     { name: 'spreadMicros', type: 'micros', default: 0, max: MAX_WAIT, description: 'maximum extra time' },
   ],
   apply: ({ ppm, afterMicros, spreadMicros = 0 }, link) => link.addReplay(ppm, afterMicros, afterMicros + spreadMicros),
@@ -159,8 +159,8 @@ export interface ReorderFault extends LinkFault {
 
 const reorder = onLinks<ReorderFault>({
   kind: 'reorder',
-  summary: 'messages are delayed, so that later messages overtake them',
-  source: 'several paths and parallel connections (Bellardo and Savage, Measuring Packet Reordering, 2002)',
+  summary: 'some messages are delayed so that later ones overtake them',
+  source: 'multipath routing and parallel connections (Bellardo and Savage, Measuring Packet Reordering, 2002)',
   fields: [
     { name: 'ppm', type: 'ppm', description: 'probability that a message is delayed' },
     { name: 'windowMicros', type: 'micros', max: WIDEST_SPREAD, description: 'maximum extra delay' },
@@ -180,19 +180,19 @@ const slowLink = onLinks<SlowLinkFault>({
   summary: 'every message takes longer',
   source: 'FoundationDB simulation: clogged pairs',
   fields: [
-    { name: 'extraMicros', type: 'micros', description: 'extra delay of each message' },
+    { name: 'extraMicros', type: 'micros', description: 'extra delay per message' },
     {
       name: 'microsPerKilobyte',
       type: 'micros',
       default: 0,
       max: 1_000_000_000,
-      description: 'extra delay for each 1,000 bytes of a message',
+      description: 'extra delay per 1,000 bytes',
     },
   ],
   apply: (fault, link) => link.slowDown(fault.extraMicros, fault.microsPerKilobyte ?? 0),
 });
 
-/** If several such faults overlap, the last one to start determines the distribution. */
+/** Replaces a link's delay distribution. If several of these faults overlap, the most recent one wins. */
 export interface DelayShapeFault extends LinkFault {
   readonly kind: 'delay-shape';
   readonly delay: DelayShape;
@@ -200,17 +200,17 @@ export interface DelayShapeFault extends LinkFault {
 
 const delayShape = onLinks<DelayShapeFault>({
   kind: 'delay-shape',
-  summary: 'message delays follow another distribution',
+  summary: 'message delays follow a different distribution',
   source: 'Dean and Barroso, The Tail at Scale, CACM 2013',
-  fields: [{ name: 'delay', type: 'delay', description: 'distribution of the delay' }],
+  fields: [{ name: 'delay', type: 'delay', description: 'delay distribution' }],
   apply: (fault, link) => link.setDelay(fault.delay),
 });
 
-/** Each link has its own send queue. When the fault ends, queued messages are sent at once. */
+/** Limits bandwidth, with a send queue for each link. When the fault ends, queued messages are sent immediately. */
 export interface BandwidthFault extends LinkFault {
   readonly kind: 'bandwidth';
   readonly bytesPerSecond: number;
-  /** Limits the send queue. The message that is being transmitted does not count. Default: no limit. */
+  /** Maximum send queue length, not counting the message being transmitted. Default: no limit. */
   readonly queueMessages?: number;
   readonly queueBytes?: number;
   /** Default: newest. */
@@ -251,7 +251,7 @@ const clog = onLinks<ClogFault>({
   apply: (fault, link) => link.block(fault.kind),
 });
 
-/** Each period starts with the time that the link is up. While down, the link drops messages at both ends. */
+/** Cycles links up and down, starting with up. A message is dropped if it is sent or arrives while the link is down. */
 export interface FlappingFault extends LinkFault {
   readonly kind: 'flapping';
   readonly periodMicros: Micros;
@@ -263,16 +263,16 @@ const flapping = onLinks<FlappingFault>({
   summary: 'links go up and down periodically',
   source: 'Gill, Jain and Nagappan, Understanding Network Failures in Data Centers, SIGCOMM 2011',
   fields: [
-    { name: 'periodMicros', type: 'micros', min: 1, max: HOUR, description: 'length of one up and down cycle' },
-    { name: 'upPpm', type: 'ppm', description: 'share of the period in which links are up' },
+    { name: 'periodMicros', type: 'micros', min: 1, max: HOUR, description: 'length of one up/down cycle' },
+    { name: 'upPpm', type: 'ppm', description: 'fraction of each cycle that links are up' },
   ],
   cuts: (fault) => fault.upPpm < ALL,
   apply: (fault, link) => link.flap(fault.at, fault.periodMicros, fault.upPpm),
 });
 
 /**
- * A node changes when it restarts, or when the `epoch` of its group returns another value. The end of the fault delivers
- * all messages that still wait. FIFO links are not affected.
+ * Holds messages until their receiver changes, meaning that it restarts or its group's `epoch` function returns a new
+ * value. Messages that are still held are delivered when the fault ends. FIFO links are not affected.
  */
 export interface LateDeliveryFault extends NodesFault {
   readonly kind: 'late-delivery';
@@ -284,12 +284,18 @@ export interface LateDeliveryFault extends NodesFault {
 const lateDelivery: FaultDefinition<LateDeliveryFault> = {
   kind: 'late-delivery',
   family: 'links',
-  summary: 'messages wait until their receiver has restarted or has another epoch, or until the fault ends',
+  summary: 'messages are held until the receiver restarts or changes epoch, or until the fault ends',
   source: 'old duplicates from an earlier incarnation (RFC 1337); replies from an earlier term (Raft, §5.1)',
   fields: [
     { name: 'nodes', type: 'targets', description: 'affected receivers' },
-    { name: 'ppm', type: 'ppm', description: 'probability that a message waits' },
-    { name: 'changes', type: 'count', min: 1, default: 1, description: 'number of changes that it waits for' },
+    { name: 'ppm', type: 'ppm', description: 'probability that a message is held' },
+    {
+      name: 'changes',
+      type: 'count',
+      min: 1,
+      default: 1,
+      description: 'number of restarts or epoch changes to wait for',
+    },
   ],
   applyToNode(fault, node) {
     node.late.faults.push(fault);

@@ -1,20 +1,20 @@
-/** Faults that cut the capacity of nodes. They affect only nodes with a limited capacity. */
+/** Faults that reduce a node's processing capacity. They only affect nodes that have a `capacity` set. */
 import type { World } from '../../engine/world.ts';
 import { NODES_FIELD, type Target } from '../../values/fault-data.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import type { NodesFault } from '../fault-fields.ts';
 
-/** Checks that the nodes have a capacity. Roles are not resolved yet, and are not checked. */
+/** Checks that every target node has a `capacity`. Skips roles, because they aren't resolved yet. */
 function capacityProblem(nodes: readonly Target[], world: World): string | undefined {
   for (const target of nodes) {
     const node = world.nodes.find(({ id, name }) => id === target || name === target);
     if (node !== undefined && !node.work.hasCapacity)
-      return `nodes includes ${node.name}, which has no capacity; expected nodes with a capacity`;
+      return `nodes includes ${node.name}, which has no capacity limit; set its capacity or choose another node`;
   }
   return undefined;
 }
 
-/** Overlapping faults add up, and may leave a node without workers. */
+/** Takes workers away from nodes. Overlapping faults add up, and can leave a node with no workers at all. */
 export interface LostWorkersFault extends NodesFault {
   readonly kind: 'lost-workers';
   readonly workers: number;
@@ -23,7 +23,7 @@ export interface LostWorkersFault extends NodesFault {
 const lostWorkers: FaultDefinition<LostWorkersFault> = {
   kind: 'lost-workers',
   family: 'load',
-  summary: 'some workers finish their current message, and then take no more',
+  summary: 'some workers finish their current message and then stop accepting work',
   source: 'thread pools that hang on one dependency (Nygard, Release It!: blocked threads)',
   fields: [NODES_FIELD, { name: 'workers', type: 'count', min: 1, description: 'number of workers lost on each node' }],
   impairs: ({ nodes }) => nodes,
@@ -33,7 +33,7 @@ const lostWorkers: FaultDefinition<LostWorkersFault> = {
   },
 };
 
-/** The factors of overlapping faults multiply. */
+/** Scales the time that workers spend on each message. If faults overlap, their factors are multiplied. */
 export interface SlowServiceFault extends NodesFault {
   readonly kind: 'slow-service';
   readonly percent: number;
@@ -42,8 +42,8 @@ export interface SlowServiceFault extends NodesFault {
 const slowService: FaultDefinition<SlowServiceFault> = {
   kind: 'slow-service',
   family: 'load',
-  summary: 'workers take longer for each message',
-  source: 'Bronson et al., Metastable Failures in Distributed Systems, HotOS 2021: a trigger that cuts the capacity',
+  summary: 'workers take longer to handle each message',
+  source: 'Bronson et al., Metastable Failures in Distributed Systems, HotOS 2021: a trigger that reduces capacity',
   fields: [
     NODES_FIELD,
     {
@@ -51,7 +51,7 @@ const slowService: FaultDefinition<SlowServiceFault> = {
       type: 'count',
       min: 1,
       max: 100_000,
-      description: 'service time in percent of the usual time',
+      description: 'service time as a percentage of normal',
       details: '200: twice as long',
     },
   ],

@@ -1,8 +1,8 @@
 /**
- * Faults that separate pairs of nodes. Every partition drops or blocks their messages.
+ * Faults that separate pairs of nodes by dropping or holding the messages between them.
  *
- * By default, a partition heals at once. With `healSpreadMicros`, the separated pairs heal one after the other, in a
- * random order. In a large cluster, many pairs heal in each step.
+ * By default, the whole partition heals at the same instant. With `healSpreadMicros`, pairs reconnect one by one in
+ * random order. In a large cluster, they reconnect in batches.
  */
 import type { LinkEnds } from '../../engine/faults/fault-effect.ts';
 import type { World } from '../../engine/world.ts';
@@ -16,24 +16,24 @@ import type { FaultDefinition } from '../fault-definition.ts';
 import { flag, optional } from '../fault-fields.ts';
 
 export interface PartitionWindow extends FaultWindow {
-  /** Blocks messages and delivers them after the partition, instead of dropping them. Default: false. */
+  /** Holds messages until the partition heals, instead of dropping them. Default: false. */
   readonly hold?: boolean;
-  /** Heals the pairs of nodes one after the other, within this time after `until`. Default: 0, all at once. */
+  /** Reconnects pairs of nodes one by one over this period, starting at `until`. Default: 0 (all at once). */
   readonly healSpreadMicros?: Micros;
 }
 
 const PARTITION_FIELDS: readonly FaultField[] = [
-  flag('hold', 'messages are delivered after the partition instead of dropped'),
+  flag('hold', 'messages are held until the partition heals, instead of being dropped'),
   {
     name: 'healSpreadMicros',
     type: 'micros',
     default: 0,
-    description: 'time after the end in which the pairs of nodes heal one after the other',
+    description: 'period over which pairs of nodes reconnect after the fault ends',
     details: '0: all at once',
   },
 ];
 
-/** Whether messages from one node to another are cut off. All targets of the fault are resolved. */
+/** Returns whether messages from one node to another are cut off. The fault's roles are already resolved. */
 type Separates<F> = (fault: F, from: NodeId, to: NodeId) => boolean;
 
 type Groups = readonly (readonly Target[])[];
@@ -42,7 +42,7 @@ interface AnyPartition extends PartitionWindow {
   readonly kind: string;
 }
 
-/** A kind of partition only decides which pairs of nodes are separated. */
+/** The definition of a partition kind, which only has to say which pairs of nodes are separated. */
 interface PartitionKind<F> extends Pick<FaultDefinition<F>, 'kind' | 'summary' | 'source' | 'fields' | 'roles'> {
   readonly separates: Separates<F>;
 }
@@ -83,22 +83,22 @@ function hasHealed<F extends AnyPartition>(
   return healingOf(fault, world, separates).healedAtMicros[pairOf(from, to)]! <= now;
 }
 
-/** The schedule by which a partition heals. */
+/** A partition's healing schedule. */
 interface Healing {
-  /** When each pair of nodes heals, by `pairOf`. Infinity if the pair is not separated. */
+  /** When each pair of nodes reconnects, indexed by `pairOf`. Infinity if the pair was never separated. */
   readonly healedAtMicros: readonly Micros[];
-  /** All of these times, and the end. */
+  /** Every time at which a pair reconnects, plus the end of the healing period. */
   readonly instants: readonly Micros[];
 }
 
-/** Cached in the fault controller, because every link needs it whenever link faults are applied. */
+/** Returns the healing schedule. It is cached, because every link needs it each time link faults are applied. */
 function healingOf<F extends AnyPartition>(fault: F, world: World, separates: Separates<F>): Healing {
   return world.faults.derive(fault, () => scheduleHealing(fault, world, separates));
 }
 
-/** In a larger cluster, nodes heal alike if their ids are equal modulo this number. */
+/** In clusters larger than this, nodes whose ids are equal modulo this number share a healing schedule. */
 const MAX_DISTINCT_NODES = 32;
-/** Each step is an event that looks at all links, so a larger cluster heals in only this many. */
+/** The number of healing steps in a large cluster. It is kept low because each step scans every link. */
 const STEPS_OF_LARGE_CLUSTER = 16;
 
 /** Spaces the pairs evenly over the healing time, in random order. */
@@ -133,16 +133,17 @@ function shuffle(items: number[], random: RandomStream): void {
   }
 }
 
-/** A number for two nodes in either order. */
+/** Returns an index for an unordered pair of nodes. */
 function pairOf(one: NodeId, other: NodeId): number {
   const a = one % MAX_DISTINCT_NODES;
   const b = other % MAX_DISTINCT_NODES;
   return Math.min(a, b) * MAX_DISTINCT_NODES + Math.max(a, b);
 }
 
-/** Whether two nodes are in different groups. A node without a group joins `others`, or reaches all if that is -1. */
+/** Whether two nodes are in different groups. Ungrouped nodes join group `others`, or reach everyone if it is -1. */
 function areApart(groups: Groups, one: NodeId, other: NodeId, others = -1): boolean {
-  const [oneGroup, otherGroup] = [groupOf(groups, one) ?? others, groupOf(groups, other) ?? others];
+  const oneGroup = groupOf(groups, one) ?? others;
+  const otherGroup = groupOf(groups, other) ?? others;
   return oneGroup >= 0 && otherGroup >= 0 && oneGroup !== otherGroup;
 }
 
@@ -155,7 +156,7 @@ function groupOf(groups: Groups, node: NodeId): number | undefined {
 export interface PartitionFault extends PartitionWindow {
   readonly kind: 'partition';
   readonly groups: readonly (readonly Target[])[];
-  /** The group (0: the first) that all other nodes join. Default: other nodes reach every node. */
+  /** The zero-based index of the group that unlisted nodes join. By default, they can reach every node. */
   readonly othersJoin?: number;
 }
 
@@ -168,7 +169,7 @@ const partition = definePartition<PartitionFault>({
     optional(
       'othersJoin',
       'count',
-      'number of the group (from 0) that other nodes, such as clients, join',
+      'zero-based index of the group that unlisted nodes, such as clients, join',
       'they reach every node',
     ),
   ],
@@ -187,7 +188,7 @@ const isolation = definePartition<IsolationFault>({
   summary: 'each of the nodes is cut off from all other nodes',
   source: 'Jepsen: partition-random-node, isolated primaries',
   fields: [
-    { name: 'nodes', type: 'targets', description: 'isolated nodes', details: 'they do not reach each other either' },
+    { name: 'nodes', type: 'targets', description: 'isolated nodes', details: 'they cannot reach each other either' },
     optional('except', 'targets', 'nodes that still reach the isolated nodes, such as clients', 'none'),
   ],
   separates({ nodes, except = [] }, from, to) {
@@ -195,7 +196,7 @@ const isolation = definePartition<IsolationFault>({
   },
 });
 
-/** An empty list stands for all nodes that are not in the other list. */
+/** Drops messages in one direction. If `from` or `to` is empty, it means every node that isn't in the other list. */
 export interface OneWayPartitionFault extends PartitionWindow {
   readonly kind: 'one-way-partition';
   readonly from: readonly Target[];
@@ -204,7 +205,7 @@ export interface OneWayPartitionFault extends PartitionWindow {
 
 const oneWayPartition = definePartition<OneWayPartitionFault>({
   kind: 'one-way-partition',
-  summary: 'messages in one direction are lost, and the other direction works',
+  summary: 'messages are lost in one direction only',
   source: 'Cloudflare, A Byzantine failure in the real world, 2020',
   fields: [
     {
@@ -234,7 +235,7 @@ export interface PartialPartitionFault extends PartitionWindow {
 
 const partialPartition = definePartition<PartialPartitionFault>({
   kind: 'partial-partition',
-  summary: 'some pairs of nodes cannot reach each other, but other nodes reach both',
+  summary: 'some pairs of nodes cannot reach each other, but other nodes can still reach both',
   source: 'Alfatafta et al., Toward a Generic Fault Tolerance Technique for Partial Network Partitioning, OSDI 2020',
   fields: [{ name: 'pairs', type: 'pairs', description: 'pairs of nodes that cannot reach each other' }],
   separates: ({ pairs }, from, to) => pairs.some((pair) => pair.includes(from) && pair.includes(to)),
@@ -246,15 +247,12 @@ export interface BridgePartitionFault extends PartitionWindow {
   readonly groups: readonly (readonly Target[])[];
 }
 
-/**
- * The role of the bridge node while the partition lasts, so that other faults can target it. A scenario may define its
- * own role of this name.
- */
+/** The role that lets other faults target the bridge node during the partition. A scenario can override it. */
 export const BRIDGE_ROLE = 'bridge';
 
 const bridgePartition = definePartition<BridgePartitionFault>({
   kind: 'bridge-partition',
-  summary: 'groups of nodes are separated, except for one node that reaches all of them',
+  summary: 'groups of nodes are separated, but one node can still reach all of them',
   source: 'Jepsen: the bridge nemesis',
   fields: [
     { name: 'bridge', type: 'target', description: 'the node that reaches all groups' },
@@ -271,7 +269,7 @@ export interface ChainPartitionFault extends PartitionWindow {
 
 const chainPartition = definePartition<ChainPartitionFault>({
   kind: 'chain-partition',
-  summary: 'the nodes form a chain, and each reaches only its neighbors',
+  summary: 'the nodes form a chain in which each node can only reach its neighbors',
   source: 'Ng, Haridi and Carbone, Omni-Paxos, EuroSys 2023: the chained scenario',
   fields: [
     { name: 'nodes', type: 'targets', description: 'the chain, in order', details: 'other nodes reach every node' },
@@ -290,7 +288,7 @@ export interface RingPartitionFault extends PartitionWindow {
 
 const ringPartition = definePartition<RingPartitionFault>({
   kind: 'ring-partition',
-  summary: 'the nodes form a ring, and each reaches only its two neighbors',
+  summary: 'the nodes form a ring in which each node can only reach its two neighbors',
   source: 'Jepsen: partition-majorities-ring',
   fields: [
     { name: 'nodes', type: 'targets', description: 'the ring, in order', details: 'other nodes reach every node' },

@@ -1,4 +1,4 @@
-/** Process faults in which a process keeps its state, but handles its events late or never. */
+/** Faults that leave a process's state intact, but make it handle events late or not at all. */
 import { pauseNode, resumeNode } from '../../engine/node/node-life.ts';
 import { NODES_FIELD, type Target } from '../../values/fault-data.ts';
 import type { NodeId } from '../../values/ids.ts';
@@ -13,9 +13,8 @@ export interface PauseFault extends NodesFault {
 const pause: FaultDefinition<PauseFault> = {
   kind: 'pause',
   family: 'processes',
-  summary: 'no handlers run; messages and timers wait until the end, while clocks and disks continue',
-  source:
-    'long garbage collections and migrated virtual machines (Kleppmann, Designing Data-Intensive Applications, chapter 8)',
+  summary: 'the nodes freeze: messages and timers wait until the fault ends, while clocks and disks keep running',
+  source: 'long GC pauses and VM migrations (Kleppmann, Designing Data-Intensive Applications, chapter 8)',
   fields: [NODES_FIELD],
   impairs: ({ nodes }) => nodes,
   begin(_fault, nodes) {
@@ -26,7 +25,7 @@ const pause: FaultDefinition<PauseFault> = {
   },
 };
 
-/** Events wait in an unbounded queue while a handler runs. On nodes with a capacity, each worker is slower instead. */
+/** Slows down handlers, so events wait in an unbounded queue. On nodes with a `capacity`, slows each worker instead. */
 export interface SlowNodeFault extends NodesFault {
   readonly kind: 'slow-node';
   readonly handlerMicros: Micros;
@@ -36,14 +35,14 @@ const slowNode: FaultDefinition<SlowNodeFault> = {
   kind: 'slow-node',
   family: 'processes',
   summary: 'every handler takes longer, so messages and timers are handled late',
-  source: 'fail-slow hardware: a processor that throttles (Gunawi et al., Fail-Slow at Scale, FAST 2018)',
-  fields: [NODES_FIELD, { name: 'handlerMicros', type: 'micros', min: 1, description: 'extra time of each handler' }],
+  source: 'fail-slow hardware: CPU throttling (Gunawi et al., Fail-Slow at Scale, FAST 2018)',
+  fields: [NODES_FIELD, { name: 'handlerMicros', type: 'micros', min: 1, description: 'extra time per handler' }],
   applyToNode(fault, node) {
     node.work.slowMicros += fault.handlerMicros;
   },
 };
 
-/** Requests can be selected by message type, by sender, or both. Timers and all other messages are handled. */
+/** Blocks requests by message type, sender or both. Timers and all other messages are handled normally. */
 export interface GrayFailureFault extends NodesFault {
   readonly kind: 'gray-failure';
   /** Default: all message types. */
@@ -63,7 +62,12 @@ const grayFailure: FaultDefinition<GrayFailureFault> = {
     NODES_FIELD,
     optional('types', 'texts', 'message types that get stuck', 'all'),
     optional('from', 'targets', 'senders whose messages get stuck', 'all'),
-    choice('atEnd', ['released', 'dropped'], 'released', 'whether stuck messages are handled or dropped at the end'),
+    choice(
+      'atEnd',
+      ['released', 'dropped'],
+      'released',
+      'whether stuck messages are handled or dropped when the fault ends',
+    ),
   ],
   impairs: ({ nodes }) => nodes,
   problem(fault, world) {
@@ -71,10 +75,10 @@ const grayFailure: FaultDefinition<GrayFailureFault> = {
     const unknown = fault.types?.find((type) => !known.includes(type));
     return unknown === undefined
       ? undefined
-      : `types includes '${unknown}'; expected message types of this scenario: ${known.join(', ')}`;
+      : `types includes '${unknown}'; expected one of this scenario's message types: ${known.join(', ')}`;
   },
   applyToNode(fault, node, world) {
-    // The fault also names the senders, which are not affected.
+    // This hook also runs for the senders listed in `from`, but the fault doesn't affect them.
     if (!fault.nodes.includes(node.id)) return;
     node.stuckRequests.push({
       codes: fault.types?.map((type) => world.codes.messageNames.indexOf(type)),
