@@ -195,7 +195,7 @@ describe('a scenario gives a clear message', () => {
       /unknown group 'x' in node.group\(\): expected one of server, other/,
     );
     expect(run(() => withStart((node) => node.after(1, 'tick')))).toMatch(
-      /unknown timer 'tick' in server's `timers`: there is none/,
+      /unknown timer 'tick' in server's `timers`: none are defined/,
     );
     expect(run(() => defineScenario({ name: 'x', nodes: { idle }, faults: ['crsh' as 'crash'] }))).toMatch(
       /unknown fault 'crsh'; did you mean crash/,

@@ -138,7 +138,7 @@ describe('a run that checks only harm', () => {
     );
     expect(runSeed(scenarioWith(brittle), '0', { onlyHarm: true })).toMatchObject({
       verdict: 'inconclusive',
-      inconclusive: ['early: the run could not go on after this broken rule: Error: confused'],
+      inconclusive: ['early: the run could not continue after this rule was broken: Error: confused'],
       coverage: { 'ignored/early': 1 },
     });
   });

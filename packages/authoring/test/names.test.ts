@@ -64,9 +64,9 @@ describe('the fault-free run rejects', () => {
 
   it.each<[string, object]>([
     ["unknown group 'clients' in a check", { checks: [always('up', ({ clients }) => clients?.isUp ?? true)] }],
-    ["the role 'leader' has thrown TypeError", withRole(({ server: all }) => all[7].id)],
+    ["the role 'leader' threw TypeError", withRole(({ server: all }) => all[7].id)],
     ["the role 'leader' returned a list", withRole(({ server: all }) => all)],
-    ["version is 'nxt'; expected a version of server1: next", { faults: [upgrade] }],
+    ["version is 'nxt', but server1 only has these versions: next", { faults: [upgrade] }],
     ["triggers[0].fault.version is 'nxt'", { faults: { draw: () => drawn } }],
     ["unknown node 'server1' in node.find()", { nodes: { client } }],
   ])('%s', (message, options) => {

@@ -98,7 +98,7 @@ describe('non-plain data is rejected with its path', () => {
   ])('in settings, including %s, which would not survive in a failure file', (what, limit) => {
     const idle = program({ start: () => ({}) });
     const scenario = defineScenario({ name: 'drawn', settings: () => ({ limit }), nodes: { idle }, faults: [] });
-    expect(() => runSeed(scenario, '0')).toThrow(`settings.limit is ${what}: expected what a failure file`);
+    expect(() => runSeed(scenario, '0')).toThrow(`settings.limit is ${what}: expected data that a failure file`);
   });
 });
 

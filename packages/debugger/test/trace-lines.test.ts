@@ -80,7 +80,7 @@ describe('formatTraceLines', () => {
       'n1 -> n2  Vote  blocked: the link is clogged, or the message is late',
       'n1 -> n2  Vote  duplicated; the copy arrives much later',
       'n1 -> n2  Vote  corrupted in flight:  { term: 19 }',
-      'fault partial-partition  between {n1 n2}, {n2 n3} permanently (messages are deli...',
+      'fault partial-partition  between {n1 n2}, {n2 n3} permanently (messages are held...',
       'heal bridge-partition  bridge n2 between {n1}, {n3} permanently',
     ]);
   });

@@ -43,12 +43,12 @@ const CALLS: Record<string, [call: string, instead: string]> = {
   'process.env': ['process.env', "the node's options"],
   'process.pid': ['process.pid', "the node's options"],
   'process.memoryUsage': ['process.memoryUsage', "the node's options"],
-  Intl: ['Intl', 'compared with < and >'],
-  localeCompare: ['String.localeCompare', 'compared with < and >'],
-  'Number.toLocaleString': ['Number.toLocaleString', 'compared with < and >'],
-  WeakRef: ['WeakRef', 'when garbage is collected differs'],
-  SharedArrayBuffer: ['SharedArrayBuffer', 'a run has one thread'],
-  'Math.sin': ['Math.sin', 'integers and tables'],
+  Intl: ['Intl', '< and > to compare strings'],
+  localeCompare: ['String.localeCompare', '< and > to compare strings'],
+  'Number.toLocaleString': ['Number.toLocaleString', '< and > to compare strings'],
+  WeakRef: ['WeakRef', 'garbage collection timing differs'],
+  SharedArrayBuffer: ['SharedArrayBuffer', 'a run is single-threaded'],
+  'Math.sin': ['Math.sin', 'integers and lookup tables'],
   'node:fs': ['readFileSync of node:fs', 'node.disk'],
   'node:os': ['hostname of node:os', "the node's options"],
   'node:net': ['connect of node:net', 'node.send()'],
@@ -80,7 +80,7 @@ describe('a strict run detects', () => {
   it.each(Object.entries(CALLS))('%s', (leak, [call, instead]) => {
     const error = strictRun(leak);
     expect(error).toMatch(
-      new RegExp(`^ContractError: ${call.replaceAll('.', String.raw`\.`)} was called during a run: expected `),
+      new RegExp(`^ContractError: ${call.replaceAll('.', String.raw`\.`)} was called during a run. Instead, use `),
     );
     expect(error).toContain(instead);
     expect(error).toMatch(new RegExp(`${TICK}, at leaky-catalog.mjs:\\d+\\)$`));
@@ -181,7 +181,7 @@ it.each(CAPTURED_CALLS)('strict campaigns detect a reference to %s that a module
   const program = `const { default: run } = await import('${worker}'); process.stdout.write(JSON.stringify(await run({ ...${JSON.stringify(task)}, begun: new Int32Array(3), phase: new Int32Array(3) }).catch(String)));`;
   // In a child process, because traps are permanent, and must be set before the catalog is imported.
   const output = execFileSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' });
-  expect(output).toContain(`${call} was called during a run: expected `);
+  expect(output).toContain(`${call} was called during a run. Instead, use `);
   expect(output).toContain(CALLS[call]![1]);
   expect(output).toMatch(new RegExp(`${TICK}, at leaky-catalog.mjs:\\d+\\)`));
 });

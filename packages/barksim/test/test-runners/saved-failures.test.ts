@@ -250,7 +250,7 @@ export default defineScenario({
     fs.mkdirSync(path.join(workingDirectory(), 'sim'));
     const rarelyInvalid = PLAYER.replace('int(1, 6)', 'int(1, 500)').replace("<= 5 || 'a six'", '!== 6 || 0');
     fs.writeFileSync(path.join(workingDirectory(), 'sim/dice.sim.ts'), rarelyInvalid);
-    const problem = "the check 'no six' gives 0";
+    const problem = "the check 'no six' returned 0";
     const { status, stderr } = await barksim(['fuzz', 'dice']);
     expect(status).toBe(2);
     expect(stderr).toMatch(/^barksim: dice cannot run seed (\d+): .*\n.*Reproduce: .* run dice --seed \1\n$/m);

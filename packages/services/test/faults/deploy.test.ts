@@ -16,7 +16,7 @@ describe('a deploy', () => {
     [
       'does not end',
       `process.on('SIGTERM', () => {});`,
-      ['gets SIGTERM', 'still runs at the end of its grace period, and gets SIGKILL'],
+      ['gets SIGTERM', 'is still running at the end of its grace period, so it gets SIGKILL'],
     ],
   ])('replaces a process that %s, which is no crash', async (_, handler, notes) => {
     const { output, report } = await runPrograms(

@@ -342,9 +342,9 @@ describe('a check', () => {
     [false, 'Violation rule'],
     ['it is wrong', 'seen it is wrong'],
     [undefined, 'undefined'],
-    [0, "the check 'rule' gives 0"],
-    [null, "the check 'rule' gives null"],
-    [[], "the check 'rule' gives an object"],
+    [0, "the check 'rule' returned 0"],
+    [null, "the check 'rule' returned null"],
+    [[], "the check 'rule' returned an object"],
   ])('that gives %j means the same in a scenario, a handler and a process', SLOW, async (result, verdict) => {
     const inHandler = program({
       start: (node) => node.after('1s', 'check'),
@@ -383,10 +383,10 @@ describe('a check', () => {
   });
 
   it.each([
-    ['always(() => false, "rule")', 'is a function that nothing calls'],
-    ['always(Promise.resolve(false), "rule")', 'gives a promise'],
+    ['always(() => false, "rule")', 'is a function that is never called'],
+    ['always(Promise.resolve(false), "rule")', 'returned a promise'],
     ['always("rule", false)', 'has its arguments in the wrong order'],
-    ['always(undefined, "rule")', 'gets undefined'],
+    ['always(undefined, "rule")', 'received undefined'],
     ['always(false)', 'has no name'],
     ['expose("count", 1)', 'takes a name and a function'],
     ['expose("count", async () => 1)', 'exposed.count'],
@@ -400,7 +400,7 @@ describe('a check', () => {
 
 describe('an invalid option', () => {
   it.each<[string, () => object]>([
-    ['gives a promise', () => ({ checks: [eventually('rule', (async () => 'wrong') as never)] })],
+    ['returned a promise', () => ({ checks: [eventually('rule', (async () => 'wrong') as never)] })],
     ['invalid `checks`', () => ({ checks: () => 'wrong' })],
     ["not from 'barksim/inside'", () => ({ checks: [inside.always('rule' as never, (() => true) as never)] })],
     ["unknown option 'atEnd'", () => ({ atEnd: {} })],

@@ -217,7 +217,7 @@ describe('a step', () => {
 describe('a final check', () => {
   it('may return an object, but no number', SLOW, async () => {
     expect((await run(scenarios.lastResponse)).verdict).toBe('pass');
-    await expect(run(scenarios.counting)).rejects.toThrow("the check 'finalCheck' gives 0");
+    await expect(run(scenarios.counting)).rejects.toThrow("the check 'finalCheck' returned 0");
   });
 
   it('passes if the system is only slow, and the run says how slow', SLOW, async () => {

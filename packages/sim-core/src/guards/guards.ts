@@ -202,7 +202,7 @@ export function withoutGuards<T>(body: () => T): T {
 }
 
 /** Removes the guards left behind by a run that was forcibly terminated. */
-export function liftGuards(): void {
+export function removeLeftoverGuards(): void {
   const suspended = suspendedRealms;
   suspendedRealms = [];
   if (needsUninstall) endAndUninstall();

@@ -30,7 +30,7 @@ const CALLS: readonly Call[] = [
   ['Promise.then', 'before they return', () => Promise.resolve().then(() => {})],
   ['Promise.then', 'before they return', () => Promise.resolve().catch(() => {})],
   ['fetch', 'node.send()', () => fetch('http://127.0.0.1:9/')],
-  ['BroadcastChannel', 'one thread', () => new BroadcastChannel('all')],
+  ['BroadcastChannel', 'single-threaded', () => new BroadcastChannel('all')],
   ...ifGlobal('WebSocket', ['WebSocket', 'node.send()', () => new WebSocket('ws://127.0.0.1:9/')]),
   ...ifGlobal('Temporal', [
     'Temporal.Now.instant',
@@ -114,7 +114,7 @@ describe('during a run', () => {
   it.each(CALLS)('%s throws and recommends %s', (call, instead, attempt) => {
     const run = (): unknown => withGuards(attempt);
     expect(run).toThrow(ContractError);
-    expect(run).toThrow(`${call} was called during a run: expected `);
+    expect(run).toThrow(`${call} was called during a run. Instead, use `);
     expect(run).toThrow(instead);
   });
 

@@ -2,7 +2,7 @@
 import { MESSAGE, TIMER } from '../../events/event-kind.ts';
 import type { EventQueue } from '../../events/event-queue.ts';
 import { callSite } from '../../guards/call-site.ts';
-import { liftGuards } from '../../guards/guards.ts';
+import { removeLeftoverGuards } from '../../guards/guards.ts';
 import { takePromise } from '../../guards/promise-watch.ts';
 import type { NodeId, Typed } from '../../values/ids.ts';
 import { formatMicros, type Micros } from '../../values/time.ts';
@@ -83,7 +83,7 @@ export function watchHandlers<Result>(world: Execution, body: () => Result): Res
 export function endTerminatedRun(): void {
   const world = watched;
   watched = undefined;
-  liftGuards();
+  removeLeftoverGuards();
   world?.dispose();
 }
 

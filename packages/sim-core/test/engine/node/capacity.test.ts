@@ -197,7 +197,7 @@ describe('load faults', () => {
         ...(kind === 'slow-service' ? { percent: 200 } : { workers: 1 }),
       } as Fault;
       expect(() => worldWith({}, [fault])).toThrow(
-        'plan.faults[0].nodes includes n1, which has no capacity; expected nodes with a capacity',
+        'plan.faults[0].nodes includes n1, which has no capacity limit; set its capacity or choose another node',
       );
     },
   );

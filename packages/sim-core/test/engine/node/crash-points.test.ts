@@ -135,7 +135,7 @@ describe.each([
       expect(notes(world, 2)).toEqual(sent);
     }
     expect(() => run({ point: 'before-send', handling: 'Pang' } as Partial<Fault>)).toThrow(
-      "handling names 'Pang'; expected a message or timer type",
+      "handling is 'Pang'; expected one of this scenario's message or timer types",
     );
   });
 
