@@ -136,7 +136,7 @@ export const PUBLISHED = [
         description: 'It drops in-flight requests on SIGTERM, even in plain Node.js.',
       },
       {
-        violation: /process\/recovers: app answers each request POST \/graphql with status 500/,
+        violation: /process\/recovers: app answers every POST \/graphql request with status 500/,
         description: 'If it starts while the database is down, it returns 500 until restarted, even in plain Node.js.',
       },
     ],

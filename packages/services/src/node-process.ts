@@ -61,7 +61,7 @@ export interface ProcessOptions extends ProgramOptions {
   readonly sidecars?: readonly NodeProcess[];
   /**
    * Which process exits count as violations. `report-exits`: uncaught errors and nonzero exit codes. `report`: only
-   * uncaught errors. `restart`: neither. The process is restarted in all three cases. Default: `report-exits`.
+   * uncaught errors. `restart`: neither. A failed process is always restarted. Default: `report-exits`.
    */
   readonly onError?: ErrorPolicy;
   /**

@@ -13,12 +13,13 @@ import { processOf } from './support/run-programs.ts';
 
 const PORTS = { 5001: 'n1', 5002: 'n2', 5003: 'n3' };
 
-/** Each program defines `serve(port)`, and `ask(port)`, which returns the host name of a node and the address that it has seen. */
+/** Each program defines `serve(port)` and `ask(port)`. `ask` returns the server's name and the address that it saw. */
 const TRANSPORTS = {
   TCP: `
     import net from 'node:net';
     const serve = (port) =>
-      net.createServer((socket) => socket.on('error', () => {}).end(reply(socket.remoteAddress))).listen(port, '127.0.0.1');
+      net.createServer((socket) => socket.on('error', () => {}).end(reply(socket.remoteAddress)))
+        .listen(port, '127.0.0.1');
     const ask = (port) => text(net.connect(port));`,
   HTTP: `
     import http from 'node:http';
@@ -27,7 +28,8 @@ const TRANSPORTS = {
     const ask = async (port) => (await fetch('http://localhost:' + port)).text();`,
   'HTTP/2': `
     import http2 from 'node:http2';
-    const serve = (port) => http2.createServer(({ socket }, response) => response.end(reply(socket.remoteAddress))).listen(port);
+    const serve = (port) =>
+      http2.createServer(({ socket }, response) => response.end(reply(socket.remoteAddress))).listen(port);
     const ask = (port) => text(http2.connect('http://[::1]:' + port).on('error', () => {}).request());`,
   'UDP from a chosen port': `
     import dgram from 'node:dgram';
@@ -41,7 +43,7 @@ const TRANSPORTS = {
     });`,
 };
 
-/** Each node asks all three ports after a second, and prints the replies that arrive within 100 ms. */
+/** After a second, each node queries all three ports and prints the replies that arrive within 100 ms. */
 function serverWith(transport: string): ReturnType<typeof processOf> {
   const source = `
     import { hostname } from 'node:os';
@@ -90,7 +92,7 @@ async function run(
 }
 
 describe.each(Object.entries(TRANSPORTS))('%s', (_name, transport) => {
-  it('reaches the node of each port, and both ends see localhost', async () => {
+  it('reaches the node that owns each port, and both ends see localhost', async () => {
     const { report, printed } = await run(transport, { localhost: PORTS });
     expect(printed).toEqual({ n1: 'n1 n2 n3', n2: 'n1 n2 n3', n3: 'n1 n2 n3' });
     expect([...report.violations, ...report.remarks]).toEqual([]);
@@ -102,19 +104,19 @@ describe.each(Object.entries(TRANSPORTS))('%s', (_name, transport) => {
     expect(printed).toEqual({ n1: 'n1 - -', n2: '- n2 n3', n3: '- n2 n3' });
   });
 
-  it('stays on its node without the option, and a warning has the option to add', async () => {
+  it('stays on its own node without the option, and a warning suggests adding it', async () => {
     const { report, printed } = await run(transport, {});
     expect(printed).toEqual({ n1: 'n1 - -', n2: '- n2 -', n3: '- - n3' });
     expect(report.remarks[0]?.seen).toContain("localhost: { 5001: 'n1', 5002: 'n2', 5003: 'n3' }");
   });
 });
 
-it('a warning corrects a port that has the wrong node', async () => {
+it('a warning suggests the right node for a misassigned port', async () => {
   const { report } = await run(TRANSPORTS.TCP, { localhost: { ...PORTS, 5003: 'n2' } });
-  expect(report.remarks[0]?.seen).toMatch(/^localhost:5003 leads to n2, but it is n3 that listens.*5003: 'n3' }$/);
+  expect(report.remarks[0]?.seen).toMatch(/^localhost:5003 leads to n2, but n3 is the node listening.*5003: 'n3' }$/);
 });
 
-it('the port of a node that a run lacks is closed', async () => {
+it('a port is closed if its node is not in the run', async () => {
   const { printed } = await run(TRANSPORTS.TCP, { localhost: PORTS, count: 2 });
   expect(printed).toEqual({ n1: 'n1 n2 -', n2: 'n1 n2 -' });
 });
@@ -124,7 +126,7 @@ it.each([
   [{ n1: 5001 }, /`localhost` .*; expected node names by port/],
   [{ 5001: 'server' }, /unknown node 'server' for port 5001 of `localhost`/],
   [{ 5001: 'machine' }, /`localhost` points to machine, which has no ports/],
-])('refuses %j', (localhost, message) => {
+])('rejects %j', (localhost, message) => {
   const nodes = { n: [3, serverWith(TRANSPORTS.TCP)], machine: program({ start: () => ({}) }) } as const;
   expect(() => defineScenario({ name: 'cluster', nodes, localhost: localhost as never })).toThrow(message);
 });

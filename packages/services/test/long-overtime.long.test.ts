@@ -1,4 +1,4 @@
-/** Runs whose overtime has far more events than the part before their violation. */
+/** Tests runs that have far more events in overtime than before the violation. */
 import { defineScenario, eventually, program } from '@barksim/authoring';
 import { withStory } from '@barksim/debugger';
 import { firstSeeds, runCampaign } from '@barksim/fuzzer';
@@ -7,7 +7,7 @@ import { expect, it, onTestFinished } from 'vitest';
 
 let executedTicks = 0;
 
-/** Is idle for the usual 10 seconds, and then has 2,000 events per second. */
+/** Idles for the default 10 seconds, and then generates 2,000 events per second. */
 const busy = program({
   start(node) {
     node.after(10 * SECOND, 'tick');
@@ -29,7 +29,7 @@ const scenario = defineScenario({
   checks: [eventually('never', () => false)],
 });
 
-it('a campaign waits once, and reports and tells the failure of the complete run', async () => {
+it("a campaign runs overtime only once, and its report and story show the full run's failure", async () => {
   const { events, fingerprint, violations } = runSeed(scenario, 'no-faults');
   executedTicks = 0;
   const { failures, nondeterministic } = await runCampaign({ scenario, seeds: firstSeeds(1), checksSample: false });
@@ -40,7 +40,7 @@ it('a campaign waits once, and reports and tells the failure of the complete run
   expect(failures[0]!.failure!.lastEvents.at(-1)).toMatchObject({ kind: 'violation', type: 'never' });
 });
 
-it('the heartbeat names the awaited check, and leaves the run as it is', () => {
+it('the heartbeat shows which check is pending, without affecting the run', () => {
   const { fingerprint } = runSeed(scenario, '1');
   const beats: Heartbeat[] = [];
   onTestFinished(listenToHeartbeat((heartbeat) => beats.push(heartbeat)));

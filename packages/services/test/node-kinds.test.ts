@@ -1,11 +1,11 @@
-/** Several kinds of nodes in one scenario: a state machine, a process, and a third kind that only this file knows. */
+/** Mixes three kinds of nodes in one scenario: a state machine, a process, and a custom kind defined in this file. */
 import { describe, expect, it } from 'vitest';
 import { defineScenario, program, type Node, type Scenario } from '@barksim/authoring';
 import type { NodeProgram, PlacedProgram } from '@barksim/authoring/protocols';
 import { callFromEventLoop, learnAndDraw, runSeed, Timeline, type NodeKind, type Realm } from '@barksim/sim-core';
 import { processOf } from './support/run-programs.ts';
 
-/** The memory of each adder, which its state only summarizes. */
+/** Each adder's actual memory. Its state is only a summary. */
 const numbers = new WeakMap<object, number[]>();
 
 function adder(realm?: Realm): PlacedProgram {
@@ -53,7 +53,7 @@ const ticker = processOf(
    setInterval(() => (ticks += 1), 400);`,
 );
 
-/** Returns the states of a node before and after each of its events, as narrators get them. */
+/** Returns a node's states before and after each of its events, as narrators see them. */
 function changesOf(timeline: Timeline, node: string): unknown[] {
   const events = timeline.eventsBetween(1, timeline.totalEvents).filter(({ header }) => header.node === node);
   return events.map(({ change }) => [change?.before, change?.after]);
@@ -68,7 +68,7 @@ describe.each([
     return defineScenario({ name: 'test/kinds', nodes, faults, duration: '1s' });
   };
 
-  it('records the true states of each node before and after its events', async () => {
+  it("records each node's actual state before and after its events", async () => {
     const [sums, ticks] = await callFromEventLoop(() => {
       const timeline = new Timeline(scenarioWith(adder()), '1');
       return [changesOf(timeline, 'third'), changesOf(timeline, 'ticker')];
@@ -80,7 +80,7 @@ describe.each([
     expect(ticks).toEqual([0, 1].map((count) => [{ exposed: { ticks: count } }, { exposed: { ticks: count + 1 } }]));
   });
 
-  it('installs the realms of both', async () => {
+  it('installs a realm for both kinds', async () => {
     const calls: string[] = [];
     const realm = { install: () => void calls.push('install'), remove: () => void calls.push('remove') };
     const report = await callFromEventLoop(() => runSeed(scenarioWith(adder(realm)), '1'));
@@ -89,7 +89,7 @@ describe.each([
     expect(calls.slice(-2)).toEqual(['install', 'remove']);
   });
 
-  it('draws failures of DNS only for the process', async () => {
+  it('draws DNS failures only for the process', async () => {
     const scenario = scenarioWith(adder(), ['dns-failure']);
     const plans = await callFromEventLoop(() =>
       Array.from({ length: 20 }, (_, seed) => learnAndDraw(scenario, String(seed))),
@@ -100,14 +100,14 @@ describe.each([
   });
 });
 
-it('runs a kind without a realm under the guards, and refuses failures of DNS for it', () => {
+it('runs a kind without a realm under the guards, and rejects DNS faults for it', () => {
   const nodes = { machine: senderTo('third'), third: adder() };
   const report = runSeed(defineScenario({ name: 'test/kinds', nodes, faults: [] }), '1');
   expect(report.violations).toEqual([]);
   expect(() => defineScenario({ name: 'test/kinds', nodes, faults: ['dns-failure'] })).toThrow('no node can have');
 });
 
-it('advises a process as the client of a process', async () => {
+it('suggests nodeProcess() if a state machine sends a message to a process', async () => {
   const scenario = defineScenario({ name: 'test/kinds', nodes: { ticker, machine: senderTo('ticker') }, faults: [] });
   await expect(callFromEventLoop(() => runSeed(scenario, '1'))).rejects.toThrow(
     "machine sent 'add' to ticker, a Node.js process: expected TCP or UDP. Write the sender as a nodeProcess()",

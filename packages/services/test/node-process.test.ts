@@ -19,12 +19,12 @@ function write(name: string, text: string): void {
 
 write('package.json', '{}');
 
-/** Calls `nodeProcess` from a file of the project. */
+/** Calls `nodeProcess` from a file inside the project. */
 const scenario = new vm.Script('(nodeProcess, file) => nodeProcess(file)', {
   filename: path.join(project, 'sim/shop.sim.js'),
 }).runInThisContext() as (callee: typeof nodeProcess, file: string) => NodeProcess;
 
-it('finds program files from the package of the scenario, in any working directory', () => {
+it("resolves program files from the scenario's package, regardless of the working directory", () => {
   write('src/server.js', '');
   expect(() => scenario(nodeProcess, './src/server.js')).not.toThrow();
   expect(() => scenario(nodeProcess, './src/sever.js')).toThrow(
@@ -32,7 +32,7 @@ it('finds program files from the package of the scenario, in any working directo
   );
 });
 
-it('runs the command of an installed package in the project, as npx does', async () => {
+it("runs an installed package's command in the project, as npx does", async () => {
   write('word.txt', 'from the project');
   write('node_modules/tool/package.json', '{}');
   write(
@@ -51,7 +51,7 @@ it('runs the command of an installed package in the project, as npx does', async
 it.each([
   ['dist', {}],
   ['.', { 'dist/package.json': {} }],
-])("refuses an ignored program until visibleFiles has '%s'", (name, files) => {
+])("rejects a gitignored program unless visibleFiles includes '%s'", (name, files) => {
   writeProject({ 'package.json': {}, '.gitignore': 'dist', 'dist/main.js': '', ...files });
   spawnSync('git', ['init', workingDirectory()]);
   const define = vm.runInThisContext("(nodeProcess, options) => nodeProcess('dist/main.js', options)", {
@@ -71,13 +71,13 @@ function defineBesideBuild(file: string): (options?: object) => { prepare(): voi
   })(nodeProcess, file);
 }
 
-it.each(['link.js', 'node_modules/lib/dist/main.js'])('refuses an ignored program behind the link %s', (file) => {
+it.each(['link.js', 'node_modules/lib/dist/main.js'])('rejects a gitignored program behind the link %s', (file) => {
   const define = defineBesideBuild(file);
   expect(() => define()).toThrow("visibleFiles: ['lib/dist']");
   expect(() => define({ visibleFiles: ['lib/dist'] })).not.toThrow();
 });
 
-it("says that a build doesn't create its ignored program", () => {
+it("explains when the build doesn't create the gitignored program", () => {
   const define = defineBesideBuild('lib/dist/main.js');
   const root = workingDirectory();
   const outputs = { root, mirror: `${root}-mirror`, outputs: [], databases: [] };
@@ -95,21 +95,21 @@ it.each([
   [{ substitutes: { pg: {} } }, '`substitutes.pg` of nodeProcess() is {}; expected a path or a URL'],
   [{ maxDescriptors: '64' }, '`maxDescriptors` of nodeProcess() is "64"; expected an integer >= 21'],
   [{ visibleFiles: ['.evn'] }, 'unknown visible file .evn'],
-])('refuses the option %j', (options, message) => {
+])('rejects the option %j', (options, message) => {
   expect(() => nodeProcess('src/index.ts', options as object)).toThrow(message);
 });
 
-it('refuses a version of Node.js that lacks a private part', SLOW, () => {
+it('rejects a Node.js version that lacks a required internal API', SLOW, () => {
   const script = `
     import { nodeProcess } from './dist/index.js';
     import { assumeMembers } from '../processes/dist/node-internals/private-parts.js';
     assumeMembers('net.Server', {}, '_gone');
     nodeProcess('src/index.ts');`;
   const { stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' });
-  expect(stderr).toContain('lacks (_gone of net.Server)');
+  expect(stderr).toContain(`missing from version ${process.versions.node} (_gone of net.Server)`);
 });
 
-it('refuses a scenario that has a process only for some settings, because it would lack the built-in rules', () => {
+it('rejects a scenario that has a process only for some settings, because it would lack the built-in rules', () => {
   let isDefined = false;
   const idle = program({ start: () => ({}) });
   const mixed = defineScenario({

@@ -1,4 +1,4 @@
-/** The reports about copies of `examples/async-raft` with one mistake each. */
+/** Tests the reports for copies of `examples/async-raft` that each contain one mistake. */
 import path from 'node:path';
 import { describeFailure, withStory } from '@barksim/debugger';
 import { loadScenarioFile, withinProject } from '@barksim/project';
@@ -11,7 +11,7 @@ const CRASH = { kind: 'crash', nodes: [0, 1, 2], at: 400_000, until: 410_000 };
 
 beforeEach(() => copyRaft('udp'));
 
-/** Returns the report or the error of a run as one line. */
+/** Returns a run's report or error as one line. */
 async function run(...faults: object[]): Promise<string> {
   edit(SCENARIO, 'checks: [', `faults: { draw: () => ${JSON.stringify(faults)} }, $&`);
   const text = await withinProject(testProject(), async () => {
@@ -25,7 +25,7 @@ async function run(...faults: object[]): Promise<string> {
 it.each([
   ['meta.json', 'hardState'],
   ['log.jsonl', 'termAt'],
-])('a wrong path of %s shows beside the files that exist', async (file, reader) => {
+])('a wrong path for %s is shown along with the files that do exist', async (file, reader) => {
   edit(SCENARIO, file, `data/${file}`);
   expect(await run()).toMatch(new RegExp(`\`disk.${reader}\` finds no .*, which has .*/app/${file} \\(`));
 });
@@ -36,17 +36,17 @@ it('a vote for id 0 shows that the declared ids start too high', async () => {
   expect(await run()).toContain('n1 is a candidate, but its `votedFor` is not 1');
 });
 
-it('a view from before the storage is read is named', async () => {
+it('points out a view that was taken before the storage was read', async () => {
   edit('sim/server.mjs', 'isLoaded ?', 'true ?');
   expect(await run(CRASH)).toContain('the first view of n1 after its boot has term 0');
 });
 
-it('an invalid result of `message` is shown with its packet', async () => {
+it('shows an invalid `message` result along with its packet', async () => {
   edit(SCENARIO, 'request.lastIndex', 'request.index');
   expect(await run()).toMatch(/invalid `lastLogIndex` .* the message is .*"lastIndex":0.* from n\d to n\d/);
 });
 
-it('a story tells the request behind a vote, and no fault without an effect', async () => {
+it('a story shows the request behind a vote, and omits faults that had no effect', async () => {
   edit('src/raft.mjs', 'lastIndex: this.log.length,', 'lastIndex: 99,');
   edit('src/raft.mjs', 'await this.#storage.append(entries.slice(first));', '');
   const everywhere = { nodes: [0, 1, 2], at: 1, until: 900_000 };

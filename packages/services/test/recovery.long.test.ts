@@ -4,13 +4,14 @@ import { expect, it } from 'vitest';
 import { createProject, runInProject } from './support/run-project.ts';
 import { processOf } from './support/run-programs.ts';
 
-/** Returns the message of the violation, if any. The job of the queue is due after 200 seconds. */
+/** Returns the violation's message, if any. The queued job is due after 200 seconds. */
 async function seenWith(
   polling: string,
   options: Partial<ScenarioOptions<any, any>> = {},
 ): Promise<string | undefined> {
   const source = `import { expose } from 'barksim/inside';
-    let [runAt, isDone] = [Date.now() + 200_000, false];
+    let runAt = Date.now() + 200_000;
+    let isDone = false;
     const poll = () => (isDone ||= Date.now() >= runAt);
     expose('isDone', () => isDone);
     ${polling}`;
@@ -22,7 +23,7 @@ async function seenWith(
 
 const BUSY = 'setInterval(poll, 10);';
 
-it('gives up on a busy system after two minutes, and names the option that waits longer', async () => {
+it('gives up on a busy system after two minutes, and suggests `recoversWithin`', async () => {
   expect(await seenWith(BUSY)).toMatch(
     /still failing after 1[23]\ds without faults; to wait longer, set `recoversWithin`/,
   );
@@ -34,7 +35,7 @@ it('waits longer for a quiet system, and for a busy one with a long timer', asyn
   expect(await seenWith(`${BUSY} setTimeout(poll, 110_000);`)).toBeUndefined();
 });
 
-it('waits for a clock that was set back, unless the scenario has declared its time to recover', async () => {
+it('waits for a clock that was set back, unless the scenario sets `recoversWithin`', async () => {
   const faults = [{ kind: 'clock-correction', nodes: [0], stepMicros: -60 * MINUTE, at: SECOND }] as const;
   const polling = 'setInterval(poll, 300); setTimeout(() => (runAt -= 150_000));';
   expect(await seenWith(polling, { faults })).toBeUndefined();

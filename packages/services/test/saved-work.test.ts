@@ -1,4 +1,4 @@
-/** Work that runs of processes skip, without a change in their results. */
+/** Tests optimizations that skip work in process runs without changing the results. */
 import { always, defineScenario, linearizable, uniqueResults, type Check } from '@barksim/authoring';
 import { register } from '@barksim/checkers';
 import { callFromEventLoop, runSeed, SECOND, type RunOptions, type RunReport } from '@barksim/sim-core';
@@ -8,21 +8,28 @@ import { findUnfinished } from '../src/obligations/processes.ts';
 import { processOf } from './support/run-programs.ts';
 
 it.for([
-  ['the file', "fs.openSync('log', 'a')"],
-  ['an interval', 'setInterval(() => {}, 60_000)'],
-  ['a connection', "net.connect(81, 'client')"],
-] as const)('names the line that leaks %s, although earlier runs needed no stack traces', async ([leaked, open]) => {
+  ['the file', "fs.openSync('log', 'a')", 'fs.closeSync(held)'],
+  ['an interval', 'setInterval(() => {}, 60_000)', 'clearInterval(held)'],
+  ['a connection', "net.connect(81, 'client')", 'held.destroy()'],
+] as const)('reports the line that leaks %s after runs that skipped stack traces', async ([leaked, open, close]) => {
   const text = `import fs from 'node:fs'; import http from 'node:http'; import net from 'node:net';
-    http.createServer((_, response) => response.end(String(${open}))).listen(80);`;
+    http.createServer(({ url }, response) => {
+      const held = ${open};
+      setTimeout(() => {
+        if (url === '/1') response.statusCode = 500;
+        else ${close};
+        response.end();
+      }, 100);
+    }).listen(80);`;
   const asks = `import http from 'node:http'; import net from 'node:net';
     net.createServer().listen(81);
     for (let at = 1; at < 12; at += 1)
-      setTimeout(() => http.get('http://server', (reply) => reply.resume()), at * 300);`;
+      setTimeout(() => http.get('http://server/' + at, (reply) => reply.resume()), at * 300);`;
   const nodes = { server: processOf('server', text), client: processOf('client', asks) };
   const scenario = defineScenario({ name: 'late-leak', nodes, faults: [] });
   await callFromEventLoop(() => runSeed(scenario, '0', { untilMicros: 1 }));
-  const { remarks } = await callFromEventLoop(() => runSeed(scenario, '0'));
-  expect(remarks).toMatchObject([{ seen: expect.stringMatching(`holds ${leaked} .*server.ts:2`) }]);
+  const { violations } = await callFromEventLoop(() => runSeed(scenario, '0'));
+  expect(violations).toMatchObject([{ seen: expect.stringMatching(`holds ${leaked} .*server.ts:3`) }]);
 });
 
 it.for([
@@ -38,7 +45,7 @@ it.for([
   expect(simulatedMicros).toBeLessThan(SECOND);
 });
 
-it('does not judge a history while an operation is in progress', async () => {
+it('does not check a history while an operation is in progress', async () => {
   const text = `import { history } from 'barksim/inside';
     const write = history.invoke({ f: 'write', value: 1 });
     history.ok(history.invoke({ f: 'read' }), 7);
@@ -49,7 +56,7 @@ it('does not judge a history while an operation is in progress', async () => {
   expect(Math.floor(simulatedMicros / SECOND)).toBe(2);
 });
 
-it('caches the longer run of a client, but only for the same ready-made checks', async () => {
+it("caches a client's longer run, but only for the same ready-made checks", async () => {
   // The bundler defines this name. Without it, nothing is cached.
   vi.stubGlobal('BARKSIM_BUILD', 'test');
   vi.stubEnv('BARKSIM_CACHE', workingDirectory());

@@ -21,14 +21,14 @@ it('a sidecar shares localhost, the ports and the disk', async () => {
   expect(report.violations).toEqual([]);
 });
 
-it('a sidecar that fails starts again, while the main program goes on', async () => {
+it('a failed sidecar restarts while the main program keeps running', async () => {
   const sidecar = processOf('sidecar', `console.log('sidecar'); process.exit(1);`, { onError: 'restart' });
   const app = processOf('app', `console.log('app'); setInterval(() => {}, 1000);`, { sidecars: [sidecar] });
   const { output } = await runPrograms({ app }, { durationMicros: 2 * SECOND });
   expect(output['app']).toEqual(['sidecar', 'app', 'sidecar']);
 });
 
-it('the exit of a sidecar is a violation by default', async () => {
+it('a sidecar exit is a violation by default', async () => {
   const sidecars = [processOf('sidecar', 'process.exit(3);')];
   const { report } = await runPrograms({ app: processOf('app', 'setInterval(() => {}, 1000);', { sidecars }) });
   expect(report.violations[0]?.seen).toContain('exits with code 3');

@@ -1,4 +1,4 @@
-/** The limit on the work of a wait, at a hundredth of its size. Intervals stand for a server that polls. */
+/** Tests the limit on work done while waiting, scaled down to 1%. Intervals simulate a server that polls. */
 import { defineScenario, eventually, type ScenarioOptions } from '@barksim/authoring';
 import { callFromEventLoop, runSeed, SECOND, type RunReport } from '@barksim/sim-core';
 import { MAX_WAITING_WORK } from '@barksim/sim-core/internal';
@@ -11,7 +11,7 @@ const BUSY = 'setInterval(() => {}, 100);';
 beforeEach(() => void vi.spyOn(MAX_WAITING_WORK, 'inRealms', 'get').mockReturnValue(3_000));
 afterEach(() => void vi.restoreAllMocks());
 
-/** The server never replies, and the client gives its call up after this time. */
+/** The server never responds, and the client abandons its call after this time. */
 function runWith(timeoutMillis: number, options: Partial<ScenarioOptions<any, any>> = {}): Promise<RunReport> {
   const client = `import http from 'node:http';
     http.get('http://server/', { agent: false, signal: AbortSignal.timeout(${timeoutMillis}) }).on('error', () => {});`;
@@ -25,7 +25,7 @@ function runWith(timeoutMillis: number, options: Partial<ScenarioOptions<any, an
   return callFromEventLoop(() => runSeed(scenario, '1'));
 }
 
-it('leaves a check and a rule undecided that more time might still satisfy', async () => {
+it('leaves a check and a rule undecided if more time might still satisfy them', async () => {
   const checks = [
     eventually('never', () => false),
     eventually('accepted', () => false),
@@ -40,7 +40,7 @@ it('leaves a check and a rule undecided that more time might still satisfy', asy
   expect(tested.checks).toMatchObject({ never: 0, accepted: 1, late: 1 });
 });
 
-it('gives a rule all the time that the scenario has set', async () => {
+it('gives a rule the full time that the scenario specifies', async () => {
   const { verdict, events } = await runWith(100_000, { recoversWithin: '3m' });
   expect(verdict).toBe('pass');
   expect(events).toBeGreaterThan(3_500);

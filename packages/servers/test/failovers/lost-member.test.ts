@@ -73,7 +73,7 @@ describe('when PostgreSQL loses its primary', SLOW, () => {
 
   it('a route that needs the lost member is a violation', async () => {
     expect((await lose(oneAddress)).violations).toMatchObject([
-      { title: 'process/recovers: app keeps failing POST /* without a lost member' },
+      { title: 'process/recovers: app keeps failing POST /* after a member is lost' },
     ]);
   });
 
@@ -81,7 +81,7 @@ describe('when PostgreSQL loses its primary', SLOW, () => {
     const [violation] = (await lose(stubborn)).violations;
     expect(violation).toMatchObject({ property: 'finalCheck' });
     expect(violation!.seen).toMatch(
-      /db1 will not return, but app still tries no other member.*except: \['lost-member'\]/s,
+      /db1 will not return, but app has not tried any other member.*except: \['lost-member'\]/s,
     );
   });
 

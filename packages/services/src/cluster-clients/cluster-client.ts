@@ -119,7 +119,7 @@ export class ClusterClient {
         if (hasSuccess(await this.#tryMembers(call, context, tries))) return;
         await this.host.sleep(BACKOFF_MICROS);
         if (this.host.countFaultChanges() > 0 || this.host.nowMicros() >= endMicros)
-          throw new Error('no member has accepted the request');
+          throw new Error('no member accepted the request');
       }
     });
   }

@@ -68,9 +68,8 @@ function cookieNamesOf({ headers }: HttpReply): string[] {
 
 /** Returns a link's live value. Any response can renew a cookie or ETag, so these fall back to the latest one. */
 function valueOf({ from, place }: Link, live: LiveValues): string | undefined {
-  return (
-    live.get(from)?.get(place) ?? (/^cookie\.|^header\.(?!location)/.test(place) ? latestAt(place, live) : undefined)
-  );
+  const isRenewable = /^cookie\.|^header\.(?!location)/.test(place);
+  return live.get(from)?.get(place) ?? (isRenewable ? latestAt(place, live) : undefined);
 }
 
 export function latestAt(place: string, live: LiveValues): string | undefined {

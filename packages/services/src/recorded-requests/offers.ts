@@ -55,9 +55,8 @@ function inData(place: string, data: unknown): Offer[] {
 function inText(text: string): Offer[] {
   if (!text.includes('<')) return inData('body', text.trim().replace(/^"(.*)"$/, '$1'));
   const fields = (text.match(/<(?:input|meta)\b[^>]*>/g) ?? []).flatMap((tag): Offer[] => {
-    const [name, value] = [/\bname=["']([^"']+)/, /\b(?:value|content)=["']([^"']+)/].map(
-      (each) => each.exec(tag)?.[1],
-    );
+    const name = /\bname=["']([^"']+)/.exec(tag)?.[1];
+    const value = /\b(?:value|content)=["']([^"']+)/.exec(tag)?.[1];
     return name === undefined || value === undefined ? [] : [[`body.${name}`, value]];
   });
   const links = (text.match(/(?<=\b(?:href|action)=["'])[^"']+/g) ?? []).join(' ');

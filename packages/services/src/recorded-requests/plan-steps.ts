@@ -36,10 +36,10 @@ export function namesToDraw(
   recorded: RecordedSteps,
   unreplayed: Workload['unreplayed'],
 ): string[] {
-  return names.filter(
-    (name) =>
-      recorded
-        .get(name)
-        ?.exchanges.some(({ number, reply }) => mayBeSuccess(reply) && !unreplayed?.[name]?.includes(number)) ?? true,
-  );
+  return names.filter((name) => {
+    const step = recorded.get(name);
+    if (step === undefined) return true;
+    const failed = unreplayed?.[name] ?? [];
+    return step.exchanges.some(({ number, reply }) => mayBeSuccess(reply) && !failed.includes(number));
+  });
 }

@@ -33,15 +33,13 @@ export class Prerequisites {
    */
   relatedTo(target: LinkedExchange): LinkedExchange[] {
     const sources = this.#ancestors.get(target.number)!;
-    const writes = this.#exchanges.filter(
-      ({ number, hasWritten, route, links }) =>
-        // Following a link in an email counts as a write, even though it's a GET.
-        (hasWritten || [...links.values()].some(isFromMail)) &&
-        number < target.number &&
-        route !== target.route &&
-        !sources.has(number) &&
-        (sources.size === 0 || this.#lineOf(number).some((each) => sources.has(each))),
-    );
+    const writes = this.#exchanges.filter(({ number, hasWritten, route, links }) => {
+      // Following a link in an email counts as a write, even though it's a GET.
+      const isWrite = hasWritten || [...links.values()].some(isFromMail);
+      const isCandidate = number < target.number && route !== target.route && !sources.has(number);
+      if (!isWrite || !isCandidate) return false;
+      return sources.size === 0 || this.#lineOf(number).some((each) => sources.has(each));
+    });
     const all = new Set([
       ...this.linkedTo(target),
       ...endsOf(writes, RELATED_END).flatMap((each) => [...this.linkedTo(each), each]),

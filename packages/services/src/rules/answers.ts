@@ -54,9 +54,8 @@ function isStillOwed(
   const { broken, status, writtenMicros } = request;
   if (broken === undefined) return true;
   if (broken.atMicros - Math.max(writtenMicros, faultsEndMicros) >= LONG_WAIT_MICROS) return true;
-  return (
-    broken.isByClient && status === undefined && writtenMicros > Math.max(faultsEndMicros, requests.lastAnswerMicros)
-  );
+  const hasStoppedAnswering = writtenMicros > Math.max(faultsEndMicros, requests.lastAnswerMicros);
+  return broken.isByClient && status === undefined && hasStoppedAnswering;
 }
 
 function describeSilence(request: IncomingRequest, waitedMicros: Micros, watched: WatchedProcess): ProcessSuspicion {

@@ -56,7 +56,7 @@ export class CutResponses {
       "Check that response's `complete` flag or handle its 'error', and then send an error status or call destroy()";
     this.#watched.report({
       rule: RULE,
-      subject: `answers ${route} with a cut body`,
+      subject: `answers ${route} with a truncated body`,
       expected: EXPECTED,
       seen,
       about: aboutRequest(name),

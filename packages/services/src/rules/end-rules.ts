@@ -51,7 +51,7 @@ function recoveryRule(): EndRule {
       const seen = `${view.nameOf(node)} ${state}. It serves requests when there are no faults. ${advice}`;
       const aheadMicros = view.monotonicClockOf(node) - view.nowMicros;
       const dueMicros = findDueMicros(lives, run.faultsEndMicros + aheadMicros, run) - aheadMicros;
-      return [{ rule, expected, subject: `${group} does not serve again`, seen, node, dueMicros }];
+      return [{ rule, expected, subject: `${group} does not resume serving`, seen, node, dueMicros }];
     },
   };
 }
@@ -66,7 +66,7 @@ function namingLoss(plain: EndRule): EndRule {
       if (loss === undefined) return suspicions;
       return suspicions.map((each) => ({
         ...each,
-        subject: `${each.subject} without a lost member`,
+        subject: `${each.subject} after a member is lost`,
         expected: 'each route works again once the other members have taken over',
         seen: `${view.nameOf(node)}${each.subject.slice(group.length)}. ${loss}`,
       }));

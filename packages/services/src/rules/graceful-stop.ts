@@ -38,7 +38,7 @@ export function checkStop(main: WatchedProcess): void {
       : `exits ${formatMicros(waitedMicros)} after SIGTERM, and drops the request ${what}. ${WITH_HANDLER}`;
   main.report({
     rule: RULE,
-    subject: isWarning ? 'gives up requests in a deploy' : 'drops requests in a deploy',
+    subject: isWarning ? 'abandons requests in a deploy' : 'drops requests in a deploy',
     expected: EXPECTED,
     seen: `${main.hostName} ${seen}. ${adviseLongLived(first)}`,
     about: aboutRequest(first.name),

@@ -12,7 +12,7 @@ export function findLastingRetries({ resources, callHistory }: WatchedProcess): 
         callHistory.hasFailedAt(openedMicros) && site.closed.some((other) => other.openedMicros > openedMicros),
     )
     .map(({ site, target, openedMicros }) => ({
-      subject: `keeps an interval of a failed call${inFile(site.place)}`,
+      subject: `never clears a retry interval${inFile(site.place)}`,
       seen:
         `is still running an interval of ${target}${at(site.place)} that it started when a call failed. ` +
         'Clear the earlier interval before you start another one, or retry with setTimeout()',

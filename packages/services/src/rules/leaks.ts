@@ -52,7 +52,7 @@ function findDeadSockets(watched: WatchedProcess, { isLost }: Surroundings): Pro
       const seen =
         `keeps ${describeResource(socket)} forever: the client vanished without closing its WebSocket. Send a ` +
         'ping every 30 s and terminate the clients that do not answer, or call socket.setKeepAlive(true, 30_000)';
-      return { subject: 'keeps the WebSocket of a vanished client', seen, sinceMicros };
+      return { subject: 'keeps a WebSocket open after its client vanished', seen, sinceMicros };
     }
     if (hasPeerEnded !== true) return [];
     const seen = `still holds ${describeResource(socket)}, which the client has closed. ${ADVICE['accepted socket']}`;

@@ -45,7 +45,7 @@ export function findLeftByFailures(watched: WatchedProcess, { isProbing }: Surro
     const leak = describeLeftover(watched, leftover);
     if (judgeLeftover(watched, leftover) === 'lost') return leak;
     return isProbing
-      ? { ...leak, subject: 'has what a failed request has left', isWarning: true, isUndecided: true }
+      ? { ...leak, subject: 'holds a resource from a failed request', isWarning: true, isUndecided: true }
       : [];
   });
 }

@@ -34,7 +34,7 @@ export function checkEnd(watched: WatchedProcess): void {
   if (pending === undefined) return;
   watched.report({
     rule: 'process/finishes',
-    subject: `exits while a call${inFile(pending)} still waits`,
+    subject: `exits while a call${inFile(pending)} is still pending`,
     expected: 'every function that a program starts returns (disable this rule for background loops)',
     seen: `${watched.hostName} exits with nothing left to do, but the call at ${pending} is still pending`,
   });
@@ -74,7 +74,7 @@ function describeError(
   if (emitter === undefined)
     return { subject: `throws ${titleOfError(thrown, mask)}${inFile(locateError(stack))}`, seen };
   // Adding one listener fixes all of an emitter's errors, so they share a title regardless of message or origin.
-  return { subject: `has no listener for 'error' of ${emitter}${inFile(locateOwnError(stack))}`, seen };
+  return { subject: `has no 'error' listener on ${emitter}${inFile(locateOwnError(stack))}`, seen };
 }
 
 function describeExit({ guest, lastOutput }: WatchedProcess): Description {

@@ -97,7 +97,7 @@ export function subjectOfWait({ call: { protocol, kind } }: WaitingCall, isCerta
   return `${isCertain ? 'waits' : 'may wait'} forever for ${awaited}`;
 }
 
-/** Whether the protocol says that more is to come. */
+/** Whether the protocol requires the server to send more data for this call. */
 function needsReply({ protocol: { replies }, status, hasLength }: OpenCall): boolean {
   return replies === 'status' ? status === undefined || hasLength === true : replies === 'each';
 }

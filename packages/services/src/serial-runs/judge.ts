@@ -95,7 +95,7 @@ function judgeRace(
   if (hasError(outcome) && !expected.serial.some(hasError))
     return { subject: `${name}: one fails`, seen, isWarning: true };
   const alike = comparisons.filter((each) => isSame(each) && countAccepted(each.serial) >= countAccepted(outcome));
-  if (alike.length === 0) return { subject: `${name}: more succeed than one after another`, seen, isWarning: true };
+  if (alike.length === 0) return { subject: `${name}: more succeed than in a serial run`, seen, isWarning: true };
   const bodies = alike.map(({ serial }) => describeBodies(outcome, serial, noise));
   if (bodies.some((lines) => lines.length === 0)) return undefined;
   return {

@@ -270,7 +270,7 @@ export class ScriptPlayer {
       const [unreadable] = Object.entries(state.unreadable);
       if (unreadable === undefined) return state;
       if (retries === READ_RETRIES)
-        throw new ScriptError({ reason: `cannot read the data of ${unreadable.join(': ')}` });
+        throw new ScriptError({ reason: `cannot read the data on ${unreadable.join(': ')}` });
       await sleep(this.#guest, SECOND);
     }
   }

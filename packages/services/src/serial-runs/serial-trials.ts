@@ -125,7 +125,7 @@ export class SerialTrials implements NamedSeeds {
     return { report, problems: Object.fromEntries(writingRoutes.map((route) => [route, { [message]: 1 }])) };
   }
 
-  /** Throws NoResult. */
+  /** Runs a trial for one subject. Throws NoResult if nothing can be compared. */
   #search(stage: Stage, agenda: Agenda, subject: Subject, fault?: TrialFault): TrialResult {
     const search = new TrialSearch(stage, subject, agenda.variations[fault ? 'fault' : 'race'], this.#serialRuns);
     const cluster = this.#extended.clusterFor(stage.base);

@@ -1,4 +1,4 @@
-/** Runs the steps of a workload one after another, to learn what their requests change, and which fields vary. */
+/** Runs a workload's steps one at a time, to learn what their requests change and which fields vary. */
 import { groupBy } from '@barksim/checkers/internal';
 import { isWriteRoute } from '@barksim/wire';
 import { isFromMail, type LinkedExchange } from '../recorded-requests/link.ts';
@@ -114,7 +114,7 @@ export class Survey {
     );
   }
 
-  /** Whether two steps write different data. A step that is not recorded may pick other rows in another run. */
+  /** Whether two steps write different data. Handwritten steps are compared by table, since their rows can vary. */
   areApart(one: PlannedStep, other: PlannedStep): boolean {
     if (one === other || this.needs(one, other) || this.needs(other, one)) return false;
     const [left, right] = [one, other].map((step) => this.candidates.filter(({ example }) => example.step === step));
@@ -145,10 +145,8 @@ export class Survey {
         this.candidates[at - 1]?.example.step !== step &&
         this.#steps.every((earlier) => !this.needs(step, earlier) || prefix.includes(earlier)),
     );
-    return [...new Map(reads.map(({ example, values }) => [values.join(), example])).values()].slice(
-      0,
-      MAX_LATER_READS,
-    );
+    const distinct = new Map(reads.map(({ example, values }) => [values.join(), example]));
+    return [...distinct.values()].slice(0, MAX_LATER_READS);
   }
 
   #mayWrite(step: PlannedStep): boolean {

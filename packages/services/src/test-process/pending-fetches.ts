@@ -53,7 +53,7 @@ function watchBody(response: Response, pending: Set<Pending>, { call, signal }: 
   for (const method of BODY_READS) {
     const read: () => Promise<unknown> = response[method].bind(response);
     const value = (): Promise<unknown> => {
-      const reading = { call: `${method}() of ${call}`, signal };
+      const reading = { call: `${method}() on ${call}`, signal };
       pending.add(reading);
       return read().finally(() => pending.delete(reading));
     };

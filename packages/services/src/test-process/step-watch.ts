@@ -57,7 +57,7 @@ export class StepWatch {
   readonly #active = new Set<string>();
   /** The steps that have changed a database. */
   readonly #writers = new Set<string>();
-  /** The steps that have changed a file, sent a mail, or written to a stub. */
+  /** The steps that have changed a file, sent an email or written to a stub. */
   readonly #otherWriters = new Set<string>();
 
   /** Call this before the setup, which may open connections that the steps use. */
@@ -242,7 +242,7 @@ export class StepWatch {
     const { status = 0, outcome } = request.http!;
     if (outcome === undefined) return NO_REPLY;
     if (this.#isSuccess(request)) return String(status);
-    if (outcome === 'redirect') return `${status} without a change of data`;
+    if (outcome === 'redirect') return `${status} without changing data`;
     return isSuccess({ status }) ? `${status} with errors` : String(status);
   }
 

@@ -127,9 +127,9 @@ type Options = ExtendedScenario['options'];
 
 const TEST_FUNCTION = s.both(
   s.callable(),
-  s.satisfying((each) => !types.isGeneratorFunction(each), 'one without `*`, because a generator would never run'),
+  s.satisfying((each) => !types.isGeneratorFunction(each), 'a plain function, because a generator would never run'),
 );
-const STEP_NAME = s.matching(/^(?!(?:setup|finalCheck)$)/, 'it beside `workload`, because here it would be a step');
+const STEP_NAME = s.matching(/^(?!(?:setup|finalCheck)$)/, 'only steps here, so move it out of `workload`');
 const STEPS = 'steps by name, such as { async order({ id }) { … } }';
 
 const OPTIONS: s.Entries<WorkloadOptions> = {

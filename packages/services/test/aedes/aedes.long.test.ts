@@ -8,7 +8,7 @@ const MAX_SEEDS = 100;
 const run = (seed: number, bug?: string): Promise<RunReport> =>
   callFromEventLoop(() => runSeed(aedes, String(seed), bug === undefined ? {} : { bug }));
 
-it('finds within 100 seeds that a broker loses messages, and passes the same seeds with a patched broker', async () => {
+it('finds lost messages within 100 seeds, and passes the same seeds once the broker is patched', async () => {
   const seeds: number[] = [];
   let published: RunReport;
   do {

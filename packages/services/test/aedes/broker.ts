@@ -1,4 +1,4 @@
-/** An MQTT broker. With `PATCHED`, it does not lose track of messages. */
+/** An MQTT broker. Setting `PATCHED` fixes the bug that makes it lose messages. */
 import net from 'node:net';
 import { Aedes } from 'aedes';
 
@@ -6,7 +6,7 @@ const broker = await Aedes.createBroker();
 if (process.env['PATCHED'] !== undefined) {
   const { persistence } = broker as unknown as { persistence: Persistence };
   const update = persistence.outgoingUpdate.bind(persistence);
-  // Records of PUBREL packets have no broker id, so all of them are taken for the same one.
+  // Stored PUBREL packets have no broker id, so the broker can't tell them apart.
   persistence.outgoingUpdate = (client, packet) =>
     update(client, { ...packet, brokerId: packet.brokerId ?? `pubrel ${packet.messageId}` });
 }

@@ -1,4 +1,4 @@
-/** Publishes numbers with quality of service 2: exactly once. */
+/** Publishes numbers with QoS 2 (exactly once). */
 import { setTimeout as sleep } from 'node:timers/promises';
 import mqtt from 'mqtt';
 import { history } from '@barksim/processes/inside';

@@ -1,4 +1,4 @@
-/** The ready-made client of a cluster. */
+/** Tests `httpKeyValue` against small clusters. */
 import { expect, it } from 'vitest';
 import { firstSeeds, runCampaign } from '@barksim/fuzzer';
 import { httpKeyValue } from '@barksim/services';
@@ -10,25 +10,25 @@ import * as scenarios from '../fixtures/clusters/store.sim.ts';
 const run = (scenario: Scenario) => callFromEventLoop(() => runSeed(scenario, NO_FAULTS));
 
 it.each([
-  ['a store whose followers refuse', scenarios.refusing],
+  ['a store whose followers refuse requests', scenarios.refusing],
   ['a store whose followers redirect a write to a read', scenarios.redirecting],
   ['a store whose followers send a declared refusal with status 200', scenarios.apologizing],
   ['a store that closes the connection to end a body', scenarios.closing],
-  ['followers that lag, if reads may be stale', scenarios.lagging],
+  ['lagging followers when stale reads are allowed', scenarios.lagging],
   ['a member that is declared to be independent', scenarios.independent],
-])('passes %s, without a warning', SLOW, async (_what, scenario) => {
+])('passes %s without warnings', SLOW, async (_what, scenario) => {
   const result = await runCampaign({ scenario, seeds: firstSeeds(1), checksSample: false });
   expect(result).toMatchObject({ seedsRun: 1, failures: [], gaps: [], remarks: [] });
 });
 
 it.each([
-  ['a stale read at a follower', scenarios.stale, /^linearizable/],
-  ['an empty follower, even if reads may be stale', scenarios.emptyFollower, /store2 lacks the acknowledged value/],
-  ['an invented value, even if reads may be stale', scenarios.inventing, /id999x9.*never written/],
-  ['lost keys, although the reply names them', scenarios.lostKeys, /^linearizable/],
+  ['a stale read from a follower', scenarios.stale, /^linearizable/],
+  ['an empty follower, with stale reads allowed', scenarios.emptyFollower, /store2 lacks the acknowledged value/],
+  ['an invented value, with stale reads allowed', scenarios.inventing, /id999x9.*never written/],
+  ['lost keys, even if the response echoes them', scenarios.lostKeys, /^linearizable/],
   ['a follower that serves only some keys', scenarios.failingKeys, /store2 lacks the acknowledged value/],
-  ['an error that is declared as a missing value', scenarios.missingByBody, /^linearizable/],
-  ['a follower that does not return', scenarios.deadFollower, /store2 does not answer \(ECONNREFUSED\)/],
+  ['an error that the `missing` pattern matches', scenarios.missingByBody, /^linearizable/],
+  ['a follower that never restarts', scenarios.deadFollower, /store2 does not answer \(ECONNREFUSED\)/],
   ['a follower that hangs', scenarios.hanging, /store2 does not answer \(ETIMEDOUT\)/],
 ])('finds %s', SLOW, async (_what, scenario, pattern) => {
   const [violation] = (await run(scenario)).violations;
@@ -36,10 +36,10 @@ it.each([
 });
 
 it.each([
-  ['closes connections without saying so', scenarios.closingSilently],
+  ['closes connections without warning', scenarios.closingSilently],
   ['sends stray bytes after a response', scenarios.strayBytes],
   ['compresses unless it is asked not to', scenarios.defaultGzip],
-  ['is killed between a head and a body without a length', scenarios.lateBody],
+  ['is killed between the headers and a body of unknown length', scenarios.lateBody],
 ])('finds no violation in a store that %s', SLOW, async (_what, scenario) => {
   expect(await run(scenario)).toMatchObject({ violations: [], verdict: 'pass' });
 });
@@ -52,7 +52,7 @@ it.each([
   await expect(run(scenario)).rejects.toThrow(reason);
 });
 
-it('reports a loss as harm, although the scenario has its own checks', SLOW, async () => {
+it('reports data loss as harm even if the scenario has its own checks', SLOW, async () => {
   const { violations } = await run(scenarios.ownChecks);
   expect(violations).toMatchObject([{ property: 'linearizable', harm: 'impossible-result' }]);
 });
@@ -76,23 +76,23 @@ function findUnjoined(names: readonly string[], senders: object, calledGroup?: s
   return obligations.ofCampaign({ nodes, senders } as any).map(({ subject }) => subject);
 }
 
-it('takes a black box of another group for a peer, but not a client', () => {
+it('treats a black box in another group as a peer, but ignores clients', () => {
   expect(findUnjoined(['a', 'b1', 'b2'], { a: { b1: 1, b2: 1 } })).toEqual([]);
   expect(findUnjoined(['a', 'b1', 'b2'], { a: { b1: 1 }, b2: { test: 1 } })).toEqual(['b']);
 });
 
-it.each([undefined, 'a'])('expects a group of one to join, unless it is the only server (client of %s)', (called) => {
+it.each([undefined, 'a'])('requires a one-node group to join unless it is the only server (calling %s)', (called) => {
   expect(findUnjoined(['a', 'b', 'c'], { a: { b: 1 } }, called)).toEqual(['c']);
   expect(findUnjoined(['a'], {}, called)).toEqual([]);
 });
 
-it('refuses a client whose history it cannot check', SLOW, async () => {
+it('rejects a client whose history cannot be checked', SLOW, async () => {
   await expect(run(scenarios.wrapped)).rejects.toThrow('all functions of httpKeyValue() are wrapped');
   await expect(run(scenarios.twoClients)).rejects.toThrow('two httpKeyValue() clients');
 });
 
-it('refuses a final check that does not await the client', SLOW, async () => {
-  await expect(run(scenarios.unawaited)).rejects.toThrow('a request of httpKeyValue() is in progress');
+it('rejects a final check that does not await the client', SLOW, async () => {
+  await expect(run(scenarios.unawaited)).rejects.toThrow('an httpKeyValue() request is in progress');
 });
 
 it('sends bursts after a fault', SLOW, async () => {
@@ -112,13 +112,13 @@ it('sends a burst before a planned fault, even if the shrinker removes that faul
   expect(tested.nodes['test']!['test']!.operations['write']!['ok']).toBe(3);
 });
 
-it('watches black boxes for 4 s after their faults', SLOW, async () => {
+it('keeps watching black boxes for 4 s after the faults end', SLOW, async () => {
   const { verdict, plan, simulatedMicros } = await run(scenarios.blackBoxes);
   expect(verdict).toBe('pass');
   expect(simulatedMicros - plan.faultsEndMicros!).toBe(4 * SECOND);
 });
 
-it('takes requests that do not fit the program for a usage error', SLOW, async () => {
+it('reports a usage error if the requests do not match the program', SLOW, async () => {
   await expect(run(scenarios.wrongKey)).rejects.toThrow(
     /written value never succeeds.*store1 answers 404 "no \/y\/key0x1".*store1 listens on 80/s,
   );
@@ -127,11 +127,11 @@ it('takes requests that do not fit the program for a usage error', SLOW, async (
 
 it.each<[object, string]>([
   [{ write: 'PUT /x {value}' }, 'expected a method, GROUP:PORT/PATH'],
-  [{ write: 'PUT kv:80/{key} 1' }, '`write` sends no value'],
-  [{ write: 'PUT kv:80/{id} {value}' }, 'no other placeholders'],
+  [{ write: 'PUT kv:80/{key} 1' }, '`write` must contain {value}'],
+  [{ write: 'PUT kv:80/{id} {value}' }, 'only the placeholders'],
   [{ read: 'GET kv:80/x' }, 'expected {key} in its path or its body'],
   [{ refusal: 'no leader' }, 'expected a regular expression'],
-])('refuses the options %o', (options, message) => {
+])('rejects the options %o', (options, message) => {
   expect(() => httpKeyValue({ write: 'PUT kv:80/{key} {value}', read: 'GET kv:80/{key}', ...options })).toThrow(
     message,
   );

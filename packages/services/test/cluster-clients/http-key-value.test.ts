@@ -1,4 +1,4 @@
-/** The client of `httpKeyValue`, with functions in place of the members. */
+/** Tests the `httpKeyValue` client, using plain functions as cluster members. */
 import { SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { Bursts } from '../../src/cluster-clients/bursts.ts';
@@ -93,7 +93,7 @@ it.each([
   ['read', undefined, 'silent'],
   ['write', undefined, 'ok'],
   ['write', /follower/, 'silent'],
-] as const)('a %s whose body may be cut off, with the refusal %s, is %s', async (option, refusal, outcome) => {
+] as const)('a %s with a possibly truncated body (refusal pattern: %s) is %s', async (option, refusal, outcome) => {
   const host = clusterOf({}).context[CLIENT_HOST];
   host.send = async () => ({ status: 200, body: '', mayBeCutOff: true });
   const client = new ClusterClient(host, 'kv', { missing: undefined, refusal, timeoutMicros: SECOND });
@@ -103,7 +103,7 @@ it.each([
 describe('the client', () => {
   const { setup, workload, finalCheck } = functions;
 
-  it('tries the members in turn, with a new value for each, and records every try', async () => {
+  it('tries each member in turn with a new value, and records every attempt', async () => {
     const { step, history } = clusterOf({ kv1: storing(), kv2: down, kv3: refusing });
     for (const name of ['insert', 'write', 'read']) await workload[name]!(step);
     expect(history).toEqual([
@@ -117,16 +117,16 @@ describe('the client', () => {
   });
 
   it.each([
-    ['retries a step with new values before any fault, for half of the patience', 0, 'id7x40'],
+    ['retries a step with new values for half the recovery limit if there has been no fault', 0, 'id7x40'],
     ['tries each member only once after a fault', 1, 'id7x2'],
   ])('%s', async (_claim, faultChanges, lastValue) => {
     const { step, history } = clusterOf({ kv1: refusing, kv2: refusing });
     Object.assign(step[CLIENT_HOST], { countFaultChanges: () => faultChanges });
-    await expect(workload['write']!(step)).rejects.toThrow('no member has accepted the request');
+    await expect(workload['write']!(step)).rejects.toThrow('no member accepted the request');
     expect(history.at(-1)).toContain(`${lastValue} ->`);
   });
 
-  it('ends with a read of every key from each member, but soon leaves a follower alone', async () => {
+  it('reads every key from every member at the end, but stops early on a follower', async () => {
     const shared = storing();
     const { context, step, history } = clusterOf({ kv1: shared, kv2: refusing, kv3: shared });
     await setup(context);
@@ -140,7 +140,7 @@ describe('the client', () => {
     expect(reads).toEqual([...first, refused, refused, ...first, last, last]);
   });
 
-  it('waits until the members agree, if reads may be stale', async () => {
+  it('waits until the members agree if stale reads are allowed', async () => {
     const values = new Map<string, string>();
     const { context, step } = clusterOf({ kv1: storing(values), kv2: storing() });
     context[CLIENT_HOST].expectsFreshReads = false;
@@ -186,7 +186,7 @@ describe('the client', () => {
   it.each<[string, Member]>([
     ['a write', refusing],
     ['a read of the written value', () => [200]],
-  ])('gives up its setup after half of the patience if %s never succeeds', async (what, kv1) => {
+  ])('aborts the setup after half the recovery limit if %s never succeeds', async (what, kv1) => {
     await expect(setup(clusterOf({ kv1 }).context)).rejects.toThrow(`at 2 s: ${what} never succeeds`);
   });
 
@@ -211,11 +211,11 @@ describe('bursts', () => {
     return history;
   }
 
-  it('need a fault', async () => {
+  it('are not sent without a fault', async () => {
     expect(await historyOf({ kv1: storing() }, () => 0)).toEqual([]);
   });
 
-  it('go on until a new leader takes a write, and then ask the old one for it', async () => {
+  it('repeat until a new leader accepts a write, and then read it from the old leader', async () => {
     const statuses = [503, 200];
     const kv1: Member = (_path, { method }) => [method === 'PUT' ? 503 : 404];
     expect(await historyOf({ kv1, kv2: () => [statuses.shift()!] }, () => 1)).toEqual([
@@ -235,7 +235,7 @@ describe('bursts', () => {
     expect(history).toHaveLength(2);
   });
 
-  it('become rarer if faults never stop', async () => {
+  it('become less frequent if faults never stop', async () => {
     let changes = 0;
     const history = await historyOf({ kv1: storing() }, () => (changes += 1));
     expect(history.length).toBeLessThan(changes / 3);

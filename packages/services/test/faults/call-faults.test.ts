@@ -49,7 +49,7 @@ describe('a fault that targets a request', () => {
   it.each([
     [503, 'no healthy upstream'],
     [429, 'rate limit exceeded'],
-  ])('answers %d in place of the server', async (code, body) => {
+  ])('responds with %d instead of forwarding it to the server', async (code, body) => {
     const output = await run({ client, server }, { call, action: 'answer', code });
     expect(output).toEqual({ client: [`${code} ${body} 100`], server: [] });
   });
@@ -73,13 +73,13 @@ describe('a fault that targets a request', () => {
     expect(output['client']!.at(-1)).toBe('600');
   });
 
-  it('holds it until another client makes the same kind of call', async () => {
+  it('holds the request until another client makes the same kind of call', async () => {
     const other = clientAfter(700, '/pay/8');
     const output = await run({ client, other, server }, { call, action: 'hold', durationMicros: 4 * SECOND });
     expect(output['server']!.toSorted()).toEqual(['/pay/7?fast=1 700', '/pay/8 700']);
   });
 
-  it('spares other kinds of calls', async () => {
+  it('does not affect other kinds of calls', async () => {
     const output = await run({ client, server }, { call: 'POST server/refund/*', action: 'fail' });
     expect(output['client']).toEqual(['200 0123456789 100']);
   });
@@ -103,7 +103,7 @@ describe('a fault that targets a file operation', () => {
     expect(await run({ writer }, { call, action })).toEqual({ writer: expected });
   });
 
-  it('leaves the start of a cut write in the file, and lets later writes succeed', async () => {
+  it('leaves a partial write in the file, and lets later writes succeed', async () => {
     const appender = `
       import fs from 'node:fs';
       setTimeout(() => {
@@ -117,13 +117,14 @@ describe('a fault that targets a file operation', () => {
   });
 });
 
-it('delays many calls in a run of their own, each within its timeout', SLOW, async () => {
+it('uses a dedicated run to delay many calls, without exceeding their timeouts', SLOW, async () => {
   const worker = `
     import { always } from 'barksim/inside';
     setInterval(() => {
       const controller = new AbortController();
       const timeout = setTimeout(() => controller.abort(), 300);
-      fetch('http://server/', controller).catch(() => always(false, 'no call fails')).finally(() => clearTimeout(timeout));
+      fetch('http://server/', controller)
+        .catch(() => always(false, 'no call fails')).finally(() => clearTimeout(timeout));
     }, 200);`;
   const nodes = { server: processOf('server', server), worker: processOf('worker', worker) };
   const scenario = defineScenario({ name: 'slow', nodes });

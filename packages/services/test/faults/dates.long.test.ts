@@ -4,7 +4,7 @@ import { callFromEventLoop, runSeed } from '@barksim/sim-core';
 import { runsWith, violatedIn } from '../support/campaign.ts';
 import { processOf } from '../support/run-programs.ts';
 
-it('starts at the date of the scenario', async () => {
+it("starts at the scenario's start date", async () => {
   const program = `for (const millis of [100, 6_000]) setTimeout(() => console.log(new Date().getHours()), millis);`;
   const main = processOf('main', program, { env: { TZ: 'Europe/Paris' } });
   const scenario = defineScenario({ name: 'summer', nodes: { main }, faults: [], startDate: '2026-03-29T00:59:55Z' });
@@ -17,7 +17,7 @@ it('starts at the date of the scenario', async () => {
   expect(hours).toEqual([1, 3]);
 });
 
-it('rejects a start date that depends on the time zone of the machine', () => {
+it("rejects a start date that depends on the machine's time zone", () => {
   const options = { name: 'local', nodes: { main: processOf('main', '') }, startDate: '2026-03-29T00:59' };
   expect(() => defineScenario(options)).toThrow(/invalid `startDate` 2026-03-29T00:59: expected .* with a time zone/);
 });
@@ -37,13 +37,13 @@ describe('default faults', () => {
       ...options,
     });
 
-  it('find a duration that is measured with the wall clock, and pass one with the monotonic clock', async () => {
+  it('catch a duration measured with the wall clock, but not with the monotonic clock', async () => {
     const measuring = (now: string) => checking(`new Date(); let last = ${now}`, `last <= (last = ${now})`);
     expect(violatedIn(await runsWith('clock-correction', measuring('Date.now()'), 8))).toEqual(['right']);
     expect(violatedIn(await runsWith('clock-correction', measuring('performance.now()'), 8))).toEqual([]);
   });
 
-  it('find a program that keeps the offset of its zone, and pass one that asks each time', async () => {
+  it('catch a program that caches its time zone offset, and pass one that does not', async () => {
     const offset = 'new Date().getTimezoneOffset()';
     const condition = `new Date(Date.now() - offset() * 60_000).getUTCHours() === new Date().getHours()`;
     const keeping = checking(`const first = ${offset}; const offset = () => first`, condition);
@@ -53,7 +53,7 @@ describe('default faults', () => {
     );
   });
 
-  it('keep the start date of the scenario, and that of a program that reads no date', async () => {
+  it('keep the start date if the scenario sets it or the program never reads the date', async () => {
     expect(await runsWith('start-date', checking('new Date()', 'true', { startDate: '2026-01-01' }), 1)).toEqual([]);
     expect(await runsWith('start-date', checking('', 'true'), 1)).toEqual([]);
   });

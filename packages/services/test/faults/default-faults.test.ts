@@ -24,25 +24,25 @@ async function faultsOf(nodes: Nodes, on?: string[]): Promise<Fault[]> {
   return plans.flatMap(({ faults }) => faults);
 }
 
-/** Returns the names of the nodes that crash in any of some seeds. */
+/** Returns the names of the nodes that crash in a sample of seeds. */
 async function crashed(nodes: Nodes, on?: string[]): Promise<string[]> {
   const targets = (await faultsOf(nodes, on)).filter(({ kind }) => kind === 'crash').flatMap(targetsOf);
   return Object.keys(nodes).filter((_, id: NodeId) => targets.includes(id));
 }
 
-it.each(['buyer', 'mailWorker', 'client'])('crashes every node, also one that is named %s', async (name) => {
+it.each(['buyer', 'mailWorker', 'client'])('crashes every node, even one named %s', async (name) => {
   expect(await crashed({ shop, store, [name]: caller('shop') })).toEqual(['shop', 'store', name]);
 });
 
-it('crashes no stub', async () => {
+it('never crashes a stub', async () => {
   expect(await crashed({ shop, store: stub(store), buyer: stub(caller('shop')) })).toEqual(['shop']);
 });
 
-it('crashes the groups that the scenario names', async () => {
+it('crashes the groups that the scenario lists', async () => {
   expect(await crashed({ shop, store, buyer: caller('shop') }, ['store'])).toEqual(['store']);
 });
 
-it('gives rounds to the processes that call each other, and not to a chain of services', async () => {
+it('runs fault rounds on processes that call each other, but not on a chain of services', async () => {
   const nodesInRounds = async (nodes: Nodes): Promise<readonly NodeId[] | undefined> => {
     const scenario = defineScenario({ name: 'shop', nodes, duration: '2s' });
     return (await callFromEventLoop(() => learnAndDraw(scenario, '2'))).rounds?.nodes;

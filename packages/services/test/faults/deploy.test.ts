@@ -14,11 +14,11 @@ describe('a deploy', () => {
     ['exits with code 0', `process.on('SIGTERM', () => process.exit(0));`, ['gets SIGTERM']],
     ['exits with code 143', `process.on('SIGTERM', () => process.exit(143));`, ['gets SIGTERM']],
     [
-      'does not end',
+      'does not exit',
       `process.on('SIGTERM', () => {});`,
       ['gets SIGTERM', 'is still running at the end of its grace period, so it gets SIGKILL'],
     ],
-  ])('replaces a process that %s, which is no crash', async (_, handler, notes) => {
+  ])('replaces a process that %s, without reporting a crash', async (_, handler, notes) => {
     const { output, report } = await runPrograms(
       { main: STAYS + handler },
       { faults: [deploy({ graceMicros: SECOND })] },
@@ -27,13 +27,13 @@ describe('a deploy', () => {
     expect(report.violations).toEqual([]);
   });
 
-  it('does not excuse an error in the handler', async () => {
+  it('still reports an error in the signal handler', async () => {
     const main = `${STAYS} process.on('SIGTERM', () => server.close());`;
     const { report } = await runPrograms({ main }, { faults: [deploy()] });
     expect(violatedIn([report])).toEqual(['process/no-crash']);
   });
 
-  it('takes one instance at a time out of the name of its group, until its successor listens', async () => {
+  it("removes one instance at a time from the group's DNS name until its replacement is listening", async () => {
     const server = `import net from 'node:net'; setTimeout(() => net.createServer().listen(80), 500);`;
     const client = `
       import dns from 'node:dns/promises';
@@ -59,7 +59,7 @@ describe('a deploy', () => {
     ]);
   });
 
-  it('starts another version of a group that has one', async () => {
+  it("starts the group's next version if it has one", async () => {
     const version = (name: string) =>
       processOf('main', `import { expose } from 'barksim/inside'; expose('version', () => '${name}'); ${STAYS}`);
     const scenario = defineScenario({
@@ -91,14 +91,15 @@ describe('default faults', () => {
           'sender',
           `import dgram from 'node:dgram';
           import dns from 'node:dns/promises';
-          const [socket, address] = [dgram.createSocket('udp4'), ${address}];
+          const socket = dgram.createSocket('udp4');
+          const address = ${address};
           setInterval(() => socket.send('orders:1|c', 8125, address), 500);`,
         ),
       },
       checks: [eventually('metrics arrive', ({ collector }) => (collector.state.exposed['silence'] as number) < 2_000)],
     });
 
-  it('find a program that keeps an address forever, and pass one that looks it up', SLOW, async () => {
+  it('catch a program that caches an address forever, and pass one that resolves it again', SLOW, async () => {
     const keeping = sendingTo(`(await dns.lookup('collector')).address`);
     expect(violatedIn(await runsWith('deploy', keeping, 8))).toEqual(['metrics arrive']);
     expect(violatedIn(await runsWith('deploy', sendingTo(`'collector'`), 8))).toEqual([]);

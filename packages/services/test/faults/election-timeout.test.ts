@@ -25,7 +25,7 @@ function profilingRunOf(timeoutMicros: number): any {
   return run;
 }
 
-it('the election timeout ends with the takeover, and not with a probe between followers', () => {
+it('measures the election timeout up to the takeover, ignoring probes between followers', () => {
   expect(measureElectionTimeout(profilingRunOf(2.7 * SECOND), MEMBERS)).toBe(2.7 * SECOND);
   expect(measureElectionTimeout(profilingRunOf(Infinity), MEMBERS)).toBeUndefined();
 });

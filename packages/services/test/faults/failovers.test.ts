@@ -13,7 +13,7 @@ function serverOf(peer: string) {
   return { ...processOf('server', code), isReadyMade: true };
 }
 
-/** Returns the faults of the first odd seeds. */
+/** Returns the faults for the first few odd-numbered seeds. */
 function drawOddSeeds(options: Partial<ScenarioOptions<any, any>> = {}): Promise<(readonly Fault[])[]> {
   const nodes = { db: [2, serverOf('db1')], watcher: serverOf('db1'), single: serverOf('single') };
   const scenario = defineScenario({ name: 'replicated', nodes, duration: '30s', ...options });
@@ -24,7 +24,7 @@ function victimOf(fault: Fault): unknown {
   return fault.kind === 'partition' ? fault.groups[0]![0] : (fault as Fault & { nodes: number[] }).nodes[0];
 }
 
-it('every other seed takes away the servers that connect to each other, in turn and one at a time', async () => {
+it('every other seed takes down interconnected servers, one at a time', async () => {
   const plans = await drawOddSeeds({ faults: { except: ['crash'] } });
   expect(plans.slice(0, 6).map(([first]) => victimOf(first!))).toEqual([0, 1, 2, 0, 1, 2]);
   expect(new Set(plans.flat().map(({ kind }) => kind))).toEqual(new Set(['partition', 'pause']));
@@ -35,13 +35,13 @@ it('every other seed takes away the servers that connect to each other, in turn 
     }
 });
 
-it('a member that is cut off from the others sometimes crashes before they have its data', async () => {
+it('a partitioned member sometimes crashes before its data is replicated', async () => {
   const plans = await drawOddSeeds();
   const twice = plans.find(([first, second]) => second !== undefined && victimOf(first!) === victimOf(second));
   expect(twice?.slice(0, 2).map(({ kind }) => kind)).toEqual(['partition', 'crash']);
 });
 
-it('failovers have only the kinds and the groups that the scenario allows', async () => {
+it('failovers only use the fault kinds and groups that the scenario allows', async () => {
   const faults = (await drawOddSeeds({ faults: { kinds: ['crash'], on: ['db'] } })).flat();
   expect(new Set(faults.map((fault) => `${fault.kind} ${victimOf(fault)}`))).toEqual(new Set(['crash 0', 'crash 1']));
 });
@@ -68,18 +68,18 @@ it('every third run with failovers loses one member that the others can replace'
   expect(victimsOf(drawRuns(18), 'lost-member')).toEqual([0, 2, 0, 3, 0, 4]);
 });
 
-it('no member is lost if the scenario spares it, or leaves out the kind', () => {
+it('no member is lost if the scenario excludes the node or the fault kind', () => {
   expect(victimsOf(drawRuns(9, { servers: [0, 1] }), 'lost-member')).toEqual([0, 0, 0]);
   expect(victimsOf(drawRuns(9, { draws: (kind) => kind !== 'lost-member' }), 'lost-member')).toEqual([]);
 });
 
-it('the first member of each group refuses connections, at first alone and then while its clients start', () => {
+it("each group's first member refuses connections, once on its own and once while its clients start", () => {
   const runs = drawRuns(15).filter(([first]) => first?.kind === 'refused-connections');
   expect(runs.map((faults) => faults.map(victimOf))).toEqual([[0], [2], [0, 5], [2, 5], [1]]);
 });
 
 it.each<[string, Omit<FaultNeeds, 'timeouts'>]>([
-  ['go on during the failovers', { load: 'spread', minMicros: 60 * SECOND }],
+  ['continue during the failovers', { load: 'spread', minMicros: 60 * SECOND }],
   ['take no longer than a busy system can afford', { load: 'long', affordableMicros: 60 * SECOND }],
 ])('the steps %s', (_claim, needs) => {
   const shape = { names: ['a'], maxClients: 3, maxSteps: 200, maxPauseMicros: undefined, startMicros: 0 };

@@ -25,12 +25,13 @@ function tables(): string {
     .map((family) => {
       const rows = ALL.filter((definition) => definition.family === family).map(row);
       const heading = `### ${family[0]!.toUpperCase()}${family.slice(1)}`;
-      return `${heading}\n\n| kind | what happens | fields | notes | source |\n|---|---|---|---|---|\n${rows.join('\n')}\n\n`;
+      const header = '| kind | what happens | fields | notes | source |\n|---|---|---|---|---|';
+      return `${heading}\n\n${header}\n${rows.join('\n')}\n\n`;
     })
     .join('');
 }
 
-it('docs/reference/faults.md lists every kind of fault as it is defined', async () => {
+it('docs/reference/faults.md matches the definition of every fault kind', async () => {
   const page = readFileSync(PAGE, 'utf8');
   expect(page).toMatch(TABLES);
   await expect(page.replace(TABLES, () => `<!-- kinds -->\n${tables()}<!-- /kinds -->`)).toMatchFileSnapshot(PAGE);

@@ -6,7 +6,7 @@ import { processOf } from '../support/run-programs.ts';
 
 const WINDOW = { at: 0, until: 2 * SECOND };
 
-/** Returns the values that the client passes to `show`. It starts when the fault is active. */
+/** Returns the values that the client passes to `show`. The client starts once the fault is active. */
 async function shownWith(fault: Fault | Fault[] | undefined, client: string, server = ECHO): Promise<unknown[]> {
   const prelude = `import net from 'node:net'; import { once } from 'node:events';
     import { setTimeout as sleep } from 'node:timers/promises';
@@ -32,7 +32,7 @@ async function shownWith(fault: Fault | Fault[] | undefined, client: string, ser
 const ECHO = `import net from 'node:net';
   net.createServer((socket) => socket.on('error', () => {}).pipe(socket)).listen(80);`;
 
-it('a stall passes between two readings of a handler, once, and only during its fault', async () => {
+it('a handler stalls once between two clock reads, and only while the fault is active', async () => {
   const client = `const gaps = () => { const [a, b, c] = [Date.now(), Date.now(), Date.now()]; return [b - a, c - b]; };
     show(gaps().map((gap) => Math.round(gap / 100)));
     await sleep(3000);
@@ -44,7 +44,7 @@ it('a stall passes between two readings of a handler, once, and only during its 
   ]);
 });
 
-it('a stall without `ppm` goes from place to place, ends in the next second, and spares other clocks', async () => {
+it('a stall without `ppm` rotates among call sites, ends in the next second, and only hits date reads', async () => {
   const client = `const seconds = () => Math.floor(Date.now() / 1000);
     for (let turn = 0; turn < 4; turn += 1) {
       const a = seconds(), b = seconds(), c = seconds();
@@ -56,7 +56,7 @@ it('a stall without `ppm` goes from place to place, ends in the next second, and
   expect(await shownWith(fault, client)).toEqual([[1, 0], [0, 1], [1, 0], [0, 0], 0]);
 });
 
-it('a slow thread pool delays asynchronous file operations, and only those', async () => {
+it('a slow thread pool delays asynchronous file operations, but not synchronous ones', async () => {
   const client = `import fs from 'node:fs';
     for (const stat of [fs.statSync, fs.promises.stat]) {
       const start = Date.now();
@@ -68,7 +68,8 @@ it('a slow thread pool delays asynchronous file operations, and only those', asy
 });
 
 it('a dead connection stays silent after its fault, while a new one works', async () => {
-  const client = `const open = () => net.connect(80, 'server').on('data', (data) => show(String(data))).on('close', () => show('closed'));
+  const client = `const open = () =>
+      net.connect(80, 'server').on('data', (data) => show(String(data))).on('close', () => show('closed'));
     const socket = open();
     for (const text of ['first', 'lost']) { socket.write(text); await sleep(100); }
     open().write('new');
@@ -78,7 +79,7 @@ it('a dead connection stays silent after its fault, while a new one works', asyn
   expect(await shownWith(fault, client)).toEqual(['first', 'new']);
 });
 
-it('only one connection of a node dies, even if its process starts again', async () => {
+it('only one connection per node dies, even if the process restarts', async () => {
   const client = `net.connect(80, 'server').on('data', (data) => show(String(data))).write('ping');`;
   const dead: Fault = { kind: 'dead-connection', nodes: ['client'], peers: ['server'], ...WINDOW };
   const kill: Fault = { kind: 'kill', nodes: ['client'], at: SECOND / 2, until: SECOND };
@@ -95,15 +96,15 @@ describe('an HTTP server', () => {
   const fault = { kind: 'no-keep-alive', nodes: ['server'], ...WINDOW } as const;
 
   it.each([
-    ['keeps its connection without a fault', undefined, ['keep-alive', true, 'open']],
-    ['announces that it closes', fault, ['close', true, 'closed']],
+    ['keeps the connection open if there is no fault', undefined, ['keep-alive', true, 'open']],
+    ['announces that it is closing the connection', fault, ['close', true, 'closed']],
     ['closes silently', { ...fault, isSilent: true }, ['keep-alive', true, 'closed']],
   ])('%s', async (_claim, given, expected) => {
     expect(await shownWith(given, client, server)).toEqual([expected]);
   });
 });
 
-it('a slow reader holds up a large write, and loses nothing', SLOW, async () => {
+it('a slow reader blocks a large write without losing data', SLOW, async () => {
   const client = `const [socket, start] = [net.connect(80, 'server'), performance.now()];
     socket.end(Buffer.alloc(500_000), () => show(performance.now() - start > 400));
     show((await socket.toArray()).reduce((sum, { length }) => sum + length, 0));`;
@@ -112,15 +113,19 @@ it('a slow reader holds up a large write, and loses nothing', SLOW, async () => 
   expect(await shownWith(undefined, client)).toEqual([false, 500_000]);
 });
 
-it('a slow reader gets the data that has arrived before a reset', async () => {
+it('a slow reader still receives data that arrived before a reset', async () => {
   const server = `import net from 'node:net';
-    net.createServer((socket) => { socket.write('reply'); setTimeout(() => socket.resetAndDestroy(), 40); }).listen(80);`;
-  const client = `net.connect(80, 'server').on('data', (data) => show(String(data))).on('error', ({ code }) => show(code));`;
+    net.createServer((socket) => {
+      socket.write('reply');
+      setTimeout(() => socket.resetAndDestroy(), 40);
+    }).listen(80);`;
+  const client = `net.connect(80, 'server')
+    .on('data', (data) => show(String(data))).on('error', ({ code }) => show(code));`;
   const fault: Fault = { kind: 'slow-reader', nodes: ['client'], delayMicros: 150 * MILLISECOND, ...WINDOW };
   expect(await shownWith(fault, client, server)).toEqual(['reply', 'ECONNRESET']);
 });
 
-it('a name with both families connects, and fails with an AggregateError without a message', async () => {
+it('a dual-stack host is reachable, and a failure throws an AggregateError with no message', async () => {
   const client = `const dns = await import('node:dns/promises');
     show((await dns.lookup('server', { all: true })).map(({ family }) => family));
     show((await dns.resolve6('server')).map(net.isIPv6));

@@ -16,9 +16,9 @@ describe('a connection that the NAT has forgotten', () => {
   );
 
   it.each([
-    ['loses data of the client', WRITES, '0', {}, { client: [SENT], server: [] }],
-    ['loses data of the server', '0', WRITES, {}, { client: [MISSED], server: [] }],
-    ['hides the end of the client', 'process.exit()', '0', {}, { client: [], server: [] }],
+    ["loses the client's data", WRITES, '0', {}, { client: [SENT], server: [] }],
+    ["loses the server's data", '0', WRITES, {}, { client: [MISSED], server: [] }],
+    ["hides the client's exit", 'process.exit()', '0', {}, { client: [], server: [] }],
     ['can reset only the client', WRITES, '0', { resets: true }, { client: [SENT, 'ECONNRESET'], server: [] }],
     ['can reset only the server', '0', WRITES, { resets: true }, { client: [MISSED], server: ['ECONNRESET'] }],
     ['must have been idle for long enough', WRITES, '0', { idleMicros: 2 * SECOND }, { client: [], server: ['data'] }],
@@ -35,11 +35,12 @@ describe('a connection that the NAT has forgotten', () => {
   });
 });
 
-describe('drawn faults in a run of seconds', () => {
+describe('random faults in a run that lasts only seconds', () => {
   const feed = processOf(
     'feed',
     `import net from 'node:net';
-    net.createServer((socket) => setTimeout(() => socket.resume().on('error', () => {}).write('news'), 8_000)).listen(80);`,
+    net.createServer((socket) => setTimeout(() => socket.resume().on('error', () => {}).write('news'), 8_000))
+      .listen(80);`,
   );
   const subscribing = (precaution: string) =>
     defineScenario({
@@ -61,16 +62,16 @@ describe('drawn faults in a run of seconds', () => {
 
   it.each([
     ['does nothing', ''],
-    ['has keepalive after the two hours of the system', 'socket.setKeepAlive(true)'],
-  ])('find a subscriber that %s', async (_, precaution) => {
+    ["uses the system's default two-hour keepalive", 'socket.setKeepAlive(true)'],
+  ])('catch a subscriber that %s', async (_, precaution) => {
     expect(violatedIn(await runsWith('idle-drop', subscribing(precaution), 3))).toEqual(['news arrive']);
   });
 
   it.each([
-    ['has keepalive after five minutes', 'socket.setKeepAlive(true, 300_000)'],
-    ['sends a heartbeat each minute', `setInterval(() => socket.write('ping'), 60_000)`],
+    ['uses a five-minute keepalive', 'socket.setKeepAlive(true, 300_000)'],
+    ['sends a heartbeat every minute', `setInterval(() => socket.write('ping'), 60_000)`],
     ['closes the connection after a minute', 'socket.setTimeout(60_000, () => socket.destroy())'],
-  ])('spare a subscriber that %s', async (_, precaution) => {
+  ])('pass a subscriber that %s', async (_, precaution) => {
     expect(await runsWith('idle-drop', subscribing(precaution), 1)).toEqual([]);
   });
 });

@@ -4,10 +4,12 @@ import { describe, expect, it } from 'vitest';
 import { SLOW } from '../../../../testing/test-kit.ts';
 import { processOf, runPrograms } from '../support/run-programs.ts';
 
-describe('a run of 30 days', () => {
-  it('fires timers on time, and keeps all clocks of a process in step', async () => {
+describe('a 30-day run', () => {
+  it("fires timers on time, and keeps a process's clocks in sync", async () => {
     const program = `
-      const [date, now, nanos] = [Date.now(), performance.now(), process.hrtime.bigint()];
+      const date = Date.now();
+      const now = performance.now();
+      const nanos = process.hrtime.bigint();
       const days = (millis) => (millis / 86_400_000).toFixed(6);
       let hours = 0;
       setInterval(() => (hours += 1), 3_600_000);
@@ -21,7 +23,7 @@ describe('a run of 30 days', () => {
     expect(output['program']).toEqual([`708${' 29.500012'.repeat(5)}`]);
   });
 
-  it('reaches its last day with all faults', SLOW, async () => {
+  it('reaches its last day with all faults enabled', SLOW, async () => {
     const server = `
       import fs from 'node:fs';
       import net from 'node:net';
@@ -55,7 +57,7 @@ describe('a run of 30 days', () => {
 });
 
 describe('the trace', () => {
-  it('tells an exit with its code', async () => {
+  it('shows an exit with its code', async () => {
     const scenario = defineScenario({ name: 'ends', nodes: { job: processOf('job', '') }, faults: [] });
     const { lastEvents } = await callFromEventLoop(() => runSeed(scenario, '0', { lastEvents: 5 }));
     expect(lastEvents.find(({ kind }) => kind === 'exit')?.fact).toEqual({ type: 'exit', code: 0 });

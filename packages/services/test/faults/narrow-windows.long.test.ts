@@ -1,4 +1,4 @@
-/** The default faults find mistakes whose windows last about a millisecond. `docs/reference/faults.md` has the seeds. */
+/** The default faults find bugs with a window of about a millisecond. `docs/reference/faults.md` lists the seeds. */
 import { defineScenario } from '@barksim/authoring';
 import { callFromEventLoop, learnAndDraw, runSeed, SECOND, type Fault, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
@@ -9,7 +9,7 @@ const PRELUDE = `import fs from 'node:fs/promises'; import http from 'node:http'
   import { setTimeout as sleep } from 'node:timers/promises'; import { always } from 'barksim/inside';
   process.on('SIGTERM', () => {});`;
 
-/** The faults are on the first node. */
+/** Faults only target the first node. */
 function scenarioOf(programs: Readonly<Record<string, string>>, faults?: readonly Fault[]): Scenario {
   const nodes = Object.fromEntries(
     Object.entries(programs).map(([name, text]) => [name, processOf(name, PRELUDE + text)]),
@@ -39,17 +39,17 @@ describe('a server that loses power right after its reply', () => {
         await sleep(200);
         if ((await call('PUT', '/' + id).catch(() => {}))?.ok) saved.push('/' + id + ';');
       }
-      const log = await call('GET', '/').then((response) => (response.ok ? response.text() : undefined)).catch(() => {});
+      const log = await call('GET', '/').then((reply) => (reply.ok ? reply.text() : undefined)).catch(() => {});
       always(log === undefined || saved.every((entry) => log.includes(entry)), 'nothing is lost');`,
   });
   const fault: Fault = { kind: 'call-fault', nodes: ['client'], action: 'crash-callee', at: 0, until: 5 * SECOND };
 
-  it('loses a write whose sync it has not awaited, in seed 10', async () => {
+  it('loses a write in seed 10 if it did not await the sync', async () => {
     expect(await violatedBy(10, scenarioOf(storing('')))).toEqual(['nothing is lost']);
     expect(await violatedBy(10, scenarioOf(storing('await')))).toEqual([]);
   });
 
-  it('is one of the nodes that the faults are on, and only if the scenario allows crashes', async () => {
+  it('must be a fault target, in a scenario that allows crashes', async () => {
     const { store, client } = storing('');
     const nodes = { store: processOf('store', PRELUDE + store), client: processOf('client', PRELUDE + client) };
     const calleesWith = async (faults: object) => {
@@ -61,19 +61,19 @@ describe('a server that loses power right after its reply', () => {
     expect(await calleesWith({ except: ['crash'] })).toEqual([]);
   });
 
-  it('starts again when its fault ends', async () => {
+  it('restarts when the fault ends', async () => {
     const scenario = scenarioOf(storing(''), [
       { ...fault, callees: ['store'], durationMicros: 9 * SECOND, until: 2 * SECOND },
     ]);
     expect(await violatedBy(0, scenario)).toEqual(['nothing is lost']);
   });
 
-  it('must be named', async () => {
+  it('must be listed in `callees`', async () => {
     await expect(violatedBy(0, scenarioOf(storing(''), [fault]))).rejects.toThrow(/callees is missing/);
   });
 });
 
-it('seed 6 finds a file that stays open after half an upload', async () => {
+it('seed 6 finds a file left open by a partial upload', async () => {
   const uploading = (save: string): Scenario =>
     scenarioOf({
       app: `import { createWriteStream } from 'node:fs'; import { pipeline } from 'node:stream';
@@ -108,7 +108,7 @@ it.each([
   expect(await violatedBy(27, scenario)).toEqual(violated);
 });
 
-it('seed 27 finds a download that takes a closed connection for a broken one while it opens its file', async () => {
+it('seed 27 finds a download that mistakes a close for an error while opening its file', async () => {
   const downloading = (isBroken: string): Scenario =>
     scenarioOf({
       app: `for (let id = 0; id < 20; id += 1) {
@@ -133,7 +133,8 @@ it('seed 30 finds a scheduler that skips a run after an early timer and a stall'
   const scheduling = (second: string): Scenario =>
     scenarioOf({
       app: `const after = (millis) => millis - (millis % 2000) + 2000;
-        let [due, runs] = [after(Date.now()), 0];
+        let due = after(Date.now());
+        let runs = 0;
         const first = due;
         (function check() {
           const now = Date.now();
@@ -148,10 +149,11 @@ it('seed 30 finds a scheduler that skips a run after an early timer and a stall'
   expect(await violatedBy(30, scheduling('now'))).toEqual([]);
 });
 
-it('seed 45 finds a client that takes an accepted connection for a success', async () => {
+it('seed 45 finds a client that treats an accepted connection as a success', async () => {
   const sending = (success: string): Scenario =>
     scenarioOf({
-      mail: `(await import('node:net')).createServer((socket) => socket.on('error', () => {}).resume().end('ok')).listen(25);`,
+      mail: `(await import('node:net'))
+        .createServer((socket) => socket.on('error', () => {}).resume().end('ok')).listen(25);`,
       app: `const { connect } = await import('node:net');
         for (let mails = 0; mails < 20; mails += 1) {
           await sleep(200);

@@ -11,24 +11,27 @@ const server = `import net from 'node:net';
   net.createServer((socket) => socket.on('error', ({ code }) => console.log(code)).resume()).listen(81);`;
 
 describe('a server that refuses connections', () => {
-  it('keeps its memory, and accepts them again afterward', async () => {
+  it('keeps its in-memory state, and accepts connections again afterward', async () => {
     const client = `import net from 'node:net';
-      const ask = () => net.connect(80, 'server').on('data', (n) => console.log(String(n))).on('error', ({ code }) => console.log(code));
+      const ask = () => net.connect(80, 'server')
+        .on('data', (n) => console.log(String(n))).on('error', ({ code }) => console.log(code));
       for (const millis of [500, 1500, 2500]) setTimeout(ask, millis);`;
     const { output } = await runPrograms({ server, client }, { faults: [outage] });
     expect(output['client']).toEqual(['1', 'ECONNREFUSED', '2']);
   });
 
-  it('with `closes`, accepts them and closes them at once, without its program', async () => {
+  it('with `closes`, accepts and immediately closes them without involving the program', async () => {
     const client = `import net from 'node:net';
-      const ask = () => net.connect(80, 'server').on('data', (n) => console.log(String(n))).on('end', () => console.log('end'));
+      const ask = () => net.connect(80, 'server')
+        .on('data', (n) => console.log(String(n))).on('end', () => console.log('end'));
       for (const millis of [500, 1500, 2500]) setTimeout(ask, millis);`;
     const { output } = await runPrograms({ server, client }, { faults: [{ ...outage, closes: true }] });
     expect(output['client']).toEqual(['1', 'end', 'end', '2', 'end']);
   });
 
   it('resets an idle connection at both ends', async () => {
-    const client = `import net from 'node:net'; net.connect(81, 'server').on('error', ({ code }) => console.log(code)).resume();`;
+    const client = `import net from 'node:net';
+      net.connect(81, 'server').on('error', ({ code }) => console.log(code)).resume();`;
     const { output } = await runPrograms({ server, client }, { faults: [outage] });
     expect(output).toEqual({ server: ['ECONNRESET'], client: ['ECONNRESET'] });
   });
@@ -36,7 +39,7 @@ describe('a server that refuses connections', () => {
   it.each([
     ['report-exits', ['process/no-crash']],
     ['restart', []],
-  ] as const)('ends a process that has just restarted, which onError: %s judges', async (onError, expected) => {
+  ] as const)('makes a restarted process exit, which is subject to onError: %s', async (onError, expected) => {
     const client = `import net from 'node:net';
       setTimeout(() => net.connect(80, 'server').resume(), 100); setInterval(() => {}, 1000);`;
     const nodes = { server: processOf('server', server), client: processOf('client', client, { onError }) };
@@ -70,12 +73,12 @@ describe('the default faults', () => {
       checks: [eventually('it reconnects', ({ worker }) => worker.state.exposed['isConnected'] === true)],
     });
 
-  it('find a client that gives up after three attempts, in their first outage', async () => {
+  it('catch a client that gives up after three attempts, in the first outage', async () => {
     expect(violatedIn(await runsWith('refused-connections', subscribing('3'), 1))).toEqual(['it reconnects']);
     expect(violatedIn(await runsWith('refused-connections', subscribing('Infinity'), 3))).toEqual([]);
   });
 
-  it('have short and long outages, and a start during one, within 36 seeds', async () => {
+  it('include a short outage, a long one, and a startup during one within 36 seeds', async () => {
     const scenario = subscribing('3');
     const plans = await callFromEventLoop(() =>
       Array.from({ length: 36 }, (_, seed) => learnAndDraw(scenario, String(seed)).faults),
@@ -89,7 +92,7 @@ describe('the default faults', () => {
   });
 });
 
-it('outages reach three dependencies within 36 seeds, and later ones meet names with two addresses', async () => {
+it('outages hit three dependencies within 36 seeds, and later ones add dual-stack host names', async () => {
   const feed = processOf('feed', server);
   const client = processOf(
     'client',

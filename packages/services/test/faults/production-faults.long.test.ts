@@ -1,4 +1,4 @@
-/** The default faults find mistakes that need minutes, or a connection that dies silently. Each has a correct twin. */
+/** The default faults find bugs that take minutes or a silently dead connection to show up, and pass their fixes. */
 import fs from 'node:fs';
 import { describeFailure, withStory } from '@barksim/debugger';
 import { callFromEventLoop, failureOf, runSeed, UNREACHED_TIMER, type Scenario } from '@barksim/sim-core';
@@ -7,18 +7,18 @@ import * as scenarios from '../fixtures/production/app.sim.ts';
 
 const run = (scenario: Scenario, seed: string) => callFromEventLoop(() => runSeed(scenario, seed));
 
-// docs/reference/faults.md gives these seeds to these faults.
+// docs/reference/faults.md lists which seeds get these faults.
 it.each([
   ['keeps-connection', '6', scenarios.keepsConnection, /Violation finalCheck.*Fault dead-connection/s],
   ['hourly-job', '18', scenarios.hourlyJob, /Violation process\/no-crash.*ECONNREFUSED/s],
   ['wall-clock', '42', scenarios.wallClock, /Violation finalCheck.*set back by (?:1h|60m)/s],
-])('the mistake %s fails seed %s, which passes without it', async (_mistake, seed, scenario, report) => {
+])('the %s bug fails seed %s, which otherwise passes', async (_mistake, seed, scenario, report) => {
   const failure = await callFromEventLoop(() => withStory(scenario, failureOf(scenario, runSeed(scenario, seed))!));
   expect(describeFailure(failure, undefined)).toMatch(report);
   expect((await run(scenarios.correct, seed)).verdict).toBe('pass');
 });
 
-it('names a daily timer that no outage meets, but no timeout', async () => {
+it('lists a daily timer that no outage reaches, but does not list timeouts', async () => {
   const file = 'test/fixtures/production/app.cjs';
   const line = fs.readFileSync(file, 'utf8').split('\n').indexOf('setInterval(() => {}, 86_400_000);') + 1;
   const names = Object.keys((await run(scenarios.correct, '18')).coverage);

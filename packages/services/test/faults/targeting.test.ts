@@ -1,4 +1,4 @@
-/** The faults of focused runs and failover runs, at both ends of their random ranges. */
+/** Tests the faults in focused runs and failover runs, at both ends of their random ranges. */
 import {
   drawFocusedRun,
   drawKind,
@@ -32,7 +32,7 @@ const timers = (due: number[], affordableMicros = HOUR) => ({
 
 const CALL = { kind: 'GET db/a', group: 'shop', medium: 'proxied', times: [-1, 5], timeouts: [] };
 
-/** The shop is node 0. It calls a database with the nodes 1 and 2, and a stub at node 3. */
+/** The shop is node 0. It calls a database on nodes 1 and 2, and a stub on node 3. */
 const SHOP = {
   nodeCount: 4,
   servers: [0, 1, 2],
@@ -61,7 +61,7 @@ describe('a focused run', () => {
     [9, 'outage', 1],
     [21, 'outage', 3],
     [25, 'dead-connection', 2],
-  ])('at place %i is %s, in its turn %i', (place, focus, turn) => {
+  ])('at position %i is %s, on turn %i', (place, focus, turn) => {
     expect(takeTurn(FOCUSES, place)).toEqual({ item: focus, turn });
   });
 
@@ -92,24 +92,24 @@ describe('a focused run', () => {
     expect(draw(focus, changes, HIGHEST)).toEqual([]);
   });
 
-  it('takes the next dependency in its second turn, and may add IPv6 addresses', () => {
+  it('moves to the next dependency on its second turn, and may add IPv6 addresses', () => {
     expect(draw('outage', {}, HIGHEST, 1)).toMatchObject([{ kind: 'dual-stack' }, refusal([3], 24, 27)]);
   });
 
-  it('restarts no caller if kills are off', () => {
+  it('does not restart callers if kills are disabled', () => {
     expect(draw('start-in-outage', { stops: [] })).toEqual([refusal([1], 3, 4)]);
   });
 
-  it('cuts off all dependencies for minutes, and in the next turn only one', () => {
+  it('cuts off all dependencies for minutes, but only one on the next turn', () => {
     const faults = [0, 1].flatMap((turn) => draw('lasting-outage', { longTimers: timers([]) }, LOWEST, turn));
     expect(faults).toEqual([refusal([1, 2, 3], 0, 122), refusal([1, 2], 0, 122)]);
   });
 
-  it('lets one connection to each dependency die', () => {
+  it('kills one connection to each dependency', () => {
     expect(draw('dead-connection')).toMatchObject([{ nodes: [0], peers: [1, 2], ...during(3, 60) }, { peers: [3] }]);
   });
 
-  it('slews the clock of a stalling node, if it may', () => {
+  it("slews a stalling node's clock if that is allowed", () => {
     const stalls = { kind: 'stalls', nodes: [0], stallMicros: 2 * SECOND, ...during(0, 60) };
     expect(draw('stalls')).toEqual([stalls]);
     expect(draw('stalls', { slewsClocks: true })).toMatchObject([stalls, { kind: 'clock-slew', slewMicros: -180_000 }]);
@@ -144,12 +144,12 @@ describe('a focused run', () => {
     ]);
   });
 
-  it('has an outage around each long timer, and joins those that touch', () => {
+  it('schedules an outage around each long timer, and merges adjacent outages', () => {
     expect(planOutages(timers([137, 600]))).toEqual([during(2, 257), during(585, 720)]);
     expect(planOutages(timers([], 10 * SECOND))).toEqual([during(2, 12)]);
   });
 
-  it('stalls until the timers of the first five minutes have fired', () => {
+  it('stalls until all timers due in the first five minutes have fired', () => {
     expect([timers([]), timers([300, 301]), timers([], SECOND)].map(stallsMicrosFor)).toEqual([
       30 * SECOND,
       330 * SECOND,
@@ -166,7 +166,7 @@ describe('a failover run', () => {
     return item(random, turn);
   };
 
-  it('knows the clients and the replaceable members of a group', () => {
+  it("identifies a group's clients and replaceable members", () => {
     const cluster = {
       roster: { groups: { shop: [0], db: [1, 2], bank: [3] } },
       programs: { shop: {}, db: { listReplaceable: () => [1] } },
@@ -184,11 +184,11 @@ describe('a failover run', () => {
     [1, [refusal([1], 6, 8)]],
     [3, [refusal([1], 6, 8), restartAt(6)]],
     [5, [refusal([2], 6, 8)]],
-  ])('takes losses and outages in turn: place %i', (place, faults) => {
+  ])('alternates between lost members and outages: position %i', (place, faults) => {
     expect(draw(place)).toEqual(faults);
   });
 
-  it('may cut a member off before its loss, and restart the clients at the end', () => {
+  it('may partition a member before it is lost, and restart the clients at the end', () => {
     expect(draw(0, HIGHEST)).toEqual([
       { kind: 'partition', groups: [[1], [2]], ...during(15, 30) },
       { kind: 'lost-member', nodes: [1], at: 30 * SECOND },
@@ -196,7 +196,7 @@ describe('a failover run', () => {
     ]);
   });
 
-  it('has only the faults and targets that the scenario allows', () => {
+  it('only uses the faults and targets that the scenario allows', () => {
     expect(sortsWith({ draws: () => false })).toEqual([]);
     expect(draw(1, HIGHEST, { servers: [2] })).toEqual([refusal([1], 30, 35)]);
   });
@@ -222,7 +222,7 @@ it.each([
   expect(definition.inWords!(high as never, String)).toContain(highest);
 });
 
-it('the load of a database adds up its faults', () => {
+it("a database's load is the sum of its active faults", () => {
   const loadOf = (...faults: object[]) => databaseLoadOf({ programFaults: () => faults } as never);
   const slow = { kind: 'slow-commits', extraMicros: 5 };
   expect(loadOf(slow, slow)).toEqual({ extraCommitMicros: 10, isFull: false });

@@ -19,7 +19,7 @@ const IMPORTS = `
   import { always, expose, history, sometimes } from 'barksim/inside';
 `.replaceAll('\n', '');
 
-/** Returns a process whose text is on line 2 of `program.mjs`. */
+/** Returns a process that has this code on line 2 of `program.mjs`. */
 function run(text: string, options?: ProcessOptions): ReturnType<typeof nodeProcess> {
   const file = path.join(fs.mkdtempSync(path.join(directory, 'program-')), 'program.mjs');
   fs.writeFileSync(file, `${IMPORTS}\n${text}`);
@@ -28,9 +28,10 @@ function run(text: string, options?: ProcessOptions): ReturnType<typeof nodeProc
 
 const serve = (handler = 'response.end()', address = '80'): string =>
   `http.createServer((request, response) => { ${handler} }).listen(${address});`;
-/** With `fetch`, each life of a process would load undici. */
+/** Uses `node:http`, because `fetch` would load undici every time a process starts. */
 const ask = (url = 'http://server/'): string =>
-  `await new Promise((end) => http.get('${url}', { signal: AbortSignal.timeout(500) }, (reply) => reply.resume()).on('error', () => {}).on('close', end));`;
+  `await new Promise((end) => http.get('${url}', { signal: AbortSignal.timeout(500) }, (reply) => reply.resume())` +
+  `.on('error', () => {}).on('close', end));`;
 const forever = (text: string): string => `for (;;) { ${text} await sleep(1000); }`;
 
 const server = run(serve());
@@ -42,7 +43,7 @@ const withClient = (text: string, options?: ProcessOptions): object => ({
   nodes: { server, client: run(text, options) },
 });
 
-/** Runs a campaign. Returns its violations and gaps in one line, or its error, or else its verdict. */
+/** Runs a campaign. Returns its error, or its violations and gaps on one line, or its verdict if there are none. */
 async function verdictOf(given: object, options: Partial<fuzzer.CampaignOptions> = {}): Promise<string> {
   try {
     const scenario = defineScenario({ name: 'shop', nodes: { server, client }, faults: [], ...given });
@@ -66,7 +67,7 @@ type Case = readonly [what: string, scenario: object, rule: string, message: str
 const EXITS = `console.error('DATABASE_URL is not set'); process.exit(1);`;
 const EMPTY_PASSES: readonly Case[] = [
   [
-    'an exit code of a process that goes on',
+    'a process that sets an exit code but keeps running',
     withClient(`process.exitCode = 1; ${forever(ask())}`),
     'process/stays-up:client',
     'has set its exit code to 1',
@@ -87,7 +88,7 @@ const EMPTY_PASSES: readonly Case[] = [
     'a main function that waits forever',
     withClient(`async function main() { ${ask()} await new Promise(() => {}); assert.fail(); } main();`),
     'process/finishes:client',
-    'program.mjs:2 still waits',
+    'program.mjs:2 is still pending',
   ],
   [
     'a console.assert that fails',
@@ -114,13 +115,13 @@ const EMPTY_PASSES: readonly Case[] = [
     'cron exits with code 1; its last output: DATABASE_URL is not set',
   ],
   [
-    'a server at another port',
+    'a server on the wrong port',
     withServer(serve(undefined, '3000')),
     'requests/succeed:client to server:80',
     'server listens on 3000.',
   ],
   [
-    'a server at localhost',
+    'a server that only listens on localhost',
     withServer(serve(undefined, `80, 'localhost'`)),
     'requests/succeed:client to server:80',
     'cannot connect to localhost',
@@ -138,13 +139,13 @@ const EMPTY_PASSES: readonly Case[] = [
     '(4xx: 10)',
   ],
   [
-    'a misspelled host beside one that works',
+    'a misspelled host alongside a working one',
     withClient(forever(ask() + ask('http://bnak/'))),
     'requests/succeed:client to bnak',
     'The hosts are server, client.',
   ],
   [
-    'a TCP server that says nothing',
+    'a TCP server that never responds',
     {
       nodes: {
         server: run('net.createServer((socket) => socket.resume()).listen(80)'),
@@ -155,7 +156,7 @@ const EMPTY_PASSES: readonly Case[] = [
     '(one-way: 1)',
   ],
   [
-    'a client that waits for another port',
+    'a client that waits for the wrong port',
     withClient(ask(), { waitFor: ['server:81'] }),
     'process/starts:client',
     'it waits for server:81. server listens on 80.',
@@ -173,7 +174,7 @@ const EMPTY_PASSES: readonly Case[] = [
     'Its last lines never run',
   ],
   [
-    'a client that needs more time, and has the name of the test process',
+    "a client that needs more time and shares the test process's name",
     { nodes: { server, test: run(`for (let n = 0; n < 20; n++) { ${ask()} await sleep(1000); }`) } },
     'process/finishes:test',
     'Its last lines never run',
@@ -185,7 +186,7 @@ const EMPTY_PASSES: readonly Case[] = [
     'checker never exchanged',
   ],
   [
-    'a check in a route that nobody asks for',
+    'a check in a route that is never requested',
     withServer(
       serve(`if (request.url === '/pay') always(request.method === 'POST', 'orders are posted'); response.end()`),
     ),
@@ -200,7 +201,7 @@ const EMPTY_PASSES: readonly Case[] = [
   ],
   ['progress without operations', { checks: [progress()] }, 'checks/run:clients make progress', 'never ran'],
   [
-    'a property of an operation that does not occur',
+    'a property for an operation that never occurs',
     { ...withClient(`${ask()} history.ok(history.invoke({ f: 'take' }), 1);`), checks: [uniqueResults('tkae')] },
     'checks/run:results are unique',
     'never ran',
@@ -227,14 +228,14 @@ describe('a scenario that tests too little', () => {
     expect(await verdictOf({ ...scenario, rules: { disable: [rule] } })).not.toContain(` ${rule.split(':')[0]} `);
   });
 
-  it('reports an exit code with the last output, without any option', async () => {
+  it('reports the exit code and last output by default', async () => {
     expect(await verdictOf(withServer(EXITS))).toMatch(/^Violation process\/no-crash.*DATABASE_URL/);
     expect(await verdictOf(withServer('await new Promise(() => {});'))).toContain(
       'its top-level await can never settle',
     );
   });
 
-  it('still reports other requests to a host if the rule is off for those to a missing agent', SLOW, async () => {
+  it("still reports other requests to a host if the rule is off for a missing agent's port", SLOW, async () => {
     const disable = ['requests/succeed:server to server:8126'];
     const verdictWith = (text: string): Promise<string> =>
       verdictOf({ ...withServer(text + ask('http://localhost:8126/')), rules: { disable } });
@@ -261,7 +262,7 @@ describe('a scenario that tests too little', () => {
     expect(await verdictOf({ faults }, { seeds: fuzzer.firstSeeds(8) })).toContain(message);
   });
 
-  it('names the checks that a shorter run skips', SLOW, async () => {
+  it('lists the checks that a shortened run skips', SLOW, async () => {
     const scenario = { checks: [eventually('all are paid', () => 'no')] };
     expect(await verdictOf(scenario, { run: { untilMicros: 5e6 } })).toContain("skipped these checks: 'all are paid'");
   });
@@ -278,13 +279,14 @@ describe('a scenario that tests too little', () => {
           ].map(([name, peer]) => [
             name,
             run(`net.createServer((socket) => socket.resume()).listen(80); await sleep(100);
-              const socket = net.connect(80, '${peer}').on('error', () => {}); setInterval(() => socket.write('hi'), 1000);`),
+              const socket = net.connect(80, '${peer}').on('error', () => {});
+              setInterval(() => socket.write('hi'), 1000);`),
           ]),
         ),
       },
     ],
     [
-      'a server that checks what it gets, and does not answer',
+      'a server that checks its input but never responds',
       {
         nodes: {
           server: run(`net.createServer((socket) => socket.on('data', () => always(true, 'rule'))).listen(80)`),
@@ -294,7 +296,7 @@ describe('a scenario that tests too little', () => {
     ],
     ['a server that sends a stack trace', withServer(serve('response.end(new Error().stack)'))],
     [
-      'an exposed value beside a new member of all objects',
+      'an exposed value when Object.prototype has been extended',
       withClient(`Object.prototype.tap = () => {}; expose('list', () => ({ a: [1] })); ${ask()}`),
     ],
     ['a client that sleeps after its check', withClient(`${ask()} always(true, 'rule'); await sleep(30_000);`)],
@@ -309,12 +311,12 @@ describe('a scenario that tests too little', () => {
       },
     ],
     [
-      'a main function that returns, beside a promise that does not',
+      'a main function that returns while another promise stays pending',
       withClient(
         `function never() { return new Promise(() => {}); } never(); async function main() { ${ask()} } main();`,
       ),
     ],
-    ['a client that ends with a timer left', withClient(`${ask()} setTimeout(() => {}, 30_000);`)],
+    ['a client that finishes with a timer pending', withClient(`${ask()} setTimeout(() => {}, 30_000);`)],
     [
       'a line that is not meant to be reached',
       withClient(`${ask()} if (Date.now() < 0) always(false, 'time is positive');`),
@@ -345,7 +347,7 @@ describe('a check', () => {
     [0, "the check 'rule' returned 0"],
     [null, "the check 'rule' returned null"],
     [[], "the check 'rule' returned an object"],
-  ])('that gives %j means the same in a scenario, a handler and a process', SLOW, async (result, verdict) => {
+  ])('that returns %j means the same in a scenario, a handler and a process', SLOW, async (result, verdict) => {
     const inHandler = program({
       start: (node) => node.after('1s', 'check'),
       timers: { check: (_state, node) => node.probe.always(result as boolean, 'rule', 'it holds', 'it does not') },
@@ -358,7 +360,7 @@ describe('a check', () => {
     expect(await verdictOf(withClient(`${ask()} always(${JSON.stringify(result)}, 'rule');`))).toContain(verdict);
   });
 
-  it('of a value that no process exposes is a usage error', async () => {
+  it('is a usage error if it reads a value that no process exposes', async () => {
     const checks = [eventually('paid', (nodes) => nodes.client.state.exposed.payed)];
     expect(await verdictOf({ ...withClient(`${ask()} expose('paid', () => 1);`), checks })).toMatch(
       /reads exposed\.payed, which client never exposed/,
@@ -370,7 +372,10 @@ describe('a check', () => {
     ['assert.deepEqual', () => assert.deepEqual({ paid: 1 }, { paid: 2 })],
     ['expect', () => expect({ paid: 1 }).toEqual({ paid: 2 })],
   ])('is violated if %s throws', SLOW, async (_name, asserts) => {
-    const rule = (): true => (asserts(), true);
+    const rule = (): true => {
+      asserts();
+      return true;
+    };
     const report = /Violation rule seen AssertionError: .* \(empty-passes\.test\.ts:\d+\)/;
     expect(await verdictOf({ duration: '10s', checks: [eventually('rule', rule)] })).toMatch(report);
     expect(await verdictOf({ nodes: { ticks }, checks: [eventually('rule', rule)] })).toContain('seen AssertionError');
@@ -444,13 +449,13 @@ describe('an invalid option', () => {
       () => ({ faults: [{ kind: 'call-fault', nodes: ['server'], action: 'answer', at: 0 }] }),
     ],
     ["unknown node in waitFor 'sever:80'", () => withClient('', { waitFor: ['sever:80'] })],
-  ])('is refused with its file and line: %s', async (message, scenario) => {
+  ])('is rejected with its file and line: %s', async (message, scenario) => {
     const verdict = await verdictOf(scenario());
     expect(verdict).toContain(message);
     expect(verdict).toMatch(/\(empty-passes\.test\.ts:\d+\)$/);
   });
 
-  it('of a process is refused too', () => {
+  it('is also rejected by nodeProcess()', () => {
     expect(() => run('', { evn: {} } as ProcessOptions)).toThrow(
       "unknown option 'evn' of nodeProcess(); did you mean env?",
     );
@@ -468,8 +473,8 @@ it('a process cannot load a file outside of its project by its absolute path', a
   );
 });
 
-describe('the report of a run', () => {
-  it('counts boots, requests by outcome, and the runs of each check', async () => {
+describe("a run's report", () => {
+  it('counts boots, requests by outcome, and how often each check ran', async () => {
     const statuses = `always(true, 'inside'); response.writeHead(Number(request.url.slice(1))).end()`;
     const asks = [200, 204, 404, 503].map((status) => ask(`http://server/${status}`)).join('');
     const nodes = {

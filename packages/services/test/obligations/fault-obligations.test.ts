@@ -1,4 +1,4 @@
-/** Each fault, kind and role that a scenario names must have had an effect, or the campaign is no pass. */
+/** A campaign only passes if every fault, kind and role listed in the scenario had an effect. */
 import { always, defineScenario, program, SECOND, type Scenario } from '@barksim/authoring';
 import { firstSeeds, runCampaign, verdictOf } from '@barksim/fuzzer';
 import { describe, expect, it } from 'vitest';
@@ -7,7 +7,7 @@ const server = program({
   start: () => ({}),
   on: { ping: (_state, _ping, from, node) => node.send(from, { type: 'pong' }) },
 });
-/** Is silent after its first second. */
+/** Stops sending after the first second. */
 const client = program({
   start(node) {
     node.after('100ms', 'tick');
@@ -42,19 +42,19 @@ const failing = (call: string) => ({
   until: SECOND,
 });
 
-describe('a written fault', () => {
+describe('a scheduled fault', () => {
   it('passes if it has an effect', async () => {
     expect(await judge(withFaults([cutAt(0), failing('ping')]), 1)).toEqual(['pass']);
   });
 
-  it('is not hidden by an earlier one of its kind', async () => {
+  it('gets no credit for an earlier fault of the same kind', async () => {
     expect(await judge(withFaults([cutAt(0), cutAt(3 * SECOND)]), 1)).toEqual([
       'untested',
       "partition #2: The fault 'partition' at 3.000000s had no effect in any seed",
     ]);
   });
 
-  it('is not hidden by one that affects another call at the same time', async () => {
+  it('gets no credit for a simultaneous fault on a different call', async () => {
     expect(await judge(withFaults([failing('ping'), failing('pong')]), 1)).toEqual([
       'untested',
       "call-fault #2: The fault 'call-fault' at 0.000000s had no effect in any seed",
@@ -62,8 +62,8 @@ describe('a written fault', () => {
   });
 });
 
-describe('a named kind', () => {
-  it('is not hidden by another kind that has an effect, but can be waived', async () => {
+describe('a listed fault kind', () => {
+  it("gets no credit for another kind's effect, but can be waived", async () => {
     expect(await judge(withFaults(['crash', 'disk-full']))).toEqual([
       'incomplete',
       "disk-full: No fault 'disk-full' had an effect",
@@ -71,12 +71,12 @@ describe('a named kind', () => {
     expect(await judge(withFaults(['crash', 'disk-full'], ['faults/take-effect:disk-full']))).toEqual(['pass']);
   });
 
-  it('is refused if no node can have it', () => {
+  it('is rejected if it cannot apply to any node', () => {
     expect(() => withFaults(['deploy'])).toThrow("no node can have the fault 'deploy'");
   });
 });
 
-it('a role that no node ever has is missing', async () => {
+it('reports a role that no node ever has', async () => {
   const roles = { found: ({ server: node }: { server: unknown }) => node, nobody: () => undefined };
   expect(await judge(withFaults({ kinds: ['crash'], roles }))).toEqual([
     'incomplete',

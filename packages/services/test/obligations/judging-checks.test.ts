@@ -1,4 +1,4 @@
-/** A check must judge something. */
+/** Tests the rules that detect missing and vacuous checks. */
 import { describe, expect, it } from 'vitest';
 import { always, at, defineScenario, program, type ScenarioOptions } from '@barksim/authoring';
 import { firstSeeds, runCampaign, verdictOf } from '@barksim/fuzzer';
@@ -10,7 +10,7 @@ import * as scenarios from '../fixtures/workload/final-checks.sim.ts';
 const fuzz = (scenario: Scenario) => runCampaign({ scenario, seeds: firstSeeds(1), checksSample: false });
 const runWithoutFaults = (scenario: Scenario) => callFromEventLoop(() => runSeed(scenario, NO_FAULTS));
 
-describe('a scenario of state machines', () => {
+describe('a state machine scenario', () => {
   const job = program({
     start(node): { isDone: boolean; isBusy?: true } {
       node.after('1s', 'begin');
@@ -31,7 +31,7 @@ describe('a scenario of state machines', () => {
     return result.gaps.map(({ rule, subject }) => (subject === undefined ? rule : `${rule}:${subject}`));
   }
 
-  it('needs a check, in its list or in a handler', async () => {
+  it('needs a check, either in `checks` or in a handler', async () => {
     const checking = program({
       start: (node) => node.after('1s', 'check'),
       timers: { check: (_state, node) => node.probe.always(true, 'holds', 'it holds', '') },
@@ -41,7 +41,7 @@ describe('a scenario of state machines', () => {
     expect(await gapsOf({ rules: { disable: ['checks/exist'] } })).toEqual([]);
   });
 
-  it('does not hide a check that never runs behind another one of that name', async () => {
+  it('reports a check that never runs, even if another has the same name', async () => {
     const first = always({ name: 'ok', expected: 'first' }, () => true);
     const late = at('50s', { name: 'ok', expected: 'late' }, () => true);
     expect(await gapsOf({ checks: [first, late] })).toEqual(['checks/run:ok #2']);
@@ -55,7 +55,7 @@ describe('a scenario of state machines', () => {
     expect(await gapsOf({ checks: [guarded] })).toEqual(['checks/fields-exist:up']);
   });
 
-  it('notices such a field if another group has it, or if another condition clones a state', async () => {
+  it('reports a missing field even if another group has it, or another condition clones a state', async () => {
     const other = program({ start: () => ({ hasFailed: false }) });
     const checks = [
       always('is plain', (nodes: any) => structuredClone(nodes.job.state) !== null),
@@ -91,7 +91,7 @@ describe('a final check', () => {
     expect(await fuzz(scenarios.withoutReads)).toMatchObject({ gaps: [{ rule: 'checks/read' }], remarks: [] });
   });
 
-  it('that passes after a wipe gets a warning, which fails nothing and counts in no total', SLOW, async () => {
+  it('that passes after a wipe gets a warning, which does not affect the verdict or totals', SLOW, async () => {
     const result = await fuzz(scenarios.blind);
     expect(result.remarks).toMatchObject([{ kind: 'warning', title: expect.stringContaining('checks/notice-loss') }]);
     expect([verdictOf(result), result.faults, result.tested.checks['finalCheck']]).toEqual(['pass', {}, 1]);
@@ -101,9 +101,9 @@ describe('a final check', () => {
     expect(await fuzz(scenarios.strictlyBlind)).toMatchObject({ gaps: [{ rule: 'checks/notice-loss' }], remarks: [] });
   });
 
-  it('that uses up its list gets that warning too', SLOW, async () => {
+  it('that consumes its list gets the same warning', SLOW, async () => {
     expect((await fuzz(scenarios.draining)).remarks).toMatchObject([
-      { seen: expect.stringContaining('use up its list') },
+      { seen: expect.stringContaining('must not remove items from the list') },
     ]);
   });
 
@@ -112,16 +112,16 @@ describe('a final check', () => {
   });
 
   it.each([
-    ['the read of a body', scenarios.unreadBody, 'json() of fetch(http://store/ready)'],
+    ['a body read', scenarios.unreadBody, 'json() on fetch(http://store/ready)'],
     ['its requests', scenarios.asyncEvery, 'fetch(http://store/ready)'],
   ])('that does not await %s is a usage error', SLOW, async (_what, scenario, call) => {
     await expect(runWithoutFaults(scenario)).rejects.toThrow(`finalCheck returns while ${call} is in progress`);
   });
 
   it.each([
-    ['it has aborted', scenarios.aborting],
-    ['a failed try has left behind', scenarios.failingOnce],
-    ['other code has sent', scenarios.besidePoller],
+    ['it aborted', scenarios.aborting],
+    ['a failed attempt left pending', scenarios.failingOnce],
+    ['other code sent', scenarios.besidePoller],
   ])('need not await a request that %s', SLOW, async (_what, scenario) => {
     expect((await runWithoutFaults(scenario)).verdict).toBe('pass');
   });

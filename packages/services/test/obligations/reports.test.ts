@@ -1,4 +1,4 @@
-/** The obligations that follow from the counts of a report. */
+/** Tests how obligations are derived from the counts in a report. */
 import { MINUTE, NOTHING_TESTED, SECOND, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it, vi } from 'vitest';
 import { finalCheckReads, findBlindChecks } from '../../src/obligations/final-check.ts';
@@ -8,7 +8,7 @@ import { withTrials } from '../../src/obligations/trials.ts';
 
 const LISTENING = { shop: { ports: ['80'] } };
 
-/** Each node is a group of its own. `requests` has the outcomes by sender and receiver. */
+/** Each node is in its own group. `requests` holds the outcomes, keyed by sender and receiver. */
 function reportOf({ requests = {}, tested = {}, actions = 0, ...fields }: Record<string, any> = {}): any {
   const nodes = ['shop', 'client', 'test'].map((name) => [
     name,
@@ -30,7 +30,7 @@ function gapsIn(obligations: readonly { missing: string | undefined }[]): string
   return obligations.flatMap(({ missing }) => missing ?? []);
 }
 
-/** Matches one gap that contains the text, or no gap without a text. */
+/** Matches a single gap that contains `text`, or no gaps if `text` is undefined. */
 function gapWith(text: string | undefined): unknown[] {
   return text === undefined ? [] : [expect.stringContaining(text)];
 }
@@ -38,7 +38,7 @@ function gapWith(text: string | undefined): unknown[] {
 describe('processes', () => {
   it.each([
     [{ client: { shop: { '5xx': 9, '3xx': 1 } } }, undefined],
-    [{ client: { shop: { '4xx': 2 } } }, 'No request of client to shop succeeds (4xx: 2). shop listens on 80.'],
+    [{ client: { shop: { '4xx': 2 } } }, 'No request from client to shop succeeds (4xx: 2). shop listens on 80.'],
     [{ client: { shop: { '4xx': 2 } }, test: { shop: { '2xx': 1 } } }, undefined],
     [{ client: { shop: { '5xx': 2 } }, test: { shop: { '2xx': 1 } } }, '(5xx: 2)'],
     [{ client: { shop: { 'one-way': 1 } } }, '(one-way: 1)'],
@@ -72,8 +72,8 @@ describe('processes', () => {
 
   it.each([
     [{}, undefined],
-    [{ exitCode: 2 }, 'client still runs, but has set its exit code to 2.'],
-    [{ missingPort: 81 }, 'client has not listened on port 81 when the run ends. client listens on no port.'],
+    [{ exitCode: 2 }, 'client is still running, but has set its exit code to 2.'],
+    [{ missingPort: 81 }, 'client never listened on port 81. client is not listening on any port.'],
     [{ waitsFor: 'shop:81' }, 'it waits for shop:81. shop listens on 80.'],
     [{ isLoading: true }, 'client never finishes starting'],
     [{ isLoading: true, ports: ['80'] }, undefined],
@@ -84,7 +84,7 @@ describe('processes', () => {
     ).toEqual(gapWith(text));
   });
 
-  it('are idle without any action or request', () => {
+  it('count as idle if they have no actions or requests', () => {
     const { tested } = reportOf({ requests: { client: { shop: {} } } });
     expect(rules.findIdleGroups(tested).map(({ subject }) => subject)).toEqual(['shop', 'test']);
     expect(rules.findIdleGroups(reportOf({ actions: 1 }).tested)).toEqual([]);
@@ -101,7 +101,7 @@ describe('processes', () => {
     ['crashes', violating('process/no-crash', 'client'), 'it would violate process/no-crash'],
     ['outlives its server', violating('process/no-crash', 'shop'), undefined],
     ['fires a watchdog', violating('in time', 'client'), undefined],
-  ])('are judged by a longer run, in which a client %s', (_what, later, text) => {
+  ])('are checked with a longer run in which a client %s', (_what, later, text) => {
     const runAgain = vi.fn<() => any>(() => reportOf(later));
     const scenario = { build: () => ({}) } as unknown as Scenario;
     expect(gapsIn(rules.findUnfinished(reportOf({ processes }), runAgain, scenario))).toEqual(gapWith(text));
@@ -113,10 +113,10 @@ describe('processes', () => {
   });
 
   it.each([
-    [1, 9, 'answers its last 2 requests'],
+    [1, 9, 'for its last 2 requests'],
     [1, 2, undefined],
     [7, 9, undefined],
-  ])('have a broken route only if the same errors go on: since %i, count %i', (sinceMicros, count, text) => {
+  ])('have a broken route only if the errors persist: since %i, count %i', (sinceMicros, count, text) => {
     const broken = (errors: object) => reportOf({ processes: { shop: { brokenRoutes: { 'GET /': errors } } } });
     expect(
       gapsIn(rules.findBrokenRoutes(broken({ sinceMicros: 1, count: 2 }), () => broken({ sinceMicros, count }))),
@@ -134,9 +134,9 @@ describe('a step', () => {
     [{ outcomes: { skipped: 2 } }, 'never succeeds (skipped: 2).'],
     [{ effects: { sends: 0 } }, 'does nothing'],
     [{ failing: { [ROUTE]: { '': 1 } } }, 'never succeeds (status 401).'],
-    [{ failing: { [ROUTE]: { denied: 1 } } }, 'Its last reply has "denied".'],
+    [{ failing: { [ROUTE]: { denied: 1 } } }, 'The last response contained "denied".'],
     [{ failing: { [ROUTE]: { busy: 1 } }, stalled: { [ROUTE]: 1 } }, 'which never succeeds'],
-    [{ stalled: { [ROUTE]: 1 } }, 'PUT shop/a gets no real answer any more'],
+    [{ stalled: { [ROUTE]: 1 } }, 'PUT shop/a keeps failing, even after a long wait'],
   ])('with %j has the gap: %s', (activity, text) => {
     const report = reportOf({ tested: { steps: { add: { outcomes: { ok: 1 }, responses, ...activity } } } });
     expect(gapsIn(listSteps(report, undefined, {} as Scenario))).toEqual(gapWith(text));
@@ -156,7 +156,7 @@ describe('a step', () => {
 describe('a final check', () => {
   it.each([
     [0, 0, undefined],
-    [1, 0, 'has never read'],
+    [1, 0, 'never read anything'],
     [1, 1, undefined],
   ])('with %i runs and %i reads has the gap: %s', (finalCheck, reads, text) => {
     expect(gapsIn(finalCheckReads({ checks: { finalCheck }, finalCheckReads: reads } as never))).toEqual(gapWith(text));
@@ -164,16 +164,16 @@ describe('a final check', () => {
 
   it.each([
     ['passes', 'PUT', {}, 1],
-    ['passes beside a built-in finding', 'PUT', { violations: [{ title: 'process/no-crash' }] }, 1],
+    ['passes despite a built-in finding', 'PUT', { violations: [{ title: 'process/no-crash' }] }, 1],
     ['fails', 'PUT', { violations: [{}] }, 0],
-    ['does not end', 'PUT', { tested: { checks: { finalCheck: 0 } } }, 0],
+    ['hangs', 'PUT', { tested: { checks: { finalCheck: 0 } } }, 0],
     ['passes', 'GET', {}, 0],
-  ])('is blind only if it misses lost writes: it %s after %s', (_what, method, wiped, warnings) => {
+  ])('gets a warning only if it misses lost writes: it %s after %s', (_what, method, wiped, warnings) => {
     const tested = { finalCheckReads: 1, steps: { use: { responses: { [`${method} shop/a`]: {} } } } };
     expect(findBlindChecks({} as never, reportOf({ tested }), () => reportOf(wiped))).toHaveLength(warnings);
   });
 
-  it('is tried after all other nodes were wiped at the end of the faults', () => {
+  it('runs after all other nodes are wiped at the end of the fault period', () => {
     const runAgain = vi.fn<(options: object) => any>(() => reportOf());
     findBlindChecks({} as never, reportOf({ tested: { finalCheckReads: 1 } }), runAgain);
     const faults = [{ kind: 'crash-and-wipe', nodes: [0, 1], at: 4_998_000, until: 4_999_000 }];
@@ -183,11 +183,11 @@ describe('a final check', () => {
 
 const planned = { pairs: { 2: 1 }, faults: { 3: 1 } };
 it.each([
-  [{}, 'No trial of `serialRuns` has run'],
+  [{}, 'No `serialRuns` trials ran'],
   [{ planned, tried: 5 }, undefined],
-  [{ planned, tried: 4 }, 'has run 4 of its 5 trials'],
-  [{ planned, tried: 5, problems: { 'PUT /a': { late: 1, hidden: 1 } } }, 'has not tested PUT /a: hidden; late.'],
-  [{ withoutTrials: { 'nothing writes': 1 } }, 'has compared no data: nothing writes.'],
+  [{ planned, tried: 4 }, 'ran 4 of its 5 trials'],
+  [{ planned, tried: 5, problems: { 'PUT /a': { late: 1, hidden: 1 } } }, 'did not test PUT /a: hidden; late.'],
+  [{ withoutTrials: { 'nothing writes': 1 } }, 'did not compare any data: nothing writes.'],
 ])('the trials %j have the gap: %s', (serialRuns, text) => {
   expect(gapsIn(withTrials({ ofFirstRun: [], ofCampaign: () => [] }).ofCampaign({ serialRuns } as never))).toEqual(
     gapWith(text),

@@ -1,4 +1,4 @@
-/** The rules `steps/succeed` and `writes/succeed`, for steps that are written by hand. */
+/** Tests the `steps/succeed` and `writes/succeed` rules with handwritten steps. */
 import { expect, it } from 'vitest';
 import { findRunGaps, firstSeeds, runCampaign, verdictOf } from '@barksim/fuzzer';
 import { callFromEventLoop, NO_FAULTS, runSeed, type Scenario } from '@barksim/sim-core';
@@ -15,34 +15,34 @@ const firstRun = (scenario: Scenario) =>
 
 const UNTESTED = [
   ['a step does nothing', scenarios.empty, "The step 'rest' does nothing"],
-  ['a form redirects to its login', scenarios.loggedOut, 'POST board/form, which never succeeds (status 302 without'],
+  ['a form redirects to the login', scenarios.loggedOut, 'POST board/form, which never succeeds (status 302 without'],
   [
-    'only a log changes at a redirect',
+    'a redirect only changes a log',
     scenarios.loggedOutWithLog,
-    'without a change of data). Its last reply has "/login".',
+    'without changing data). The last response contained "/login".',
   ],
-  ['only the login of a step works', scenarios.lockedOut, 'POST board/notes, which never succeeds (status 401)'],
-  ['each body has errors', scenarios.graphQl, 'POST board/graphql gets status 200 with errors'],
-  ['each call of gRPC fails in its trailers', scenarios.grpc, 'never succeeds (status 200 with errors)'],
-  ['a rate limit never ends', scenarios.limited, 'POST board/notes gets no real answer any more'],
+  ["only a step's login works", scenarios.lockedOut, 'POST board/notes, which never succeeds (status 401)'],
+  ['every response body contains errors', scenarios.graphQl, 'POST board/graphql returns status 200 with errors'],
+  ['every gRPC call fails in its trailers', scenarios.grpc, 'never succeeds (status 200 with errors)'],
+  ['a rate limit never ends', scenarios.limited, 'POST board/notes keeps failing, even after a long wait'],
   ['its database never changes', scenarios.unchanged, 'No step changes any data in board. POST board/search gets'],
   ['a step succeeds only when it reads', scenarios.mixed, 'POST board/notes, which never succeeds (status 401)'],
   ['only one of two failing routes is waived', scenarios.partlyWaived, "'use' requests POST board/nots, which"],
   ['a step hides that it gets no reply', scenarios.dropped, 'POST board/drop, which never succeeds (no reply)'],
-  ['only a stub gets a write, and not its database', scenarios.onlyStub, 'No step changes any data in board.'],
+  ['a write reaches a stub but not the database', scenarios.onlyStub, 'No step changes any data in board.'],
 ] as const;
 
 const TESTED = [
-  ['a form redirects after it has changed a database', scenarios.formInDatabase],
-  ['a form redirects after it has changed a file', scenarios.formInFile],
+  ['a form redirects after changing a database', scenarios.formInDatabase],
+  ['a form redirects after changing a file', scenarios.formInFile],
   ['a step checks a refusal on a route that works', scenarios.guarded],
   ['a step that is always refused is waived', scenarios.waived],
-  ['the route of a deliberate 404 is waived', scenarios.waivedRoute],
-  ['a route fails during a written fault without an end', scenarios.lastingOutage],
-  ['a step only connects, and reads', scenarios.listening],
+  ['a route that returns 404 on purpose is waived', scenarios.waivedRoute],
+  ['a route fails during a scheduled fault that never ends', scenarios.lastingOutage],
+  ['a step only connects and reads', scenarios.listening],
   ['a rate limit ends', scenarios.throttled],
   ['it only reads, and there is no database', scenarios.reading],
-  ['a search by POST is declared', scenarios.declared],
+  ['a search that uses POST is declared', scenarios.declared],
 ] as const;
 
 it.each(sampled(UNTESTED, 1))('a workload is not tested if %s', async (_what, scenario, text) => {
@@ -53,7 +53,7 @@ it.each(TESTED)('a workload is tested if %s', SLOW, async (_what, scenario) => {
   expect(await firstRun(scenario)).toEqual({ verdict: 'pass', gaps: [], warnings: [] });
 });
 
-it('names each misspelled route of a step that also succeeds, and runs the seeds anyway', async () => {
+it('lists every misspelled route in an otherwise working step, and still runs the seeds', async () => {
   const result = await runCampaign({ scenario: scenarios.misspelled, seeds: firstSeeds(2), checksSample: false });
   expect([verdictOf(result), result.seedsRun]).toEqual(['untested', 2]);
   expect(result.gaps).toMatchObject([{ subject: 'POST board/nots' }, { subject: 'POST board/serch' }]);
@@ -67,16 +67,16 @@ it('a run with faults is not tested if no request succeeds without them either',
   expect(gaps).toMatchObject([{ text: expect.stringContaining('status 401') }]);
 });
 
-it('warns of a write that changes no data, beside one that does', SLOW, async () => {
+it('warns about a write that changes no data, if another write does', SLOW, async () => {
   const { gaps, warnings } = await firstRun(scenarios.searching);
   expect([gaps, warnings]).toEqual([[], ['writes/succeed: the step search changes no data']]);
 });
 
-it('warns if each write is redirected, and no table has what it has sent', SLOW, async () => {
+it('warns if every write is redirected and its values never reach a table', SLOW, async () => {
   expect((await firstRun(scenarios.onlySession)).warnings).toEqual(['writes/succeed: each write is redirected']);
 });
 
-it('counts the missing routes of the setup and of retries, in any seed', async () => {
+it('counts missing routes requested by the setup or by retries, in any seed', async () => {
   const { tested } = await callFromEventLoop(() => runSeed(scenarios.misspelledElsewhere, '1'));
   expect(tested.routes).toEqual({ 'POST board/lgoin': 0, 'POST board/nots': 0, 'POST board/notes': 1 });
 });

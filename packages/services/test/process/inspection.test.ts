@@ -1,4 +1,4 @@
-/** Processes in the debugger. */
+/** Tests how the debugger shows processes. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { callFromEventLoop, Timeline, type NodeInspector, type TraceLine } from '@barksim/sim-core';
 import { shownState, type World } from '@barksim/sim-core/internal';
@@ -56,7 +56,7 @@ describe('a run with processes', () => {
     expect(origins).toEqual(['customer 200 OK  {"ok":true}', 'shop', 'shop POST /orders  {"item":7}', 'customer']);
   });
 
-  it('shows the connections, timers and files of a process', async () => {
+  it("shows a process's connections, timers and files", async () => {
     const request = await callFromEventLoop(() =>
       timeline.findNext(0, ({ node, type }) => node === 'shop' && type === 'data'),
     );

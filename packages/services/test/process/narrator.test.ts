@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { processNarrator } from '../../src/process/narrator.ts';
 
-describe('the narrator of processes', () => {
+describe('the process narrator', () => {
   it('points out a packet that ends inside a character', () => {
     const bytes = Buffer.from('{"text":"ありがとう').toString('latin1');
     const piece = (length: number) =>

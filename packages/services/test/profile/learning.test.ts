@@ -1,4 +1,4 @@
-/** A profile learns from a profiling run's events. */
+/** Tests how a profile is derived from the events in a profiling run. */
 import fs from 'node:fs';
 import { noteInput } from '@barksim/processes';
 import { HOUR, kindOfLine, MILLISECOND, SECOND } from '@barksim/sim-core';
@@ -58,7 +58,7 @@ it.each([
 describe('the usual behavior', () => {
   const end: any = { tested: { nodes: { db: { db1: {} } } }, processes: { db1: { ports: ['80'] } } };
 
-  it('has the routes that keep working on each node of a group that still listens', () => {
+  it('includes routes that keep working on every node in a group that is still listening', () => {
     const behavior = new UsualBehavior();
     const nodes = [behavior.watchNode('db'), behavior.watchNode('db')];
     for (const { watchAnswer } of nodes) {
@@ -94,7 +94,7 @@ it.each([
   },
 );
 
-describe('the ports for which a test waits', () => {
+describe('the ports that a test waits for', () => {
   function watchShop(opensMicros: number, localhost = {}) {
     const run = {
       nowMicros: 0,
@@ -109,7 +109,7 @@ describe('the ports for which a test waits', () => {
     return { run, ports: new PortWatch(run as never, { cluster: CLUSTER, localhost }) };
   }
 
-  it('are the fixed ones that a whole group has, and those of `localhost`', () => {
+  it('are the fixed ports shared by a whole group, plus the `localhost` ports', () => {
     expect(watchShop(0, { 7002: 'db2', 9: 'db1' }).ports.current).toEqual({ shop: [80], db: [5432], db2: [7002] });
   });
 
@@ -118,17 +118,17 @@ describe('the ports for which a test waits', () => {
     [0.125, true, 0.36],
     [1, true, 2.1],
     [6, false, 10],
-  ])('of a service that listens after %s s are settled: %s, at %s s', (opens, isSettled, seconds) => {
+  ])('settle when a service listens after %s s: %s, at %s s', (opens, isSettled, seconds) => {
     const { run, ports } = watchShop(opens * SECOND);
     expect([ports.waitUntilSettled(), run.nowMicros / SECOND]).toEqual([isSettled, seconds]);
   });
 
-  it('do not stay as they are if another one opens within ten seconds', () => {
+  it('count as changed if another port opens within ten seconds', () => {
     expect([10, 11].map((seconds) => watchShop(seconds * SECOND).ports.stayAsTheyAre())).toEqual([false, true]);
   });
 });
 
-it('the cache keeps what has worked, until an option or an input changes', () => {
+it('the cache keeps a successful result until an option or input changes', () => {
   const folder = temporaryFolder('cache-');
   vi.stubEnv('BARKSIM_CACHE', folder);
   vi.stubGlobal('BARKSIM_BUILD', 'test');

@@ -1,4 +1,4 @@
-/** The profile of a scenario of services, and its cache. */
+/** Tests how a service scenario's profile is learned and cached. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
@@ -67,7 +67,7 @@ async function run(env: Record<string, string> = {}, scenario = 'shop', seed = '
 }
 
 describe('the cached profile', () => {
-  it('serves a second command, and is replaced after a change of a module, of its path, or of other data', async () => {
+  it('is reused by a second command, and replaced when a module, its path or other data changes', async () => {
     const first = await run();
     expect(first.profiles[0].calls).toMatchObject([{ kind: 'POST shop/ mutation greet' }]);
     write('unrelated.txt', '');
@@ -76,7 +76,7 @@ describe('the cached profile', () => {
     let { inodes } = first;
     for (const change of [
       () => write('greeting.js', `module.exports = 'howdy';`),
-      // This file comes first for the same `require`.
+      // The same `require` now resolves to this file instead.
       () => write('greeting', `module.exports = 'howdy';`),
       () => write('port.txt', '080'),
     ]) {
@@ -93,7 +93,7 @@ describe('the cached profile', () => {
     expect((await run({ STEP: '81/' })).inodes).toHaveLength(1);
   });
 
-  it('is another one for other options or another scenario, and is not needed', async () => {
+  it('is specific to the scenario and its options, and is optional', async () => {
     const { fingerprint } = await run();
     expect((await run({ STEP: '80/other' })).inodes).toHaveLength(2);
     expect((await run({}, 'twin')).inodes).toHaveLength(3);
@@ -101,7 +101,7 @@ describe('the cached profile', () => {
   });
 });
 
-it('keeps the survey of serial runs for later commands, until the service changes', async () => {
+it('caches the serial-run survey until the service changes', async () => {
   const runTrial = () => run({}, 'surveyed', 'trial-0');
   const first = await runTrial();
   expect(filesIn('cache/profiles')).toEqual([expect.stringMatching(/^profile-/), expect.stringMatching(/^survey-/)]);
@@ -110,7 +110,7 @@ it('keeps the survey of serial runs for later commands, until the service change
   expect((await runTrial()).inodes.slice(1)).not.toEqual(first.inodes.slice(1));
 });
 
-it('compiles a large module once, and again if it changes or its file in the cache is cut off', async () => {
+it('recompiles a large module only if it changes or its cache file is truncated', async () => {
   const padding = `// ${'x'.repeat(100_000)}`;
   write('greeting.js', `module.exports = 'howdy'; ${padding}`);
   const first = await run();
@@ -123,13 +123,13 @@ it('compiles a large module once, and again if it changes or its file in the cac
   expect((await run()).verdict).not.toBe('pass');
 });
 
-describe('the test waits', () => {
-  it('for a port that opens long after the first one', async () => {
+describe('the test', () => {
+  it('waits for a port that opens long after the first one', async () => {
     const { verdict, profiles } = await run({ LATE: '1', STEP: '81/' });
     expect([verdict, profiles[0].pace.ports]).toEqual(['pass', { shop: [80, 81] }]);
   });
 
-  it('not for a port that its own step opens', async () => {
+  it('does not wait for a port that its own step opens', async () => {
     const { profiles } = await run({ STEP: '80/open' });
     expect(profiles[0].pace.ports).toEqual({ shop: [80] });
   });

@@ -32,11 +32,11 @@ const FLOWS: Record<string, (n: number) => object[]> = {
     headed({ location: `/orders/${n}`, etag: `W/"${n}"` }),
     entry(`PUT /orders/${n}`, { headers: { 'if-match': `W/"${n}"` } }),
   ],
-  'an id, but not into an equal amount': (n) => [
+  'an id, but not into an amount with the same value': (n) => [
     made({ id: n }),
     entry('POST /pay?page=1', { body: { orderIds: [n], amount: 1 } }),
   ],
-  'equal ids of different things': (n) => [
+  'identical ids that refer to different things': (n) => [
     made({ data: { id: n } }),
     entry(`POST /orders/${n}/notes`, {}, { body: { id: n * n, orderId: n } }),
     entry(`DELETE /orders/${n}/notes/${n * n}`),
@@ -46,7 +46,7 @@ const FLOWS: Record<string, (n: number) => object[]> = {
     made(`<input value="x+${n}" name="_csrf">`),
     entry('POST /pay', { headers: form, body: `_csrf=x%2B${n}` }),
   ],
-  'small ids from the action of a form': (n) => [
+  "small ids from a form's action": (n) => [
     made(`<form action="/orders/${n}/notes/${n * n}?edit">`),
     entry(`POST /orders/${n}/notes/${n * n}`),
   ],
@@ -61,7 +61,7 @@ const FLOWS: Record<string, (n: number) => object[]> = {
     made({ id: n }),
     entry('POST /graphql', { body: { query: `mutation { payOrder(id: "${n}", tip: 1) }`, variables: { id: n } } }),
   ],
-  'an id into the input of tRPC': (n) => [
+  'an id into tRPC input': (n) => [
     made({ id: n }),
     entry(`GET /trpc/order.get?input=${encodeURIComponent(`{"id":${n}}`)}`),
   ],
@@ -81,7 +81,7 @@ describe('links', () => {
     expect(book!.linkedAccounts).toMatchObject([{ value: 'e1' }]);
   });
 
-  it('name routes without their parameters, and GraphQL by its operation', () => {
+  it('name routes without their parameters, and GraphQL requests by operation', () => {
     const query = entry('POST /graphql', { body: { query: '{ me { id } }' } });
     const exchanges = read(har([made({ slug: 'tea', next: 'pay' }), entry('PUT /orders/tea/pay'), query]));
     expect(exchanges.map(({ route, hasWritten }) => [route, hasWritten])).toEqual([
@@ -93,7 +93,7 @@ describe('links', () => {
 });
 
 describe('a HAR file', () => {
-  it('of a browser loses its assets and other hosts, and explains its missing cookies', () => {
+  it('from a browser is stripped of assets and other hosts, and missing cookies are explained', () => {
     const starts = [
       'GET /app.js',
       'POST https://ads.example/hit',
@@ -117,12 +117,12 @@ describe('a HAR file', () => {
     ['is not a HAR file', '{"log":'],
     ['has an invalid entry: log.entries[0].request is missing', har([{}])],
     ['has no request', har([])],
-  ])('is refused if it %s', ([problem, text]) => {
+  ])('is rejected if it %s', ([problem, text]) => {
     expect(() => read(text!)).toThrow(problem);
   });
 });
 
-it('an error of GraphQL and a redirect to the login are other outcomes', () => {
+it('a GraphQL error and a redirect to the login page count as different outcomes', () => {
   const reply = { status: 200, headers: {}, body: '' };
   const redirect = (location: string) => ({ ...reply, status: 302, headers: { location } });
   expect(isSameOutcome(reply, { ...reply, body: '{"errors":[{}]}' })).toBe(false);
@@ -130,12 +130,12 @@ it('an error of GraphQL and a redirect to the login are other outcomes', () => {
   expect(isSameOutcome(redirect('/orders/1'), redirect('/orders/2'))).toBe(true);
 });
 
-it('a request exercises only the closest route of an OpenAPI document', () => {
+it('a request exercises only the best-matching OpenAPI route', () => {
   const api = readOpenApi('servers: [url: /v1]\npaths:\n  /users/{id}: { get: {} }\n  /users/me: { get: {} }')!;
   expect(findUnexercised(api, ['GET /v1/users/me'])).toEqual(['GET /users/{id}']);
 });
 
-it('blames the rate limit for status 429, also if an earlier request has not replayed', () => {
+it('blames the rate limit for a 429, even if an earlier request failed to replay', () => {
   const [, second] = read(har([made({ id: 7 }), entry('GET /orders/7')]));
   expect(explain(second!, { status: 429, headers: {}, body: '' }, new Map(), UNMASKED)).toContain(
     'raise the rate limit',

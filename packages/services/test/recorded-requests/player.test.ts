@@ -1,4 +1,4 @@
-/** Plays recordings against a function in place of the service. */
+/** Replays recordings against a function that stands in for the service. */
 import fs from 'node:fs';
 import { SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
@@ -20,7 +20,7 @@ function load(entries: readonly object[]) {
   return { steps, recording: [...steps.values()][0]!.recording };
 }
 
-/** The service gives these replies in turn, and then status 200. */
+/** The service returns these responses in order, and status 200 after that. */
 function playerOf(entries: readonly object[], replies: Reply[]) {
   const { recording } = load(entries);
   const sent: string[] = [];
@@ -48,7 +48,7 @@ function playerOf(entries: readonly object[], replies: Reply[]) {
 const CART = [entry('POST /carts', {}, { body: { id: 1 } }), entry('PUT /carts/1/items'), entry('POST /carts/1/pay')];
 const SIGN_UP = entry('POST /users', { body: { email: 'anna@example.com' } });
 
-describe('a request that plays alone', () => {
+describe('a request replayed on its own', () => {
   it('gets its values from the requests that it is linked to, and reuses them', async () => {
     const { playLast, sent } = playerOf(CART, [[200, { id: 7 }]]);
     await playLast();
@@ -62,12 +62,12 @@ describe('a request that plays alone', () => {
     expect(sent.slice(2)).toEqual(['POST /carts', 'PUT /carts/8/items', 'POST /carts/8/pay']);
   });
 
-  it('is not sent while a request that it needs gets a server error', async () => {
+  it('is not sent if a prerequisite gets a server error', async () => {
     const { playLast, sent } = playerOf(CART, [[500], [500]]);
     expect([await playLast(), sent]).toEqual([undefined, ['POST /carts', 'POST /carts']]);
   });
 
-  it('takes a new account after a conflict, and starts with one the next time', async () => {
+  it('switches to a new account after a conflict, and uses a new one from the start next time', async () => {
     const { playLast, sent } = playerOf([SIGN_UP], [[409]]);
     await playLast();
     await playLast();
@@ -77,14 +77,14 @@ describe('a request that plays alone', () => {
   it.each([
     ['POST /a', ['POST /a', 'POST /a', 'loses with 500']],
     ['GET /a', ['GET /a']],
-  ])('overlaps with itself only if it writes: %s', async (start, expected) => {
+  ])('is sent twice concurrently only if it writes: %s', async (start, expected) => {
     const { playLast, sent } = playerOf([entry(start)], [[200], [500]]);
     await playLast(true);
     expect(sent).toEqual(expected);
   });
 });
 
-it('a request waits for a new mail to its own address, and takes its code', async () => {
+it('a request waits for a new email to its own address, and uses the code in it', async () => {
   const mail = (name: string, code: number) => ({ to: [`${name}@example.com`], text: `Enter code-${code}` });
   const mails = [mail('anna', 2), mail('bob', 3), mail('ANNA', 4)];
   const entries = [{ ...SIGN_UP, _mails: [mail('anna', 1)] }, entry('GET /verify?code=code-1')];
@@ -111,7 +111,7 @@ it.each([
   ['body', 'id', '12', undefined],
   ['body', 'password', 'abc1', undefined],
   ['body', 'color', 'red', undefined],
-] as const)('in the %s, %s = %s may have to be unique as: %s', (part, name, value, uniqueness) => {
+] as const)('in the %s, %s = %s has the uniqueness %s', (part, name, value, uniqueness) => {
   expect(uniquenessOf({ part, name, value })).toBe(uniqueness);
 });
 
@@ -123,7 +123,7 @@ it.each([
   expect(freshValue(value, HIGHEST)).toBe(fresh);
 });
 
-it('a plan starts with the recording, whose pauses are at most two seconds', () => {
+it('a plan starts with the recording, with pauses capped at two seconds', () => {
   const { steps } = load(
     [0, 1, 60].map((seconds, at) => ({ ...CART[at], startedDateTime: new Date(seconds * 1_000) })),
   );
@@ -142,20 +142,20 @@ it('a plan starts with the recording, whose pauses are at most two seconds', () 
   ]);
 });
 
-it('a plan draws only the routes of which some request succeeds', () => {
+it('a plan only includes routes with at least one successful request', () => {
   const { steps } = load([entry('GET /a'), entry('GET /a'), entry('GET /b'), entry('GET /c', {}, { status: 404 })]);
   expect(namesToDraw([...steps.keys(), 'own'], steps, { 'GET /a': [1], 'GET /b': [3] })).toEqual(['GET /a', 'own']);
 });
 
 const withToken = (token: string) => [entry('GET /a', { headers: { authorization: `Bearer ${token}` } })];
 it.each([
-  [200, /^gets status 200 with another outcome \(no way\)$/, [entry('GET /a')]],
-  [404, /^gets status 404 instead of 200 \(no way\)\. If your tests leave out a prefix/, [entry('GET /a')]],
-  [404, /It needs request 1, which has not replayed$/, CART],
+  [200, /^gets status 200 with a different outcome \(no way\)$/, [entry('GET /a')]],
+  [404, /^gets status 404 instead of 200 \(no way\)\. If your tests omit a route prefix/, [entry('GET /a')]],
+  [404, /It needs request 1, which failed to replay$/, CART],
   [401, /It has no cookie or token/, [entry('GET /a')]],
-  [403, /Its `authorization` comes from no earlier reply/, withToken('abc123')],
+  [403, /Its `authorization` didn't come from an earlier response/, withToken('abc123')],
   [401, /needs the variable KEY/, withToken('masked-KEY-value')],
-  [401, /no reply has supplied it/, withToken('masked-credential-0001')],
+  [401, /it didn't come from a response/, withToken('masked-credential-0001')],
 ])('status %i is explained with %s', (status, text, entries) => {
   const exchange = load(entries).recording.exchanges.at(-1)!;
   const reply = { status, headers: {}, body: 'no\n way' };

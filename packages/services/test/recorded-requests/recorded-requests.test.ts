@@ -1,4 +1,4 @@
-/** Recordings as workloads. */
+/** Tests recordings used as workloads. */
 import fs from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 import { findRunGaps, shrinkFailure } from '@barksim/fuzzer';
@@ -12,7 +12,7 @@ const as = (token: string) => ({ headers: { Authorization: `Bearer ${token}` } }
 const ann = { body: { email: 'ann@example.com' } };
 const seeded = { body: { email: 'seeded@example.com' } };
 
-/** Each visit has started with an empty database. */
+/** Each visit was recorded against an empty database. */
 const visit = (number: number): object[] => [
   {
     ...entry('POST /signup', ann),
@@ -66,7 +66,7 @@ const firstRun = (scenario: Scenario) =>
   });
 
 describe('a recording', () => {
-  it('replays in its order, counts for the cache, and lists the routes that it lacks', async () => {
+  it('replays in order, counts as a cache input, and lists the routes that it misses', async () => {
     const { verdict, gaps, warnings, tested, inputs } = await firstRun(scenarios.healthy);
     expect([verdict, gaps, warnings]).toEqual(['pass', [], []]);
     const refused = Object.entries(tested.steps!).filter(([, { outcomes }]) => outcomes!['refused']);
@@ -76,7 +76,7 @@ describe('a recording', () => {
     expect(tested.unexercised).toEqual({ 'PATCH /orders/{id}': 1 });
   });
 
-  it('writes behind the login in runs with faults, although it logs out', SLOW, async () => {
+  it('makes authenticated writes in runs with faults, even though it logs out', SLOW, async () => {
     let outcomes = { ok: 0, refused: 0 };
     for (let seed = 0; seed < sized(3, 40); seed += 1) {
       const { verdict, tested } = await run(scenarios.healthy, seed);
@@ -86,25 +86,26 @@ describe('a recording', () => {
     expect(outcomes.ok).toBeGreaterThan(3 * outcomes.refused);
   });
 
-  it('is not tested while a route never succeeds, and says why', SLOW, async () => {
-    expect((await firstRun(scenarios.flawed)).gaps).toMatchInlineSnapshot(`
-      [
-        "The recorded route POST /coupons/* never succeeds. Request 6 gets status 404 instead of 200 ("no such route"). It needs body.coupon, which the reply to request 5 lacks.",
-        "The recorded route GET /gifts/* never succeeds. Request 7 gets status 404 instead of 200 ("no such route"). It needs request 6, which has not replayed.",
-        "The recorded route POST /orders never succeeds. Request 8 is not sent, because it has status 500 in the recording.",
-      ]
-    `);
+  it('is not tested if a route never succeeds, and says why', SLOW, async () => {
+    expect((await firstRun(scenarios.flawed)).gaps).toEqual([
+      'The recorded route POST /coupons/* never succeeds. Request 6 gets status 404 instead of 200 ' +
+        '("no such route"). It needs body.coupon, which is missing from the response to request 5.',
+      'The recorded route GET /gifts/* never succeeds. Request 7 gets status 404 instead of 200 ' +
+        '("no such route"). It needs request 6, which failed to replay.',
+      'The recorded route POST /orders never succeeds. ' +
+        'Request 8 is not sent, because it has status 500 in the recording.',
+    ]);
   });
 
-  it('passes once these routes are waived, and only warns of a write that works once', SLOW, async () => {
+  it('passes once those routes are waived, and warns about a write that only works once', SLOW, async () => {
     const { verdict, gaps, warnings } = await firstRun(scenarios.waived);
     expect([verdict, gaps]).toEqual(['pass', []]);
-    expect(warnings).toEqual(['Request 9 has replayed, but gets status 500 when it is sent again.']);
+    expect(warnings).toEqual(['Request 9 replayed once, but gets status 500 when it is sent again.']);
     for (let seed = 0; seed < sized(1, 16); seed += 1) expect((await run(scenarios.waived, seed)).verdict).toBe('pass');
   });
 
   it(
-    'signs up although the account is seeded for another test, and only warns of a login that lacks its row',
+    'signs up even if the account is already seeded, and only warns about a login whose row is missing',
     SLOW,
     async () => {
       const { gaps, warnings } = await firstRun(scenarios.seeded);
@@ -112,34 +113,34 @@ describe('a recording', () => {
     },
   );
 
-  it('warns of a server error for one of two simultaneous writes', SLOW, async () => {
+  it('warns if one of two concurrent writes gets a server error', SLOW, async () => {
     const { plan } = await run(scenarios.exclusive, 0);
     const steps = plan.workload!.steps.map((step) => ({ ...step, client: 1 }));
     const calm = { ...plan, faults: [], workload: { ...plan.workload!, steps } };
     const { remarks = [] } = await callFromEventLoop(() => runSeed(scenarios.exclusive, '0', { plan: calm }));
     expect(remarks.map(({ seen }) => seen)).toContain(
-      'Request 1 has replayed, but gets status 500 when it is sent twice at once.',
+      'Request 1 replayed once, but gets status 500 when it is sent twice at once.',
     );
   });
 
-  it('puts the path of `baseUrl` before its own paths', SLOW, async () => {
+  it('prepends the path in `baseUrl` to its own paths', SLOW, async () => {
     const { tested } = await firstRun(scenarios.prefixed);
     expect(tested.steps!['POST /now']!.responses).toMatchObject({ 'POST shop/install/now': { 200: 1 } });
   });
 
-  it('sends a write twice at once, and shrinks the race to one step', SLOW, async () => {
-    // If this seed passes after a change, take the next one that fails.
+  it('sends a write twice concurrently, and shrinks the race to one step', SLOW, async () => {
+    // If a change makes this seed pass, use the next seed that fails.
     const report = await run(scenarios.racy, 0);
     expect(report.violations[0]!.seen).toContain('sold twice');
     const shrunk = await shrinkFailure(scenarios.racy, failureOf(scenarios.racy, report)!, { maxEvents: 20_000 });
     expect(shrunk!.plan.workload!.steps.map(({ name }) => name)).toEqual(['POST /orders']);
   });
 
-  it('refuses a host that the scenario does not have', () => {
+  it('rejects a host that is not in the scenario', () => {
     expect(() => scenarios.defineWithHost('shp')).toThrow("unknown host 'shp' in `baseUrl`; did you mean shop?");
   });
 
-  it('refuses unreadable files and invalid options', () => {
+  it('rejects unreadable files and invalid options', () => {
     const file = `${folder}/visits.har`;
     const baseUrl = 'http://shop';
     expect(() => recordedRequests('.', { baseUrl })).toThrow('cannot read the recording .');
@@ -150,7 +151,7 @@ describe('a recording', () => {
   });
 });
 
-describe('the obligations of a recording', () => {
+describe("a recording's obligations", () => {
   it.for([
     ['masked', /^The recorded route POST \/cart never succeeds\. Request 2 gets status 401.*was masked/],
     ['refused', /^The recorded route POST \/cart never succeeds\. Request 2 is refused, as in the recording/],
@@ -160,7 +161,7 @@ describe('the obligations of a recording', () => {
     expect((await firstRun(scenarios[name])).gaps[0]).toMatch(text);
   });
 
-  it('are met by a form that redirects after it has stored', SLOW, async () => {
+  it('are met by a form that redirects after saving', SLOW, async () => {
     expect((await firstRun(scenarios.stored)).gaps).toEqual([]);
   });
 

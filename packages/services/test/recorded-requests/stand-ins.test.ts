@@ -10,7 +10,7 @@ it.each([
   ['a"b', { n: 'a"b', s: 'a"b' }],
   ['1,2', { n: '1,2', s: '1,2' }],
   [undefined, { n: 'masked-PIN-value', s: 'masked-PIN-value' }],
-])('JSON with a stand-in for a number stays valid if the variable is %s', (value, expected) => {
+])('JSON with a placeholder for a number stays valid if the variable is %s', (value, expected) => {
   const request: HttpRequest = { method: 'POST', target: '/', headers: {}, body, encoding: 'utf8' };
   expect(JSON.parse(restoreRequest(request, () => value).body)).toEqual(expected);
 });

@@ -3,7 +3,7 @@ import { defineScenario } from '@barksim/authoring';
 import { callFromEventLoop, runSeed } from '@barksim/sim-core';
 import { processOf } from '../support/run-programs.ts';
 
-it('reports a complete HTTP/2 request without a response, but not one whose client still streams', async () => {
+it('reports an unanswered HTTP/2 request, unless the client is still streaming it', async () => {
   const client = `
     import http2 from 'node:http2';
     const session = http2.connect('http://server');

@@ -1,4 +1,4 @@
-/** An endless loop of a program is a violation. Other loops run as in Node.js. */
+/** An infinite loop in a program is a violation. All other loops behave as they do in Node.js. */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { callFromEventLoop, runSeed } from '@barksim/sim-core';
 import { expect, it, onTestFinished } from 'vitest';
@@ -24,7 +24,7 @@ it.each(sampled(LOOPS, 1))('reports %s, with its line', async (_what, loop) => {
   });
 });
 
-it('names the line in a package, and stops at the same iteration in each run', SLOW, async () => {
+it('reports the line inside a package, and stops at the same iteration in every run', SLOW, async () => {
   const files = { 'node_modules/spin/index.js': 'module.exports = (state) => {\n  while (true) state.count += 1\n}' };
   const main = `
     import spin from 'spin';
@@ -36,14 +36,14 @@ it('names the line in a package, and stops at the same iteration in each run', S
   expect(second.report.fingerprint).toBe(first.report.fingerprint);
 });
 
-it('ends a loop that catches the end of its process', async () => {
+it("stops a loop that catches its process's exit", async () => {
   const { report } = await runPrograms({ main: 'for (;;) try { process.exit(0); } catch {}' });
   expect(report.violations).toEqual([]);
 });
 
 const LONG_LOOPS = [
   ['a long computation', 'let n = 0; for (let at = 0; at < 9e7; at++) n++; return n', '90000000'],
-  ['the same with while', 'let n = 0; while (n < 9e7) n++; return n', '90000000'],
+  ['a long while loop', 'let n = 0; while (n < 9e7) n++; return n', '90000000'],
   ['many short loops', 'let n = 0; while (n < 2e8) { let k = 1e3; while (k--) n++ } return n', '200000000'],
 ];
 
@@ -55,7 +55,7 @@ it.each([
   ['a loop in a template', 'return `${/`/.source + `while (a);`} for (;;);`', '`while (a); for (;;);'],
   ['a loop after a regular expression', `if (1) /'/.test(''); return 4 / 2 + '/ while (a);'`, '2/ while (a);'],
   ['a method named while', 'return { while(n) { return n } }.while(1)', '1'],
-  ['the text of a function', 'return (0, eval)(`(${() => { let n = 0; while (n < 5e3) n++; return n }})`)()', '5000'],
+  ["a function's source", 'return (0, eval)(`(${() => { let n = 0; while (n < 5e3) n++; return n }})`)()', '5000'],
 ])('does not change %s', async (_what, body, result) => {
   const files = { 'compute.cjs': `module.exports = () => { ${body} }` };
   const { output } = await runPrograms(
@@ -73,7 +73,7 @@ const SELF_CALLS = [
 ];
 
 it.each(sampled(SELF_CALLS, 2))('reports a process that only calls itself with %s', async (_name, call) => {
-  // Node.js then tracks promises, and notices if one is interrupted without its knowledge.
+  // This makes Node.js track promises, so it notices if one is interrupted behind its back.
   const storage = new AsyncLocalStorage();
   storage.enterWith('test');
   onTestFinished(() => storage.disable());

@@ -1,4 +1,4 @@
-/** The rules about calls, responses and retries. */
+/** Tests the rules for calls, responses and retries. */
 import { SECOND, type Fault } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { sampled } from '../../../../testing/test-kit.ts';
@@ -7,16 +7,19 @@ import { verdictOf } from '../support/check-programs.ts';
 const crashOf = (node: number): Fault[] => [{ kind: 'crash', nodes: [node], at: SECOND, until: 2 * SECOND }];
 const SLOW_SERVER = `serve((_, response) => setTimeout(() => response.end(), 1500));`;
 const redis = (command: string): string =>
-  `net.connect(6379, 'server').on('error', () => {}).resume().write('*2\\r\\n$${command.length}\\r\\n${command}\\r\\n$1\\r\\nk\\r\\n');`;
+  `net.connect(6379, 'server').on('error', () => {}).resume()
+    .write('*2\\r\\n$${command.length}\\r\\n${command}\\r\\n$1\\r\\nk\\r\\n');`;
 
 describe('process/calls-end', () => {
   const verdictWith = (client: string): Promise<string> =>
     verdictOf({ server: SLOW_SERVER, client }, { faults: crashOf(0) });
 
-  it('does not warn of a command whose timeout has ended the connection', async () => {
+  it('does not warn about a command whose timeout closed the connection', async () => {
     const server = 'net.createServer((socket) => socket.resume()).listen(6379);';
     const verdictAfter = (onTimeout: string): Promise<string> => {
-      const client = `const socket = net.connect(6379, 'server').on('error', () => {}); socket.resume().write('*1\\r\\n$4\\r\\nPING\\r\\n'); setTimeout(() => { ${onTimeout} }, 1500);`;
+      const client = `const socket = net.connect(6379, 'server').on('error', () => {});
+        socket.resume().write('*1\\r\\n$4\\r\\nPING\\r\\n');
+        setTimeout(() => { ${onTimeout} }, 1500);`;
       return verdictOf(
         { server, client },
         { faults: [{ kind: 'crash', nodes: [0], at: SECOND, until: 1.2 * SECOND }] },
@@ -27,12 +30,12 @@ describe('process/calls-end', () => {
   });
 
   it('reports a call without a timeout to a server that has lost power', async () => {
-    expect(await verdictWith(`http.get('http://server/price', { agent: false });`)).toMatch(
-      /^process\/calls-end: client has waited .* for its call GET server\/price \(client.ts:2\)\. The connection to server is lost/,
-    );
+    const verdict = await verdictWith(`http.get('http://server/price', { agent: false });`);
+    expect(verdict).toMatch(/^process\/calls-end: client has waited /);
+    expect(verdict).toContain('for its call GET server/price (client.ts:2). The connection to server is lost');
   });
 
-  it('reports it also in a run that is so long that TCP gives the connection up', async () => {
+  it('still reports the call if the run lasts until TCP times out', async () => {
     const agent = `const agent = new http.Agent({ keepAlive: true, keepAliveMsecs: 9e6 });`;
     const server = `serve((_, response) => response.end()).keepAliveTimeout = 0;`;
     const client = `${agent} await get('/', { agent }); await sleep(5000); await get('/price', { agent });`;
@@ -40,7 +43,7 @@ describe('process/calls-end', () => {
     const verdictWithin = (recoversWithin: '1m' | '30m') => verdictOf({ server, client }, { faults, recoversWithin });
     expect(await verdictWithin('1m')).toMatch(/^process\/calls-end: .* is lost/);
     expect(await verdictWithin('30m')).toMatch(
-      /^process\/calls-end: client has waited 924\..* Only then TCP has given up/,
+      /^process\/calls-end: client has waited 924\..* The wait only ended because TCP timed out/,
     );
   });
 
@@ -49,11 +52,11 @@ describe('process/calls-end', () => {
     `await leave('/price', 30_000);`,
     `await leave('/price', 600_000);`,
     `await fetch('http://server/price').catch(() => {});`,
-  ])('takes %s for slow, because a timeout or a keepalive ends it', async (client) => {
+  ])('treats %s as merely slow, because a timeout or keepalive ends it', async (client) => {
     expect(await verdictWith(client)).toBe('pass');
   });
 
-  it('reports a command that Redis has lost, and none that it holds', async () => {
+  it('reports a lost Redis command, but not a blocking one', async () => {
     const server = `net.createServer((socket) => socket.resume()).listen(6379);`;
     const programs = { server, client: redis('GET') };
     expect(await verdictOf(programs, { faults: crashOf(0) })).toMatch(
@@ -62,13 +65,15 @@ describe('process/calls-end', () => {
     expect(await verdictOf({ server, client: redis('BLPOP') })).toBe('pass');
   });
 
-  it('reports a lost call of HTTP/2', async () => {
-    const server = `let delay = 0; http2.createServer((_, response) => setTimeout(() => response.end(), (delay += 1) > 2 ? 1500 : 1)).listen(80);`;
-    const client = `const session = http2.connect('http://server').on('error', () => {}); await repeat(3, () => once(session.request().resume(), 'close'));`;
+  it('reports a lost HTTP/2 call', async () => {
+    const server = `let delay = 0;
+      http2.createServer((_, response) => setTimeout(() => response.end(), (delay += 1) > 2 ? 1500 : 1)).listen(80);`;
+    const client = `const session = http2.connect('http://server').on('error', () => {});
+      await repeat(3, () => once(session.request().resume(), 'close'));`;
     expect(await verdictOf({ server, client }, { faults: crashOf(0) })).toContain('for its call GET server/');
   });
 
-  it('passes messages that need no reply', async () => {
+  it('passes one-way messages', async () => {
     const server = `net.createServer((socket) => socket.resume().write('hello')).listen(80);`;
     const client = `const socket = net.connect(80, 'server').resume(); await repeat(3, () => socket.write('log'));`;
     expect(await verdictOf({ server, client }, { faults: crashOf(0) })).toBe('pass');
@@ -83,22 +88,28 @@ const originWith = (first: string, second: string): string => `let count = 0; se
 const viaProxy = (text: string, origin = originWith('The first half. ....', '-'.repeat(20))): Promise<string> =>
   verdictOf({
     origin,
-    server: `const ask = (use) => http.get('http://origin/text', use); const read = () => new Promise((done) => ask((source) => { let text = ''; source.on('data', (part) => (text += part)).on('close', () => done({ text, isWhole: source.complete })); })); serve(async (_, response) => { ${text} });`,
+    server: `serve(async (_, response) => { ${text} });
+      const ask = (use) => http.get('http://origin/text', use);
+      const read = () => new Promise((done) => ask((source) => {
+        let text = '';
+        source.on('data', (part) => (text += part)).on('close', () => done({ text, isWhole: source.complete }));
+      }));`,
     client: `await get('/page');`,
   });
 
 describe('process/answers', () => {
-  it('reports a response that never ends after its source has failed', async () => {
+  it('reports a response that hangs after its source fails', async () => {
     const head = `response.setHeader('content-length', 40);`;
     expect(await viaProxy(`${head} ask((source) => source.pipe(response));`)).toContain(
-      'process/answers: server has begun the response to GET /page, and has added nothing',
+      'process/answers: server started responding to GET /page, but has written nothing',
     );
     expect(await viaProxy(`${head} ask((source) => pipeline(source, response, () => {}));`)).toBe('pass');
   });
 
   const posting = (sent: number, length: number): string => `
     const socket = net.connect(80, 'server').on('error', () => {}).resume();
-    socket.write('POST /notes HTTP/1.1\\r\\nHost: server\\r\\nContent-Length: ${length}\\r\\n\\r\\n' + 'x'.repeat(${sent}));`;
+    const head = 'POST /notes HTTP/1.1\\r\\nHost: server\\r\\nContent-Length: ${length}\\r\\n\\r\\n';
+    socket.write(head + 'x'.repeat(${sent}));`;
 
   it.each([`request.resume().on('end', () => response.end())`, 'request.pipe(response)'])(
     'lets %s wait for the rest of a body',
@@ -118,20 +129,23 @@ describe('process/answers', () => {
 
   it('mentions a pool only if the silent server holds a connection', async () => {
     const others = { db: 'net.createServer().listen(5432);', client: `await sleep(500); await get('/');` };
-    expect(await verdictOf({ server: `net.connect(5432, 'db'); serve(() => {});`, ...others })).toContain('of a pool');
+    expect(await verdictOf({ server: `net.connect(5432, 'db'); serve(() => {});`, ...others })).toContain('pooled');
     expect(await verdictOf({ server: 'serve(() => {});', ...others })).toContain('after an error. If it is a stream');
   });
 
-  it('names an older command behind which that of the request waits', async () => {
+  it("mentions an earlier command that is blocking the request's own command", async () => {
     const programs = {
       cache: 'net.createServer((socket) => socket.resume()).listen(6379);',
-      server: `const socket = net.connect(6379, 'cache'); const ping = () => socket.write('*1\\r\\n$4\\r\\nPING\\r\\n'); ping(); serve(ping);`,
+      server: `const socket = net.connect(6379, 'cache');
+        const ping = () => socket.write('*1\\r\\n$4\\r\\nPING\\r\\n');
+        ping();
+        serve(ping);`,
       client: `await sleep(500); await get('/');`,
     };
-    expect(await verdictOf(programs)).toContain('It waits for its call PING to cache. Give the client a timeout');
+    expect(await verdictOf(programs)).toContain('It is waiting for its call PING to cache. Give the client a timeout');
   });
 
-  it('names each call that a request may wait for', async () => {
+  it('lists every call that a request might be waiting for', async () => {
     const programs = {
       origin: 'net.createServer((socket) => socket.resume()).listen(80);',
       server: `serve(() => ['price', 'stock'].map((path) => fetch('http://origin/' + path).catch(String)));`,
@@ -142,7 +156,7 @@ describe('process/answers', () => {
     );
   });
 
-  it('warns of a request that only the timeout of fetch ends, and reports it if that is too late', async () => {
+  it('warns about a request that relies on the default fetch timeout, and fails if that is too late', async () => {
     const programs = {
       origin: 'net.createServer((socket) => socket.resume()).listen(80);',
       server: `serve(async (_, response) => response.end(await fetch('http://origin/price').then(String, String)));`,
@@ -150,20 +164,23 @@ describe('process/answers', () => {
     };
     expect(await verdictOf(programs)).toMatch(/^warning process\/answers: server answers GET \/ after 30\d/);
     expect(await verdictOf(programs, { recoversWithin: '1m' })).toMatch(
-      /^process\/answers: server has not answered GET \/ .* It waits for its call GET origin\/price/,
+      /^process\/answers: server has not answered GET \/ .* It is waiting for its call GET origin\/price/,
     );
   });
 });
 
 describe('process/recovers', () => {
-  /** The server starts again while the origin is down. */
+  /** The server restarts while the origin is down. */
   const faults: Fault[] = [
     { kind: 'kill', nodes: [0], at: SECOND, until: 4 * SECOND },
     { kind: 'kill', nodes: [1], at: SECOND, until: 2 * SECOND },
   ];
-  const LOAD = `const load = () => once(http.get('http://origin', { agent: false }), 'response').then(([reply]) => reply.resume());`;
+  const LOAD = `const load = () =>
+    once(http.get('http://origin', { agent: false }), 'response').then(([reply]) => reply.resume());`;
   const cached = (status: number): string =>
-    `await sleep(100); const loaded = load().then(() => 200, () => ${status}); serve(async (_, response) => response.writeHead(await loaded).end());`;
+    `await sleep(100);
+    const loaded = load().then(() => 200, () => ${status});
+    serve(async (_, response) => response.writeHead(await loaded).end());`;
   const asking = (count: number): string =>
     `for (let at = 0; at < ${count}; at += 1) { await sleep(at < 5 ? 1500 : 9000); await get('/orders/' + at); }`;
   const verdictWith = (server: string, client = asking(Infinity), planned = faults): Promise<string> =>
@@ -172,13 +189,13 @@ describe('process/recovers', () => {
       { faults: planned, isProfiled: true },
     );
 
-  it('reports a route that only fails since a failed start', async () => {
+  it('reports a route that keeps failing after a failed startup', async () => {
     expect(await verdictWith(cached(503))).toMatch(
-      /^process\/recovers: server answers each request GET \/orders\/\* with status 503\. .*still failing after 6m/,
+      /^process\/recovers: server answers every GET \/orders\/\* request with status 503\. .*still failing after 6m/,
     );
   });
 
-  it('reports a route that only closes connections since then', async () => {
+  it('reports a route that keeps closing connections after a failed startup', async () => {
     const server = cached(0).replace(
       'response.writeHead(await loaded).end()',
       '((await loaded) ? response.end() : response.destroy())',
@@ -187,13 +204,13 @@ describe('process/recovers', () => {
   });
 
   it.each([
-    ['refuses with a status 4xx', cached(409)],
+    ['returns a 4xx status', cached(409)],
     [
       'also fails without faults',
       `let left = 2; serve((_, response) => response.writeHead(left-- > 0 ? 200 : 500).end());`,
     ],
     [
-      'tries again after two minutes',
+      'retries after two minutes',
       `let status = 503; serve((_, response) => response.writeHead(status).end()); await sleep(100);
        while (!(await load().catch(() => false))) await repeat(400, () => {}); status = 200;`,
     ],
@@ -202,14 +219,14 @@ describe('process/recovers', () => {
   });
 
   it.each([
-    ['setInterval(() => {}, 9000)', 'runs, but listens on no port'],
+    ['setInterval(() => {}, 9000)', 'is running, but is not listening on any port'],
     ['process.exit(0)', 'is down'],
   ])('reports a server that only does %s after a failed start', async (giveUp, seen) => {
     const server = `await sleep(100); load().then(() => serve((_, response) => response.end()), () => ${giveUp});`;
     expect(await verdictWith(server, asking(6))).toContain(`process/recovers: server ${seen}`);
   });
 
-  it('passes a route that nobody asks any longer', async () => {
+  it('passes a route that is no longer requested', async () => {
     expect(await verdictWith(cached(503), asking(6))).toBe('pass');
   });
 
@@ -224,10 +241,12 @@ describe('process/no-cut-response', () => {
     `response.end((await read()).text);`,
     `response.end(JSON.stringify({ page: (await read()).text }));`,
     `ask((source) => source.on('close', () => response.end()).pipe(response));`,
-    `try { for await (const part of (await fetch('http://origin', { signal: AbortSignal.timeout(80) })).body) response.write(part); } catch {} response.end();`,
-  ])('warns of %s', async (text) => {
+    `try { for await (const part of (await fetch('http://origin', { signal: AbortSignal.timeout(80) })).body) ` +
+      `response.write(part); } catch {} response.end();`,
+  ])('warns about %s', async (text) => {
     expect(await viaProxy(text)).toContain(
-      'warning process/no-cut-response: server answers GET /page with status 200 (server.ts:2), and with a body that was cut',
+      'warning process/no-cut-response: server answers GET /page with status 200 (server.ts:2), ' +
+        'but the body is truncated',
     );
   });
 
@@ -240,7 +259,7 @@ describe('process/no-cut-response', () => {
     expect(await viaProxy(text)).toBe('pass');
   });
 
-  it('passes the whole body of a retry, although it ends like the cut one', async () => {
+  it('passes a complete body from a retry, even if it ends like the truncated one', async () => {
     const text = `await read(); response.end(JSON.stringify((await read()).text));`;
     expect(await viaProxy(text, originWith('ab'.repeat(10), 'ab'.repeat(10)))).toBe('pass');
   });
@@ -256,12 +275,18 @@ describe('process/retries-subside', () => {
     expect(await verdictOf({ server, client: client('await sleep(50);') })).toBe('pass');
   });
 
-  it('warns of an interval of retries that the next failure replaces', async () => {
+  it('warns about a retry interval that the next failure overwrites', async () => {
     const client = (clear: string): string =>
-      `let timer; async function send() { if (!((await get('/')) instanceof Error)) return clearInterval(timer); ${clear} timer = setInterval(send, 4000); } void send();`;
+      `let timer;
+      async function send() {
+        if (!((await get('/')) instanceof Error)) return clearInterval(timer);
+        ${clear}
+        timer = setInterval(send, 4000);
+      }
+      void send();`;
     const server = `await sleep(5000); serve((_, response) => response.end());`;
     expect(await verdictOf({ server, client: client('') })).toContain(
-      'warning process/retries-subside: client still runs an interval of 4000 ms (client.ts:2)',
+      'warning process/retries-subside: client is still running an interval of 4000 ms (client.ts:6)',
     );
     expect(await verdictOf({ server, client: client('clearInterval(timer);') })).toBe('pass');
   });
@@ -271,13 +296,20 @@ const EVENTS = `response.writeHead(200, { 'content-type': 'text/event-stream' })
 const GRPC = `{ 'content-type': 'application/grpc' }`;
 const again = (text: string): string => `for (;;) { ${text} await sleep(500); }`;
 const grpcClient = again(
-  `const session = http2.connect('http://server').on('error', () => {}); await new Promise((done) => session.request({ ':method': 'POST', ...${GRPC} }).on('error', () => {}).on('close', done).resume().end('?')); session.destroy();`,
+  `const session = http2.connect('http://server').on('error', () => {});
+  const stream = session.request({ ':method': 'POST', ...${GRPC} }).on('error', () => {});
+  await new Promise((done) => stream.on('close', done).resume().end('?'));
+  session.destroy();`,
 );
 
-/** Each has a server and a client. */
+/** Pairs of server and client programs. */
 const LONG_LIVED: Readonly<Record<string, readonly [string, string]>> = {
   'server-sent events': [
-    `serve((_, response) => { ${EVENTS}; const timer = setInterval(() => response.write(':\\n'), 500); response.on('close', () => clearInterval(timer)); });`,
+    `serve((_, response) => {
+      ${EVENTS};
+      const timer = setInterval(() => response.write(':\\n'), 500);
+      response.on('close', () => clearInterval(timer));
+    });`,
     again(`await get('/news');`),
   ],
   'events that never come': [`serve((_, response) => ${EVENTS}.flushHeaders());`, again(`await get('/news');`)],
@@ -289,29 +321,41 @@ const LONG_LIVED: Readonly<Record<string, readonly [string, string]>> = {
   'long polling without a timeout': [`serve(() => {});`, again(`await fetch('http://server/poll').catch(() => {});`)],
   polling: [`serve((_, response) => response.end());`, again(`await leave('/state', 1000);`)],
   'a WebSocket with heartbeats': [
-    `import { WebSocketServer } from 'ws'; new WebSocketServer({ port: 80 }).on('connection', (socket) => { const timer = setInterval(() => socket.ping(), 30_000); socket.on('error', () => {}).on('close', () => clearInterval(timer)); });`,
-    `import WebSocket from 'ws'; ${again(`await new Promise((done) => new WebSocket('ws://server').on('error', () => {}).on('close', done));`)}`,
+    `import { WebSocketServer } from 'ws';
+    new WebSocketServer({ port: 80 }).on('connection', (socket) => {
+      const timer = setInterval(() => socket.ping(), 30_000);
+      socket.on('error', () => {}).on('close', () => clearInterval(timer));
+    });`,
+    `import WebSocket from 'ws';
+    ${again(`await new Promise((done) => new WebSocket('ws://server').on('error', () => {}).on('close', done));`)}`,
   ],
-  'a stream of gRPC': [
-    `http2.createServer().on('stream', (stream) => { stream.on('error', () => {}).resume().respond(${GRPC}); stream.write('!'); }).listen(80);`,
+  'a gRPC stream': [
+    `http2.createServer().on('stream', (stream) => {
+      stream.on('error', () => {}).resume().respond(${GRPC});
+      stream.write('!');
+    }).listen(80);`,
     grpcClient,
   ],
-  'a stream of gRPC without a message': [
+  'a gRPC stream with no messages': [
     `http2.createServer().on('stream', (stream) => stream.on('error', () => {}).resume()).listen(80);`,
     grpcClient,
   ],
-  'a subscription of Redis': [
-    `net.createServer((socket) => socket.on('error', () => {}).on('data', () => socket.write('+OK\\r\\n'))).listen(6379);`,
+  'a Redis subscription': [
+    `net.createServer((socket) => socket.on('error', () => {}).on('data', () => socket.write('+OK\\r\\n')))
+      .listen(6379);`,
     redis('SUBSCRIBE'),
   ],
-  'fetches of a binary protocol that the server holds, as in Kafka': [
-    `net.createServer((socket) => socket.on('error', () => {}).on('data', () => setTimeout(() => socket.write('\\0'), 5000))).listen(80);`,
-    `const socket = net.connect(80, 'server').on('error', () => {}).on('data', () => socket.write('\\0')); socket.write('\\0');`,
+  'long polls in a binary protocol, as in Kafka': [
+    `net.createServer((socket) => {
+      socket.on('error', () => {}).on('data', () => setTimeout(() => socket.write('\\0'), 5000));
+    }).listen(80);`,
+    `const socket = net.connect(80, 'server').on('error', () => {}).on('data', () => socket.write('\\0'));
+    socket.write('\\0');`,
   ],
 };
 
 it.each(sampled(Object.entries(LONG_LIVED), 4))(
-  'no rule reports %s, if its route is declared',
+  'no rule reports %s if its route is declared',
   async (_what, [server, client]) => {
     const faults: Fault[] = [
       ...crashOf(1),
@@ -323,7 +367,7 @@ it.each(sampled(Object.entries(LONG_LIVED), 4))(
 );
 
 it.each(['/events', '/poll?wait=30', '/orders'])(
-  'no name excuses the route %s, which is not declared',
+  'reports the undeclared route %s regardless of its name',
   async (route) => {
     const server = `serve((_, response) => ${EVENTS}.flushHeaders());`;
     expect(await verdictOf({ server, client: `await get('${route}');` })).toMatch(
@@ -332,23 +376,25 @@ it.each(['/events', '/poll?wait=30', '/orders'])(
   },
 );
 
-describe('retries for which a client waits', () => {
+describe('retries while a client is waiting', () => {
   const faults: Fault[] = [{ kind: 'refused-connections', nodes: [0], closes: true, at: 0, until: 70 * SECOND }];
   const mail = `net.createServer((socket) => socket.on('error', () => {}).end('220 ready')).listen(25);`;
   const retrying = (attempts: number, millis: number): string =>
     `const greets = () => new Promise((done) => net.connect(25, 'mail').on('data', () => done(true)).on('close', done));
-    const retry = async () => { for (let left = ${attempts}; left > 0 && !(await greets()); left -= 1) await sleep(${millis}); };`;
+    const retry = async () => {
+      for (let left = ${attempts}; left > 0 && !(await greets()); left -= 1) await sleep(${millis});
+    };`;
   const verdictWith = (server: string): Promise<string> =>
     verdictOf({ mail, server, client: `await sleep(100); await get('/send', { agent: false });` }, { faults });
   const inHandler = `serve((_, response) => retry().then(() => response.end()));`;
 
-  it('are a violation without a limit and a backoff, and the report names the loop', async () => {
+  it('are a violation without a limit or backoff, and the report describes the loop', async () => {
     expect(await verdictWith(retrying(Infinity, 80) + inHandler)).toMatch(
-      /^process\/retries-subside: server has not answered GET \/send .* tried mail .* the connection is closed again/,
+      /^process\/retries-subside: server has not answered GET \/send .* tried mail .* the connection keeps closing/,
     );
   });
 
-  it('only get a warning with long pauses, which advises a limit and no timeout', async () => {
+  it('with long pauses only get a warning, which suggests a limit rather than a timeout', async () => {
     expect(await verdictWith(retrying(Infinity, 1000) + inHandler)).toMatch(
       /^warning process\/answers: .* It retries in a loop: .* Limit the number of retries/,
     );
@@ -358,7 +404,7 @@ describe('retries for which a client waits', () => {
     expect(await verdictWith(retrying(3, 80) + inHandler)).toBe('pass');
   });
 
-  it('differ from those in the background, which pass', async () => {
+  it('pass if they move to the background', async () => {
     expect(await verdictWith(`${retrying(Infinity, 80)} serve((_, response) => { retry(); response.end(); });`)).toBe(
       'pass',
     );
@@ -370,7 +416,8 @@ it.each([
   ['{}', /^warning process\/calls-end/],
 ])('a lost call whose timeout runs %s gives %s', async (onTimeout, verdict) => {
   const server = `net.createServer((socket) => socket.on('error', () => {}).pipe(socket)).listen(7);`;
-  const client = `const socket = net.connect(7, 'server').on('error', () => {}).resume().setTimeout(2000, () => ${onTimeout});
+  const client = `const socket = net.connect(7, 'server').on('error', () => {}).resume();
+    socket.setTimeout(2000, () => ${onTimeout});
     await repeat(4, () => socket.write('ping'));`;
   const dead: Fault = { kind: 'dead-connection', nodes: [1], peers: [0], at: 0.8 * SECOND, until: 2 * SECOND };
   expect(await verdictOf({ server, client }, { faults: [dead] })).toMatch(verdict);

@@ -1,4 +1,4 @@
-/** When a suspicion at the end of a run becomes a finding. */
+/** Tests when a suspicion at the end of a run becomes a finding. */
 import type { ProcessState } from '@barksim/processes';
 import { HOUR, SECOND } from '@barksim/sim-core';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -22,7 +22,7 @@ let state: ProcessState;
 
 beforeAll(async () => void (state = await createState()));
 
-/** The run is at 40 s. The clock of the shop, which is node 0, is one second ahead. */
+/** The run is at 40 s. The shop is node 0, and its clock is one second ahead. */
 function viewOf(shop: ScriptedProcess, tcp: object = {}, hasLostDb = false): any {
   placeProcess(state, { guest: shop.at(41).guest, tcp: { listeningPorts: [80], connections: [], ...tcp } });
   const states = [state, {}, {}];
@@ -47,7 +47,7 @@ describe('an unanswered request', () => {
     [5, [110]],
     [21, [120]],
     [22, []],
-  ])('from %i s on the clock of its node is due at %j', (seconds, due) => {
+  ])("that arrived at %i s on the node's clock is due at %j", (seconds, due) => {
     const shop = new ScriptedProcess();
     shop.at(seconds).receive();
     expect(suspect(viewOf(shop))).toEqual(due.map((at) => `shop does not answer POST /orders at ${at}`));
@@ -55,10 +55,10 @@ describe('an unanswered request', () => {
 
   it.each([
     ['a timeout', { delayMicros: 300 * SECOND }, {}, 306],
-    ['two turns of an interval', { delayMicros: 300 * SECOND, isInterval: true }, {}, 612],
+    ['two ticks of an interval', { delayMicros: 300 * SECOND, isInterval: true }, {}, 612],
     ['no timer beyond an hour', { delayMicros: 2 * HOUR }, {}, 110],
     ['no timer that was set after the limit', { delayMicros: SECOND, setAtMicros: 112 * SECOND }, {}, 110],
-    ['the probes of TCP', { delayMicros: SECOND }, { keepAliveMicros: 200 * SECOND }, 272],
+    ['TCP keepalive probes', { delayMicros: SECOND }, { keepAliveMicros: 200 * SECOND }, 272],
   ])('waits for %s', (_what, timer, connection, due) => {
     const shop = new ScriptedProcess();
     shop.at(5).receive();
@@ -70,9 +70,9 @@ describe('an unanswered request', () => {
 });
 
 it.each([
-  [false, 'shop does not serve again at 110'],
-  [true, 'shop does not serve again without a lost member at 110'],
-])('a service without a port does not recover (a member is lost: %s)', (hasLostDb, suspicion) => {
+  [false, 'shop does not resume serving at 110'],
+  [true, 'shop does not resume serving after a member is lost at 110'],
+])('a service that is not listening has not recovered (lost member: %s)', (hasLostDb, suspicion) => {
   expect(suspect(viewOf(new ScriptedProcess(), { listeningPorts: [] }, hasLostDb))).toEqual([suspicion]);
 });
 
@@ -82,7 +82,7 @@ it.each([
   [5, 29, 1, false],
   [5, 30, 16, false],
 ])(
-  'a client with %i tries of a lost member in %i s, and a timer of %i s, has had its time: %s',
+  'gives up on a client that tried a lost member %i times in %i s and has a %i s timer: %s',
   (tries, waited, timer, isOver) => {
     const shop = new ScriptedProcess();
     for (let count = 0; count < tries; count += 1) shop.at(20).connect('db1');
@@ -90,6 +90,6 @@ it.each([
     const view = viewOf(shop, {}, true);
     const { check, patience } = withoutLostMember({ check: () => 'no order', patience: { isBound: false } } as never);
     expect(patience!.isExhausted!(view, waited * SECOND, 0)).toBe(isOver);
-    expect(check(view)).toContain('no order. db1 will not return, but shop still tries no other member.');
+    expect(check(view)).toContain('no order. db1 will not return, but shop has not tried any other member.');
   },
 );

@@ -2,7 +2,7 @@ import { partsOfError } from '@barksim/processes';
 import { expect, it } from 'vitest';
 import { titleOfError } from '../../src/rules/error-title.ts';
 
-it('tells an AggregateError without a message by its errors, also as a cause', () => {
+it('describes an AggregateError with no message by its inner errors, even when it is a cause', () => {
   const errors = ['refused 10.0.0.2:80', 'unreachable'].map((text) => new Error(text));
   const cause = new AggregateError(errors);
   expect(titleOfError(cause, String)).toBe('AggregateError: refused *; unreachable');

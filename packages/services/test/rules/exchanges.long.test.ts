@@ -5,7 +5,7 @@ import { processOf } from '../support/run-programs.ts';
 
 const RESTART: Fault = { kind: 'kill', nodes: [1], at: 200_000, until: 300_000 };
 
-/** The server echoes. The client runs `onData` for each reply, and once at its start if it has restarted. */
+/** The server echoes its input. The client runs `onData` for each reply, and once at startup after a restart. */
 function run(onData: string, startsAlways = false): Promise<RunReport> {
   const server = `import net from 'node:net';
     net.createServer({ noDelay: true }, (socket) => socket.on('error', () => {}).pipe(socket)).listen(80);`;
@@ -27,14 +27,14 @@ it.each([
   ['the same bytes', `socket.write('sync')`],
   ['the same bytes after an immediate', `setImmediate(() => socket.write('sync'))`],
   ['the same WebSocket frame with new masks', `socket.write(Buffer.from([130, 129, count, 0, 0, 0, count ^ 7]))`],
-  ['more and more', `socket.write('sync'); socket.write('sync')`],
+  ['a growing number of messages', `socket.write('sync'); socket.write('sync')`],
 ])('reports processes that keep exchanging %s', async (_, onData) => {
   expect((await run(onData)).violations).toMatchObject([
     { property: 'run/exchanges-end', nodes: ['server', 'client'] },
   ]);
 });
 
-it('reports a loop with many messages in flight long before 2,000 in a row', async () => {
+it('reports a loop with many in-flight messages long before it reaches 2,000 in a row', async () => {
   const { violations } = await run(`for (let opened = 0; opened < 30; opened += 1) {
     const other = net.connect({ port: 80, host: 'server', noDelay: true });
     other.pipe(other).write('sync');

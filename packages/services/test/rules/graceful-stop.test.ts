@@ -1,4 +1,4 @@
-/** The rule `process/stops-gracefully`. */
+/** Tests the `process/stops-gracefully` rule. */
 import { defineScenario } from '@barksim/authoring';
 import { raftKit } from '@barksim/authoring/raft';
 import { callFromEventLoop, runSeed, SECOND, type Fault } from '@barksim/sim-core';
@@ -6,13 +6,13 @@ import { expect, it } from 'vitest';
 import { verdictOf } from '../support/check-programs.ts';
 import { processOf } from '../support/run-programs.ts';
 
-/** SIGTERM comes at 2.1 s, and the request is in progress from 2 s on. */
+/** The request starts at 2 s, and SIGTERM arrives at 2.1 s. */
 const faults: Fault[] = [{ kind: 'deploy', nodes: [0], at: 2 * SECOND, until: 6 * SECOND, graceMicros: 3 * SECOND }];
 const asking = (path: string): string => `await sleep(2000); await get('${path}');`;
 const SLOW = `const server = serve(async (_, response) => { await sleep(400); response.end(); });`;
 const onStop = (text: string): string => `${SLOW} process.on('SIGTERM', () => { ${text} });`;
 
-it('tells a server without a handler what to add', async () => {
+it('suggests a SIGTERM handler if the server lacks one', async () => {
   const programs = { server: SLOW, client: asking('/orders') };
   const verdict = await verdictOf(programs, { faults });
   expect(verdict).toContain('server has no handler for SIGTERM, and drops the request GET /orders. ');
@@ -34,19 +34,19 @@ it.each([
   ['an idle connection', `serve((_, response) => response.end());`],
   ['events', `serve((_, response) => response.writeHead(200, { 'content-type': 'text/event-stream' }).write(':'));`],
   ['a long poll', `serve((_, response) => setTimeout(() => response.end(), 25_000));`],
-])('lets a process end with %s of a long-lived route', async (_what, server) => {
+])('lets a process exit with %s on a long-lived route', async (_what, server) => {
   const options = { longLived: ['GET /news'] };
   expect(await verdictOf({ server, client: asking('/news?since=7') }, { faults, options })).toBe('pass');
 });
 
-it('only warns of a request that misses the deadline of the handler', async () => {
+it("only warns about a request that outlasts the handler's shutdown timeout", async () => {
   const server = onStop('setTimeout(process.exit, 2000);').replace('400', '4000');
   expect(await verdictOf({ server, client: asking('/news') }, { faults })).toMatch(
     /^warning process\/stops-gracefully/,
   );
 });
 
-it('does not blame a server whose client resets the connection during the stop', async () => {
+it('does not blame a server whose client resets the connection during shutdown', async () => {
   const client = `
     await sleep(2000);
     const socket = (await import('node:net')).connect(80, 'server').on('error', () => {});
@@ -79,7 +79,7 @@ it.each([
 it.each([
   ['n2', false],
   ['client', true],
-])('blames a Raft node for a dropped request of %s: %s', async (caller, isBlamed) => {
+])('blames a Raft node for a dropped request from %s: %s', async (caller, isBlamed) => {
   const script = `
     import http from 'node:http';
     import { hostname } from 'node:os';

@@ -25,7 +25,7 @@ function serve(shop: ScriptedProcess, kind: ResourceKind, { status = 200, closes
 
 describe('a request that fails between 10 s and 11 s', () => {
   it.each<[ResourceKind, number, number, boolean]>([
-    // A pool lends connections that are older than the request.
+    // A pooled connection can be older than the request.
     ['socket', 1, 10, true],
     ['socket', 1, 9, false],
     ['file', 1, 10, false],
@@ -33,7 +33,7 @@ describe('a request that fails between 10 s and 11 s', () => {
     ['file', 10, 10, true],
     ['file', 10, 11.9, true],
     ['file', 10, 12, false],
-  ])('has left the %s that was opened at %s s and last used at %s s: %s', (kind, opened, used, isLeft) => {
+  ])('leaves behind the %s opened at %s s and last used at %s s: %s', (kind, opened, used, isLeft) => {
     const { shop, resource } = leave(kind);
     Object.assign(resource, { openedMicros: opened * SECOND, usedMicros: used * SECOND });
     expect(findLeftover(shop.watched, resource)?.endMicros).toBe(isLeft ? 11 * SECOND : undefined);
@@ -41,10 +41,10 @@ describe('a request that fails between 10 s and 11 s', () => {
 
   it.each([
     ['awaits a reply', { awaitsReply: true }],
-    ['has last served a successful request', { answeredMicros: 10 * SECOND }],
+    ['was last used by a successful request', { answeredMicros: 10 * SECOND }],
     ['is not open yet', { connection: { isOpen: false, hasEnded: false } }],
     ['has been ended', { connection: { isOpen: true, hasEnded: true } }],
-  ])('has not left a connection that %s', (_what, state) => {
+  ])('does not leave behind a connection that %s', (_what, state) => {
     const { shop, resource } = leave('socket');
     expect(findLeftover(shop.watched, Object.assign(resource, state))).toBeUndefined();
   });
@@ -78,7 +78,7 @@ describe('a leftover', () => {
   it.each<[ResourceKind, string]>([
     ['file', 'lost'],
     ['socket', 'kept'],
-  ])('%s is %s if only an earlier request has closed its own', (kind, verdict) => {
+  ])('%s is %s if only an earlier request closed its own', (kind, verdict) => {
     const shop = new ScriptedProcess();
     serve(shop.at(1), kind);
     expect(leave(kind, { shop }).judge()).toBe(verdict);
@@ -88,30 +88,29 @@ describe('a leftover', () => {
     ['kept', 12],
     ['suspect', 90],
     ['lost', 91],
-  ])('connection is %s if its pool closes an idle one from %i s', (verdict, seconds) => {
+  ])('connection is %s if its pool closes an idle one opened at %i s', (verdict, seconds) => {
     const { shop, judge } = leave('socket');
     shop.close(shop.at(seconds).open('socket'));
     expect(judge()).toBe(verdict);
   });
 
-  it('is not lost while successful requests keep some too', () => {
+  it('is not lost if successful requests also keep resources open', () => {
     const { shop, judge } = leave('file');
     serve(shop.at(20), 'file');
     serve(shop.at(30), 'file', { closes: false });
     expect(judge()).toBe('suspect');
   });
 
-  it('is reported with its line, its request and the proof', () => {
+  it('is reported with its line, its request and the evidence', () => {
     const { shop } = leave('file');
     serve(shop.at(20), 'file');
     const found = findLeaks(shop.at(30).watched, shop.surroundings());
     expect(subjectsOf(found)).toEqual(['leaks files in shop.js']);
-    expect(found[0]!.seen).toMatch(
-      /^still holds the file log \(shop.js:7\) from the request POST \/orders, which got status 500\. Other .* Close it in/,
-    );
+    expect(found[0]!.seen).toMatch(/^still holds the file log \(shop.js:7\) from the request POST \/orders, which/);
+    expect(found[0]!.seen).toMatch(/which got status 500\. Other .* Close it in/);
   });
 
-  it('of a pool is reported with its server and the failed call', () => {
+  it('from a pool is reported with its server and the failed call', () => {
     const shop = new ScriptedProcess();
     const db = shop.connect('db1');
     const { loseClient } = shop.at(10).receive();
@@ -121,11 +120,11 @@ describe('a leftover', () => {
     const found = describeLeftover(shop.watched, findLeftover(shop.watched, db.record)!);
     expect(subjectsOf([found])).toEqual(['leaks connections to db']);
     expect(found.seen).toMatch(
-      /to db1 from .* lost its connection\. Its call GET.* ended with ERR no\. Other .* The code that has taken/,
+      /to db1 from .* lost its connection\. Its call GET.* failed with ERR no\. Other .* The code that acquired/,
     );
   });
 
-  it('that seems to be kept holds up the run only while the test probes it', () => {
+  it('that seems intentional extends the run only while the test is probing it', () => {
     const { shop } = leave('file');
     expect(findLeaks(shop.at(30).watched, shop.surroundings())).toEqual([]);
     expect(findLeaks(shop.watched, shop.surroundings({ isProbing: true }))).toMatchObject([{ isUndecided: true }]);
@@ -137,7 +136,7 @@ describe('a leftover', () => {
     [{ isInterval: true }, 1],
     [{ setAtMicros: 9 * SECOND }, 1],
     [{ setAtMicros: 11 * SECOND }, 1],
-  ])('is excused only by a long timeout from its own time: %o gives %i findings', (timer, count) => {
+  ])('is only excused by a long timeout set while it was in use: %o gives %i findings', (timer, count) => {
     const { shop } = leave('file');
     serve(shop.at(20), 'file');
     shop.timers.push({ isInterval: false, delayMicros: 100 * SECOND, setAtMicros: 10 * SECOND, ...timer });

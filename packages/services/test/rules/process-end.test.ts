@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { SECOND, type Fault } from '@barksim/sim-core';
 import { runPrograms } from '../support/run-programs.ts';
 
-describe('an error that nobody catches', () => {
+describe('an uncaught error', () => {
   it.each([
     ['in a timer', `setTimeout(() => { throw new Error('boom'); }, 5);`],
     ['in a tick', `process.nextTick(() => { throw new Error('boom'); });`],
@@ -28,7 +28,7 @@ describe('an error that nobody catches', () => {
     expect(await adviceAfter([])).toBeUndefined();
   });
 
-  it('starts the process again if the scenario says so, and is counted', async () => {
+  it('restarts the process if the scenario allows it, and is counted', async () => {
     const { report, output } = await runPrograms(
       { main: `console.log('start'); setTimeout(() => { throw new Error('boom'); }, 6_000);` },
       { onError: 'restart' },
@@ -39,7 +39,7 @@ describe('an error that nobody catches', () => {
   });
 });
 
-it('an uncaught error in a worker of a cluster is a violation', async () => {
+it('an uncaught error in a cluster worker is a violation', async () => {
   const main = `
     import cluster from 'node:cluster';
     if (cluster.isPrimary) cluster.fork();
@@ -48,12 +48,12 @@ it('an uncaught error in a worker of a cluster is a violation', async () => {
   expect(report.violations[0]).toMatchObject({ property: 'process/no-crash', seen: expect.stringContaining('broken') });
 });
 
-it('explains the end of a program that waits for something that cannot happen', async () => {
+it('explains an exit caused by awaiting something that can never happen', async () => {
   const { report } = await runPrograms({ main: `await new Promise(() => {});` });
-  expect(report.violations[0]?.seen).toContain('its top-level await can never end');
+  expect(report.violations[0]?.seen).toContain('its top-level await can never settle');
 });
 
-it('the last output of a process includes that of its threads', async () => {
+it("a process's last output includes output from its threads", async () => {
   const main = `
     import { Worker } from 'node:worker_threads';
     new Worker("require('fs').writeSync(1, 'no database')", { eval: true }).on('exit', () => process.exit(1));`;

@@ -1,4 +1,4 @@
-/** The point from which each built-in rule reports a process. The other files of this folder run whole programs. */
+/** Tests the threshold at which each built-in rule fires. The other tests in this folder run whole programs. */
 import { SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { findUnanswered } from '../../src/rules/answers.ts';
@@ -24,7 +24,7 @@ describe('process/answers', () => {
     ['GET /a', 59, []],
     ['GET /a', 60, ['warning: shop answers GET /a late']],
     ['GET /events', 60, []],
-  ])('judges the response to %s after %i s as %j', (name, seconds, subjects) => {
+  ])('a response to %s after %i s gives %j', (name, seconds, subjects) => {
     const shop = new ScriptedProcess();
     const { answer } = shop.at(5).receive(name);
     shop.at(5 + seconds);
@@ -43,7 +43,7 @@ describe('process/answers', () => {
   it.each([
     ['5', ['does not end its response to POST /orders']],
     ['4', []],
-  ])('judges 4 of %s announced bytes as %j', (length, subjects) => {
+  ])('sending 4 of %s announced bytes gives %j', (length, subjects) => {
     const shop = new ScriptedProcess();
     const { response } = shop.receive();
     response.onHead(200, length);
@@ -55,7 +55,7 @@ describe('process/answers', () => {
     [59, 'answers others', 0],
     [60, 'answers others', 1],
     [1, 'is silent', 1],
-  ])('has, for a client that leaves after %i s while the server %s, %i findings', (seconds, server, count) => {
+  ])('a client that leaves after %i s while the server %s gives %i findings', (seconds, server, count) => {
     const shop = new ScriptedProcess();
     const { loseClient } = shop.at(5).receive();
     shop.at(5 + seconds);
@@ -65,9 +65,9 @@ describe('process/answers', () => {
   });
 
   it.each([
-    [5, 'It waits for its call GET bank/rates (shop.js:7). Give'],
-    [4, 'If it waits for a connection of a pool'],
-  ])('explains a request from 5 s beside a call from %i s: %s', (seconds, reason) => {
+    [5, 'It is waiting for its call GET bank/rates (shop.js:7). Give'],
+    [4, 'If it is waiting for a pooled connection'],
+  ])('explains a request that arrived at 5 s, given a call made at %i s: %s', (seconds, reason) => {
     const shop = new ScriptedProcess();
     shop.at(seconds).connect().send(HTTP_REQUEST);
     shop.at(5).receive();
@@ -78,12 +78,12 @@ describe('process/answers', () => {
 describe('process/calls-end', () => {
   it.each([
     ['an HTTP request', HTTP_REQUEST, '', ['waits forever for GET bank/rates']],
-    ['half of a body', HTTP_REQUEST, httpResponse(200, 'ab', 4), ['waits forever for GET bank/rates']],
+    ['a partial body', HTTP_REQUEST, httpResponse(200, 'ab', 4), ['waits forever for GET bank/rates']],
     ['an endless stream', HTTP_REQUEST, 'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n', []],
     ['a complete response', HTTP_REQUEST, httpResponse(200), []],
     ['a Redis command', REDIS_COMMAND, '', ['waits forever for its redis server']],
     ['an unknown message', 'hello\n', '', []],
-  ])('judges %s only on a connection that is lost and idle', (_what, sent, received, subjects) => {
+  ])('checks %s only if its connection is lost and idle', (_what, sent, received, subjects) => {
     const shop = new ScriptedProcess();
     const bank = shop.at(5).connect();
     bank.send(sent);
@@ -99,7 +99,7 @@ describe('process/calls-end', () => {
     [{ setAtMicros: 5_050_001 }, false],
     [{ delayMicros: 99_000 }, false],
     [{ isInterval: true }, false],
-  ])('only warns of a command whose timeout has fired: %o gives %s', (timer, isWarning) => {
+  ])('only warns about a command whose timeout has fired: %o gives %s', (timer, isWarning) => {
     const shop = new ScriptedProcess();
     const db = shop.at(5).connect('db1');
     db.send(REDIS_COMMAND);
@@ -114,7 +114,7 @@ describe('process/retries-subside', () => {
     [201, 0.004, ['shop retries without a pause in shop.js']],
     [200, 0.004, []],
     [201, 0.005, []],
-  ])('judges %i failures that are %s s apart as %j', (count, pause, subjects) => {
+  ])('%i failures that are %s s apart give %j', (count, pause, subjects) => {
     const shop = new ScriptedProcess();
     repeat(count, (index) => shop.at(1 + index * pause).failToConnect());
     expect(subjectsOf(shop.findings)).toEqual(subjects);
@@ -127,7 +127,7 @@ describe('process/retries-subside', () => {
     [10, 0, 0],
     [10, 6, 1],
     [10, 7, 0],
-  ])('has, for %i failures per second while %i clients wait, %i findings', (rate, clients, count) => {
+  ])('%i failures per second with %i waiting clients give %i findings', (rate, clients, count) => {
     const shop = new ScriptedProcess();
     repeat(clients, () => shop.receive());
     repeat(70 * rate, (index) => shop.at(index / rate).failToConnect());
@@ -136,7 +136,7 @@ describe('process/retries-subside', () => {
     );
   });
 
-  it('takes ten recent failures during a request for a loop', () => {
+  it('treats ten recent failures during a request as a loop', () => {
     const shop = new ScriptedProcess();
     shop.failToConnect();
     const { request } = shop.at(1).receive();
@@ -144,12 +144,12 @@ describe('process/retries-subside', () => {
     expect(adviseOnLoop(shop.watched, request)).toBeUndefined();
     shop.failToConnect();
     expect(adviseOnLoop(shop.at(10).watched, request)).toContain(
-      'bank (shop.js:7) 10 times since, and it gets ECONNREFUSED',
+      'bank (shop.js:7) 10 times since, and keeps getting ECONNREFUSED',
     );
     expect(adviseOnLoop(shop.at(11).watched, request)).toBeUndefined();
   });
 
-  it('warns of an interval from a failure once a later one has been cleared', () => {
+  it('warns about an interval started by a failure once a later one is cleared', () => {
     const shop = new ScriptedProcess();
     shop.open('interval');
     shop.at(1).failToConnect();
@@ -167,7 +167,7 @@ describe('process/recovers', () => {
     [[500, 404, 504], 3, [2 * SECOND]],
     [[501], 1, []],
     [[505], 1, []],
-  ])('takes the statuses %j, one each second, at %i s for errors since %j', (statuses, seconds, since) => {
+  ])('statuses %j, sent one per second and checked at %i s, count as failing since %j', (statuses, seconds, since) => {
     const shop = new ScriptedProcess();
     for (const [at, status] of statuses.entries()) shop.at(at).receive().answer(status);
     const found = findLastingErrors(shop.at(seconds).watched, shop.surroundings({ usualRoutes: ['POST /orders'] }));
@@ -197,14 +197,16 @@ describe('process/no-cut-response', () => {
     ['the first', 300, 'the first', 0],
     ['short', 200, '{"text":"short"}', 0],
     ['a', 200, 'a', 0],
-  ])('has, for the cut body %j and the response %i %j, %i warnings', (cut, status, body, count) => {
+  ])('the truncated body %j and the response %i %j give %i warnings', (cut, status, body, count) => {
     const shop = new ScriptedProcess();
     const bank = shop.connect();
     bank.send(HTTP_REQUEST);
     bank.receive(httpResponse(200, cut, 100));
     bank.socket.onBreak('EOF');
     shop.receive().answer(status, body);
-    expect(subjectsOf(shop.findings)).toEqual(Array(count).fill('warning: shop answers POST /orders with a cut body'));
+    expect(subjectsOf(shop.findings)).toEqual(
+      Array(count).fill('warning: shop answers POST /orders with a truncated body'),
+    );
   });
 });
 
@@ -216,7 +218,7 @@ describe('process/no-leak', () => {
     [1, 6, 0],
     [2, 9, 1],
     [2, 10, 0],
-  ])('has, for %i writes to a client that left at 5 s, at %i s %i findings', (writes, seconds, count) => {
+  ])('%i writes to a client that left at 5 s, checked at %i s, give %i findings', (writes, seconds, count) => {
     const shop = new ScriptedProcess();
     const { response, loseClient } = shop.at(5).receive('GET /events');
     loseClient();
@@ -237,7 +239,7 @@ describe('process/no-leak', () => {
     [1, 0, 0],
     [32, 1, 0],
     [33, 1, 1],
-  ])('has, for a write queue of %i MiB, %i warnings and %i violations', (size, warnings, violations) => {
+  ])('a %i MiB write queue gives %i warnings and %i violations', (size, warnings, violations) => {
     const shop = new ScriptedProcess();
     const { socket, connection } = shop.connect();
     connection.pendingBytes = 1;
@@ -254,8 +256,8 @@ describe('process/stops-gracefully', () => {
   it.each([
     [0, 'SIGTERM', 'shop drops requests in a deploy', 'has no handler for SIGTERM'],
     [0.5, undefined, 'shop drops requests in a deploy', 'exits 0.500000s after SIGTERM'],
-    [1, undefined, 'warning: shop gives up requests in a deploy', 'exits 1.000000s after SIGTERM'],
-  ])('judges an exit after %s s with the signal %s as: %s', (seconds, signal, subject, seen) => {
+    [1, undefined, 'warning: shop abandons requests in a deploy', 'exits 1.000000s after SIGTERM'],
+  ])('an exit after %s s with signal %s is reported as: %s', (seconds, signal, subject, seen) => {
     const shop = new ScriptedProcess();
     shop.receive('GET /abandoned').loseClient();
     for (const name of ['GET /events', 'GET /a', 'GET /b']) shop.receive(name);
@@ -281,7 +283,7 @@ it.each([
   expect(shop.findings).toMatchObject([{ rule, subject }]);
 });
 
-it('process/assertions only warns of a printed AssertionError', () => {
+it('process/assertions only warns about a printed AssertionError', () => {
   const shop = new ScriptedProcess();
   for (const line of ['no AssertionError here', 'AssertionError [ERR_ASSERTION]: 1 == 2'])
     checkOutput(shop.watched, line);

@@ -24,7 +24,7 @@ it.each(['app.cjs', 'app.mjs'])(
     const capture = vi.spyOn(Error, 'captureStackTrace');
     onTestFinished(() => capture.mockRestore());
     const { violations } = await callFromEventLoop(() => runSeed(scenario, NO_FAULTS));
-    expect(violations[0]?.seen).toContain(`${file}:3 still waits`);
+    expect(violations[0]?.seen).toContain(`${file}:3 is still pending`);
     expect(capture.mock.calls.length).toBeLessThan(500);
   },
 );

@@ -5,7 +5,7 @@ import { footprintOf, overlap } from '../../src/serial-runs/snapshots/footprint.
 import type { Tables } from '../../src/serial-runs/snapshots/snapshot.ts';
 import type { Survey } from '../../src/serial-runs/survey.ts';
 
-it('tries the faults in the middle of a mail last', () => {
+it('tries faults in the middle of an SMTP exchange last', () => {
   const kinds = ['SET to redis', 'EHLO to mail', 'RCPT to mail', 'DATA to mail'];
   const calls = kinds.map((kind) => ({ kind, medium: 'stream', occurrence: 1 }));
   const survey = { candidates: [{ example: {}, writes: true, calls }] } as unknown as Survey;
@@ -13,13 +13,13 @@ it('tries the faults in the middle of a mail last', () => {
   expect([trials[0]!.fault, trials.at(-1)!.fault]).toMatchObject([{ call: 'EHLO to mail' }, { call: 'RCPT to mail' }]);
 });
 
-it('holds a request once for a whole mail, and at each write to Redis', () => {
+it('pauses a request once per email, but at every Redis write', () => {
   const kinds = ['SET to redis', 'DEL to redis', 'EHLO to mail', 'RCPT to mail', 'DATA to mail'];
   const holds = chooseHolds(kinds.map((kind) => ({ kind }) as TargetedCall));
   expect(holds.map(([{ kind }]) => kind)).toEqual(kinds.slice(0, 3));
 });
 
-it('requests overlap if they write one row, or if one deletes a row that the other refers to', () => {
+it('requests overlap if they write the same row, or if one deletes a row that the other refers to', () => {
   const change = (before: Tables, after: Tables) =>
     footprintOf({ nodes: { db: before }, unreadable: {} }, { nodes: { db: after }, unreadable: {} }, []);
   const users = [{ id: 7, name: 'ann' }];
@@ -29,7 +29,7 @@ it('requests overlap if they write one row, or if one deletes a row that the oth
   expect([overlap(rename, remove), overlap(post, remove), overlap(post, rename)]).toEqual([true, true, false]);
 });
 
-it('the sample has the best rank first, and is shared among the requests', () => {
+it('samples the best-ranked faults first, spread across the requests', () => {
   const faultsOf = (route: string, rank: number, length: number) =>
     Array.from({ length }, () => ({ examples: [{ route }], rank }) as unknown as Trial);
   const groups = groupFaults([...faultsOf('a', 3, 9), ...faultsOf('b', 3, 4), ...faultsOf('c', 0, 2)]);

@@ -27,7 +27,7 @@ it('learns generated columns, fields in JSON, and objects with generated keys', 
   expect(compareSnapshots(run('v'), run('w'), { ...NO_NOISE, generated }).rows).toEqual([]);
 });
 
-it('counts equal rows, in any order', () => {
+it('counts duplicate rows, and ignores row order', () => {
   expect(linesOf({ t: [{ n: 1 }, { n: 2 }, { n: 1 }] }, { t: [{ n: 2 }, { n: 1 }] })).toEqual([
     'an extra row in db.t (n 1)',
   ]);
@@ -41,11 +41,11 @@ it('shows a changed row once, with the columns that differ', () => {
   ]);
 });
 
-it('tells a generated value from null', () => {
+it('distinguishes a generated value from null', () => {
   expect(linesOf({ t: [{ at: null }] }, { t: [{ at: 7 }] }, ['db.t.at'])).toEqual(['db.t: at is null instead of 7']);
 });
 
-it('accepts other ids, but no reference to another row', () => {
+it('allows ids to differ, but not a reference to the wrong row', () => {
   const generated = ['db.users.id', 'db.posts.author'];
   const blog = (ann: string, bob: string, author: string) => ({
     users: [
@@ -65,7 +65,7 @@ it('accepts other ids, but no reference to another row', () => {
   }
 });
 
-it('tells keys and foreign keys from other generated fields', () => {
+it('distinguishes keys and foreign keys from other generated fields', () => {
   const data = db({ users: [{ id: 'users#1', hash: 'f81d4fae' }], links: [{ user: 'users#1' }] });
   expect(findReferences(data, ['db.users.id', 'db.users.hash', 'db.links.user'])).toEqual([
     'db.users.id',
@@ -73,12 +73,12 @@ it('tells keys and foreign keys from other generated fields', () => {
   ]);
 });
 
-it('takes equal times for no reference', () => {
+it('does not treat equal timestamps as a reference', () => {
   const at = (changed: string) => ({ t: [{ created: '2030-01-01', changed }] });
   expect(linesOf(at('2030-01-01'), at('2030-01-02'), ['db.t.created', 'db.t.changed'])).toEqual([]);
 });
 
-it('proposes the entries of ignore that remove a difference', () => {
+it('suggests `ignore` entries that would hide a difference', () => {
   const seen = { jobs: [{ data: { tries: 2 } }], log: [{ n: 1 }] };
   const expected = { jobs: [{ data: { tries: 1 } }] };
   expect(proposeIgnore(compareSnapshots(db(seen), db(expected), NO_NOISE))).toBe(
@@ -89,7 +89,7 @@ it('proposes the entries of ignore that remove a difference', () => {
   expect(unusedIgnores([db(seen)], ['db', 'db.log.n', 'job'])).toEqual(['job']);
 });
 
-it('lists what a request has written and what is missing, without secrets', () => {
+it('lists what a request wrote and what is missing, without secrets', () => {
   const users = [{ name: 'ann', password: 'hunter22' }];
   const before = db({ seats: [{ free: 2 }] });
   const seen = db({ users, seats: [{ free: 2 }] });

@@ -1,4 +1,4 @@
-/** Serial runs go by what a request changes, and say what they have not compared. */
+/** Serial runs select requests by what they change, and report anything that they couldn't compare. */
 import { firstSeeds, runCampaign, verdictOf } from '@barksim/fuzzer';
 import { callFromEventLoop, runSeed, type Scenario } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
@@ -8,31 +8,31 @@ const fuzz = (scenario: Scenario, seeds: number) =>
   runCampaign({ scenario, seeds: firstSeeds(seeds), bail: true, checksSample: false });
 const run = (scenario: Scenario) => callFromEventLoop(() => runSeed(scenario, 'trial-0'));
 
-it('finds the lost update of a date, and passes its fix', async () => {
+it('finds a lost update to a date, and passes the fix', async () => {
   expect((await run(plans.racyDate)).violations[0]?.seen).toMatch(/ends is \d+ instead of/);
   expect(verdictOf(await fuzz(plans.fixedDate, 1))).toBe('pass');
 });
 
-it('finds the lost update of a request that is refused', async () => {
+it('finds a lost update in a refused request', async () => {
   expect((await run(plans.racyLogin)).violations[0]?.seen).toContain('attempts is 1 instead of 2');
 });
 
-it('has not tested a route that changes only a generated field', async () => {
+it('reports a route as untested if it only changes a generated field', async () => {
   expect((await fuzz(plans.salted, 3)).gaps).toMatchObject([
     { rule: 'data/compared', subject: 'PUT /salt', text: expect.stringContaining('plans.plan.salt') },
   ]);
 });
 
-it('has not tested a route that changes only an ignored field', async () => {
+it('reports a route as untested if it only changes an ignored field', async () => {
   expect(Object.keys((await run(plans.ignoringDate)).tested.serialRuns!.problems!)).toContain('POST /renewals');
 });
 
-it('does not take a heartbeat for the effect of a request', async () => {
+it("does not mistake a heartbeat for a request's effect", async () => {
   const { planned, problems } = (await run(plans.beating)).tested.serialRuns!;
   expect([planned!['pairs'], problems]).toEqual([{ 1: 1 }, {}]);
 });
 
-it('has not tested a route that moves a time by less than the tolerance', async () => {
+it('reports a route as untested if it shifts a timestamp by less than the tolerance', async () => {
   expect((await fuzz(plans.minutes, 1)).gaps).toMatchObject([{ rule: 'data/compared', subject: 'POST /minutes' }]);
 });
 
@@ -40,17 +40,17 @@ it('has not tested a route that moves a time by less than the tolerance', async 
 const runPairs = (scenario: Scenario) =>
   callFromEventLoop(() => ['trial-3', 'trial-4'].map((seed) => runSeed(scenario, seed)));
 
-it('tries pairs that touch different data in the same runs', async () => {
+it('shares runs between pairs that touch different data', async () => {
   const shared = { verdict: 'pass', plan: { script: { sending: { order: [0, 1, 2] } } } };
   expect(await runPairs(plans.apart)).toMatchObject([shared, shared]);
 });
 
-it('finds the race of two requests that only seem to touch different data, in a run of just these', async () => {
+it('finds a race between two seemingly independent requests, and reports it in a run of its own', async () => {
   const titles = (await runPairs(plans.sharingDraft)).flatMap(({ violations }) => violations.map(({ title }) => title));
   expect(titles).toEqual([expect.stringContaining('POST /desks and POST /lamps at once')]);
 });
 
-it('finds a race that another request of the shared run would prevent', async () => {
+it('finds a race that another request in the shared run would prevent', async () => {
   const titles = (await runPairs(plans.openingAccount)).flatMap(({ violations }) =>
     violations.map(({ title }) => title),
   );

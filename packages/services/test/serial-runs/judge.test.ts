@@ -6,7 +6,7 @@ import { subjectsOf } from '../support/scripted-process.ts';
 
 const data = (balance: number) => ({ nodes: { db: { accounts: [{ balance }] } }, unreadable: {} });
 
-/** The outcome of one request that is sent once for each status. */
+/** Returns the outcome of sending the same request once per status. */
 function outcomeOf(statuses: readonly number[], balance: number, more: Partial<Outcome> = {}): Outcome {
   return {
     replies: statuses.map((status) => ({ example: 0, status, isAccepted: status === 200 })),
@@ -52,7 +52,7 @@ describe('a race', () => {
     expect(subjectsOf(findingsOf('race', outcomeOf(statuses, balance)))).toEqual(subjects);
   });
 
-  it('with the right data only gets a warning for other replies', () => {
+  it('only gets a warning if the data is correct but the responses differ', () => {
     const serial = [outcomeOf([200, 409], 5)];
     expect(
       subjectsOf([
@@ -60,12 +60,12 @@ describe('a race', () => {
         ...findingsOf('race', outcomeOf([200, 200], 10, { bodies: data(5) })),
       ]),
     ).toEqual([
-      'warning: POST /pay twice at once: more succeed than one after another',
+      'warning: POST /pay twice at once: more succeed than in a serial run',
       'warning: POST /pay twice at once: a reply differs',
     ]);
   });
 
-  it('is explained with its statuses, its data and a waiver', () => {
+  it('is reported with its statuses, its data and an `ignore` suggestion', () => {
     expect(findingsOf('race', outcomeOf([200, 0], 7))[0]!.seen.split('\n')).toEqual([
       'POST /pay twice at once: no order of the two requests leaves this data',
       'it is delayed',
@@ -96,7 +96,7 @@ describe('a fault', () => {
     expect(subjectsOf(findingsOf('fault', outcomeOf([500, 200], 5, { beforeRetry: data(balance) })))).toEqual(subjects);
   });
 
-  it('is explained with what the first try has written and left out', () => {
+  it('is reported with what the first attempt wrote and left out', () => {
     expect(
       findingsOf('fault', outcomeOf([500, 200], 8, { beforeRetry: data(3) }))[0]!
         .seen.split('\n')

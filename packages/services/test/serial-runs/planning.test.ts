@@ -1,4 +1,4 @@
-/** From the calls that a survey has seen to the plans of trials. */
+/** Tests how the calls seen in a survey are turned into trial plans. */
 import { SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import {
@@ -21,7 +21,7 @@ const call = (kind: string, fields: object = {}): any => ({
   ...fields,
 });
 
-/** Each request belongs to a step of its own. */
+/** Each request belongs to a separate step. */
 function surveyOf(requests: readonly Record<string, unknown>[], fields: object = {}): any {
   const candidates = requests.map(({ route = 'PUT /a', ...request }, number) => ({
     example: { route, index: 0, step: { number } },
@@ -42,8 +42,8 @@ describe('pairs', () => {
   it.each([
     ['the same request', first, {}, { 0: 0 }],
     ['other values', { values: ['http://shop', 'id2'] }, {}, { 0: 0, '0+1': 1 }],
-    ['a route with its id and its table', { ...first, route: 'PUT /b' }, {}, { 0: 0, 1: 0, '0+1': 2 }],
-    ['a route with its table', { tables: ['a'], route: 'PUT /b' }, {}, { 0: 0, 1: 0, '0+1': 3 }],
+    ['a route with the same id and table', { ...first, route: 'PUT /b' }, {}, { 0: 0, 1: 0, '0+1': 2 }],
+    ['a route with the same table', { tables: ['a'], route: 'PUT /b' }, {}, { 0: 0, 1: 0, '0+1': 3 }],
     ['an unrelated route', { route: 'PUT /b' }, {}, { 0: 0, 1: 0, '0+1': 4 }],
     ['a route that needs it', { route: 'PUT /b' }, { needs: () => true }, { 0: 0, 1: 0 }],
     ['a read', read, {}, { 0: 0 }],
@@ -57,7 +57,7 @@ describe('pairs', () => {
     [{}, ['0', '1', '2', '0+1 0+2', '1+2']],
     [{ areApart: () => false }, ['0', '1', '2', '0+1', '0+2', '1+2']],
     [{ usesReads: true }, ['0', '1', '2', '0+1', '0+2', '1+2']],
-  ])('share runs only if they start alike, and their tables show that they are apart: %o', (fields, groups) => {
+  ])('share runs only if they have the same first request and touch different tables: %o', (fields, groups) => {
     const survey = surveyOf(
       ['PUT /a', 'PUT /b', 'PUT /c'].map((route) => ({ route })),
       fields,
@@ -80,7 +80,7 @@ it.each([
   ['delay SET, delay-reply GET', [call('GET', { isRead: true }), call('SET')]],
   ['delay UPDATE', [call('SELECT', { isRead: true }), call('UPDATE', { isCommit: true })]],
   ['delay a, delay b, delay c, delay e, delay f, delay g', 'abcdefg'.split('').map((kind) => call(kind))],
-])('a race holds its first request with: %s', (holds, calls) => {
+])('a race pauses its first request with: %s', (holds, calls) => {
   expect(
     chooseHolds(calls)
       .map(([{ kind }, action]) => `${action} ${kind}`)
@@ -88,7 +88,7 @@ it.each([
   ).toBe(holds);
 });
 
-it('a write gets the faults that can split it, and a failure after an effect comes first', () => {
+it('targets each write with the faults that can interrupt it, starting with failures after an effect', () => {
   const calls = [
     call('INSERT', { isCommit: false }),
     call('COMMIT', { isCommit: true }),
@@ -125,7 +125,7 @@ it.each([
   expect(mayWrite(call(kind, { isCommit }))).toBe(writes);
 });
 
-it('calls are numbered by their kind, from the start of a window', () => {
+it('calls are numbered per kind, from the start of a time range', () => {
   const calls = ['a', 'a', 'b', 'a', 'a'].map((kind, atMicros) => call(kind, { atMicros }));
   expect(callsBetween({ calls } as never, 1, 4).map(({ kind, occurrence }) => kind + occurrence)).toEqual([
     'a1',

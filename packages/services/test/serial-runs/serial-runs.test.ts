@@ -19,33 +19,33 @@ describe('a lost update without a check', () => {
     failure = JSON.parse(JSON.stringify(result.failures[0]!.failure));
   });
 
-  it('fails a trial, which names the overlap and the wrong value', () => {
+  it('fails a trial that shows the overlap and the wrong value', () => {
     expect(result.failures).toMatchObject([{ seed: 'trial-0', title: bank.RACE }]);
     expect(failure.violation.seen).toContain('the first waits before POST ledger/entries');
     expect(failure.violation.seen).toContain('5 instead of 10');
   });
 
-  it('has no credential in its file', () => {
+  it('has no credentials in its failure file', () => {
     expect(JSON.stringify(failure)).not.toContain('k3y-0f');
     expect(failure.recordingsWithCredentials).toBeUndefined();
     expect(failure.violation.seen).toContain("ignore: ['GET /account.body.balance']");
   });
 
-  it('is not gone if its step now sends another request', SLOW, async () => {
+  it('is not considered fixed if its step now sends a different request', SLOW, async () => {
     expect((await replay(bank.shifted)).outcome).toBe('inconclusive');
   });
 
-  it('is the same run from its file and from its name', SLOW, async () => {
+  it('replays identically from its file and from its seed name', SLOW, async () => {
     expect(await replay(bank.racy)).toMatchObject({ outcome: 'reproduced', isSameRun: true });
     expect((await run(bank.racy, 'trial-0')).fingerprint).toBe(failure.fingerprint);
   });
 
-  it('is compared with new serial runs after the data has changed its form', SLOW, async () => {
+  it('is compared with new serial runs after the data format changes', SLOW, async () => {
     expect((await replay(bank.racyWithField)).outcome).toBe('reproduced');
     expect((await replay(bank.fixed)).outcome).toBe('gone');
   });
 
-  it('is not gone just because its call is renamed, its requests are refused, or the option is off', SLOW, async () => {
+  it('is not considered fixed if its call is renamed, requests are refused or the option is off', SLOW, async () => {
     expect((await replay(bank.renamed)).outcome).toBe('reproduced');
     expect((await replay(bank.refusing)).outcome).toBe('inconclusive');
     expect((await replay(bank.turnedOff)).outcome).toBe('unchecked');
@@ -81,16 +81,16 @@ describe('serialRuns', () => {
     expect([failures, gaps.filter(({ rule }) => rule === 'trials/run')]).toEqual([[], []]);
   });
 
-  it('needs no result for a pair whose second request waits for the reply to the first', SLOW, async () => {
+  it('skips a pair whose second request depends on the first response', SLOW, async () => {
     const { serialRuns } = (await run(bank.dependent, 'trial-1')).tested;
     expect([serialRuns?.dependent, serialRuns?.problems]).toEqual([1, {}]);
   });
 
-  it('has not tested a route whose effect nothing shows', SLOW, async () => {
+  it('reports a route with no visible effect as untested', SLOW, async () => {
     expect((await fuzz(bank.unseen, 2)).gaps).toMatchObject([{ rule: 'data/compared', subject: 'POST /deposits' }]);
   });
 
-  it('finds a call that a lost reply repeats, unless it has an idempotency key', SLOW, async () => {
+  it('finds a duplicate call caused by a lost reply, unless it has an idempotency key', SLOW, async () => {
     const { violations } = await run(bank.withoutKey, 'trial-1');
     expect(violations).toMatchObject([{ title: 'data/atomic: POST /deposits with a fault (ledger.POST /entries)' }]);
     expect(await run(bank.withKey, 'trial-1')).toMatchObject({ verdict: 'pass', affectedCalls: [{}] });
@@ -108,25 +108,25 @@ describe('serialRuns', () => {
     expect(violations[0]!.seen).toContain('bank loses power right after its reply');
   });
 
-  it('fails a written check, even if the data may differ', SLOW, async () => {
+  it('reports a failed user check, even if the data is ignored', SLOW, async () => {
     expect((await run(bank.checked, 'trial-0')).violations).toMatchObject([{ property: 'no deposit comes between' }]);
   });
 
-  it('does not take a balance for generated because deposits are refused on the next day', SLOW, async () => {
+  it('does not treat a balance as generated just because deposits are refused the next day', SLOW, async () => {
     expect((await run(bank.closing, 'trial-0')).violations[0]?.seen).toContain('5 instead of 10');
   });
 
-  it('finds the race of a request that takes seconds', SLOW, async () => {
+  it('finds a race in a request that takes seconds', SLOW, async () => {
     expect((await run(bank.slow, 'trial-0')).violations).toMatchObject([{ title: bank.RACE }]);
   });
 
-  it('moves the fault of a file to the new call if its own is not made any more', SLOW, async () => {
+  it("moves a failure file's fault to a new call if the original call is gone", SLOW, async () => {
     const failure = failureOf(bank.withoutKey, await run(bank.withoutKey, 'trial-1'))!;
     const { report } = await callFromEventLoop(() => replayFailure(bank.renamedWithoutKey, failure));
     expect(report.violations).toMatchObject([{ property: 'data/atomic' }]);
   });
 
-  it('adds its trials to the fingerprint of a campaign, also in strict mode', SLOW, async () => {
+  it("includes its trials in the campaign's fingerprint, even in strict mode", SLOW, async () => {
     for (const options of [{}, { strict: true }]) {
       const campaign = {
         scenario: bank.fixed,

@@ -1,4 +1,4 @@
-/** Snapshots with secrets, with calls to a stub, and with changes that are not compared. */
+/** Tests snapshots that contain secrets, calls to a stub, and changes that aren't compared. */
 import { describe, expect, it } from 'vitest';
 import { NO_NOISE } from '../../src/serial-runs/snapshots/compare.ts';
 import { effectOf } from '../../src/serial-runs/snapshots/effect.ts';
@@ -55,7 +55,7 @@ describe('a stub', () => {
     ['DELETE', 200, {}, 1],
     ['POST', 400, {}, 0],
     ['GET', 200, {}, 0],
-  ])('keeps two equal %s requests with status %s and %j as %i rows', (method, status, headers, count) => {
+  ])('records two identical %s requests with status %s and %j as %i rows', (method, status, headers, count) => {
     expect(rowsAfterTwo(method, status, headers)).toHaveLength(count);
   });
 

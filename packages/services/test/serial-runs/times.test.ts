@@ -28,14 +28,14 @@ it.each<[string, (millis: number) => Cell]>([
   ['milliseconds', (millis) => String(millis)],
   ['microseconds', (millis) => millis * 1000],
   ['JSON', (millis) => ({ ends: [millis] })],
-])('learns a time as %s, and tells a lost day from a later reading of the clock', (_name, write) => {
+])('recognizes a timestamp as %s, and distinguishes a lost day from a later clock read', (_name, write) => {
   const old = write(NOW - 99 * DAY);
   expect(learnTimes(db(old, write(NOW)), db(old, write(NOW + OTHER_DATE_MILLIS + 40)))).toHaveLength(1);
   expect(differs(db(write(NOW)), db(write(NOW + MINUTE)))).toBe(false);
   expect(differs(db(write(NOW)), db(write(NOW + DAY)))).toBe(true);
 });
 
-it('takes neither a time with a random part nor an id for a time', () => {
+it('does not treat ids or jittered times as timestamps', () => {
   expect(learnTimes(db(NOW), db(NOW + OTHER_DATE_MILLIS + 7 * MINUTE))).toEqual([]);
   expect(learnTimes(db('100001'), db('200001'))).toEqual([]);
 });

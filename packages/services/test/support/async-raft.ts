@@ -1,4 +1,4 @@
-/** Puts `examples/async-raft` into the test's project, with imports of the packages below `barksim`. */
+/** Copies `examples/async-raft` into the test project, replacing `barksim` imports with the underlying packages. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
@@ -17,7 +17,7 @@ export function edit(name: string, before: string | RegExp, after: string): void
   fs.writeFileSync(file, source.replace(before, after));
 }
 
-/** The copy exports only the scenario of this transport. */
+/** The copy only exports the scenario for this transport. */
 export function copyRaft(transport: string): void {
   fs.cpSync(path.join(PACKAGES, '../examples/async-raft'), workingDirectory(), { recursive: true });
   const modules = path.join(workingDirectory(), 'node_modules');

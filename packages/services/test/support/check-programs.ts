@@ -24,16 +24,16 @@ const PRELUDE = `
 
 export interface CheckOptions {
   readonly faults?: readonly Fault[];
-  /** Makes the rules compare the run with one without faults. */
+  /** Whether the rules get a fault-free run as a baseline. */
   readonly isProfiled?: boolean;
   readonly disable?: readonly DisabledRule[];
   readonly accept?: Readonly<Record<string, string>>;
   readonly recoversWithin?: Duration;
-  /** For all programs. */
+  /** Options that apply to all programs. */
   readonly options?: ProcessOptions;
 }
 
-/** Runs each program on a node of its own, with the built-in rules. Line 1 of each file has the functions above. */
+/** Runs each program on its own node with the built-in rules. Line 1 of each file is `PRELUDE`. */
 export function reportOf(
   programs: Readonly<Record<string, string>>,
   { faults = [], disable = [], accept = {}, isProfiled = false, recoversWithin, options }: CheckOptions = {},
@@ -51,7 +51,7 @@ export function reportOf(
   return callFromEventLoop(() => runSeed(scenario, '1', { plan: { ...learnAndDraw(scenario, '1'), faults } }));
 }
 
-/** Returns the first violation, or else the first warning, or else `pass`. The text has file names instead of paths. */
+/** Returns the first violation, falling back to the first warning or `pass`. Paths are shortened to file names. */
 export async function verdictOf(programs: Readonly<Record<string, string>>, options?: CheckOptions): Promise<string> {
   const {
     violations: [violation],

@@ -1,4 +1,4 @@
-/** Random streams that always take one end of a range, so that a test can state the bounds of what is drawn. */
+/** Random streams that always return one end of the range, so that tests can assert the bounds of random values. */
 import type { RandomStream } from '@barksim/sim-core';
 
 export const LOWEST: RandomStream = {

@@ -3,7 +3,7 @@ interface Message {
   readonly body?: unknown;
 }
 
-/** Returns an entry of a HAR file. `start` is such as `POST /orders`. */
+/** Returns a HAR entry. `start` is a method and path, such as `POST /orders`. */
 export function entry(start: string, request: Message = {}, reply: Message & { status?: number } = {}): object {
   const [method, target] = start.split(' ');
   const headersOf = ({ headers = {} }: Message) => Object.entries(headers).map(([name, value]) => ({ name, value }));

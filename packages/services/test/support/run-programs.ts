@@ -16,9 +16,9 @@ import { nodeProcess, type NodeProcess, type ProcessOptions } from '../../src/in
 
 export interface ProgramRun {
   readonly report: RunReport;
-  /** The output of each node, without the lines of the program. */
+  /** Each node's output, without source locations. */
   readonly output: Readonly<Record<string, readonly string[]>>;
-  /** The same with the lines. */
+  /** Each node's output, with source locations. */
   readonly rawOutput: readonly string[];
 }
 
@@ -28,16 +28,16 @@ interface Options extends ProcessOptions, RunOptions {
   readonly seed?: string;
   /** Default: ten virtual seconds. */
   readonly durationMicros?: Micros;
-  /** Further groups of the nodes, by name. */
+  /** Additional node groups, keyed by name. */
   readonly groups?: Readonly<Record<string, readonly number[]>>;
-  /** Further files that the programs import, by name. */
+  /** Additional files that the programs import, keyed by name. */
   readonly files?: Readonly<Record<string, string | Uint8Array>>;
 }
 
-/** The text of ES modules in TypeScript, or finished processes, by the name of the node. */
+/** TypeScript module sources or ready-made processes, keyed by node name. */
 type Programs = Readonly<Record<string, string | NodeProcess>>;
 
-/** Returns a process that runs the text. */
+/** Returns a process that runs this source code. */
 export function processOf(
   name: string,
   text: string,
@@ -49,7 +49,7 @@ export function processOf(
   return nodeProcess(file, options);
 }
 
-/** Writes files into a new folder, and returns it. */
+/** Writes files to a new folder, and returns its path. */
 export function writeFiles(files: Readonly<Record<string, string | Uint8Array>>): string {
   const folder = temporaryFolder('programs-');
   for (const [name, text] of Object.entries(files)) {
@@ -97,7 +97,7 @@ export function scenarioOf(programs: Programs, options: Options = {}): Scenario 
   };
 }
 
-/** Runs each program on a node of its own. */
+/** Runs each program on its own node. */
 export async function runPrograms(programs: Programs, options: Options = {}): Promise<ProgramRun> {
   const { seed = '1', strict = false, handlers = 'direct' } = options;
   const rawOutput: string[] = [];

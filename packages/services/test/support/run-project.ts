@@ -1,4 +1,4 @@
-/** Runs the scenario files in the test's project. They import `@barksim/authoring` and the built `@barksim/services`. */
+/** Runs scenario files in the test project. They import `@barksim/authoring` and the built `@barksim/services`. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { loadScenarioFile, withinProject } from '@barksim/project';
@@ -11,7 +11,7 @@ export function createProject(files: Readonly<Record<string, string>>): void {
   fs.symlinkSync(process.cwd(), path.join(workingDirectory(), 'node_modules/@barksim/services'), 'junction');
 }
 
-/** Loads the file again, as a new command would, and runs a seed of its scenario `name`. */
+/** Reloads the file, as a new command would, and runs one seed of the scenario called `name`. */
 export function runInProject(file: string, name: string, seed: string, env?: NodeJS.ProcessEnv): Promise<RunReport> {
   const project = testProject(env);
   return withinProject(project, async () => {

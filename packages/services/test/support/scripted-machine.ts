@@ -1,10 +1,10 @@
-/** Lets code that starts from the state of a node find a `ScriptedProcess`. */
+/** Makes a `ScriptedProcess` reachable from a node's state. */
 import { findMachine, type ProcessState } from '@barksim/processes';
 import { callFromEventLoop, runSeed } from '@barksim/sim-core';
 import { vi } from 'vitest';
 import { scenarioOf } from './run-programs.ts';
 
-/** Returns the state of a node after its run, because only a run creates a state with a machine. */
+/** Runs a node and returns its state, which is the only way to get a state with a machine attached. */
 export async function createState(): Promise<ProcessState> {
   const scenario = scenarioOf({ shop: 'setInterval(() => {}, 60_000);' });
   const spec = scenario.build({ settings: null, faults: [] });
@@ -13,7 +13,7 @@ export async function createState(): Promise<ProcessState> {
   return start.mock.results[0]!.value;
 }
 
-/** Makes `life` the only process of the machine. */
+/** Makes `life` the machine's only process. */
 export function placeProcess(state: ProcessState, life: { guest: object; tcp?: object }): void {
   Object.defineProperties(findMachine(state), {
     main: { value: life, configurable: true },

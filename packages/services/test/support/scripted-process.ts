@@ -1,4 +1,4 @@
-/** A watched process without a program. A test plays its events, and then asks the rules. All times are in seconds. */
+/** A watched process with no program. Tests feed it events and then query the rules. All times are in seconds. */
 import { SECOND, type RuleFinding } from '@barksim/sim-core';
 import { createLiveRules } from '../../src/rules/live-rules.ts';
 import type { Surroundings } from '../../src/rules/suspicion.ts';
@@ -109,7 +109,7 @@ export class ScriptedProcess {
     };
   }
 
-  /** Tries to connect to the bank, which refuses. */
+  /** Makes a connection attempt that the bank refuses. */
   failToConnect(): void {
     const { connection, socket } = this.connect();
     connection.isOpen = false;
@@ -123,7 +123,7 @@ export class ScriptedProcess {
   }
 }
 
-/** Returns the subjects of findings or suspicions, with a mark before each warning. */
+/** Returns the subjects of findings or suspicions, with a prefix on each warning. */
 export function subjectsOf(found: readonly { subject: string; isWarning?: boolean | undefined }[]): string[] {
   return found.map(({ subject, isWarning }) => (isWarning === true ? `warning: ${subject}` : subject));
 }

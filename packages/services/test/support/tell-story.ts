@@ -1,4 +1,4 @@
-/** Returns the stories of small programs. It uses the built package, so that the tests of `servers` can add their nodes. */
+/** Builds stories for small programs. Uses the built package so that `servers` tests can add their own nodes. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { defineScenario } from '@barksim/authoring';
@@ -8,7 +8,7 @@ import { callFromEventLoop, failureOf, runSeed, type Fault, type Scenario } from
 import { vi } from 'vitest';
 import { temporaryFolder } from '../../../../testing/test-kit.ts';
 
-/** A package that makes its calls when the line of its caller has left the stack. */
+/** A package that defers its calls until the caller is no longer on the stack. */
 const CLIENT = `import net from 'node:net';
   export async function send(text) {
     const socket = net.connect(6379, 'redis');
@@ -18,7 +18,7 @@ const CLIENT = `import net from 'node:net';
   export const poll = (work) => setInterval(work, 5000);`;
 export const USE_CLIENT = `import { poll, send } from 'client/index.mjs';`;
 
-/** Runs each program or server on a node of its own. Places have only the name of their file. */
+/** Runs each program or server on its own node. Paths are shortened to file names. */
 export async function storyOf(
   programs: Readonly<Record<string, string | NodeProcess>>,
   faults: readonly Fault[] = [],
@@ -36,7 +36,7 @@ export async function storyOf(
   const scenario: Scenario = { ...plain, draw: (...args) => ({ ...plain.draw(...args), faults }) };
   const { story } = await callFromEventLoop(() => {
     const failure = failureOf(scenario, runSeed(scenario, '1'))!;
-    // Spies count only what the story does.
+    // Spies should only count calls made while building the story.
     vi.clearAllMocks();
     return withStory(scenario, failure);
   });

@@ -1,4 +1,4 @@
-/** The watch of the run without faults. The test plays the requests, and changes the tables of a database directly. */
+/** Tests `StepWatch` by feeding it requests and changing the database tables directly. */
 import type { ProcessState } from '@barksim/processes';
 import { addCounts } from '@barksim/sim-core';
 import { outcomeOfReply } from '@barksim/wire';
@@ -7,14 +7,14 @@ import { StepWatch } from '../../src/test-process/step-watch.ts';
 import { createState, placeProcess } from '../support/scripted-machine.ts';
 import { ScriptedProcess, subjectsOf } from '../support/scripted-process.ts';
 
-/** A route, its status or 0 for no reply, and the tables to which it adds a row. */
+/** A route, its status (0 for no response), and the tables that it adds a row to. */
 type Request = readonly [route: string, status: number, ...tables: string[]];
 
 let state: ProcessState;
 
 beforeAll(async () => void (state = await createState()));
 
-/** Plays each step once. */
+/** Runs each step once. */
 function play(steps: Readonly<Record<string, readonly Request[]>>, options: object = {}) {
   const tables: Record<string, object[]> = { notes: [], sessions: [], log: [] };
   const database = Object.assign(new ScriptedProcess().guest, { nodeId: 1, device: { readTables: () => tables } });
@@ -85,11 +85,11 @@ describe('a step', () => {
       ],
       true,
     ],
-  ])('has stored only if a redirect has its own effect: it %s', (_what, submit, hasStored) => {
+  ])('counts as storing data only if its redirect has a distinct effect: it %s', (_what, submit, hasStored) => {
     expect(play({ submit }).watch.hasStored()).toBe(hasStored);
   });
 
-  it('is unproven while its route never works, or has stopped answering', () => {
+  it('is unproven if its route never works or stops responding', () => {
     const steps = {
       write: [['PUT bank/a', 200]],
       intrude: [['PUT bank/a', 401]],
@@ -113,7 +113,7 @@ describe('a step', () => {
     expect(steps.use).toEqual({
       responses: {
         'PUT bank/a': { 201: 1 },
-        'POST bank/b': { '302 without a change of data': 1 },
+        'POST bank/b': { '302 without changing data': 1 },
         'GET bank/c': { 'no reply': 1 },
       },
       effects: { sends: 0, changes: 1 },

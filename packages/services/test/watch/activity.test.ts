@@ -1,4 +1,4 @@
-/** The calls of processes: what is recorded, and how the terminal and editors show it. */
+/** Tests how a process's calls are recorded, and how the terminal and editors display them. */
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import os from 'node:os';
@@ -37,11 +37,11 @@ afterAll(() => fs.rmSync(directory, { recursive: true }));
 
 interface Options {
   readonly faults?: readonly Fault[];
-  /** Further files that the programs import, by name. */
+  /** Additional files that the programs import, keyed by name. */
   readonly files?: Readonly<Record<string, string>>;
 }
 
-/** Runs each program on a node of its own. */
+/** Runs each program on its own node. */
 function scenarioOf(programs: Readonly<Record<string, string>>, { faults = [], files = {} }: Options = {}): Scenario {
   const folder = fs.mkdtempSync(path.join(directory, 'programs-'));
   const write = (name: string, text: string): string => {
@@ -58,11 +58,11 @@ function scenarioOf(programs: Readonly<Record<string, string>>, { faults = [], f
 
 type Arguments = Parameters<typeof scenarioOf>;
 
-/** The timeline compares each event with the run without it, and throws if one differs. */
+/** Records a run's activity. The timeline throws if recording changes any event. */
 const record = (...args: Arguments): Promise<RunActivity> =>
   callFromEventLoop(() => new DebugCursor(new Timeline(scenarioOf(...args), '1')).model.activity);
 
-/** Each call in a line, with the comment at the end of its line of source. */
+/** Describes each call on one line, including the trailing comment from its source line. */
 const listCalls = ({ calls }: RunActivity): string[] =>
   calls.map(({ title, end, place }) => {
     const line = place && fs.readFileSync(place.file, 'utf8').split('\n')[place.line - 1]!;
@@ -78,10 +78,12 @@ const SHOP = `
     const order = await json(request);
     await writeFile('orders.json', JSON.stringify(order)); // save
     console.log('saved', order.item);
-    response.writeHead(201, { 'content-encoding': 'gzip' }).end(gzipSync('{"id":7,"remark":"delivery within the next three days"}'));
+    const body = gzipSync('{"id":7,"remark":"delivery within the next three days"}');
+    response.writeHead(201, { 'content-encoding': 'gzip' }).end(body);
   }).listen(80);`;
 const CUSTOMER = `
-  const order = (item) => fetch('http://shop/orders', { method: 'POST', headers: { authorization: 'Bearer s3cr3t-value' }, body: JSON.stringify({ item }) }); // order
+  const options = { method: 'POST', headers: { authorization: 'Bearer s3cr3t-value' } };
+  const order = (item) => fetch('http://shop/orders', { ...options, body: JSON.stringify({ item }) }); // order
   for (const item of ['book', 'pen']) await order(item).then((response) => response.text()).catch(() => {});`;
 const PROGRAMS = { shop: SHOP, customer: CUSTOMER };
 
@@ -92,7 +94,7 @@ describe('a request', () => {
     activity = await record(PROGRAMS, { faults: [crash] });
   });
 
-  it('has its line, as have the files that its handler writes', () => {
+  it('has a source line, and so do the file writes in its handler', () => {
     expect(listCalls(activity)).toEqual([
       'POST /orders -> 201 Created @order',
       'write orders.json -> 15 bytes @save',
@@ -103,14 +105,14 @@ describe('a request', () => {
     expect(activity.calls.map(({ parent }) => parent)).toEqual([undefined, 'c1', undefined, 'c3', 'c3']);
   });
 
-  it('has decoded bodies, and no credentials', () => {
+  it('has decoded bodies and masked credentials', () => {
     const [{ request, end }] = activity.calls as [RunActivity['calls'][number]];
     expect(request).toEqual({ head: expect.stringContaining('Bearer ************'), body: '{"item":"book"}' });
     expect(end?.reply?.body).toContain('{"id":7,');
     expect(JSON.stringify(activity)).not.toContain('s3cr3t');
   });
 
-  it('comes with the output, and with the files before and after a power loss', () => {
+  it('is recorded along with the output, and the files before and after a power loss', () => {
     expect(activity.output[0]).toMatchObject({ node: 'shop', text: 'saved book', place: { line: 9 } });
     const files = [{ path: '/app/orders.json', before: '{"item":"pen"}', after: null }];
     expect(activity.crashes).toMatchObject([{ node: 'shop', loss: 'power', atMicros: SECOND, files }]);
@@ -121,7 +123,7 @@ it.each([
   ['lose-reply', /^ECONNRESET$/, true],
   ['cut-reply', /^201 Created, cut after \d+ bytes: /, true],
   ['answer', /^503 Service Unavailable$/, false],
-])('the fault %s shows as the caller sees it', SLOW, async (action, outcome, arrives) => {
+])("the %s fault is shown from the caller's point of view", SLOW, async (action, outcome, arrives) => {
   const fault = { kind: 'call-fault', nodes: [1], action, code: 503, at: 0, until: SECOND } as Fault;
   const [call] = (await record(PROGRAMS, { faults: [fault] })).calls;
   expect(call).toMatchObject({ fault: expect.stringContaining('POST shop/orders'), end: { isFailed: true } });
@@ -129,7 +131,7 @@ it.each([
   expect(call!.arrival !== undefined).toBe(arrives);
 });
 
-it('a request may be refused, be given up, or wait', SLOW, async () => {
+it('a request can be refused, abandoned or still pending', SLOW, async () => {
   const server = `
     import http from 'node:http';
     import http2 from 'node:http2';
@@ -173,7 +175,7 @@ import { defineScenario } from '@barksim/authoring';
   expect(unzip).toHaveBeenCalledOnce();
 });
 
-it('a command that waits in the pool of a package has its own line, not that of the release', async () => {
+it("a command queued in a package's pool is attributed to its own line, not to the release", async () => {
   const pool = `
     import net from 'node:net';
     const socket = net.connect(6379, 'redis');
@@ -185,7 +187,8 @@ it('a command that waits in the pool of a package has its own line, not that of 
   const redis = `
     import net from 'node:net';
     const replies = ['$-1\\r\\n', '-ERR no\\r\\n>2\\r\\n+message\\r\\n+hello\\r\\n'];
-    net.createServer((socket) => socket.on('data', () => replies.length > 0 && socket.write(replies.shift()))).listen(6379);`;
+    net.createServer((socket) => socket.on('data', () => replies.length > 0 && socket.write(replies.shift())))
+      .listen(6379);`;
   const app = `
     import { get, release } from 'pool';
     const a = get('a'); // a
@@ -204,7 +207,7 @@ it('a command that waits in the pool of a package has its own line, not that of 
   ]);
 });
 
-it('a lazy query has the line that awaits it, or the one that has called the function that returns it', async () => {
+it('a lazy query is attributed to the line that awaits it, even if a helper returns it', async () => {
   const orm = `
     import { writeFile } from 'node:fs/promises';
     export const query = (name) => ({ then: (resolve) => writeFile(name, '1').then(resolve) });`;
@@ -222,11 +225,11 @@ it('a lazy query has the line that awaits it, or the one that has called the fun
   expect(listCalls(await record({ app }, { files }))).toEqual(['write a -> 1 bytes @a', 'write b -> 1 bytes @b']);
 });
 
-/** Returns the failure of a run, with its story. */
+/** Returns a run's failure, including its story. */
 const failureIn = (scenario: Scenario): Promise<Failure> =>
   callFromEventLoop(() => withStory(scenario, failureOf(scenario, runSeed(scenario, '1', { lastEvents: 20 }))!));
 
-/** Places have only the name of their file. */
+/** Returns the story with paths shortened to file names. */
 const storyIn = ({ story }: Failure): string[] =>
   story!.lines.map(({ text }) => text.replaceAll(/[^\s(]*\/programs-\w+\//g, ''));
 
@@ -237,7 +240,7 @@ describe('a SQLite statement', () => {
     const db = new Database('shop.db');
     db.exec('create table user (name unique, password)'); // create`;
 
-  it('is a call with its values, rows and line, and without secrets', async () => {
+  it('is recorded with its values, rows and line, with secrets masked', async () => {
     const app = `${OPEN}
       const insert = db.prepare('insert or abort into user (name, \`password\`) values (?, :word)');
       insert.run('a?', { word: 'hunter2-value' }); // insert
@@ -248,7 +251,8 @@ describe('a SQLite statement', () => {
     expect(listCalls({ ...activity, calls })).toEqual([
       'create table user (name unique, password) -> done @create',
       "insert or abort into user (name, password) values ('a?', '*************') -> 1 row @insert",
-      "insert or abort into user (name, password) values ('a?', '***') -> error: UNIQUE constraint failed: user.name @again",
+      "insert or abort into user (name, password) values ('a?', '***') -> " +
+        'error: UNIQUE constraint failed: user.name @again',
       "select * from user where name <> '?' and password = '*************' -> 1 row @select",
     ]);
     expect(calls[3]).toMatchObject({
@@ -258,14 +262,14 @@ describe('a SQLite statement', () => {
     expect(JSON.stringify(activity)).not.toContain('hunter2');
   });
 
-  it('has the number of its transaction', SLOW, async () => {
+  it('includes its transaction number', SLOW, async () => {
     const app = `${OPEN}
       for (const end of ['commit', 'rollback']) db.exec('begin; delete from user; ' + end + '; select 1');`;
     const calls = (await record({ app })).calls.filter(({ protocol }) => protocol === 'sqlite');
     expect(calls.map(({ transaction }) => transaction ?? '-').join('')).toBe('-111-222-');
   });
 
-  it('is told if it has an identifier of the violation', SLOW, async () => {
+  it('appears in the story if it contains an identifier from the violation', SLOW, async () => {
     const app = `${OPEN}
       db.exec('begin');
       for (let n = 100; n < 130; n += 1) db.prepare('insert into user (name) values (?)').run('user' + n);
@@ -287,7 +291,7 @@ describe('a failure', () => {
     import http from 'node:http';
     http.request('http://server/orders', { method: 'PUT', agent: false }).on('error', () => {}).end();`;
 
-  it('with a hang tells how far the handler has come, and what its node holds', async () => {
+  it('caused by a hang shows how far the handler got, and what its node has open', async () => {
     const failure = await failureIn(scenarioOf({ server, client }));
     expect(failure.violation.seen).toMatch(/^server has not answered PUT \/orders for [\d.]+s\. /);
     expect(storyIn(failure)).toEqual([
@@ -296,7 +300,7 @@ describe('a failure', () => {
     ]);
   });
 
-  it('with a connection that a crash has left behind tells that no timer ends the wait', async () => {
+  it('caused by a connection orphaned in a crash says that no timer will end the wait', async () => {
     const faults = [{ kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND }] as const;
     const story = storyIn(await failureIn(scenarioOf({ server, client }, { faults })));
     expect(story.at(-1)).toMatch(
@@ -305,7 +309,7 @@ describe('a failure', () => {
     expect(story.join()).not.toContain('its handler');
   });
 
-  it('with a dropped request names the handler, and shows packets in words', SLOW, async () => {
+  it('caused by a dropped request shows the handler, and describes packets in words', SLOW, async () => {
     const faults = [{ kind: 'deploy', nodes: [0], at: SECOND, until: 5 * SECOND }] as const;
     const scenario = scenarioOf({ server, client }, { faults });
     const failure = await failureIn(scenario);
@@ -323,7 +327,7 @@ describe('a failure', () => {
     [`fs.closeSync(fs.openSync('b', 'wx'))`, 'loses the creation of b, because the directory was not synced: b had no'],
     [`fs.rmSync('a')`, 'loses the deletion of a, because the directory was not synced: a is back, with `old`'],
     [`fs.writeFileSync('a.tmp', 'new'); fs.renameSync('a.tmp', 'a')`, 'loses unsynced writes: a had `new`'],
-  ])('by a power loss after %s tells what is lost', async (code, loss) => {
+  ])('caused by a power loss after %s shows what was lost', async (code, loss) => {
     const app = `import fs from 'node:fs';
       const save = (name, text = 'new') => fs.writeFileSync(name, text, { flush: true });
       if (fs.existsSync('a')) throw new Error('a is wrong');
@@ -335,7 +339,7 @@ describe('a failure', () => {
     expect(losses).toEqual([expect.stringContaining(loss)]);
   });
 
-  it('has no color codes of the program, and masks the secrets between them', SLOW, async () => {
+  it("strips the program's color codes, and masks secrets between them", SLOW, async () => {
     const app = String.raw`const green = (text) => '\x1b[32m' + text + '\x1b[39m';
       console.log(green('LOG'), 'password:', green('"hunter2-value"'));
       setTimeout(() => { throw new Error(green('lost')) }, 10);`;
@@ -349,14 +353,16 @@ describe('a failure', () => {
   it.each([
     ["new Pool().emit('error', new Error('lost'))", true],
     ["throw new Error('lost')", false],
-  ])('by %s says whether a listener is missing', SLOW, async (code, isMissing) => {
-    const app = `import { EventEmitter } from 'node:events'; class Pool extends EventEmitter {}; setTimeout(() => { ${code} }, 10);`;
+  ])('caused by %s says whether a listener is missing', SLOW, async (code, isMissing) => {
+    const app = `import { EventEmitter } from 'node:events';
+      class Pool extends EventEmitter {}
+      setTimeout(() => { ${code} }, 10);`;
     const { seen } = (await failureIn(scenarioOf({ app }))).violation;
     expect(seen.includes("Pool emitted this as an 'error' event, but has no listener")).toBe(isMissing);
   });
 });
 
-it('draws requests in a diagram, and no handshakes', SLOW, async () => {
+it('a diagram shows requests but not handshakes', SLOW, async () => {
   const scenario = scenarioOf({ ...PROGRAMS, customer: `${CUSTOMER} throw new Error('done');` });
   const failure = await failureIn(scenario);
   const text = await callFromEventLoop(() => exportFailure(scenario, failure, { format: 'mermaid', isComplete: true }));
@@ -374,7 +380,7 @@ describe('the debugger', () => {
     expect(await answerTo(target, 'goto end', 'output shop 1')).toMatch(/^ {2}#\d+ .* saved pen \(.*shop\.ts:9\)$/);
   });
 
-  it('has a screen with the calls', SLOW, async () => {
+  it('has a screen that lists the calls', SLOW, async () => {
     const terminal = await callFromEventLoop(() => new EmulatedTerminal([{ target, description: 'shop' }], 80, 24));
     await terminal.press('c', 'right');
     const screen = (await terminal.lines()).join('\n');
@@ -382,7 +388,7 @@ describe('the debugger', () => {
     await terminal.press('q');
   });
 
-  it('shows an editor the call of an event, and the events that led to it', SLOW, async () => {
+  it("shows an event's call, and the events that led to it, in an editor", SLOW, async () => {
     const editor = new Editor(target);
     await editor.request('launch');
     await editor.request('configurationDone');

@@ -6,11 +6,11 @@ it.each([
   ['bank', [{ kind: 'GET bank/rates', medium: 'proxied', callee: 1, receiver: undefined }]],
   ['db2', [{ kind: 'GET db/rates', medium: 'proxied', callee: 3, receiver: 'db2' }]],
   ['shop', []],
-])('a call to %s names its receiver only if that is one of several other nodes', (host, calls) => {
+])('a call to %s records its receiver only if there are several candidates', (host, calls) => {
   expect(new ScriptedProcess().connect(host).send(HTTP_REQUEST)).toMatchObject(calls);
 });
 
-it('faults can target each pipelined HTTP request, but only once at a batch of commands', () => {
+it('faults can target each pipelined HTTP request, but a batch of commands only once', () => {
   const shop = new ScriptedProcess();
   expect(shop.connect().send(HTTP_REQUEST.repeat(2))).toHaveLength(2);
   expect(shop.connect().send(REDIS_COMMAND.repeat(2))).toMatchObject([{ medium: 'stream' }]);
@@ -50,7 +50,7 @@ it('counts a slow refusal once, with its port', () => {
   expect(shop.outcomes).toEqual(['refused:80']);
 });
 
-it('counts failures in a row until a server gives a real answer', () => {
+it('counts consecutive failures until the server responds normally', () => {
   const shop = new ScriptedProcess();
   const bank = shop.connect();
   for (const [seconds, status] of [503, 404, 500, 429].entries()) {
@@ -65,7 +65,7 @@ it('counts failures in a row until a server gives a real answer', () => {
 it.each([
   [0.9, true],
   [1, false],
-])('an unused connection that its server closes after %s s has failed: %s', (seconds, hasFailed) => {
+])('an unused connection that its server closes after %s s counts as failed: %s', (seconds, hasFailed) => {
   const shop = new ScriptedProcess();
   const { socket } = shop.at(5).connect();
   shop.at(5 + seconds);

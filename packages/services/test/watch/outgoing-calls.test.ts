@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
 import { runPrograms } from '../support/run-programs.ts';
 
-it('counts a request of fetch whose connection never opens', async () => {
+it('counts a fetch request whose connection never opens', async () => {
   const { report } = await runPrograms(
     {
       server: `import http from 'node:http'; http.createServer((request, response) => response.end()).listen(80);`,

@@ -1,4 +1,4 @@
-/** The stories of small programs: their exits, rejections, files and replies, and what they cost. */
+/** Tests how stories show exits, rejections, files and replies, and how much they cost to build. */
 import { always, defineScenario, eventually, program, type Node } from '@barksim/authoring';
 import { withStory } from '@barksim/debugger';
 import { callFromEventLoop, failureOf, runSeed, SECOND, type Scenario, type Story } from '@barksim/sim-core';
@@ -8,7 +8,7 @@ import { processOf } from '../support/run-programs.ts';
 import { failsAfter, STAY, storyOf, USE_CLIENT } from '../support/tell-story.ts';
 
 describe('an exit', () => {
-  it('is told with its line and the request that it cuts off, however many calls follow', SLOW, async () => {
+  it('is shown with its line and the request that it cuts off, however many calls follow', SLOW, async () => {
     const app = `import http from 'node:http';
       http.createServer(() => process.exit(0)).listen(80);`;
     const client = `for (let n = 0; n < 30; n += 1) await fetch('http://app/' + n).catch(() => {}); ${failsAfter(1)}`;
@@ -19,19 +19,19 @@ describe('an exit', () => {
     ]);
   });
 
-  it('is told if it is the violation', async () => {
+  it('is shown if it is the violation', async () => {
     expect(await storyOf({ app: `console.log('up'); setTimeout(() => process.exit(3), 10);` })).toContain(
       'app exits with code 3, because it calls process.exit (app.mjs:1)',
     );
   });
 
-  it('is told if it is at the start of a run without calls, and once for all clients', async () => {
+  it('is shown at the start of a run without calls, once for all clients', async () => {
     expect(await storyOf({ one: '', two: '', judge: failsAfter(10) })).toContain(
       'one exits with code 0, because its event loop is empty [followed by two]',
     );
   });
 
-  it('is not blamed on the program if a deploy has asked for it', SLOW, async () => {
+  it('is not blamed on the program if a deploy requested it', SLOW, async () => {
     const app = `setInterval(() => {}, 1000); process.on('SIGTERM', () => process.exit(0));`;
     const story = await storyOf({ app, judge: failsAfter(3_000) }, [{ kind: 'deploy', nodes: [0], at: SECOND }]);
     expect(story.join()).toContain('Fault deploy');
@@ -40,42 +40,44 @@ describe('an exit', () => {
 });
 
 describe('an unhandled rejection', () => {
-  // The error is made in another timer, as in a pool.
+  // The error is created in a different timer, as it would be in a pool.
   const query = `const query = () => new Promise((_, reject) => setTimeout(() => reject(new Error('no pool')), 12));`;
 
-  it('names the timer that has begun its work, also in a package', async () => {
+  it('points to the timer that started the work, even inside a package', async () => {
     expect(
       await storyOf({ app: `${USE_CLIENT} ${query} poll(async () => { await null; await query(); });` }),
     ).toContain(
-      'app exits with code 1, because nothing handles a rejection that goes back to an interval of 5s (client/index.mjs:7)',
+      'app exits with code 1, because nothing handles a rejection ' +
+        'that goes back to an interval of 5s (client/index.mjs:7)',
     );
   });
 
-  it(
-    'names its unawaited call, and not the request that has opened the connection of a later message',
-    SLOW,
-    async () => {
-      const app = `import http from 'node:http'; import net from 'node:net';
+  it('points to the unawaited call, not to the request that originally opened the connection', SLOW, async () => {
+    const app = `import http from 'node:http'; import net from 'node:net';
       http.createServer((_, response) => {
         const handle = async () => { throw new Error('bad message'); };
         (async () => { for await (const message of net.connect(7, 'feed')) handle(message); })();
         response.end();
       }).listen(80);`;
-      const feed = `import net from 'node:net';
+    const feed = `import net from 'node:net';
       net.createServer((socket) => setTimeout(() => socket.write('news'), 2000)).listen(7);`;
-      const client = `import http from 'node:http'; http.get('http://app/a', (reply) => reply.resume()); ${STAY}`;
-      const story = (await storyOf({ app, feed, client })).join('\n');
-      expect(story).toContain('bad message');
-      expect(story).toContain('a rejection that goes back to a call that nothing awaits (app.mjs:4)');
-    },
-  );
+    const client = `import http from 'node:http'; http.get('http://app/a', (reply) => reply.resume()); ${STAY}`;
+    const story = (await storyOf({ app, feed, client })).join('\n');
+    expect(story).toContain('bad message');
+    expect(story).toContain('a rejection that goes back to a call that nothing awaits (app.mjs:4)');
+  });
 
-  it('names its request, and tells that call among many others', SLOW, async () => {
+  it('points to its request, and picks that call out of many', SLOW, async () => {
     const app = `import http from 'node:http'; ${query}
-      http.createServer(async ({ url }, response) => { response.end(); if (url === '/audit') await query(); }).listen(80);`;
+      http.createServer(async ({ url }, response) => {
+        response.end();
+        if (url === '/audit') await query();
+      }).listen(80);`;
     const client = `import http from 'node:http';
-      for (let n = 0; ; n += 1)
-        await new Promise((next) => http.get('http://app/' + (n === 3 ? 'audit' : n), (reply) => next(reply.resume())));`;
+      for (let n = 0; ; n += 1) {
+        const url = 'http://app/' + (n === 3 ? 'audit' : n);
+        await new Promise((next) => http.get(url, (reply) => next(reply.resume())));
+      }`;
     expect((await storyOf({ app, client })).join('\n')).toMatch(
       /client calls app: GET \/audit .*rejection that goes back to the request GET \/audit$/ms,
     );
@@ -94,24 +96,27 @@ describe('a file', () => {
     return (await storyOf({ app, client: client + failsAfter(1) })).join('\n');
   };
 
-  it('is told with the call that erases an identifier of the violation', SLOW, async () => {
+  it('is shown with the call that erased an identifier from the violation', SLOW, async () => {
     expect(await storyAfter('save/job7', 'save/job8')).toMatch(/write new \/save\/job7.*rename new to jobs/s);
   });
 
-  it('is told with its last changes if the last request reads it', SLOW, async () => {
+  it('is shown with its last changes if the last request reads it', SLOW, async () => {
     expect(await storyAfter('save/job8')).toMatch(/write new \/save\/job8.*rename new to jobs.*read jobs/s);
   });
 });
 
 describe('a story', () => {
-  it('refuses own packages that are not installed', async () => {
+  it('rejects `ownPackages` that are not installed', async () => {
     await expect(storyOf({ app: '' }, [], { ownPackages: ['clint'] })).rejects.toThrow(
       'unknown package clint in ownPackages',
     );
   });
 
-  it('takes a limited number of stack traces in an event with very many promises', SLOW, async () => {
-    const app = `setTimeout(async () => { for (let n = 0; n < 80_000; n += 1) await null; throw new Error('lost'); }, 1);`;
+  it('limits the number of stack traces in an event with a huge number of promises', SLOW, async () => {
+    const app = `setTimeout(async () => {
+      for (let n = 0; n < 80_000; n += 1) await null;
+      throw new Error('lost');
+    }, 1);`;
     const stacks = vi.spyOn(Error, 'captureStackTrace');
     onTestFinished(() => void vi.restoreAllMocks());
     expect((await storyOf({ app })).join('\n')).toContain('lost');
@@ -169,14 +174,14 @@ describe('a node whose password changes', () => {
   it.each([
     ['state machine', machine],
     ['process', exposing],
-  ])('has it masked in its lines and in its last state, as a %s', async (_kind, app) => {
+  ])('has the password masked in the story and in its final state, as a %s', async (_kind, app) => {
     const story = await tell(app);
     expect(story.lines.map(({ text }) => text).join()).toMatch(/password "\*+" → "\*+"/);
     expect(story.nodes[0]!.text).toMatch(/password is "\*+"/);
     expect(JSON.stringify(story)).not.toContain('918273645');
   });
 
-  it('has no name for the handler of a binary datagram', async () => {
+  it('has no handler name for a binary datagram', async () => {
     expect((await tell(exposing)).focus).toEqual({ eventIndex: expect.any(Number), node: 'app' });
   });
 });
@@ -184,7 +189,7 @@ describe('a node whose password changes', () => {
 it.each([
   ['after', `socket.on('data', () => socket.write('has job7'))`, /wants job7.* -> has job7/],
   ['before', `socket.write('has job7')`, /app receives has job7 from peer/],
-])('bytes are a reply only if the server had the call: written %s its arrival', async (_when, serve, line) => {
+])('bytes are a reply only if the call has arrived: written %s its arrival', async (_when, serve, line) => {
   const story = await storyOf({
     peer: `import net from 'node:net'; net.createServer((socket) => ${serve}).listen(7);`,
     app: `import net from 'node:net'; net.connect(7, 'peer').resume().write('wants job7'); ${failsAfter(100)}`,

@@ -21,7 +21,7 @@ it.each([
   expect(output.describe()).toBe(text);
 });
 
-it('keeps the size of a body, and 128 bytes at each end', () => {
+it("keeps a body's size and 128 bytes from each end", () => {
   const body = new BodyOutline();
   for (const chunk of ['<', Buffer.alloc(300, '-'), 'é']) body.add(chunk, 'utf8');
   expect(body).toEqual({ bytes: 303, head: '<'.padEnd(128, '-'), tail: '\xc3\xa9'.padStart(128, '-') });
@@ -48,7 +48,7 @@ it('counts only the calls that change a real file', () => {
   expect([...effectsOf(guest.machine).fileChanges]).toEqual([['/a', 2]]);
 });
 
-it('takes a route for broken only if it has worked before', () => {
+it('treats a route as broken only if it used to work', () => {
   const shop = new ScriptedProcess();
   shop.receive('GET /never').answer(500);
   for (const [seconds, status] of [200, 500, 503].entries()) shop.at(seconds).receive('GET /a').answer(status);
@@ -70,7 +70,7 @@ it.each([
   expect(shop.findings).toMatchObject([{ subject: 'shop leaks', endsRun }]);
 });
 
-it('lists what a process holds in groups, with lost connections first', () => {
+it("groups a process's open resources, with lost connections first", () => {
   const shop = new ScriptedProcess();
   shop.at(1).connect('db1');
   shop.connect('db1');
@@ -79,7 +79,7 @@ it('lists what a process holds in groups, with lost connections first', () => {
   shop.timers.push({ isInterval: false, deadline: { wantedMicros: 5_250_400 } });
   expect(listHoldings(shop.guest.machine, 5 * SECOND, () => undefined).map(({ text }) => text)).toEqual([
     'a connection to bank (shop.js:7) whose other end is gone',
-    'a timer of Node.js or a package, due in 250ms',
+    'a timer set by Node.js or a package, due in 250ms',
     'a file log (shop.js:7)',
     '2 connections to db1 (shop.js:7), the first idle for 4s',
   ]);

@@ -18,19 +18,19 @@ const list = (...args: Parameters<typeof drawSteps>): string =>
     .map(({ name, client, atMicros }) => `${name} by ${client} at ${atMicros / MILLISECOND}`)
     .join(', ');
 
-it('a run without faults has one client, and starts and ends with each step', () => {
+it('a run without faults has one client, and runs every step at the start and at the end', () => {
   expect(list(LOWEST, SHAPE)).toBe('add by 1 at 1001, read by 1 at 1011, add by 1 at 1016, read by 1 at 1026');
   expect(drawSteps(HIGHEST, SHAPE).map(({ number, client }) => [number, client])).toEqual(
     [1, 2, 3, 4, 5].map((number) => [number, 1]),
   );
 });
 
-it('a run has at least half of the steps, and a busy one has all', () => {
+it('a run has at least half the maximum number of steps, and a busy run has the maximum', () => {
   expect(list(LOWEST, SHAPE, USUAL)).toBe('add by 1 at 1001, add by 1 at 1011, add by 1 at 1021');
   expect(drawSteps(LOWEST, SHAPE, { ...USUAL, load: 'busy' })).toHaveLength(5);
 });
 
-it('an overlapping step goes to the next client, and starts before the last one has ended', () => {
+it('an overlapping step goes to the next client, and starts before the previous step ends', () => {
   expect(list(HIGHEST, { ...SHAPE, maxSteps: 3 }, USUAL)).toBe(
     'read by 3 at 1001, read by 1 at 1006, read by 2 at 1011',
   );

@@ -13,15 +13,15 @@ const steps = ['write', 'read', 'write', 'delete'].map((name, at): PlannedStep =
   seed: 0,
 }));
 
-/** Returns the lists that are tried, if the run still fails with those for which `fails` returns true. */
+/** Returns the step lists that the shrinker tries. `fails` decides whether a list still fails the run. */
 function tried(lists: SimplerItems<PlannedStep>, fails: (list: readonly PlannedStep[]) => boolean) {
   const all: (readonly PlannedStep[])[] = [];
   for (let list = lists.next(); list.done !== true; list = lists.next(fails(list.value))) all.push(list.value);
   return all;
 }
 
-describe('the steps of a failure', () => {
-  it('lose all steps of one name at a time, and keep those that the failure needs', () => {
+describe('shrinking the steps', () => {
+  it('removes all steps with the same name together, unless the failure needs them', () => {
     const lists = tried(STEPS.removeSorts(steps), (list) => list.some(({ name }) => name === 'write'));
     expect(lists.map((list) => list.map(({ name }) => name).join())).toEqual([
       'read,delete',
@@ -30,13 +30,13 @@ describe('the steps of a failure', () => {
     ]);
   });
 
-  it('go to two clients only if one is not enough', () => {
+  it('uses two clients only if one is not enough', () => {
     const clients = (fails: boolean): string[] =>
       tried(STEPS.simplify(steps), () => fails).map((list) => list.map(({ client }) => client).join(''));
     expect([clients(true), clients(false)]).toEqual([['1111'], ['1111', '1211']]);
   });
 
-  it('start together with the first one: all of them, and then the last half', () => {
+  it('tries starting all steps together, and then just the last half', () => {
     const lists = STEPS.overlap(steps).map((list) =>
       list.map(({ number, atMicros }) => `${number}@${atMicros}`).join(),
     );

@@ -1,7 +1,8 @@
+import { findProblem } from '@barksim/sim-core/schema';
 import { expect, it } from 'vitest';
 import { PLANNED_WORKLOAD, type PlannedStep, type Workload } from '../../src/workload/planned-steps.ts';
 
-it('a failure file may have every field of a workload', () => {
+it('a failure file can contain every workload field', () => {
   const step: Required<PlannedStep> = { name: 'pay', number: 1, client: 1, atMicros: 0, seed: 1, request: 1 };
   const workload: Required<Omit<Workload, 'isSelfPaced' | 'isWiped'>> = {
     bursts: [{ atMicros: 1 }],
@@ -12,5 +13,5 @@ it('a failure file may have every field of a workload', () => {
     unreplayed: { pay: [2] },
     overlapsRequests: true,
   };
-  expect(PLANNED_WORKLOAD(workload, 'workload')).toBeUndefined();
+  expect(findProblem(workload, PLANNED_WORKLOAD)).toBeUndefined();
 });

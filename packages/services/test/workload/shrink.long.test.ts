@@ -1,4 +1,4 @@
-/** The shrinker with scenarios of processes. */
+/** Tests the shrinker on scenarios with processes. */
 import { describe, expect, it } from 'vitest';
 import { describeFailure } from '@barksim/debugger';
 import { shrinkFailure, type ShrinkOptions, type ShrinkProgress } from '@barksim/fuzzer';
@@ -37,7 +37,7 @@ const onAdd = (action: CallFault['action'], occurrence: number): CallFault => ({
   until: FAULTS_END_MICROS,
 });
 
-/** The first step takes longer than a second only with both. */
+/** It takes both of these faults to make the first step last more than a second. */
 const DELAY_AND_PAUSE: readonly Fault[] = [
   { ...onAdd('delay', 1), durationMicros: 600_000 },
   { kind: 'pause', nodes: [STORE], at: 5_500_000, until: 6_200_000 },
@@ -63,8 +63,8 @@ async function shrink(scenario: Scenario, faults: readonly Fault[], options?: Sh
   return (await shrinkFailure(scenario, await failWith(scenario, faults), options))!;
 }
 
-describe('the shrinker of services', () => {
-  it('shows a bug that needs no fault with none, and with the verdict of the whole patience', async () => {
+describe('shrinking a service failure', () => {
+  it('removes all faults if the bug needs none, and keeps the verdict from the full wait', async () => {
     const { plan, violation } = await shrink(scenarios.stuck, [pause(6), onAdd('fail', 2), pause(8)]);
     expect([plan.faults, plan.interventions, plan.workload!.steps.length]).toEqual([[], undefined, 1]);
     expect(violation.seen).toContain('still failing after 6m');
@@ -76,12 +76,12 @@ describe('the shrinker of services', () => {
     expect(plan.workload!.steps).toHaveLength(1);
   });
 
-  it('keeps a fault without which the system is only slow', async () => {
+  it('keeps a fault if the system is merely slow without it', async () => {
     const { plan } = await shrink(scenarios.slowAndUnconfirmed, [onAdd('lose-reply', 1)]);
     expect(plan.faults).toMatchObject([{ action: 'lose-reply' }]);
   });
 
-  it('shows a race without faults after a few runs, although only a fault has made the steps overlap', async () => {
+  it('quickly reproduces a race without the fault that originally made the steps overlap', async () => {
     const overlap: Fault = { kind: 'pause', nodes: [STORE], at: 8_500_000, until: 10_500_000 };
     const failure = await failWith(scenarios.racy, [pause(5), pause(6), pause(7), overlap], 'count', 2);
     const stop = new AbortController();
@@ -90,12 +90,12 @@ describe('the shrinker of services', () => {
     expect(shrunk!.plan.faults).toEqual([]);
   });
 
-  it('replaces faults that fail only together by one that the scenario draws', async () => {
+  it('replaces a combination of faults with a single fault that the scenario allows', async () => {
     const { plan } = await shrink(scenarios.impatientUnderTargeting, DELAY_AND_PAUSE);
     expect(plan.faults).toMatchObject([{ kind: 'call-fault', call: 'POST store/add' }]);
   });
 
-  it('invents no fault that the scenario does not draw', async () => {
+  it('never introduces a fault that the scenario would not generate', async () => {
     const { plan, foundIn } = await shrink(scenarios.impatient, DELAY_AND_PAUSE);
     expect(plan.faults).toMatchObject([{ action: 'delay' }, { kind: 'pause' }]);
     expect(foundIn).not.toHaveProperty('maxEvents');
@@ -114,7 +114,7 @@ describe('the shrinker of services', () => {
     expect(progress[0]!.events).toBeGreaterThan(found!.events + withoutFaults!.events + 2 * found!.extraWork);
   });
 
-  it('says in the report that its time limit has ended the search', async () => {
+  it('says in the report that the search hit its time limit', async () => {
     const shrunk = await shrink(scenarios.unconfirmed, [onAdd('lose-reply', 1)], { limitMillis: 0 });
     expect(shrunk.plan.workload!.steps).toHaveLength(6);
     expect(describeFailure(shrunk, undefined).replaceAll(/\s+/g, ' ')).toContain('stopped at its time limit');

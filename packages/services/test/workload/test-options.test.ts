@@ -38,7 +38,7 @@ it.each([
   ['`setup` of defineScenario() is true; expected a function', { setup: true }],
   ['a generator would never run', { *finalCheck() {} }],
   ['would hide every error', { workload, rules: { accept: { 'step add': 'known' } } }],
-])('refuses a test with: %s', (message, options) => {
+])('rejects a test with: %s', (message, options) => {
   expect(() => read(options)).toThrow(message);
 });
 
@@ -46,17 +46,17 @@ it.each([
   [3000, { port: 3000 }],
   ['http://localhost', { port: 80, path: '/' }],
   ['http://localhost:81/health?deep', { port: 81, path: '/health?deep' }],
-])('reads %s as the option `ready`', (ready, expected) => {
+])('parses %s as a `ready` option', (ready, expected) => {
   expect(nodeProcess(PROGRAM, { ready }).ready).toEqual(expected);
 });
 
 it.each<[object, string]>([
   [{ ready: 'http://shop/health' }, 'an address on the node itself'],
   [{ longLived: ['GET /a', '/events'] }, 'a list of methods with paths'],
-  [{ longLived: ['GET /rooms/:id'] }, 'expected * in place of a parameter'],
+  [{ longLived: ['GET /rooms/:id'] }, 'use * instead of a parameter'],
   [{ ownPackages: ['ws', './lib'] }, 'a list of package names'],
   [{ sidecars: ['proxy.js'] }, '`sidecars[0]` of nodeProcess() is "proxy.js"; expected a process'],
-])('refuses a process with %j', (options, message) => {
+])('rejects a process with %j', (options, message) => {
   expect(() => stub(PROGRAM, options)).toThrow(message);
 });
 
@@ -66,6 +66,6 @@ it.each([
   ['writes/succeed', 'add', { sort: 'step', name: 'add', known: ['add'] }],
   ['data/atomic', 'add', { sort: 'subject', name: 'add', known: [] }],
   ['data/compared', 'PUT /a', undefined],
-] as const)('knows what the waiver %s:%s names', (rule, subject, named) => {
+] as const)('resolves the subject in %s:%s', (rule, subject, named) => {
   expect(readSubject(rule, subject, { steps: ['add'], findGroups: () => ['shop'] })).toEqual(named);
 });

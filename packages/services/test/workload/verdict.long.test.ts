@@ -1,4 +1,4 @@
-/** A change of style does not change a verdict. */
+/** Coding style must not affect a verdict. */
 import { firstSeeds, runCampaign } from '@barksim/fuzzer';
 import { callFromEventLoop, runSeed } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
@@ -15,8 +15,8 @@ it('a comment does not matter', async () => {
 
 // To find new seeds, call runCampaign({ scenario, seeds: firstSeeds(40), bail: true }).
 it.each([
-  ['the place and the words of a throw', pairs.thrown, '2', 'step read'],
-  ['one more assertion', pairs.assertions, '2', 'step read'],
+  ['the location or wording of a throw', pairs.thrown, '2', 'step read'],
+  ['an extra assertion', pairs.assertions, '2', 'step read'],
   ['the name of a route', pairs.route, '2', 'process/answers: shop does not answer POST /products/'],
   ['an unrelated timer', pairs.timer, '1', 'process/calls-end: poller waits forever'],
   ['a gateway in front of the service', pairs.gateway, '2', 'finalCheck'],

@@ -1,4 +1,4 @@
-/** The options `setup`, `workload` and `finalCheck`, and runs that end by themselves. */
+/** Tests the `setup`, `workload` and `finalCheck` options, and runs that end automatically. */
 import { describe, expect, it, vi } from 'vitest';
 import { always, defineScenario, eventually, program } from '@barksim/authoring';
 import { withStory } from '@barksim/debugger';
@@ -37,7 +37,7 @@ async function gapsOf(scenario: Scenario): Promise<string[]> {
 const nodes = { store: nodeProcess('test/fixtures/workload/store.mjs') };
 
 describe('a workload', () => {
-  it('starts after the setup, which waits for the servers and meets no fault', SLOW, async () => {
+  it('starts after the setup, which waits for the servers and runs without faults', SLOW, async () => {
     for (const seed of ['1', '2', '3', '4']) {
       const { verdict, tested, plan } = await run(scenarios.healthy, seed);
       expect([verdict, tested.checks['setup'], tested.checks['finalCheck']]).toEqual(['pass', 1, 1]);
@@ -52,7 +52,7 @@ describe('a workload', () => {
     expect(plan.faults).toMatchObject([{ until: at + SECOND }, { at: at + 2 * SECOND }]);
   });
 
-  it('runs in a process that no fault stops', SLOW, async () => {
+  it('runs in a process that faults never stop', SLOW, async () => {
     const { plan } = await run(scenarios.healthy, NO_FAULTS);
     const faults = [{ kind: 'crash', nodes: [1], at: 4 * SECOND, until: 5 * SECOND }] as const;
     expect(await run(scenarios.healthy, '1', { plan: { ...plan, faults } })).toMatchObject({
@@ -68,13 +68,13 @@ describe('a workload', () => {
     expect(shrunk!.plan.workload!.steps.map(({ name }) => name)).toEqual(['count', 'count']);
   });
 
-  it('goes on without a step that hangs, and reports it in the end', async () => {
+  it('continues past a hanging step, and reports it at the end', async () => {
     const { violations, tested } = await run(scenarios.hanging);
     expect(violations).toMatchObject([{ title: 'steps/end: the step maybeHang never ends' }]);
     expect(tested.steps!['maybeHang']!.outcomes!['ok']).toBeGreaterThan(0);
   });
 
-  it('reaches its final check although a step hangs, and reports the wrong data', SLOW, async () => {
+  it('reaches the final check despite a hanging step, and reports the wrong data', SLOW, async () => {
     expect(await violationOf(scenarios.hangingAndWrong)).toMatchObject({ property: 'finalCheck' });
   });
 
@@ -83,13 +83,13 @@ describe('a workload', () => {
     expect([shrunk!.violation.property, shrunk!.plan.workload!.steps.length]).toEqual(['steps/end', 1]);
   });
 
-  it('tells the line at which a hanging step waits', SLOW, async () => {
+  it('shows the line where a hanging step is waiting', SLOW, async () => {
     const failure = failureOf(scenarios.hanging, await run(scenarios.hanging))!;
     const { story } = await callFromEventLoop(() => withStory(scenarios.hanging, failure));
     expect(story!.lines.at(-1)!.text).toMatch(/the step maybeHang \(id\d+\) still waits at .*store\.sim\.ts:\d+$/);
   });
 
-  it('is no pass if a step never succeeds without faults', SLOW, async () => {
+  it('does not pass if a step never succeeds without faults', SLOW, async () => {
     expect(await gapsOf(scenarios.unavailable)).toEqual(
       expect.arrayContaining([
         expect.stringMatching(/^The step 'wrongPort' fails without any fault \(TypeError: fetch failed/),
@@ -104,20 +104,20 @@ describe('a workload', () => {
   });
 
   it.each([
-    ['address', scenarios.notReady, 'which has status 503'],
+    ['address', scenarios.notReady, 'which returns status 503'],
     [
       'port',
       scenarios.readyElsewhere,
-      'has port 8080, which never accepts connections, even without faults. store listens on 80.',
+      'is set to port 8080, which never accepts connections, even without faults. store listens on 80.',
     ],
-  ])('refuses an option `ready` whose %s is wrong', SLOW, async (_, scenario, message) => {
+  ])('rejects a `ready` option with the wrong %s', SLOW, async (_, scenario, message) => {
     await expect(run(scenario)).rejects.toMatchObject({
       name: 'ScenarioError',
       message: expect.stringContaining(message),
     });
   });
 
-  it('refuses a plan with a step that it does not have', async () => {
+  it('rejects a plan with an unknown step', async () => {
     const steps = [{ name: 'insert', number: 1, client: 1, atMicros: 0, seed: 1 }];
     const plan = { settings: null, faults: [], workload: { ports: {}, stepLimitMicros: SECOND, steps } };
     await expect(run(scenarios.wrapped, '1', { plan })).rejects.toThrow(
@@ -129,18 +129,18 @@ describe('a workload', () => {
     expect((await run(scenarios.withEnvironment)).verdict).toBe('pass');
   });
 
-  it('is no pass if a server exits without faults, even after most of the steps', SLOW, async () => {
+  it('does not pass if a server exits without faults, even after most of the steps', SLOW, async () => {
     expect(await gapsOf(scenarios.quitting)).toEqual([
       expect.stringMatching(/^store stops serving during the run \(2xx: 14, .*store has exited\.$/),
     ]);
   });
 
-  it('repeats a step that has failed, to show that the service does not recover', SLOW, async () => {
+  it('repeats a failed step to show that the service does not recover', SLOW, async () => {
     const { plan } = await run(scenarios.fragile);
     const faults = [{ kind: 'kill', nodes: [0], at: 3.2 * SECOND, until: 3.3 * SECOND }] as const;
     expect((await run(scenarios.fragile, '1', { plan: { ...plan, faults } })).violations[0]).toMatchObject({
       property: 'process/recovers',
-      seen: expect.stringContaining('store answers each request POST /add with status 500'),
+      seen: expect.stringContaining('store answers every POST /add request with status 500'),
     });
   });
 
@@ -152,7 +152,7 @@ describe('a workload', () => {
       /^TypeError: Cannot read properties of undefined .*store\.sim\.ts:\d+\)$/,
     ],
     ['a body that fetch cannot decode', scenarios.undecodable, 'step add', /^TypeError: terminated/],
-    ['a promise that nothing awaits', scenarios.rejecting, 'workload', /^Error: nobody waits/],
+    ['an unawaited promise', scenarios.rejecting, 'workload', /^Error: nobody waits/],
     ['a final check that returns false', scenarios.falseCheck, 'finalCheck', /^it returns false/],
     ['false among the results of a final check', scenarios.listOfResults, 'finalCheck', /list that contains false/],
     ['an assertion that fails inside attempt', scenarios.assertingInAttempt, 'step add', /^AssertionError/],
@@ -181,33 +181,33 @@ describe('a step', () => {
     });
   });
 
-  it('that hangs is reported, although an earlier one that hangs is accepted', SLOW, async () => {
+  it('that hangs is reported, even if an earlier hang is accepted', SLOW, async () => {
     const { violations } = await run(scenarios.twoHangs);
     expect(violations.map(({ title }) => title)).toEqual(['steps/end: the step second never ends']);
   });
 
   it.each([
-    ['a network error of fetch', scenarios.fetching, 'TypeError: fetch failed, from Error: connect ECONNREFUSED *'],
+    ['a fetch network error', scenarios.fetching, 'TypeError: fetch failed, from Error: connect ECONNREFUSED *'],
     ['a rejection inside attempt', scenarios.wrapped, 'Error: connect ECONNREFUSED *'],
   ])('that ends with %s is unknown, and the run lists the error', async (_what, scenario, error) => {
     const { verdict, tested } = await runInOutage(scenario);
     expect([verdict, tested.steps!['add']]).toEqual(['pass', { outcomes: { unknown: 1 }, errors: { [error]: 1 } }]);
   });
 
-  it('gets a warning if attempt excuses a status 4xx', SLOW, async () => {
+  it('gets a warning if attempt() hides a 4xx status', SLOW, async () => {
     const { remarks } = await runInOutage(scenarios.excusing, 'pause');
     expect(remarks).toMatchObject([{ kind: 'warning', title: expect.stringContaining('unknown after status 404') }]);
   });
 
-  it('that ends with the timeout of its signal is unknown', SLOW, async () => {
+  it('whose signal times out is unknown', SLOW, async () => {
     const { verdict, tested } = await runInOutage(scenarios.impatientFetch, 'pause');
     expect([verdict, tested.steps!['add']!.outcomes]).toEqual(['pass', { unknown: 1 }]);
   });
 
   it.each([
     ['a forgotten attempt', scenarios.unwrapped, 'wrap it: attempt(() =>'],
-    ['an error that wraps a network error', scenarios.rewrapped, 'the error in `cause`, but this one wraps it'],
-  ])('fails with %s, and the violation names the fix', SLOW, async (_what, scenario, fix) => {
+    ['an error that wraps a network error', scenarios.rewrapped, 'This error wraps one that a fault can cause'],
+  ])('fails with %s, and the violation suggests the fix', SLOW, async (_what, scenario, fix) => {
     expect((await runInOutage(scenario)).violations).toMatchObject([
       { property: 'step add', expected: expect.stringContaining(fix) },
     ]);
@@ -215,7 +215,7 @@ describe('a step', () => {
 });
 
 describe('a final check', () => {
-  it('may return an object, but no number', SLOW, async () => {
+  it('can return an object, but not a number', SLOW, async () => {
     expect((await run(scenarios.lastResponse)).verdict).toBe('pass');
     await expect(run(scenarios.counting)).rejects.toThrow("the check 'finalCheck' returned 0");
   });
@@ -234,7 +234,7 @@ describe('a final check', () => {
     );
   });
 
-  it('fails if the system is stuck, at its first miss, and again in a replay', SLOW, async () => {
+  it('fails as of its first failed attempt if the system is stuck, and fails again on replay', SLOW, async () => {
     const report = await run(scenarios.stuck);
     expect(report.violations[0]!.seen).toMatch(/id1 is not ready \(.*store\.sim\.ts:\d+\) \(still failing after 6m/);
     expect(report.simulatedMicros - report.violations[0]!.atMicros).toBeGreaterThan(5 * MINUTE);
@@ -242,7 +242,7 @@ describe('a final check', () => {
     expect([replay.outcome, replay.isSameRun]).toEqual(['reproduced', true]);
   });
 
-  it('has a story that tells the step which the assertion names', SLOW, async () => {
+  it('has a story that shows the step mentioned in the assertion', SLOW, async () => {
     const failure = failureOf(scenarios.tooSlow, await run(scenarios.tooSlow))!;
     const { story } = await callFromEventLoop(() => withStory(scenarios.tooSlow, failure));
     expect(story!.lines.map(({ text }) => text).join('\n')).toMatch(
@@ -250,7 +250,7 @@ describe('a final check', () => {
     );
   });
 
-  it('is explained in the debugger, which leaves out the later tries', SLOW, async () => {
+  it('is explained in the debugger without its retries', SLOW, async () => {
     const { transcript } = await runScript({ scenario: scenarios.stuck, seed: '1' }, ['violation', 'why', 'calls']);
     expect(transcript).toMatch(
       /deadline finalCheck\nthe events that led to it\n.* test <- store [^]*\nWhat happened\n/,
@@ -271,19 +271,19 @@ describe('a final check', () => {
     expect((await run(scenarios.knownUnanswered)).verdict).toBe('pass');
   });
 
-  it('is skipped by a run that is told to end before it passes', SLOW, async () => {
+  it('is skipped if the run is cut short before it passes', SLOW, async () => {
     const { verdict, simulatedMicros, tested } = await run(scenarios.slow, '1', { untilMicros: 20 * SECOND });
     expect([verdict, simulatedMicros, tested.skipped]).toEqual(['inconclusive', 20 * SECOND, { finalCheck: 1 }]);
   });
 });
 
-describe('the file of a test', () => {
+describe("a test's file", () => {
   it('is a *.sim.* module', async () => {
     const inline = async () => run(defineScenario({ name: 'inline', nodes, workload: { read() {} } }));
     await expect(inline()).rejects.toThrow('needs its own module');
   });
 
-  it('must define the same scenario again', SLOW, async () => {
+  it('must define the same scenario when reloaded', SLOW, async () => {
     await expect(run(scenarios.renamed)).rejects.toThrow(/runs again inside the simulation.*does not define 'renamed/);
   });
 });
@@ -297,7 +297,7 @@ describe('defineScenario', () => {
     [{ workload, duration: '5s' }, 'ends automatically, so it cannot use `duration`'],
     [
       { workload: { ...workload, finalCheck: () => false } },
-      '`workload` of defineScenario() has the key "finalCheck"; expected it beside `workload`',
+      '`workload` of defineScenario() has the key "finalCheck"; expected only steps here',
     ],
     [{ rules: { disable: ['steps/succeed:ad'] } }, "unknown step 'ad' in the `rules.disable` entry 'steps/succeed:ad'"],
     [{ faults: { on: ['test'] } }, "unknown group 'test' in `faults.on`"],
@@ -312,11 +312,11 @@ describe('defineScenario', () => {
       { workload, nodes: { idle: program({ start: () => ({}) }) } },
       'Options for services, such as `test`, need a nodeProcess()',
     ],
-  ])('refuses mistake %#', (options, message) => {
+  ])('rejects mistake %#', (options, message) => {
     expect(() => scenarios.store('mistake', options as never)).toThrow(message);
   });
 
-  it('refuses a condition beside a workload also if only later runs have it', () => {
+  it('rejects a condition combined with a workload, even if only later runs have it', () => {
     let isDefined = false;
     const scenario = scenarios.store('mistake', {
       settings: () => ({ isChecked: isDefined }),
@@ -328,7 +328,7 @@ describe('defineScenario', () => {
   });
 });
 
-it('the profile has the end of a setup that needs much work, if `recoversWithin` allows for it', SLOW, async () => {
+it('the profile waits for an expensive setup to finish if `recoversWithin` allows it', SLOW, async () => {
   vi.spyOn(MAX_WAITING_WORK, 'inRealms', 'get').mockReturnValue(100);
   expect((await run(scenarios.busySetup)).verdict).toBe('pass');
   const { pace } = scenarios.busySetup.learning!.profile as { pace?: { readyMicros: number } };

@@ -201,8 +201,8 @@ describe('a Linux program', SLOW, () => {
         scenario.extension!.obligations!.ofFirstRun.flatMap((find) => find(report, () => report, scenario)),
       );
     };
-    expect(await gapsAt(7002)).toMatch(/server1 has not listened on port 7002.*server2 listens on 7000, 7001/);
-    expect(await gapsAt(7000)).not.toContain('has not listened');
+    expect(await gapsAt(7002)).toMatch(/server1 never listened on port 7002.*server2 listens on 7000, 7001/);
+    expect(await gapsAt(7000)).not.toContain('never listened');
   });
 
   it('invalidates its server recordings if a project script changes, but not if it only moves', async () => {

@@ -1,5 +1,5 @@
 /**
- * Masks the credentials in the snapshots of a failure file. A masked cell keeps a short checksum, so that a run can
+ * Masks credentials in a failure file's snapshots. A masked cell keeps a short checksum, so that a run can
  * tell whether it has the same value.
  */
 import { createHash } from 'node:crypto';

@@ -18,7 +18,7 @@ export class StubCalls implements DataSource {
     this.#calls.push({ request, chunks: message === undefined ? [] : collectBody(message) });
   }
 
-  /** Leaves out reads, refused and incomplete requests, and the repeats of an idempotent request. */
+  /** Returns the recorded writes, omitting refused and incomplete requests and repeats of idempotent ones. */
   readTables(): Tables {
     const tables: Record<string, Row[]> = {};
     const identities = new Set<string>();

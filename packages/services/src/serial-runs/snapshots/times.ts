@@ -12,7 +12,7 @@ const DAY_MILLIS = 24 * HOUR_MILLIS;
 /** Nearly all time zone offsets are a multiple of this. */
 const ZONE_STEP_MILLIS = HOUR_MILLIS / 2;
 
-/** The runs of variant 1 start later by a day, an hour, a minute and a second. */
+/** How much later variant 1 starts: a day, an hour, a minute, a second and a millisecond. */
 export const OTHER_DATE_MILLIS: number = DAY_MILLIS + HOUR_MILLIS + MINUTE_MILLIS + SECOND_MILLIS + 1;
 /** Tolerance for the two variants' different latencies, and for values rounded to seconds. */
 const VARIANT_SLACK_MILLIS = 2 * SECOND_MILLIS;

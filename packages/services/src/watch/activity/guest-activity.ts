@@ -288,7 +288,7 @@ export class GuestActivity {
   #explainExit(): ExitCause | undefined {
     const { uncaught, rejected, signal, hasRunOutOfWork } = this.#guest;
     if (rejected !== undefined) return explainRejection(rejected);
-    if (uncaught !== undefined) return { reason: 'nothing catches an error' };
+    if (uncaught !== undefined) return { reason: 'an error goes uncaught' };
     if (signal !== undefined) return { reason: `it gets ${signal}` };
     return this.#exitCall ?? (hasRunOutOfWork ? { reason: 'its event loop is empty' } : undefined);
   }
@@ -311,13 +311,11 @@ function explainRejection(promise: Promise<unknown>): ExitCause {
   const { request, timer: set } = triggerOf(promise);
   const creator = creatorOf(promise);
   const call = creator ?? set?.call;
-  const triggers = [
-    ...(request === undefined ? [] : [`the request ${request.record.route}`]),
-    ...(set === undefined
-      ? []
-      : [`${set.timer.isInterval ? 'an interval' : 'a timer'} of ${formatDuration(set.timer.delayMicros)}`]),
-    ...(creator === undefined ? [] : ['a call that nothing awaits']),
-  ];
+  const triggers: string[] = [];
+  if (request !== undefined) triggers.push(`the request ${request.record.route}`);
+  if (set !== undefined)
+    triggers.push(`${set.timer.isInterval ? 'an interval' : 'a timer'} of ${formatDuration(set.timer.delayMicros)}`);
+  if (creator !== undefined) triggers.push('a call that nothing awaits');
   const origin = triggers.length === 0 ? '' : ` that goes back to ${triggers.join(' and ')}`;
   return {
     reason: `nothing handles a rejection${origin}`,

@@ -131,10 +131,8 @@ function usersCalls(calls: readonly NodeJS.CallSite[]): NodeJS.CallSite[] {
 function originAt(calls: readonly NodeJS.CallSite[], request: HandledRequest | undefined): Origin {
   if (running.id !== executionAsyncId()) forgetRunningOrigins();
   // Leave async frames out of the key, because they get cut off when the stack is deep.
-  const key = `${calls
-    .filter((call) => !call.isAsync())
-    .map((call) => `${call.getFileName()}:${lineOfCall(call)}`)
-    .join()} ${request?.id}`;
+  const frames = calls.filter((call) => !call.isAsync()).map((call) => `${call.getFileName()}:${lineOfCall(call)}`);
+  const key = `${frames.join()} ${request?.id}`;
   const known = running.origins.get(key);
   if (known !== undefined) return known;
   const origin = { calls, request, pendingPromises: 0 };

@@ -20,10 +20,10 @@ const MAX_CONTENT_LENGTH = 32_000;
 
 type Traits = Pick<CallStart, 'protocol' | 'replies' | 'isSql'>;
 
-/** The traits of a datagram, and of a connection on which nothing was sent. */
+/** The traits used for datagrams, and for connections that never sent anything. */
 export const UNKNOWN_PROTOCOL: Traits = { protocol: 'other', replies: 'unknown' };
 
-/** Returns what all calls of a protocol have in common. */
+/** Returns the trace fields shared by all calls that use a protocol. */
 export function traitsOf({ name, replies, isSql }: Protocol): Traits {
   return { protocol: name, replies, ...(isSql && { isSql }) };
 }
