@@ -25,13 +25,10 @@ describe('a sealed cell', () => {
 });
 
 describe('a node does not boot if a cell', () => {
-  it.each(['has been altered: %s', 'raft/identity', 'raft/repair'])(
-    '%s contains another value than was written',
-    (cell) => {
-      expect(() => restartWith(cell, (stored) => ({ ...stored, currentTerm: 7 }))).toThrow(refusal);
-      expect(() => restartWith(cell, (stored) => ({ ...stored, seal: `${stored.seal}0` }))).toThrow(refusal);
-    },
-  );
+  it.each(['raft/hard-state', 'raft/identity', 'raft/repair'])('has been altered: %s', (cell) => {
+    expect(() => restartWith(cell, (stored) => ({ ...stored, currentTerm: 7 }))).toThrow(refusal);
+    expect(() => restartWith(cell, (stored) => ({ ...stored, seal: `${stored.seal}0` }))).toThrow(refusal);
+  });
 
   it("contains another cell's value", () => {
     expect(() => restartWith('raft/hard-state', (_, node) => node.host.disk.cell('raft/identity').read())).toThrow(

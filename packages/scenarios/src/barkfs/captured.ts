@@ -1,4 +1,4 @@
-/** The nodes of a real BarkFS cluster, with the safety properties of the swarm. Captures name this scenario. */
+/** The scenario that replays captures from a real BarkFS cluster and checks the swarm's safety properties. */
 import { defineScenario, group, observer, SECOND, type Scenario } from '@barksim/authoring';
 import type { Plan } from '@barksim/authoring/protocols';
 import {
@@ -17,7 +17,7 @@ import { barkfsObserver } from './properties/barkfs-observer.ts';
 import { barkfsZoo } from './zoo/index.ts';
 
 interface CapturedSettings {
-  /** Masters, chunk servers, gateways. */
+  /** Node names, in order: masters, chunk servers, then gateways. */
   readonly names: readonly string[];
   readonly options: MasterOptions;
 }
@@ -33,9 +33,9 @@ const { master, chunkServer } = makeBarkfsPrograms();
 export const barkfsCaptured: Scenario = defineScenario({
   name: 'barkfs/captured',
   description:
-    'the nodes of a real cluster, for replays of `barkfs up --capture`\n' +
-    'A capture provides the nodes, their options, the operations of the gateways and the kills. All safety properties ' +
-    'of the swarm are checked. Without a capture, a gateway writes a file and reads it.',
+    "a real cluster's nodes, for replaying `barkfs up --capture`\n" +
+    "The capture supplies the nodes, their options, the gateways' operations and any process kills. All of the " +
+    "swarm's safety properties are checked. Without a capture, a gateway writes a file and reads it back.",
   duration: 4 * SECOND,
   faults: {
     until: null,
@@ -49,7 +49,7 @@ export const barkfsCaptured: Scenario = defineScenario({
       return { settings: { names: ['m1', 'cs1', 'cs2', 'cs3', 'g1'], options }, faults: [], inputs };
     },
   },
-  // A gateway has none of the bugs of the swarm's clients.
+  // Client bugs don't apply to gateways, so only the masters and chunk servers are replaced.
   bugs: barkfsZoo.map((bug) => ({ ...bug, programs: () => ({ m: bug.programs().m, cs: bug.programs().cs }) })),
   rules: { expectedCoverage: ['barkfs/lease-granted'] },
   nodes({ names, options }) {
@@ -62,7 +62,7 @@ export const barkfsCaptured: Scenario = defineScenario({
       g: group(gatewayProgram, { names: gateways, options: barkfs, narrator: fileClientNarrator }),
     };
   },
-  // Faster than real machines. An operation then ends before the inputs that have waited for it.
+  // The network and disks are faster than real ones, so an operation finishes before any input that depended on it.
   network: { delay: { kind: 'uniform', minMicros: 10, maxMicros: 40 }, fifo: true },
   disk: { syncMinMicros: 20, syncMaxMicros: 80 },
   checks: [

@@ -1,4 +1,4 @@
-/** The cluster of the BarkFS scenarios: masters `m1…`, chunk servers `cs1…`, clients `c1…`, and all properties. */
+/** The cluster that the BarkFS scenarios share: masters `m1…`, chunk servers `cs1…`, clients `c1…`, and the checks. */
 import { group, observer, type Check, type NodeId } from '@barksim/authoring';
 import type { Groups } from '@barksim/authoring/protocols';
 import { raftKit } from '@barksim/authoring/raft';
@@ -19,7 +19,7 @@ const CORRECT_PROGRAMS = makeBarkfsPrograms();
 
 const masterKit: Check = raftKit({ group: 'm', ...raftViews });
 
-/** Options of `defineScenario`. A scenario adds its name and duration, and draws settings and faults. */
+/** Shared `defineScenario` options. Each scenario adds a name and a duration, and draws its settings and faults. */
 export const barkfsCluster: ClusterOptions<BarkfsSettings> = {
   nodes: barkfsNodes,
   network: (settings) => settings.network,
@@ -32,7 +32,7 @@ export function barkfsChecks(settings: BarkfsSettings): Check[] {
   return [...barkfsObservers(settings), ...barkfsDeadlines(settings)];
 }
 
-/** The checks that have no time limit. */
+/** Returns every check except the deadlines. */
 export function barkfsObservers(settings: BarkfsSettings): Check[] {
   return [
     masterKit,

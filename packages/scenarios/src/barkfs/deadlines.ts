@@ -32,7 +32,7 @@ export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
     const atMicros = quietFromMicros + boundMicros;
     deadlines.push(at(atMicros, { name, expected }, (_nodes, { view }) => findProblem(view) ?? true));
   };
-  const within = (boundMicros: Micros): string => `within ${formatMicros(boundMicros)} after the last fault`;
+  const within = (boundMicros: Micros): string => `within ${formatMicros(boundMicros)} of the last fault`;
   const inTime = within(replicationBoundMicros);
   const lacksRacks: IsMisplaced = (holders, active) =>
     countRacks(options, holders) < Math.min(2, holders.length, countRacks(options, active));
@@ -47,11 +47,10 @@ export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
   add(
     replicationBoundMicros,
     REPLICATION_RESTORED,
-    `every chunk that has lost no block has the intended number of replicas ${inTime}, ` +
-      'or after corruption was detected',
+    `every chunk with no lost blocks is fully replicated ${inTime} (or of detecting the corruption)`,
     (view) => findUnderReplicated(view, options, replicationBoundMicros),
   );
-  add(replicationBoundMicros, PLACEMENT, `every chunk is in two racks ${inTime}`, (view) =>
+  add(replicationBoundMicros, PLACEMENT, `every chunk spans two racks ${inTime}`, (view) =>
     findMisplaced(view, options, lacksRacks),
   );
   add(
@@ -66,15 +65,15 @@ export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
       USABLE_AGAIN,
       `every client has created a file, written to it and read the data back ${within(lastOperationsBoundMicros)}`,
       (view) => {
-        if (lacksChunkByFaults(view, options)) return undefined;
+        if (faultsExplainDataLoss(view, options)) return undefined;
         return findFailedOperation(view, settings.workloads, options) ?? findUnavailableChunk(view, options);
       },
     );
     add(
       lastOperationsBoundMicros,
       SUCCESS_AFTER_FAULTS,
-      'every operation that started after the last fault has succeeded, or was refused because of its paths',
-      (view) => findUnsuccessfulOperation(view, quietFromMicros, lacksChunkByFaults(view, options), options),
+      'every operation started after the last fault either succeeds or fails with a path error',
+      (view) => findUnsuccessfulOperation(view, quietFromMicros, faultsExplainDataLoss(view, options), options),
     );
   }
   const { operationBoundMicros } = settings;
@@ -82,21 +81,21 @@ export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
     add(
       lastOperationsBoundMicros ?? replicationBoundMicros,
       PROMPT,
-      `without faults, every operation ends within ${formatMicros(operationBoundMicros)}`,
+      `without faults, every operation finishes within ${formatMicros(operationBoundMicros)}`,
       (view) => findSlowOperation(view, quietFromMicros, operationBoundMicros),
     );
   }
   return deadlines;
 }
 
-/** Returns why one of these servers is not registered with all its replicas, or undefined. */
+/** Describes the first running server or replica that the leader doesn't know about, if there is one. */
 export function findUnregistered(
   view: WorldView,
   options: BarkfsOptions,
   servers: readonly NodeId[],
 ): string | undefined {
   const master = findLeadingMaster(view, options);
-  if (master === undefined) return 'no master leads';
+  if (master === undefined) return 'the masters have no leader';
   for (const server of servers) {
     if (!view.isUp(server)) continue;
     const state: ChunkServerState = view.stateOf(server);
@@ -111,7 +110,8 @@ export function findUnregistered(
         coordination.replicas.some((other) => other.server === server && other.version === replica.version);
       const isNew = view.monotonicClockOf(server) - replica.adoptedAt < options.serverTimeoutMicros;
       if (!isKnown && !isNew && isWanted(master, replica.handle, replica.version)) {
-        return `${view.nameOf(server)} has chunk ${replica.handle} at version ${replica.version}, but the master does not know it`;
+        const chunk = `chunk ${replica.handle} at version ${replica.version}`;
+        return `${view.nameOf(server)} has ${chunk}, but the master doesn't know about it`;
       }
     }
   }
@@ -133,13 +133,14 @@ function findUnderReplicated(view: WorldView, options: BarkfsOptions, boundMicro
     if (holders.length >= wanted) continue;
     if (chunk.version > 0 && hasAllBlocks(view, options, chunk)) {
       const names = holders.map((server) => view.nameOf(server)).join(', ');
-      return `chunk ${chunk.handle} at version ${chunk.version} has ${holders.length} of ${wanted} replicas, on ${names}`;
+      const count = `${holders.length} of ${wanted} replicas`;
+      return `chunk ${chunk.handle} at version ${chunk.version} has ${count}, on ${names}`;
     }
   }
   return undefined;
 }
 
-/** Returns a chunk with the intended number of intact replicas that is on the wrong servers, or undefined. */
+/** Describes the first chunk that is fully replicated but sits on the wrong servers, if there is one. */
 function findMisplaced(view: WorldView, options: BarkfsOptions, isMisplaced: IsMisplaced): string | undefined {
   const metadata = newestMetadata(view, options);
   const active = activeServers(view, options, metadata);
@@ -153,14 +154,17 @@ function findMisplaced(view: WorldView, options: BarkfsOptions, isMisplaced: IsM
   return undefined;
 }
 
-/** Names a chunk with a block that no running server has intact, if there is one. Operations on it may fail. */
+/** Describes the first chunk with a block that isn't intact on any running server, if there is one. */
 export function findUnavailableChunk(view: WorldView, options: BarkfsOptions): string | undefined {
   const [lost] = unavailableChunks(view, options);
   return lost && `chunk ${lost.handle} has no usable replica`;
 }
 
-/** Whether a chunk is unavailable, and the faults explain each such chunk. Only this excuses failed reads and writes. */
-export function lacksChunkByFaults(view: WorldView, options: BarkfsOptions): boolean {
+/**
+ * Whether some chunks are unavailable and the injected faults account for all of them. This is the only case in which
+ * reads and writes may keep failing after the last fault.
+ */
+export function faultsExplainDataLoss(view: WorldView, options: BarkfsOptions): boolean {
   const lost = unavailableChunks(view, options);
   return lost.length > 0 && lost.every((chunk) => mayBeUnavailable(view, options, chunk));
 }
@@ -172,8 +176,8 @@ function unavailableChunks(view: WorldView, options: BarkfsOptions): ChunkMetada
 }
 
 /**
- * Whether the server has a current replica. A corrupt replica still counts until `boundMicros` after the corruption was
- * detected, because it cannot be repaired earlier.
+ * Whether the server has a current replica. To allow time for a repair, a corrupt replica still counts for
+ * `boundMicros` after the corruption is detected.
  */
 function holdsCurrentReplica(view: WorldView, server: NodeId, chunk: ChunkMetadata, boundMicros: Micros): boolean {
   const replica = (view.stateOf(server) as ChunkServerState).replicas.get(chunk.handle);

@@ -7,7 +7,7 @@ import { barkfsDecommission, barkfsNewServer, barkfsRackLost } from './named/ser
 import { barkfsSwarm } from './swarm.ts';
 import { barkfsTour } from './tour.ts';
 
-/** In the order of `barksim list`. */
+/** The BarkFS scenarios, in the order that `barksim list` shows them. */
 export const barkfsScenarios: readonly Scenario[] = [
   barkfsTour,
   barkfsLeaderLost,

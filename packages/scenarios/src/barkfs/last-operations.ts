@@ -1,13 +1,13 @@
 /**
- * Operations that show that BarkFS works again after the last fault. Each client appends to a shared file, creates a
- * file, writes across a chunk boundary, and reads the data back.
+ * Final operations that confirm BarkFS works again after the last fault. Each client appends to a shared file, creates
+ * a file, writes across a chunk boundary, and reads the data back.
  */
 import { zeroBytes, type BarkfsOptions, type FileOperation, type ReadResult } from '@barksim/barkfs-nodes/barkfs';
 import { payloadText, type OperationRecord, type WorldView } from '@barksim/authoring/protocols';
 import { makeRecord } from './workload/records.ts';
 import type { Workload } from './workload/workload.ts';
 
-/** `client` starts at 0. */
+/** Returns a client's final operations. `client` is a zero-based index. */
 export function lastOperations(client: number, chunkBytes: number, sharedPath: string): FileOperation[] {
   const path = `/last-${client + 1}`;
   return [
@@ -18,7 +18,7 @@ export function lastOperations(client: number, chunkBytes: number, sharedPath: s
   ];
 }
 
-/** Returns the first of these operations that did not succeed, and why, or undefined. */
+/** Describes the first of the final operations that didn't succeed, if there is one. */
 export function findFailedOperation(
   view: WorldView,
   workloads: readonly Workload[],
@@ -32,7 +32,7 @@ export function findFailedOperation(
       const record = view.history.operations.findLast(
         (other) => other.client === client && isSame(other.operation, operation),
       );
-      const seen = record === undefined ? 'has not started' : describeFailure(record, operations);
+      const seen = record === undefined ? 'never started' : describeFailure(record, operations);
       if (seen !== undefined) return `${operation.f} ${operation.path} by ${view.nameOf(client)} ${seen}`;
     }
   }
@@ -49,8 +49,8 @@ function describeFailure(
 ): string | undefined {
   // A client may have deleted the shared file.
   if (operation.f === 'append' && result === 'ENOENT') return undefined;
-  if (outcome === 'open') return 'has not ended';
-  if (outcome !== 'ok') return `ended with: ${result}`;
+  if (outcome === 'open') return 'never finished';
+  if (outcome !== 'ok') return `ended with ${result}`;
   if (operation.f !== 'read') return undefined;
   const written = operations.find((other) => other.f === 'write');
   const expected = written === undefined ? '' : zeroBytes(written.offset) + payloadText(written.data);

@@ -1,7 +1,7 @@
 /**
- * The liveness phase of BarkFS scenarios. The core is all masters, all clients, and at least as many chunk servers
- * as a chunk has replicas. Other chunk servers stay faulty. A faulty master could still lead the others, although chunk
- * servers cannot reach it.
+ * The liveness phase for BarkFS scenarios. The healed core consists of all masters, all clients, and at least as many
+ * chunk servers as a chunk has replicas. The other chunk servers stay faulty. Every master is healed because a faulty
+ * one could remain leader while the chunk servers can't reach it.
  *
  * Full replication is not required, because replicas on faulty servers may count as current.
  */
@@ -16,7 +16,7 @@ import type { WorkloadState } from './workload/client-program.ts';
 /** Enough time to remove a dead server, copy a chunk, and repeat both after a failure. */
 const BOUND_MICROS = 12 * SECOND;
 
-/** Runs have the phase only on request. */
+/** Returns the options for the liveness phase, which is off by default. */
 export function barkfsLiveness(settings: BarkfsSettings): LivenessOptions {
   const options = clusterOptions(settings);
   return {
@@ -24,7 +24,9 @@ export function barkfsLiveness(settings: BarkfsSettings): LivenessOptions {
     ppm: 0,
     startsDuringFault: false,
     property: CORE_CONVERGES,
-    expected: `within ${formatMicros(BOUND_MICROS)}, every healed server is registered with all its replicas, and no operation is overdue`,
+    expected:
+      `within ${formatMicros(BOUND_MICROS)}, every healed server is registered with all its replicas, ` +
+      'and no operation is overdue',
     chooseCore: (view, random) => chooseCore(view, random, options),
     check: (view, { members, clients }) => {
       const servers = members.filter((node) => options.chunkServers.includes(node));
@@ -45,14 +47,14 @@ function chooseCore(view: WorldView, random: RandomStream, options: BarkfsOption
   return { members: [...options.masters, ...servers, ...clients], clients };
 }
 
-/** Returns an operation that runs for longer than its time limit plus `slackMicros`, or undefined. */
+/** Describes the first operation that is more than `slackMicros` past its deadline, if there is one. */
 function findOverdue(view: WorldView, clients: readonly NodeId[], slackMicros: Micros): string | undefined {
   for (const client of clients) {
     const { files }: WorkloadState = view.stateOf(client);
     for (const { operation, deadline } of files.operations.values()) {
       const lateMicros = view.monotonicClockOf(client) - deadline;
       if (lateMicros > slackMicros)
-        return `the ${operation.f} operation of ${view.nameOf(client)} is overdue by ${formatMicros(lateMicros)}`;
+        return `${view.nameOf(client)}'s ${operation.f} operation is overdue by ${formatMicros(lateMicros)}`;
     }
   }
   return undefined;

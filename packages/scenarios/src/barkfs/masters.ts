@@ -1,4 +1,4 @@
-/** Finds the masters that matter to checks and faults. */
+/** Looks up the current leader and the newest metadata, for use in checks and faults. */
 import type { BarkfsOptions, LeadingState, MasterMetadata, MasterState } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
 import type { WorldView } from '@barksim/authoring/protocols';
@@ -9,7 +9,7 @@ export interface LeadingMaster {
   readonly leading: LeadingState;
 }
 
-/** Returns the leader of the latest term, or undefined while there is none. */
+/** Returns the running leader with the highest term, or undefined if there is no leader. */
 export function findLeadingMaster(view: WorldView, { masters }: BarkfsOptions): LeadingMaster | undefined {
   let latest: MasterState | undefined;
   for (const node of masters) {
@@ -20,7 +20,7 @@ export function findLeadingMaster(view: WorldView, { masters }: BarkfsOptions): 
   return { node: latest.self, metadata: latest.machine, leading: latest.leading };
 }
 
-/** Returns the metadata of the master that has applied most operations. */
+/** Returns the metadata from the master that has applied the most log entries. */
 export function newestMetadata(view: WorldView, { masters }: BarkfsOptions): MasterMetadata {
   const states = masters.map((node): MasterState => view.stateOf(node));
   return states.reduce((newest, state) => (state.lastApplied > newest.lastApplied ? state : newest)).machine;

@@ -1,4 +1,4 @@
-/** The programs of a BarkFS cluster, correct or with a known bug. */
+/** Builds the programs for a BarkFS cluster, optionally with a known bug. */
 import {
   correctChunkServerRules,
   correctFileClientRules,
@@ -29,7 +29,7 @@ export interface ProgramChanges {
   readonly masterRules?: Partial<MasterRules>;
   readonly chunkServerRules?: Partial<ChunkServerRules>;
   readonly fileClientRules?: Partial<FileClientRules>;
-  /** Rules of the masters' Raft group. */
+  /** Overrides for the masters' Raft rules. */
   readonly raftRules?: Partial<RaftRules>;
   readonly wrapMetadata?: (machine: MetadataMachine) => MetadataMachine;
   readonly wrapMaster?: (master: MasterProgram) => MasterProgram;

@@ -1,4 +1,4 @@
-/** Operations that started after the last fault. They must succeed, or be refused because of their paths. */
+/** Checks operations that start after the last fault. They must either succeed or fail with a path error. */
 import type { BarkfsOptions, FileOperation } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type Micros } from '@barksim/authoring';
 import type { OperationRecord, WorldView } from '@barksim/authoring/protocols';
@@ -7,8 +7,8 @@ import { isNamespaceError } from './properties/models/namespace-model.ts';
 const DATA_OPERATIONS: readonly FileOperation['f'][] = ['read', 'write', 'append', 'stat', 'snapshot', 'truncate'];
 
 /**
- * Returns the first such operation that ended otherwise, or undefined. `lacksChunk`: data may be lost, so that reads and
- * writes may fail.
+ * Describes the first operation since `sinceMicros` that should have succeeded but didn't, if there is one. If
+ * `lacksChunk` is true, faults made some data unavailable, so data operations are allowed to fail.
  */
 export function findUnsuccessfulOperation(
   view: WorldView,
@@ -16,7 +16,7 @@ export function findUnsuccessfulOperation(
   lacksChunk: boolean,
   { serverTimeoutMicros, heartbeatMicros }: BarkfsOptions,
 ): string | undefined {
-  // A server reports its disk as full for a while, and the master learns of the end from a heartbeat.
+  // A server keeps reporting a full disk for a while, and the master only learns otherwise from a heartbeat.
   const fullDiskMicros = serverTimeoutMicros + 3 * heartbeatMicros;
   const isUnsuccessful = ({ invokedAtMicros, outcome, operation, result }: OperationRecord): boolean =>
     invokedAtMicros >= sinceMicros + (result === 'ENOSPC' ? fullDiskMicros : 0) &&
@@ -28,13 +28,14 @@ export function findUnsuccessfulOperation(
   const record = view.history.operations.find(isUnsuccessful);
   if (record === undefined) return undefined;
   const { operation, client, outcome, result } = record;
-  return `${operation.f} ${operation.path ?? 'request'} by ${view.nameOf(client)} ended with the outcome ${outcome}: ${result}`;
+  const request = `${operation.f} ${operation.path ?? 'request'}`;
+  return `${request} by ${view.nameOf(client)} ended with ${result} (outcome: ${outcome})`;
 }
 
-/** A cluster needs this long to elect a leader, and to know its chunk servers. */
+/** The time a new cluster needs to elect a leader and register its chunk servers. */
 const STARTUP_MICROS = 2 * SECOND;
 
-/** Returns the first operation that took longer than `boundMicros`, or undefined. */
+/** Describes the first operation that took longer than `boundMicros`, if there is one. */
 export function findSlowOperation(view: WorldView, sinceMicros: Micros, boundMicros: Micros): string | undefined {
   const durationOf = ({ outcome, invokedAtMicros, returnedAtMicros }: OperationRecord): Micros =>
     (outcome === 'open' ? view.nowMicros : returnedAtMicros) - invokedAtMicros;

@@ -8,13 +8,13 @@ import { clusterOptions, type BarkfsSettings } from './settings.ts';
 export const barkfsRoles: NonNullable<FaultOptions<string, any, BarkfsSettings>['roles']> = {
   /** The chunk server whose lease expires last. */
   primary: ({ cs }) => findPrimary(cs)?.primary,
-  /** The first secondary of that lease. */
+  /** The first secondary in that primary's lease. */
   secondary: ({ cs }) => findPrimary(cs)?.secondary,
   /** The leading master. */
   leader: (_nodes, { view, settings }) => findLeadingMaster(view, clusterOptions(settings))?.node,
 };
 
-/** Late messages arrive once this has changed: the session, or the versions and number of the replicas. */
+/** Returns a number that changes with the server's session or replicas. Late messages are held until it changes. */
 export function chunkServerEpoch({ session, replicas }: ChunkServerState): number {
   let epoch = session;
   for (const { version } of replicas.values()) epoch += version;

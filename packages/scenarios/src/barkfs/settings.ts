@@ -1,4 +1,4 @@
-/** Settings of a BarkFS scenario. They are part of the plan, and stored in failure files. */
+/** Settings for a BarkFS scenario. They are part of the plan, so failure files include them. */
 import { MICROSECOND, MILLISECOND, type Micros } from '@barksim/authoring';
 import { QUIET_LINK, type DiskOptions, type NetworkOptions, type NodeClockOptions } from '@barksim/authoring/protocols';
 import { makeBarkfsOptions, type BarkfsOptions, type MasterOptions } from '@barksim/barkfs-nodes/barkfs';
@@ -7,21 +7,19 @@ import { checkCounts } from '../count-limit.ts';
 import type { RandomWorkload, Workload } from './workload/workload.ts';
 
 export interface BarkfsSettings {
-  /** The masters are a Raft group. */
+  /** The number of masters in the Raft group. */
   readonly masterCount: number;
   readonly chunkServerCount: number;
   /** One workload per client. */
   readonly workloads: readonly Workload[];
-  /** Changes to the default options. */
+  /** Overrides for the default options. */
   readonly options: Partial<BarkfsOptions>;
   readonly raft?: Partial<RaftOptions>;
   readonly network: NetworkOptions;
   readonly disk: DiskOptions;
-  /** By node id. Nodes without an entry have perfect clocks. */
+  /** Clock options by node id. Nodes without an entry have perfect clocks. */
   readonly clocks: readonly NodeClockOptions[];
-  /**
-   * When the last fault ends, except for servers that are lost permanently. Null: nothing is checked after the faults.
-   */
+  /** When the last fault ends, not counting permanently lost servers. Null turns off the recovery checks. */
   readonly quietFromMicros: Micros | null;
   /** Whether the swarm lets faults damage the last good replica of a chunk. Default: false. */
   readonly mayDamageAllReplicas?: boolean;
@@ -46,7 +44,7 @@ export function clusterOptions(settings: BarkfsSettings): BarkfsOptions {
   return makeBarkfsOptions({ masters, chunkServers }, settings.options);
 }
 
-/** Changes the random workloads of all clients. */
+/** Returns the settings with `changes` applied to every random workload. */
 export function changeWorkloads(settings: BarkfsSettings, changes: Partial<RandomWorkload>): BarkfsSettings {
   const change = (workload: Workload): Workload =>
     workload.kind === 'random' ? { ...workload, ...changes } : workload;

@@ -1,4 +1,4 @@
-/** How the shrinker may simplify a plan of the BarkFS swarm. All properties still apply to the simplified plan. */
+/** Ways for the shrinker to simplify a BarkFS swarm plan. All properties still apply to the simplified plan. */
 import { MILLISECOND, type Micros } from '@barksim/authoring';
 import {
   lastFaultEndMicros,
@@ -16,7 +16,7 @@ import { OPERATION_KINDS, type RandomWorkload } from './workload/workload.ts';
 
 type BarkfsChange = SettingsChange<BarkfsSettings>;
 
-/** Without `create`, there would be no files. */
+/** The operations that the shrinker may turn off. `create` stays, because there would be no files without it. */
 const OPERATIONS = OPERATION_KINDS.filter((kind) => kind !== 'create');
 
 export const barkfsSimplifications: readonly Simplification<BarkfsSettings>[] = [
@@ -68,7 +68,7 @@ function withOneMaster({ clocks, ...settings }: BarkfsSettings, { faults }: Plan
   };
 }
 
-/** A server may only be lost permanently if enough others remain. */
+/** Shrinks the cluster to three chunk servers, unless a permanent crash could then leave too few. */
 function withThreeServers(settings: BarkfsSettings, { faults }: Plan): BarkfsSettings | undefined {
   const { masterCount, chunkServerCount, clocks } = settings;
   if (chunkServerCount <= 3 || faults.some(({ kind, ...window }) => kind === 'crash' && !('until' in window)))
@@ -80,7 +80,7 @@ function withThreeServers(settings: BarkfsSettings, { faults }: Plan): BarkfsSet
   };
 }
 
-/** Only for failures in the time without faults, because it allows no interventions. */
+/** Starts the quiet period earlier. Only used for failures within that period, because it allows no interventions. */
 function withEarlierQuiet(
   settings: BarkfsSettings,
   { faults }: Plan,

@@ -28,14 +28,14 @@ export const barkfsSwarm: Scenario = defineScenario({
   name: 'barkfs/swarm',
   description:
     'one to three masters and three to six chunk servers, with random faults, settings and workloads\n' +
-    'The seed determines the cluster, network, disks, clocks, workloads and faults. Disks lose data, but every chunk keeps ' +
-    'a good replica, except in runs that flip bits in all replicas of a chunk. ' +
-    'The last fault ends after 8.5 s. Then every server must be registered within 3 s, and every chunk ' +
-    'fully replicated within 6 s. Finally, every client creates a file, writes to it and reads it back. In some runs, only ' +
-    'a core of nodes is healed, and must work while the others stay faulty. In some, an operator replaces masters, drains ' +
-    'and verifies chunk servers, purges files and takes backups. Some runs put leases or the expiry of files under ' +
-    'pressure. Some have chains of faults on one chunk server. In some, faults fire on what happens, such as a new ' +
-    'lease or a new version. A few have no faults, and each operation must then be quick.',
+    'The seed determines the cluster, network, disks, clocks, workloads and faults. Disks lose data, but every chunk ' +
+    'keeps a good replica, except in runs that flip bits in all of its replicas. The last fault ends at 8.5 s. After ' +
+    'that, every server must be registered within 3 s and every chunk fully replicated within 6 s. Finally, each ' +
+    'client creates a file, writes to it and reads it back. Some runs heal only a core of nodes, which must work ' +
+    'while the rest stay faulty. In others, an operator replaces masters, drains and verifies chunk servers, purges ' +
+    'files and takes backups. Runs may also stress leases or file expiry, hit one chunk server with a chain of ' +
+    'faults, or trigger faults on events such as a new lease or version. A few runs have no faults and require every ' +
+    'operation to be fast.',
   duration: SWARM_RUN_MICROS,
   bugs: barkfsZoo,
   rules: {
@@ -91,7 +91,8 @@ export const barkfsSwarm: Scenario = defineScenario({
   faults: {
     ...barkfsCluster.faults,
     draw(streams, _settings, purpose) {
-      const [drawn, operator] = [drawSettings(streams.stream('plan')), streams.stream('plan/operator')];
+      const drawn = drawSettings(streams.stream('plan'));
+      const operator = streams.stream('plan/operator');
       if (streams.stream('plan/calm').chance(CALM_PPM)) return calmPlan(drawn);
       const settings = operator.chance(OPERATOR_PPM) ? withOperator(operator, drawn) : drawn;
       const nodeCount = settings.masterCount + settings.chunkServerCount + settings.workloads.length;
@@ -110,7 +111,7 @@ export const barkfsSwarm: Scenario = defineScenario({
   },
   checks: (settings) => [
     ...barkfsChecks(settings),
-    // A phase would replace the time limit of a calm run.
+    // Fault-free runs skip the liveness phase, because it would override their time limit.
     liveness({ ...barkfsLiveness(settings), ppm: settings.operationBoundMicros === undefined ? PHASE_PPM : 0 }),
   ],
 });

@@ -1,6 +1,6 @@
 /**
- * A run to watch. A client writes to a file. Then a primary is cut off while its clock runs slow, the leading master
- * crashes, and a replica becomes corrupt. The client reads the file back unchanged.
+ * A demo scenario. A client writes to a file. Then a primary is cut off while its clock runs slow, the leading master
+ * crashes, and a replica is corrupted. The client still reads the file back intact.
  */
 import { at, defineScenario, MILLISECOND, SECOND, type Check, type Scenario } from '@barksim/authoring';
 import { payloadText, type Plan, type WorldView } from '@barksim/authoring/protocols';
@@ -13,13 +13,13 @@ import { makeRecord } from './workload/records.ts';
 import { perform, type ScriptStep } from './workload/workload.ts';
 
 const PATH = '/kennel/walks';
-/** The primary trusts its lease of two seconds for almost four, because its clock runs at half speed. */
+/** When the primary is cut off. Its clock runs at half speed, so it trusts its 2 s lease for almost 4 s. */
 const PARTITION = { at: 1 * SECOND, until: 5 * SECOND };
 const DRIFT_PPM = -500_000;
 const MASTER_CRASH_MICROS = 6 * SECOND;
 const CORRUPTION_MICROS = 9 * SECOND;
 const RUN_MICROS = 14 * SECOND;
-/** One and a half chunks. */
+/** The initial contents of the file, which fill one and a half chunks. */
 const WRITTEN = makeRecord(6, 0, 1536);
 const RECORDS: readonly string[] = [1, 2].map((number) => makeRecord(6, number, 200));
 
@@ -70,19 +70,19 @@ const PLAN: Plan = {
   ],
 };
 
-/** Returns how the file differs from what was written, or undefined. */
+/** Describes how the file differs from what was written, or returns undefined if it matches. */
 function findFileDifference(view: WorldView): string | undefined {
   const reads = view.history.operations.filter((record) => record.operation.f === 'read' && record.outcome === 'ok');
   const contents = reads.map((record) => payloadText((record.result as ReadResult).data));
-  const [before, after] = [contents[0], contents[1]];
+  const [before, after] = contents;
   if (before === undefined || after === undefined) return `${contents.length} of 2 reads succeeded`;
   if (!after.startsWith(before)) return `the first ${before.length} bytes have changed since the first read`;
-  if (!after.startsWith(WRITTEN)) return 'a file that does not start with the written data';
+  if (!after.startsWith(WRITTEN)) return 'the file does not start with the written data';
   const found = readRecords(after.slice(WRITTEN.length)).map(({ id }) => id);
   const expected = readRecords(RECORDS.join('')).map(({ id }) => id);
   return found.join() === expected.join()
     ? undefined
-    : `${found.length} of ${expected.length} records, or in the wrong order`;
+    : `records are missing or out of order (found ${found.length} of ${expected.length})`;
 }
 
 const FILE_WHOLE_AT_END: Check = at(
@@ -95,10 +95,11 @@ export const barkfsTour: Scenario = defineScenario({
   ...barkfsCluster,
   name: 'barkfs/tour',
   description:
-    'a file survives a partition, a clock skew, a crash and a corrupt replica\n' +
-    'There are three masters, five chunk servers, and three replicas of every chunk. A client writes to a file. A primary ' +
-    'is cut off from the masters, and its slow clock lets it trust its lease when another server has the next one. Then the leading master ' +
-    'crashes, and a replica becomes corrupt. At the end, the client must read everything that it wrote.',
+    'a file survives a partition, clock skew, a crash and a corrupt replica\n' +
+    'The cluster has three masters, five chunk servers, and three replicas of every chunk. A client writes to a ' +
+    'file. A primary is cut off from the masters, and because its clock is slow, it still trusts its lease after ' +
+    'another server takes over. Then the leading master crashes and a replica is corrupted. At the end, the client ' +
+    'must read back everything it wrote.',
   duration: RUN_MICROS,
   rules: {
     expectedCoverage: [

@@ -1,4 +1,4 @@
-/** Ceph monitors, 2012. The switch: a lease is sent with the time at which it ends, or with its duration. */
+/** Ceph monitors, 2012. The bug is that leases use an absolute expiry time instead of a duration. */
 import { always, defineScenario, program, SECOND, type Node, type NodeId } from '@barksim/authoring';
 
 const LEASE_MICROS = 2 * SECOND;
@@ -11,7 +11,7 @@ const monitor = program({
     ask(state, _message, from, node) {
       const now = node.clock.wall();
       if (now < state.freeAt && state.holder !== from) return;
-      if ((state.holder ?? from) !== from) node.probe.note(() => 'the old lease has ended, so it grants a new one');
+      if ((state.holder ?? from) !== from) node.probe.note(() => 'grants a new lease because the old one expired');
       Object.assign(state, { holder: from, freeAt: now + LEASE_MICROS + SECOND / 10 });
       node.send(from, { type: 'lease', startsAt: now, endsAt: now + LEASE_MICROS });
     },
@@ -36,7 +36,7 @@ const worker = (usesDuration: boolean) =>
     on: {
       lease(state, { startsAt, endsAt }, _from, node) {
         const seconds = Math.round((endsAt - node.clock.wall()) / SECOND);
-        if (!state.isHolder) node.probe.note(() => `gets a lease of 2 s; by its own clock, that ends in ${seconds} s`);
+        if (!state.isHolder) node.probe.note(() => `gets a 2 s lease, which by its own clock expires in ${seconds} s`);
         state.endsAt = usesDuration ? state.askedAt + endsAt - startsAt : endsAt;
         state.isHolder = true;
       },
@@ -45,7 +45,7 @@ const worker = (usesDuration: boolean) =>
 
 export const ceph2012 = defineScenario({
   name: 'incident/ceph-2012',
-  description: 'Ceph, 2012: a lease with an absolute end, and clocks that differ by seconds',
+  description: 'Ceph, 2012: a lease has an absolute expiry time, but the clocks are seconds apart',
   nodes: { monitor, worker: [2, worker(true)] },
   faults: [
     { kind: 'clock-step', nodes: ['worker1'], stepMicros: -3 * SECOND, at: 0 },

@@ -1,13 +1,13 @@
 /**
- * Cloudflare, 2020: a switch fails in part, so that some servers of an etcd cluster reach only one other server. They hear no
- * leader, and start one election after the other. Each of them deposes the leader of the rest. The switch: PreVote. With it, a
- * server first asks whether others would vote for it.
+ * Cloudflare, 2020. A partial switch failure leaves some etcd servers able to reach only one peer. They can't hear the
+ * leader, so they keep starting elections, and each election deposes the current leader. The fix is PreVote, which
+ * makes a server first ask whether the others would vote for it.
  */
 import { always, defineScenario, group, SECOND } from '@barksim/authoring';
 import type { Narrator } from '@barksim/authoring/protocols';
 import { DEFAULT_RAFT_OPTIONS, makeRaftProgram, type RaftProgram, type RaftState } from '@barksim/barkfs-nodes/raft';
 
-const MOST_TERMS = 10;
+const MAX_TERMS = 10;
 
 const raft = makeRaftProgram();
 
@@ -19,17 +19,17 @@ const withoutPreVote: RaftProgram = {
 const narrator: Narrator<RaftState> = {
   event({ node, before, after: { role, currentTerm } }) {
     if (role === 'candidate' && currentTerm > before.currentTerm)
-      return [{ text: `${node} hears from no leader, and starts election ${currentTerm}`, importance: 2 }];
+      return [{ text: `${node} doesn't hear from a leader and starts election ${currentTerm}`, importance: 2 }];
     if ((before.role === 'leader') === (role === 'leader')) return [];
     const text =
-      role === 'leader' ? `wins election ${currentTerm}` : `hears of election ${currentTerm}, and steps down`;
+      role === 'leader' ? `wins election ${currentTerm}` : `learns of election ${currentTerm} and steps down`;
     return [{ text: `${node} ${text}`, importance: 3 }];
   },
 };
 
 export const cloudflare2020 = defineScenario({
   name: 'incident/cloudflare-2020',
-  description: 'Cloudflare, 2020: servers that reach only one other server depose every leader',
+  description: 'Cloudflare, 2020: servers that can reach only one peer keep deposing the leader',
   nodes: {
     server: group(raft, { count: 5, options: { ...DEFAULT_RAFT_OPTIONS, preVote: true }, narrator }),
   },
@@ -51,7 +51,7 @@ export const cloudflare2020 = defineScenario({
   checks: [
     always('leaders stay', ({ server }) => {
       const term = Math.max(...server.map(({ state }) => state.currentTerm));
-      return term <= MOST_TERMS || `there have been ${term} elections`;
+      return term <= MAX_TERMS || `there have been ${term} elections`;
     }),
   ],
   bugs: { 'no-pre-vote': { server: withoutPreVote } },

@@ -1,4 +1,4 @@
-/** Consul, 2014. The switch: the leader answers reads from memory while it has a lease, or asks the others first. */
+/** Consul, 2014. The bug is that the leader trusts its lease and serves reads without checking with a majority. */
 import { always, defineScenario, program, SECOND, type Node } from '@barksim/authoring';
 
 type Message = { type: 'read' | 'value' | 'renew' | 'lease'; at: number };
@@ -11,7 +11,7 @@ const leader = (trustsLease: boolean) =>
         const at = node.clock.monotonic();
         node.send(node.find('majority'), { type: 'renew', at });
         if (!trustsLease || at >= leaseEnd) return;
-        node.probe.note(() => `answers x = 1; its lease seems to last ${Math.round((leaseEnd - at) / 1_000)} ms`);
+        node.probe.note(() => `returns x = 1, believing its lease has ${Math.round((leaseEnd - at) / 1_000)} ms left`);
         node.send(from, { type: 'value', at });
       },
       lease(state, { at }, _from, node) {
@@ -33,7 +33,7 @@ const majority = program({
   timers: {
     elect(state, node) {
       state.changedAt = Math.min(state.changedAt, node.clock.wall());
-      node.probe.note(() => 'the lease has ended; a new leader is elected, and sets x = 2');
+      node.probe.note(() => 'sees the lease expire and elects a new leader, which sets x = 2');
     },
   },
 });
@@ -46,7 +46,7 @@ const client = program({
 
 export const consul2014 = defineScenario({
   name: 'incident/consul-2014',
-  description: 'Consul, 2014: a leader with a slow clock answers reads after its lease has ended',
+  description: 'Consul, 2014: a leader with a slow clock serves reads after its lease expires',
   nodes: { client, leader: leader(false), majority },
   faults: [
     { kind: 'clock-drift', nodes: ['leader'], driftPpm: -250_000, at: 0 },
@@ -55,7 +55,7 @@ export const consul2014 = defineScenario({
   checks: [
     always(
       'reads are not stale',
-      ({ client, majority }) => client.state.readAt <= majority.state.changedAt || 'x = 1 is read',
+      ({ client, majority }) => client.state.readAt <= majority.state.changedAt || 'the client read x = 1',
     ),
   ],
   bugs: { 'reads-from-memory': { leader: leader(true) } },

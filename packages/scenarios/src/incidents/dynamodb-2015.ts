@@ -1,4 +1,4 @@
-/** DynamoDB, 2015. The switch: storage servers wait longer after each failure, or ask again at once. */
+/** DynamoDB, 2015. The bug is that storage servers retry immediately instead of backing off. */
 import { defineScenario, eventually, group, program, SECOND, type Node } from '@barksim/authoring';
 import { oneWorker } from './workers.ts';
 
@@ -29,7 +29,7 @@ const storage = (backsOff: boolean) =>
       },
       deadline(state, node) {
         state.failures = state.hasReply ? 0 : state.failures + 1;
-        if (state.failures === 1 && node.id <= 2) node.probe.note(() => 'has no reply after 1 s, and stops serving');
+        if (state.failures === 1 && node.id <= 2) node.probe.note(() => 'gets no reply within 1 s and stops serving');
         const longest = backsOff ? (1 << Math.min(state.failures, 4)) * SECOND : 0;
         node.after(state.hasReply ? '9s' : node.random.int(0, longest), 'ask');
       },
@@ -39,7 +39,7 @@ const storage = (backsOff: boolean) =>
 
 export const dynamodb2015 = defineScenario({
   name: 'incident/dynamodb-2015',
-  description: 'DynamoDB, 2015: a short network failure starts a storm of requests that never ends',
+  description: 'DynamoDB, 2015: a brief network outage sets off an endless retry storm',
   // 25 replies per second are enough if 40 servers ask every 10 seconds, but not if they ask every second.
   nodes: { metadata: group(metadata, { count: 1, capacity: oneWorker(40) }), storage: [40, storage(true)] },
   faults: [{ kind: 'isolation', nodes: ['metadata1'], hold: true, at: 10 * SECOND, until: 22 * SECOND }],
@@ -47,7 +47,7 @@ export const dynamodb2015 = defineScenario({
   checks: [
     eventually('all servers serve again', ({ storage }) => {
       const stopped = storage.filter(({ state }) => state.failures > 0).length;
-      return stopped === 0 || `${stopped} of 40 servers do not serve, a minute after the network is back`;
+      return stopped === 0 || `${stopped} of 40 servers are still not serving a minute after the network recovered`;
     }),
   ],
   bugs: { 'asks-again-at-once': { storage: storage(false) } },

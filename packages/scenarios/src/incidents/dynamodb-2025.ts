@@ -1,4 +1,4 @@
-/** DynamoDB, 2025. The switch: the store compares the age of a plan again when it is applied, or not. */
+/** DynamoDB, 2025. The bug is that a DNS plan is applied without rechecking that it is still the newest. */
 import { always, defineScenario, program, SECOND, type Node } from '@barksim/authoring';
 
 type Message = { type: 'check' | 'newer' | 'apply' | 'delete'; plan: number };
@@ -22,7 +22,7 @@ const dns = (comparesAgain: boolean) =>
     },
   });
 
-/** Checks its plan, applies it, and then cleans up. Plan 2 is ready a second after plan 1. */
+/** A DNS enactor, which checks its plan, applies it, and deletes older plans. Plan 2 is ready 1 s after plan 1. */
 const enactor = (plan: number) =>
   program({
     start(node: Node<Message>) {
@@ -31,7 +31,7 @@ const enactor = (plan: number) =>
     },
     on: {
       newer(_state, _message, _from, node) {
-        node.probe.note(() => `has checked that plan ${plan} is newer than the active one`);
+        node.probe.note(() => `confirms that plan ${plan} is newer than the active one`);
         node.after('100ms', 'send', 'apply');
       },
     },
@@ -45,14 +45,14 @@ const enactor = (plan: number) =>
 
 export const dynamodb2025 = defineScenario({
   name: 'incident/dynamodb-2025',
-  description: 'DynamoDB, 2025: a slow program brings back an old plan, which is then deleted',
+  description: 'DynamoDB, 2025: a delayed process reactivates an old DNS plan, which is then deleted',
   nodes: { slow: enactor(1), dns: dns(true), fast: enactor(2) },
   faults: [{ kind: 'pause', nodes: ['slow'], at: 1_050_000, until: 2.5 * SECOND }],
   duration: '5s',
   checks: [
     always(
       'the active plan exists',
-      ({ dns: { state } }) => state.active >= state.oldestKept || `plan ${state.active} is active, but deleted`,
+      ({ dns: { state } }) => state.active >= state.oldestKept || `plan ${state.active} is active but was deleted`,
     ),
   ],
   bugs: { 'checks-too-early': { dns: dns(false) } },

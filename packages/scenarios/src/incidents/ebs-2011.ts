@@ -1,4 +1,4 @@
-/** Amazon EBS, 2011. The switch: storage nodes that find no space wait longer after each attempt, or not. */
+/** Amazon EBS, 2011. The bug is that storage nodes don't back off when they can't find free space. */
 import { always, defineScenario, group, program, SECOND, type Node } from '@barksim/authoring';
 import { oneWorker } from './workers.ts';
 
@@ -10,7 +10,7 @@ const control = program({
     'find-space'(state, _message, from, node) {
       if (state.free === 0) return;
       state.free -= 1;
-      node.probe.note(() => 'gives away the last free space');
+      node.probe.note(() => 'allocates the last of the free space');
       node.send(from, { type: 'space' });
     },
     create(state, { askedAt }, _from, node) {
@@ -28,7 +28,7 @@ const storage = (backoff: number) =>
         node.sendToPeers({ type: 'ping' });
         node.after('500ms', 'ping');
         if ((state.missed += 1) !== 3) return;
-        node.probe.note(() => 'has lost its mirror, and keeps asking for space for a new one');
+        node.probe.note(() => 'loses its mirror and keeps requesting space for a new one');
         Object.assign(state, { isMirrored: false, timer: node.after(0, 'ask', SECOND / 10) });
       },
       ask({ isMirrored }, node, delayMicros) {
@@ -48,14 +48,17 @@ const customer = program({
 
 export const ebs2011 = defineScenario({
   name: 'incident/ebs-2011',
-  description: 'Amazon EBS, 2011: storage nodes that look for space keep customers out',
+  description: 'Amazon EBS, 2011: storage nodes searching for space crowd out customer requests',
   nodes: { customer, control: group(control, { count: 1, capacity: oneWorker(100) }), storage: [3, storage(2)] },
   faults: [
     { kind: 'partition', groups: [['storage1'], ['storage2'], ['storage3']], at: 2 * SECOND, until: 4 * SECOND },
   ],
   duration: '20s',
   checks: [
-    always('customers are served', ({ control }) => control[0]!.state.waitedMillis <= 6_000 || 'a wait of over 6 s'),
+    always(
+      'customers are served',
+      ({ control }) => control[0]!.state.waitedMillis <= 6_000 || 'a customer waited over 6 s',
+    ),
   ],
   bugs: { 'never-waits': { storage: storage(1) } },
 });

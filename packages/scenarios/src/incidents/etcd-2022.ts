@@ -1,4 +1,4 @@
-/** etcd 3.5, 2022. The switch: a replica saves its progress and its data in one write, or in two. */
+/** etcd 3.5, 2022. The bug is that a replica saves its applied index and its data in two separate writes. */
 import { always, defineScenario, program, SECOND, type Node } from '@barksim/authoring';
 
 interface Applied {
@@ -13,7 +13,7 @@ const replica = (savesTogether: boolean) =>
     start(node: Node<never>): Applied {
       node.after('1s', 'apply');
       const state = saved(node).read() ?? { index: 0, entries: [] };
-      node.probe.note(() => `starts, and reads "done up to entry ${state.index}"`);
+      node.probe.note(() => `starts and reads "done up to entry ${state.index}"`);
       return state;
     },
     timers: {
@@ -26,7 +26,7 @@ const replica = (savesTogether: boolean) =>
       },
       commit(state, node) {
         state.entries.push(state.index);
-        node.probe.note(() => `saves the data of entry ${state.index}`);
+        node.probe.note(() => `saves the data for entry ${state.index}`);
         saved(node).write(state);
         node.after('995ms', 'apply');
       },
@@ -35,7 +35,7 @@ const replica = (savesTogether: boolean) =>
 
 export const etcd2022 = defineScenario({
   name: 'incident/etcd-2022',
-  description: 'etcd 3.5, 2022: a crash makes one replica skip an entry, without any error',
+  description: 'etcd 3.5, 2022: a crash makes one replica silently skip an entry',
   nodes: { replica: replica(true) },
   faults: [{ kind: 'kill', nodes: ['replica'], at: 2 * SECOND + 2_000, until: 3 * SECOND }],
   duration: '6s',
@@ -44,7 +44,7 @@ export const etcd2022 = defineScenario({
       'a replica applies each entry',
       ({ replica: { state } }) =>
         state.entries.every((entry, at) => entry === at + 1) ||
-        `replica has the entries ${state.entries.join(' and ')}`,
+        `the replica has entries ${state.entries.join(' and ')}`,
     ),
   ],
   bugs: { 'saves-index-first': { replica: replica(false) } },

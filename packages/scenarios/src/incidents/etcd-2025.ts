@@ -1,20 +1,20 @@
-/** etcd issue 20418, 2025. The switch: a follower retries a read with the same id, or with a new one. */
+/** etcd issue 20418, 2025. The bug is that a follower reuses the request id when it retries a read. */
 import { always, defineScenario, program, SECOND, type Node } from '@barksim/authoring';
 
 type Message = { type: 'read' | 'check' | 'yes'; id: string } | { type: 'elected' };
 
-/** One follower makes a majority. Its "yes" confirms a read, and all reads that arrived before it. */
+/** The leader needs one follower for a majority. That follower's "yes" confirms a read and all reads before it. */
 const leader = program({
   start: (_node: Node<Message>) => ({ isLeader: true, queue: [] as string[], served: [] as string[] }),
   on: {
     read({ queue, served }, { id }, _from, node) {
       queue.push(id);
-      node.probe.note(() => `queues ${served.includes(id) ? 'the retry of' : 'read'} ${id}, and asks "do I lead?"`);
+      node.probe.note(() => `queues ${served.includes(id) ? 'the retry of' : 'read'} ${id} and asks "am I leader?"`);
       node.send([node.find('near'), node.find('far')], { type: 'check', id });
     },
     yes({ isLeader, queue, served }, { id }, from, node) {
       const reads = isLeader ? queue.splice(0, queue.indexOf(id) + 1) : [];
-      node.probe.note(() => `gets ${from === node.find('far') ? 'the old' : 'a'} yes, and serves ${reads.join(', ')}`);
+      node.probe.note(() => `gets ${from === node.find('far') ? 'the old' : 'a'} yes and serves ${reads.join(', ')}`);
       served.push(...reads);
     },
     elected: (state) => void (state.isLeader = false),
@@ -30,14 +30,14 @@ const follower = (script: Readonly<Record<number, string>>) =>
     timers: {
       read: (_state, node, id) => node.send(node.find('leader'), { type: 'read', id }),
       lead(_state, node) {
-        node.probe.note(() => 'becomes the new leader, and sets x = 2');
+        node.probe.note(() => 'becomes the new leader and sets x = 2');
         node.send([node.id, node.find('far'), node.find('leader')], { type: 'elected' });
       },
     },
     on: {
       check({ follows }, { id }, from, node) {
         if (!follows) return;
-        node.probe.note(() => `sends "yes, you lead" for ${id}`);
+        node.probe.note(() => `replies "yes, you are leader" for ${id}`);
         node.send(from, { type: 'yes', id });
       },
       elected: (state) => void (state.follows = false),

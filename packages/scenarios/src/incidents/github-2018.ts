@@ -1,9 +1,9 @@
-/** GitHub, 2018. The switch: the database at the other site is promoted automatically, or not. */
+/** GitHub, 2018. The bug is that the database at the other site is promoted automatically. */
 import { always, defineScenario, program, SECOND, type Node } from '@barksim/authoring';
 
 type Message = { type: 'copy'; rows: string[] };
 
-/** The primary gets a write every 15 seconds, and copies its rows later. The replica stands for the failover manager too. */
+/** A database that, as primary, takes a write every 15 s and replicates it later. The replica also manages failover. */
 const database = (failsOver: boolean) =>
   program({
     start(node: Node<Message>) {
@@ -16,7 +16,7 @@ const database = (failsOver: boolean) =>
         node.after('15s', 'write');
         if (!isPrimary) return;
         rows.push(`${node.name}-${rows.length + 1}`);
-        node.probe.note(() => `accepts the write "${rows.at(-1)}" of a user`);
+        node.probe.note(() => `accepts the write "${rows.at(-1)}" from a user`);
       },
       beat(state, node) {
         node.after('1s', 'beat');
@@ -24,13 +24,13 @@ const database = (failsOver: boolean) =>
         if (state.isPrimary) return node.send(other, { type: 'copy', rows: state.rows });
         state.missed += 1;
         state.isPrimary = failsOver && state.missed > 20;
-        if (state.isPrimary) node.probe.note(() => 'hears nothing from east, and is promoted to primary');
+        if (state.isPrimary) node.probe.note(() => 'hears nothing from east and is promoted to primary');
       },
     },
     on: {
       copy(state, { rows }, _from, node) {
         state.isInConflict = state.rows.some((row) => !rows.includes(row));
-        if (state.isInConflict) node.probe.note(() => 'hears the other site again, but their data does not match');
+        if (state.isInConflict) node.probe.note(() => 'reconnects to the other site, but their data does not match');
         else Object.assign(state, { rows, missed: 0 });
       },
     },
@@ -38,7 +38,7 @@ const database = (failsOver: boolean) =>
 
 export const github2018 = defineScenario({
   name: 'incident/github-2018',
-  description: 'GitHub, 2018: 43 seconds without a network leave two databases that both lack writes',
+  description: "GitHub, 2018: a 43-second partition leaves two databases missing each other's writes",
   nodes: { east: database(false), west: database(false) },
   faults: [{ kind: 'partition', groups: [['east'], ['west']], at: 10 * SECOND, until: 53 * SECOND }],
   duration: '90s',

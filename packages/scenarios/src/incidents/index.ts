@@ -1,4 +1,4 @@
-/** Well-known outages. Each scenario shows the mechanism, not the system of the company. */
+/** Well-known outages. Each scenario models the failure mechanism rather than the company's actual system. */
 import type { Scenario } from '@barksim/authoring';
 import type { Narrator } from '@barksim/authoring/protocols';
 import { ceph2012 } from './ceph-2012.ts';
@@ -14,11 +14,11 @@ import { nats2025 } from './nats-2025.ts';
 import { redis2013 } from './redis-2013.ts';
 import { rethinkdb2016 } from './rethinkdb-2016.ts';
 
-/** An outage with a switch: seed 0 fails with the bug, and passes without it. */
+/** An outage whose bug can be turned on and off. Seed 0 fails with the bug and passes without it. */
 export interface Incident {
   readonly id: string;
   readonly title: string;
-  /** The public report. */
+  /** The URL of the public report. */
   readonly source: string;
   readonly scenario: Scenario;
   readonly bug: string;
@@ -28,38 +28,38 @@ const REPORTS: readonly (readonly [Scenario, title: string, source: string])[] =
   [redis2013, 'Redis Sentinel loses acknowledged writes', 'https://aphyr.com/posts/283-jepsen-redis'],
   [
     cloudflare2020,
-    'A half-broken switch keeps an etcd cluster without a leader',
+    'A half-broken switch leaves an etcd cluster without a leader',
     'https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/',
   ],
   [
     github2018,
-    '43 seconds without a network cost GitHub a day',
+    'A 43-second network outage costs GitHub a day',
     'https://github.blog/2018-10-30-oct21-post-incident-analysis/',
   ],
-  [nats2025, 'NATS acknowledges messages that are on no disk', 'https://jepsen.io/analyses/nats-2.12.1'],
+  [nats2025, 'NATS acknowledges messages before they reach a disk', 'https://jepsen.io/analyses/nats-2.12.1'],
   [
     etcd2022,
     'An etcd replica silently skips an entry',
     'https://github.com/etcd-io/etcd/blob/main/Documentation/postmortems/v3.5-data-inconsistency.md',
   ],
-  [dynamodb2025, 'A slow program deletes the address of DynamoDB', 'https://aws.amazon.com/message/101925'],
+  [dynamodb2025, "A delayed process wipes out DynamoDB's DNS record", 'https://aws.amazon.com/message/101925'],
   [dynamodb2015, 'DynamoDB does not recover from a short network failure', 'https://aws.amazon.com/message/5467D2/'],
-  [ebs2011, 'Storage nodes of Amazon EBS keep customers out', 'https://aws.amazon.com/message/65648/'],
+  [ebs2011, 'Amazon EBS storage nodes crowd out customers', 'https://aws.amazon.com/message/65648/'],
   [
     rethinkdb2016,
-    'A removed server of RethinkDB comes back and votes again',
+    'A removed RethinkDB server comes back and votes again',
     'https://aphyr.com/posts/330-jepsen-rethinkdb-2-2-3-reconfiguration',
   ],
-  [consul2014, 'A Consul leader with a slow clock answers old values', 'https://gist.github.com/armon/11059431'],
+  [consul2014, 'A Consul leader with a slow clock returns stale values', 'https://gist.github.com/armon/11059431'],
   [
     ceph2012,
-    'A Ceph lease ends too late for a clock that is behind',
+    'A Ceph lease expires too late on a node whose clock is behind',
     'https://docs.ceph.com/en/latest/rados/configuration/mon-config-ref/',
   ],
   [etcd2025, 'An old reply lets etcd serve a stale read', 'https://github.com/etcd-io/etcd/issues/20418'],
 ];
 
-/** Keeps stories to the programs' notes and the sentences of a node's own narrator. */
+/** Limits stories to the programs' notes and whatever the node's own narrator says. */
 function briefNarrator(own: Narrator = {}): Narrator {
   return {
     isRoutine: () => true,

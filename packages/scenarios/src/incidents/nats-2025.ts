@@ -1,4 +1,4 @@
-/** NATS JetStream 2.12.1, 2025. The switch: a server acknowledges a write before or after its sync. */
+/** NATS JetStream 2.12.1, 2025. The bug is that a server acknowledges a write before syncing it to disk. */
 import { always, defineScenario, program, SECOND, type Node } from '@barksim/authoring';
 import { describeLostWrites, writer } from './writer.ts';
 
@@ -11,7 +11,7 @@ const server = (reply: 'send' | 'sendWhenDurable') =>
     start(node: Node<Message>) {
       node.after('120s', 'sync');
       const items = stream(node).read() ?? [];
-      node.probe.note(() => `starts, and finds ${items.length} writes on its disk`);
+      node.probe.note(() => `starts and finds ${items.length} writes on its disk`);
       return { items, copies: {} as Record<number, number> };
     },
     timers: {
@@ -36,10 +36,10 @@ const server = (reply: 'send' | 'sendWhenDurable') =>
 
 export const nats2025 = defineScenario({
   name: 'incident/nats-2025',
-  description: 'NATS, 2025: a power failure loses acknowledged messages that no disk had yet',
+  description: 'NATS, 2025: a power failure loses acknowledged messages that were not yet on disk',
   nodes: { client: writer('server', '50s'), server: [3, server('sendWhenDurable')] },
   faults: [{ kind: 'crash', nodes: ['server1', 'server2', 'server3'], at: 210 * SECOND, until: 220 * SECOND }],
   duration: '400s',
-  checks: [always('acknowledged writes are kept', ({ client, server }) => describeLostWrites(client, server) ?? true)],
+  checks: [always('acknowledged writes are kept', ({ client, server }) => describeLostWrites(client, server))],
   bugs: { 'answers-before-saving': { server: server('send') } },
 });

@@ -1,4 +1,4 @@
-/** Redis Sentinel, 2013. The switch: the primary acknowledges a write before or after its replica has it. */
+/** Redis Sentinel, 2013. The bug is that the primary acknowledges a write before its replica has it. */
 import { always, defineScenario, program, SECOND, type Node } from '@barksim/authoring';
 import { describeLostWrites, writer } from './writer.ts';
 
@@ -16,7 +16,7 @@ const server = (waitsForCopy: boolean) =>
         if (state.isPrimary) return node.sendToPeers({ type: 'copy', term: state.term, items: state.items });
         if ((state.missed += 1) < 10) return;
         Object.assign(state, { isPrimary: true, term: state.term + 1 });
-        node.probe.note(() => 'hears nothing from the primary, and is promoted');
+        node.probe.note(() => 'hears nothing from the primary and is promoted');
       },
     },
     on: {
@@ -26,7 +26,7 @@ const server = (waitsForCopy: boolean) =>
       },
       copy(state, { term, items }, from, node) {
         if (term < state.term) return;
-        if (state.isPrimary) node.probe.note(() => 'steps down, and replaces its data with that of the new primary');
+        if (state.isPrimary) node.probe.note(() => "steps down and replaces its data with the new primary's");
         Object.assign(state, { term, items, missed: 0, isPrimary: false });
         if (waitsForCopy) node.send(from, { type: 'copied', term, items });
       },
@@ -38,10 +38,10 @@ const server = (waitsForCopy: boolean) =>
 
 export const redis2013 = defineScenario({
   name: 'incident/redis-2013',
-  description: 'Redis Sentinel, 2013: writes that a deposed primary has accepted are lost',
+  description: 'Redis Sentinel, 2013: writes accepted by a deposed primary are lost',
   nodes: { client: writer('server', '1s'), server: [2, server(true)] },
   faults: [{ kind: 'isolation', nodes: ['server2'], at: 1.5 * SECOND, until: 4.5 * SECOND }],
   duration: '8s',
-  checks: [always('acknowledged writes are kept', ({ client, server }) => describeLostWrites(client, server) ?? true)],
+  checks: [always('acknowledged writes are kept', ({ client, server }) => describeLostWrites(client, server))],
   bugs: { 'answers-at-once': { server: server(false) } },
 });

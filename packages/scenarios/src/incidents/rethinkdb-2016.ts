@@ -1,4 +1,4 @@
-/** RethinkDB 2.2, 2016. The switch: a server that leaves a table remembers that it has left, or not. */
+/** RethinkDB 2.2, 2016. The bug is that a server removed from a table forgets that it was removed. */
 import { always, defineScenario, program, SECOND, type Node, type NodeId } from '@barksim/authoring';
 
 type Message = { type: 'join' | 'leave'; version: number } | { type: 'stand' | 'vote'; term: number };
@@ -12,7 +12,7 @@ const member = (remembersLeaving: boolean) =>
         if (version > state.version) Object.assign(state, { isMember: true, version });
       },
       leave(state, { version }, _from, node) {
-        node.probe.note(() => 'leaves the group, and deletes its data');
+        node.probe.note(() => 'leaves the group and deletes its data');
         Object.assign(state, { isMember: false, version: remembersLeaving ? version : 0, votes: {} });
       },
       stand({ isMember, votes }, { term }, from, node) {
@@ -23,7 +23,7 @@ const member = (remembersLeaving: boolean) =>
     },
   });
 
-/** Leads with its own vote and that of the third member. */
+/** A candidate that becomes primary with its own vote plus the third member's. */
 const server = program({
   start(node: Node<Message>) {
     node.after(node.name === 'server1' ? '200ms' : '900ms', 'stand');
@@ -47,7 +47,7 @@ const administrator = program({
 
 export const rethinkdb2016 = defineScenario({
   name: 'incident/rethinkdb-2016',
-  description: 'RethinkDB, 2016: a removed server comes back without its memory, and votes twice',
+  description: 'RethinkDB, 2016: a removed server rejoins with no state and votes twice',
   nodes: { server: [2, server], member: member(true), administrator },
   faults: [{ kind: 'replay', ppm: 1_000_000, afterMicros: SECOND / 2, to: ['member'], at: 0, until: SECOND / 10 }],
   checks: [

@@ -1,8 +1,8 @@
-/** The capacity of a service, for incidents of overload. */
+/** Service capacity for the overload incidents. */
 import { MILLISECOND } from '@barksim/authoring';
 import type { CapacityOptions } from '@barksim/authoring/protocols';
 
-/** One worker that needs this long for each message. The other messages wait in a queue. */
+/** Models a single worker that takes `millis` to process each message while the rest wait in a queue. */
 export function oneWorker(millis: number): CapacityOptions {
   return {
     workers: 1,

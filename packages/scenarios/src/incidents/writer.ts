@@ -8,7 +8,7 @@ interface State {
   acknowledged: number[];
 }
 
-/** Sends the numbers from 1 to all nodes of a group, and remembers those that are acknowledged. */
+/** Writes 1, 2, 3 and so on to every node in a group, and remembers which writes were acknowledged. */
 export function writer(group: string, interval: Duration): Program<State, Message> {
   return program({
     start(node: Node<Message>): State {
@@ -32,7 +32,7 @@ export function writer(group: string, interval: Duration): Program<State, Messag
   });
 }
 
-/** Names the acknowledged writes that no server has. Returns false if there are none. */
+/** Describes the acknowledged writes that are missing from every server. Returns true if none are missing. */
 export function describeLostWrites(
   client: NodeView<State>,
   servers: readonly NodeView<{ items: number[] }>[],

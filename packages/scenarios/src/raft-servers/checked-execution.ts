@@ -1,13 +1,13 @@
 /**
- * Executes the operations of a machine in the simulator, and stops at the first one that Raft cannot replicate. The checks
- * copy the whole state, so real servers run without them.
+ * Executes a machine's operations in the simulator, and throws on any operation that Raft can't safely replicate. These
+ * checks copy the entire state, so real servers skip them.
  */
 import { ContractError, copyData, type Typed } from '@barksim/authoring/protocols';
 import { describeOperation, findDifference } from './difference.ts';
 import { execute, isRead, type Execute, type Machine } from './machine.ts';
 
 const DETERMINISM =
-  'Use only the state and the operation. Let the client put times, ids and random numbers into the operation';
+  'Use only the state and the operation. Have the client pass timestamps, ids and random numbers in the operation';
 
 export const executeChecked: Execute = (machine, state, operation) => {
   const copy = copyData(state, 'state');
@@ -17,7 +17,7 @@ export const executeChecked: Execute = (machine, state, operation) => {
     if (change === undefined) return result;
     throw new Error(
       `the read ${describeOperation(operation)} changes ${change.path} from ${change.one} to ${change.other}. ` +
-        `Only one server executes a read. Change nothing, or move '${operation.type}' to \`apply\``,
+        `Reads run on only one server, so either leave the state unchanged or move '${operation.type}' to \`apply\``,
     );
   }
   const again = executeOrExplain(machine, copy, operation);
@@ -27,27 +27,27 @@ export const executeChecked: Execute = (machine, state, operation) => {
   throw new Error(
     `${describeOperation(operation)} is not deterministic: ${difference.path} is ${difference.one}, ` +
       `but ${difference.other} if it runs on a copy of the same state. ${DETERMINISM}. ` +
-      'Do not keep an object that changes in two places of the state: a snapshot separates them',
+      "Don't store the same mutable object twice in the state, because a snapshot turns it into two objects",
   );
 };
 
-/** Keeps the stack of an exception, which shows the line of the machine. */
+/** Executes an operation and adds advice to any exception, keeping the stack trace that points into the machine. */
 function executeOrExplain(machine: Machine, state: object, operation: Typed): unknown {
   try {
     return execute(machine, state, operation);
   } catch (cause) {
     const name = describeOperation(operation);
     if (cause instanceof ContractError) {
-      // The advice of the engine is for programs, which have a clock and random numbers.
+      // Replace the engine's advice. It is meant for node programs, which have access to a clock and random numbers.
       const [, call] = /^(.+) was called during a run/.exec(cause.message) ?? [];
       throw call === undefined
         ? cause
         : withStackOf(cause, `${name} is not deterministic: it calls ${call}. ${DETERMINISM}`);
     }
     const effect = isRead(machine, operation.type)
-      ? 'The leader stops'
-      : 'Each server stops at this entry, also after a restart';
-    throw withStackOf(cause, `${name} throws ${String(cause)}. ${effect}. Return the error as a result`);
+      ? 'This crashes the leader'
+      : 'Every server crashes on this entry, even after a restart';
+    throw withStackOf(cause, `${name} throws ${String(cause)}. ${effect}. Return the error as a result instead`);
   }
 }
 

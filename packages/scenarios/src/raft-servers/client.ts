@@ -1,8 +1,8 @@
 /**
- * The client of a machine on Raft. It has one operation in progress at a time. It follows the leader, and retries in the
- * same session, so that the operation takes effect once (dissertation 6.3).
+ * A client for a Raft-replicated machine. It runs one operation at a time, tracks the leader, and retries within the
+ * same session so that an operation is never applied twice (dissertation 6.3).
  *
- * In a scenario, it draws its operations. On a real host, it gets them as inputs.
+ * In a scenario, the client generates its own operations. On a real host, it receives them as inputs.
  */
 import {
   MILLISECOND,
@@ -27,7 +27,7 @@ import { NOBODY, RAFT_MESSAGE_TYPES, type RaftMessage } from '@barksim/barkfs-no
 import { describeData } from './difference.ts';
 import { isRead, typesOf, type Machine } from './machine.ts';
 
-/** Returns the next operation of a client. Its `name` and the `id` of the operation make values unique. */
+/** Returns a client's next operation. Combine the client's `name` and the operation's `id` to make unique values. */
 export type DrawOperation<Operation> = (
   random: RandomStream,
   id: number,
@@ -35,7 +35,7 @@ export type DrawOperation<Operation> = (
   last: { readonly request: Operation; readonly result: any } | null,
 ) => Operation;
 
-/** The state of a client of `raftServers`. */
+/** The state of a `raftServers` client. */
 export interface MachineClientState {
   readonly session: number;
   sequence: number;
@@ -52,7 +52,7 @@ export interface MachineClientState {
 interface ClientSetup {
   readonly machine: Machine;
   readonly servers: readonly NodeId[];
-  /** Absent on a real host. */
+  /** Generates the next operation. Not set on a real host. */
   readonly draw?: (state: MachineClientState, host: ClientHost) => Typed;
 }
 
@@ -79,12 +79,12 @@ export function makeMachineClient(setup: ClientSetup): MachineClient {
 }
 
 function start(setup: ClientSetup, host: ClientHost): MachineClientState {
-  // The clock keeps sessions apart if the disk is lost, and the disk does if the clock is behind.
+  // Use both the disk and the clock, so that the session id is new even if the disk was lost or the clock is behind.
   const cell = host.disk.cell<number>(SESSION_CELL);
   const session = Math.max(cell.read() ?? 0, host.clock.monotonic()) + 1;
   cell.write(session);
   think(setup, host);
-  // The numbers of operations grow across restarts, because a client draws at most one operation per millisecond.
+  // Sequence numbers keep increasing across restarts, because a client starts at most one operation per millisecond.
   const sequence = Math.floor(host.clock.monotonic() / MILLISECOND);
   const leader = followFirst(setup.servers);
   return { session, sequence, current: null, recordId: 0, giveUpAtMicros: 0, retry: 0, leader, last: null };
@@ -99,11 +99,11 @@ function begin(setup: ClientSetup, state: MachineClientState, given: Typed, host
   const types = typesOf(setup.machine);
   if (!types.includes(operation?.type))
     throw new ContractError(
-      `unknown operation ${describeData(operation)}: expected one with the \`type\` ${types.join(', ')}`,
+      `unknown operation ${describeData(operation)}: \`type\` must be one of ${types.join(', ')}`,
     );
   if ('f' in operation)
     throw new ContractError(
-      `the operation '${operation.type}' has a field \`f\`, which the history uses: expected another name`,
+      `the operation '${operation.type}' has a field named \`f\`, which is reserved for the history. Rename the field`,
     );
   const { type: f, ...fields } = operation;
   state.sequence += 1;
@@ -113,7 +113,7 @@ function begin(setup: ClientSetup, state: MachineClientState, given: Typed, host
   ask(setup, state, host);
 }
 
-/** The session is durable before its first request. */
+/** Sends the current request to the presumed leader, once the session id is durable. */
 function ask({ machine }: ClientSetup, state: MachineClientState, host: ClientHost): void {
   const { session, sequence, leader } = state;
   const command = copyData(state.current!);

@@ -1,4 +1,4 @@
-/** The Raft kit for the servers of a machine. Its stories also tell operations, and what they change. */
+/** The Raft kit for `raftServers`. Its stories also show each operation and what it changed. */
 import type { Check, Micros } from '@barksim/authoring';
 import type { NarratedEvent, Narrator, Sentence, Typed } from '@barksim/authoring/protocols';
 import { raftKit, type RaftView } from '@barksim/authoring/raft';
@@ -11,11 +11,12 @@ export function machineKit(group: string, electionTimeout: Micros): Check {
   return raftKit({ group, ...raftViews, view, describe, electionTimeout });
 }
 
-/** Raft's lists are indexed by node id, and those of the kit by position in the group. */
+/** Returns the kit's view of a server. Raft indexes its arrays by node id, but the kit uses positions in the group. */
 function view(state: RaftState): RaftView {
   const { firstNode = 0 } = state.options;
   if (firstNode === 0) return raftViews.view(state);
-  const [matchIndex, nextIndex] = [state.matchIndex.slice(firstNode), state.nextIndex.slice(firstNode)];
+  const matchIndex = state.matchIndex.slice(firstNode);
+  const nextIndex = state.nextIndex.slice(firstNode);
   return { ...raftViews.view(state), matchIndex, nextIndex };
 }
 
@@ -29,7 +30,7 @@ function describeApplied({ node, before, after, nodeNames }: NarratedEvent<RaftS
   const operations = after.log
     .slice(from, to)
     .filter(({ client }) => client >= 0)
-    .map(({ client, command }) => `${describeOperation(command as Typed)} of ${nodeNames[client]}`);
+    .map(({ client, command }) => `${describeOperation(command as Typed)} from ${nodeNames[client]}`);
   if (operations.length === 0) return [];
   const what = operations.length <= 2 ? operations.join(' and ') : `${operations.length} operations`;
   const change = findDifference(before.machine, after.machine, 'state');

@@ -1,11 +1,11 @@
-/** A machine as the model for checks of the history: the cluster must behave like one copy of the machine. */
+/** Turns a machine into a model for history checks, so the cluster must behave like a single copy of the machine. */
 import { copyData, IMPOSSIBLE, isPending, type Specification } from '@barksim/authoring/protocols';
 import { describeData, findDifference, toOrderedText } from './difference.ts';
 import { execute, isRead, typesOf, type Machine } from './machine.ts';
 
 interface ModelState {
   readonly data: object;
-  /** The checker takes states for equal that differ only in the order of keys. A machine can observe that order. */
+  /** The data serialized in key order. The checker would otherwise ignore that order, but a machine can observe it. */
   readonly order: string;
 }
 
@@ -28,7 +28,7 @@ export function modelOf(machine: Machine): Specification<ModelState> {
         if (!isRight) return IMPOSSIBLE;
         return isReading ? before : stateOf(data);
       } catch {
-        // The search also tries orders that did not happen. An exception on a server is a violation of its own.
+        // The search also tries orders that never happened. Exceptions on the servers are reported separately.
         return IMPOSSIBLE;
       }
     },

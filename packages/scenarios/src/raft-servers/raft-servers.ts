@@ -1,4 +1,4 @@
-/** Puts a machine on the built-in Raft: servers and clients for scenarios, and for real hosts. */
+/** Replicates a machine with the built-in Raft. Provides servers and clients for both scenarios and real hosts. */
 import type { Check, NodeId } from '@barksim/authoring';
 import {
   ContractError,
@@ -23,7 +23,7 @@ import { machineKit, machineNarrator } from './machine-kit.ts';
 import { modelOf } from './model.ts';
 import { replicasAgree } from './replicas-agree.ts';
 
-/** The options of the built-in Raft that do not need other clients or an operator. */
+/** The Raft options that work without a special client or an operator. */
 const RAFT_OPTION_NAMES = [
   'electionTimeoutMinMicros',
   'electionTimeoutMaxMicros',
@@ -34,41 +34,41 @@ const RAFT_OPTION_NAMES = [
   'snapshotChunkBytes',
 ] as const;
 
-/** The options of `raftServers`. Those of Raft are the same in the simulator and on real hosts. */
+/** Options for `raftServers`. The Raft options apply both in the simulator and on real hosts. */
 export interface RaftServersOptions extends Partial<Pick<RaftOptions, (typeof RAFT_OPTION_NAMES)[number]>> {
-  /** The name of the servers in `nodes` of the scenario. Default: `server`. */
+  /** The servers' key in the scenario's `nodes`. Default: `server`. */
   readonly group?: string;
 }
 
-/** The program of a group of servers. `state.machine` of a server is the state of its machine. */
+/** The program for a group of servers. Each server keeps your machine's state in `state.machine`. */
 export interface RaftServers<State, Operation extends Typed> extends PlacedProgram {
   createProgram(...args: Parameters<PlacedProgram['createProgram']>): NodeProgram<RaftState<State>, any, any, unknown>;
-  /** For `checks` of the scenario: the properties of Raft, faults that target leaders, and stories. */
+  /** Add this to the scenario's `checks` to get Raft's properties, faults that target leaders, and stories. */
   readonly kit: Check;
-  /** Returns the program of clients that draw operations. `linearizable()` compares their results with the machine. */
+  /** Returns a client program that sends operations from `draw`. Use `linearizable()` to check their results. */
   clients(draw: DrawOperation<Operation>): RaftClients;
-  /** Returns options of `formatNode` and `startNode`. The servers are the first `count` nodes of the cluster file. */
+  /** Returns options for `formatNode` and `startNode`. The servers are the first `count` nodes in the cluster file. */
   realServer(count: number): {
     readonly program: NodeProgram<RaftState<State>, any, any, unknown>;
     readonly options: null;
   };
-  /** Returns options of `startClient`. */
+  /** Returns options for `startClient`. */
   realClient(count: number): { readonly program: MachineClient; readonly options: null };
 }
 
-/** The program of a group of clients. */
+/** The program for a group of clients. */
 export interface RaftClients extends PlacedProgram {
   createProgram(...args: Parameters<PlacedProgram['createProgram']>): MachineClient;
-  /** The machine as a model. */
+  /** The model that `linearizable()` checks these clients against, derived from the machine. */
   readonly records: Specification;
 }
 
-/** Partial partitions and disks that reorder writes need these. */
+/** Defaults that let Raft tolerate partial partitions and disks that reorder writes. */
 const SAFE_DEFAULTS = { ...DEFAULT_RAFT_OPTIONS, preVote: true, checkQuorum: true, awaitsDurableSnapshots: true };
 
 /**
- * Returns servers that replicate a machine with the built-in Raft. Each operation takes effect once, and snapshots need no
- * code. In the simulator, a machine that is not deterministic, that throws, or whose read changes the state is a violation.
+ * Returns servers that replicate a machine with the built-in Raft. Retries are deduplicated and snapshots are taken for
+ * you. In the simulator, the run fails if the machine is nondeterministic, throws, or changes its state during a read.
  *
  * @example
  * import { defineScenario, linearizable, progress } from 'barksim';
@@ -101,7 +101,7 @@ export function raftServers<State extends object, Operation extends Typed = any>
   };
   const misplaced = (problem: string): ContractError =>
     new ContractError(
-      `${problem}: expected the servers as the group '${group}', or another \`group\` in raftServers(machine, { group })`,
+      `${problem}. Name the server group '${group}', or pass its name with raftServers(machine, { group })`,
     );
   const placement = { nodeKind: STATE_MACHINE, messageTypes: RAFT_MESSAGE_TYPES };
   return {
@@ -110,19 +110,19 @@ export function raftServers<State extends object, Operation extends Typed = any>
     narrator: machineNarrator,
     kit: machineKit(group, options.electionTimeoutMinMicros),
     createProgram(name, { groups }) {
-      if (name !== group) throw misplaced(`the group '${name}' has Raft servers`);
+      if (name !== group) throw misplaced(`found Raft servers in the group '${name}'`);
       return serverProgram(groups[group]!, executeChecked);
     },
     clients(draw) {
       if (typeof draw !== 'function')
         throw new ContractError(
-          "invalid argument of clients(): expected a function such as (random) => ({ type: 'add' })",
+          "invalid argument to clients(): expected a function such as (random) => ({ type: 'add' })",
         );
       return {
         ...placement,
         records: modelOf(machine),
         createProgram(name, { groups, names }) {
-          if (groups[group] === undefined) throw misplaced(`the clients '${name}' have no servers`);
+          if (groups[group] === undefined) throw misplaced(`the clients in '${name}' can't find their servers`);
           return makeMachineClient({
             machine,
             servers: groups[group],
@@ -140,15 +140,15 @@ function checkRaftOptions(options: object): void {
   for (const [name, value] of Object.entries(options)) {
     if (!(RAFT_OPTION_NAMES as readonly string[]).includes(name))
       throw new ContractError(
-        `unknown option '${name}' of raftServers(): expected one of group, ${RAFT_OPTION_NAMES.join(', ')}`,
+        `unknown option '${name}' for raftServers(): expected one of group, ${RAFT_OPTION_NAMES.join(', ')}`,
       );
     if (!Number.isInteger(value) || value < 0)
-      throw new ContractError(`\`${name}\` of raftServers() is ${String(value)}: expected an integer from 0`);
+      throw new ContractError(`the raftServers() option \`${name}\` is ${String(value)}: expected an integer >= 0`);
   }
 }
 
 function firstIds(count: number): NodeId[] {
   if (!Number.isInteger(count) || count < 1)
-    throw new ContractError(`the number of servers is ${count}: expected an integer from 1, such as 3`);
+    throw new ContractError(`the number of servers is ${count}: expected a positive integer, such as 3`);
   return Array.from({ length: count }, (_, id) => id);
 }

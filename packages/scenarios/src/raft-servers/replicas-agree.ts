@@ -1,4 +1,4 @@
-/** Compares the machines of servers that have applied the same entries. */
+/** Checks that servers have the same machine state after applying the same entries. */
 import { always, type Check, type NodeView } from '@barksim/authoring';
 import type { RaftState } from '@barksim/barkfs-nodes/raft';
 import { findDifference } from './difference.ts';

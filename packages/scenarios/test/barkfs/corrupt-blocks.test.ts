@@ -1,4 +1,4 @@
-/** One chunk of four blocks on three chunk servers, with chosen blocks corrupt. */
+/** Stores a four-block chunk on three chunk servers, then corrupts selected blocks. */
 import type { BarkfsOptions, ClientOperation } from '@barksim/barkfs-nodes/barkfs';
 import { MILLISECOND, runSeed, SECOND, type Fault, type OperationRecord } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
@@ -20,9 +20,7 @@ const report = perform({ f: 'report', subject: 'damaged-files' });
 const durationOf = (record: OperationRecord): number => record.returnedAtMicros - record.invokedAtMicros;
 
 describe.each<BarkfsOptions['consistency']>(['paper', 'strict'])('with %s reads', (consistency) => {
-  /**
-   * Returns the operations of `steps`, which start once the blocks are corrupt. `blocks` has a list for each server.
-   */
+  /** Corrupts the blocks listed for each server, then runs `steps` and returns their operations. */
   function run(blocks: number[][], steps: ScriptStep[], faults: Fault[] = [], bugId = ''): readonly OperationRecord[] {
     const bug = barkfsZoo.find(({ id }) => id === bugId);
     const programs = makeBarkfsPrograms({
@@ -39,7 +37,7 @@ describe.each<BarkfsOptions['consistency']>(['paper', 'strict'])('with %s reads'
         },
       }),
     });
-    // These faults hit no file. They tell the properties that the disks are faulty.
+    // These faults don't match any file. They only tell the checks that the disks are faulty.
     const rot = SERVERS.map((node): Fault => ({ kind: 'bit-rot', node, filePrefix: 'none', at: ROT_MICROS }));
     const store: ClientOperation[] = [
       { f: 'create', path: '/a' },
@@ -68,24 +66,24 @@ describe.each<BarkfsOptions['consistency']>(['paper', 'strict'])('with %s reads'
     expect(results(operations).slice(-2)).toMatchObject([{ report: [] }, { data: DATA }]);
   });
 
-  it('barkfs/intact-blocks-read is violated if one block condemns its replica', () => {
+  it('barkfs/intact-blocks-read is violated if one bad block invalidates its whole replica', () => {
     const [operation] = run(ONE_COPY_OF_EACH, [read()], [], 'S8');
     expect(operation?.outcome).not.toBe('ok');
   });
 
-  it('the replica that is found corrupt first stays usable, although the others are fenced', () => {
+  it('the first replica found to be corrupt stays usable after the others are fenced', () => {
     const operations = run(ONE_COPY_OF_EACH, [verify(1), wait(2 * SECOND), report, read()]);
     expect(results(operations).slice(1)).toMatchObject([{ report: [] }, { data: DATA }]);
   });
 
-  it('a read of an intact block waits for servers that are down, although another block is lost', () => {
+  it('a read of an intact block waits for crashed servers even if another block is lost', () => {
     const outage: Fault = { kind: 'crash', nodes: SERVERS, at: 2_600 * MILLISECOND, until: 4_600 * MILLISECOND };
     const steps: ScriptStep[] = [...SERVERS.map(verify), { do: 'wait-until', micros: 4_500 * MILLISECOND }];
     const operations = run([[0], [0], [0]], [...steps, read(BLOCK_BYTES, 4)], [outage]);
     expect(operations.at(-1)!.result).toMatchObject({ data: 'bbbb' });
   });
 
-  it('only the reads of a lost block fail, and they fail at once', () => {
+  it('reads of a lost block fail immediately, while other reads succeed', () => {
     const write = perform({ f: 'write', path: '/a', offset: 0, data: 'woof' });
     const stat = perform({ f: 'stat', path: '/a' });
     const operations = run(
@@ -103,20 +101,20 @@ describe.each<BarkfsOptions['consistency']>(['paper', 'strict'])('with %s reads'
     expect(Math.max(...operations.map(durationOf))).toBeLessThan(SECOND);
   });
 
-  it('a read waits for a server that is down and has the block', () => {
+  it('a read waits for a crashed server that has the block', () => {
     const crash: Fault = { kind: 'crash', nodes: [3], at: 1_800 * MILLISECOND, until: 5 * SECOND };
     const [operation] = run([[1], [1], [2]], [read()], [crash]);
     expect(operation!.result).toMatchObject({ data: DATA });
   });
 
-  it('a replica that has only missed a fence returns its block', () => {
+  it('a replica that only missed a fence can still supply a block', () => {
     const crash: Fault = { kind: 'crash', nodes: [3], at: 1_800 * MILLISECOND, until: 4 * SECOND };
     const snapshot = perform({ f: 'snapshot', path: '/a', to: '/b' });
     const operations = run([[1], [1], []], [snapshot, read()], [crash]);
     expect(operations[1]!.result).toMatchObject({ data: DATA });
   });
 
-  it('a read fails at once if all disks with the chunk were replaced', () => {
+  it('a read fails immediately if every disk holding the chunk was replaced', () => {
     const wipe: Fault = { kind: 'crash-and-wipe', nodes: SERVERS, at: 1_700 * MILLISECOND, until: 1_800 * MILLISECOND };
     const [operation] = run([], [read()], [wipe]);
     expect(operation!.result).toBe('EIO');

@@ -1,6 +1,4 @@
-/**
- * The tests of a public GFS course (ppca-gfs), under their original names. All BarkFS properties are checked as well.
- */
+/** Tests from a public GFS course (ppca-gfs), under their original names. All BarkFS properties are checked too. */
 import { readRecords, type MasterState, type MutationResult } from '@barksim/barkfs-nodes/barkfs';
 import { makeRecord } from '../../src/barkfs/workload/records.ts';
 import type { ScriptStep } from '../../src/barkfs/workload/workload.ts';
@@ -120,7 +118,7 @@ describe('GFS course suite', () => {
     expect(report.coverage['barkfs/pad-over']).toBe(1);
   });
 
-  it('WriteReadBigData: data in many chunks reads back unchanged', () => {
+  it('WriteReadBigData: data spanning many chunks reads back unchanged', () => {
     const { report, operations } = runScripts({ scripts: [[start, create, writeLargeData, readAll]] });
     expect(report.verdict).toBe('pass');
     expect(lastRead(operations[0])).toBe(LARGE_DATA);
@@ -193,7 +191,7 @@ describe('GFS course suite', () => {
     expect(results(operations[0]).at(-1)).toEqual({ names: ['file'] });
   });
 
-  it('PersistentMaster: a restarted master grants no lease before earlier ones have expired', () => {
+  it('PersistentMaster: a restarted master waits for earlier leases to expire before granting one', () => {
     const { operations } = runScripts({
       scripts: [[start, create, ...appends(1, 1, 200), wait(1_300 * MILLISECOND), ...appends(2, 1, 200)]],
       faults: [
@@ -243,7 +241,7 @@ describe('GFS course suite', () => {
     expect(intact).toBe(6 * 3);
   });
 
-  it('a deleted file disappears immediately, and its replicas later', () => {
+  it('a deleted file disappears immediately, and its replicas are removed later', () => {
     let replicas = -1;
     const { report, operations } = runScripts({
       scripts: [

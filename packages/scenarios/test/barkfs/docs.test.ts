@@ -8,7 +8,7 @@ const PAGE = readFileSync(new URL('../../../../docs/reference/barkfs.md', import
 const INTERNALS = readFileSync(new URL('../../../../docs/internals/barkfs.md', import.meta.url), 'utf8');
 const SOURCES = ['../../src/barkfs/', '../../../barkfs-nodes/src/barkfs/', '../../../authoring/src/rpc/'];
 
-/** The compiler checks that this has every operation, outcome and error. */
+/** Every operation, outcome and error. The type ensures that the list is complete. */
 const SUBJECTS: Record<ClientOperation['f'] | Exclude<FileOutcome['outcome'], 'ok'> | Errno, 0> = {
   create: 0,
   mkdir: 0,
@@ -54,14 +54,14 @@ function citedHeadings(source: string): string[] {
   );
 }
 
-describe('the docs of BarkFS', () => {
+describe('the BarkFS docs', () => {
   it('have a row for every property', () => {
     const rows = Array.from(PAGE.matchAll(/^\| `(barkfs\/[\w-]+)` \|/gm), ([, property]) => property);
     expect(rows.toSorted()).toEqual(Object.values(propertyNames).toSorted());
   });
 
-  it('name a property for each promise, operation and error', () => {
-    const section = PAGE.slice(PAGE.indexOf('## Guarantees'), PAGE.indexOf('The option `consistency`'));
+  it('list a property for each guarantee, operation and error', () => {
+    const section = PAGE.slice(PAGE.indexOf('## Guarantees'), PAGE.indexOf('The `consistency` option'));
     const rows = Array.from(section.matchAll(/^\| (`.*?) \|.*\| (.*) \|$/gm));
     const named = rows.flatMap(([, , checks]) => checks!.replaceAll('`', '').split(', '));
     expect(Object.values(propertyNames)).toEqual(expect.arrayContaining(named));
@@ -69,7 +69,7 @@ describe('the docs of BarkFS', () => {
     expect(subjects).toEqual(new Set(Object.keys(SUBJECTS)));
   });
 
-  it('show every scenario beside a rule or property, with a file that exists', () => {
+  it('link every scenario to a rule or property, and only refer to files that exist', () => {
     const rows = [...(PAGE + INTERNALS).matchAll(/\| `([\w./-]+\.ts)` \| `([\w-]+)` \|$/gm)];
     const folders = [`${SOURCES[0]}properties/`, SOURCES[1], '../../../'];
     const exists = (file: string): boolean =>

@@ -44,7 +44,7 @@ describe('a file client', () => {
     expect(lastRead(operations[1])).toBe(`HEAD${'\0'.repeat(CHUNK_BYTES - 4)}TAIL`);
   });
 
-  it('may end a read at the cached end of the file, also if a later chunk was copied on write', () => {
+  it('may end a read at the cached end of the file, even if a later chunk was copied on write', () => {
     const snapshot: FileOperation = { f: 'snapshot', path: '/a', to: '/b' };
     const readStart: FileOperation = { f: 'read', path: '/a', offset: 0, length: 10 };
     const { operations } = run([
@@ -57,9 +57,10 @@ describe('a file client', () => {
     expect(dataOfReads(operations[1])).toEqual(['HEAD', 'HEAD', 'HEAD'.padEnd(10, '\0')]);
   });
 
-  it('reads from one file only if the path is renamed', () => {
+  it('never mixes data from two files when reading during a rename', () => {
     const rename: FileOperation = { f: 'rename', path: '/a', to: '/b' };
-    const [old, young] = ['o'.repeat(CHUNK_BYTES), 'y'.repeat(2 * CHUNK_BYTES)];
+    const old = 'o'.repeat(CHUNK_BYTES);
+    const young = 'y'.repeat(2 * CHUNK_BYTES);
     const { operations } = run([
       [...startingAt(1000, create, write(old)), ...startingAt(600, rename, create, write(young))],
       [...startingAt(1500, { f: 'read', path: '/a', offset: 0, length: 1 }), ...startingAt(500, readAll)],
@@ -79,7 +80,7 @@ describe('a file client', () => {
     expect(lastRead(operations[1])).toBe('young');
   });
 
-  it('writes to one file only if the path is renamed', () => {
+  it('never splits a write across two files during a rename', () => {
     const rename: FileOperation = { f: 'rename', path: '/a', to: '/b' };
     const whole = 'w'.repeat(2 * CHUNK_BYTES);
     const { operations } = run([
@@ -105,7 +106,7 @@ describe('a file client', () => {
     expect(lastRead(operations[0])).toBe('new');
   });
 
-  it('replaces a file at once, and restores what was replaced, emptied or deleted', () => {
+  it('replaces a file atomically, and restores replaced, truncated and deleted files', () => {
     const readStart: FileOperation = { f: 'read', path: '/a', offset: 0, length: 9 };
     const { operations } = run([
       [
@@ -130,7 +131,7 @@ describe('a file client', () => {
     expect(answers(operations[0])).toEqual(['ok', 'ok', answer]);
   });
 
-  it('keeps a snapshot and its source apart, whichever is written', () => {
+  it('keeps a snapshot and its source independent when either is written', () => {
     const read = (path: string): FileOperation => ({ ...readAll, path });
     const { operations } = run([
       [
@@ -142,7 +143,7 @@ describe('a file client', () => {
     expect(dataOfReads(operations[0])).toEqual(['Airst', 'first', 'Airst', 'first!']);
   });
 
-  it('reads the snapshot of a directory after the source has expired', () => {
+  it('reads a directory snapshot after the source has expired', () => {
     const { operations } = run([
       [
         ...startingAt(1000, create, write('kept'), { f: 'mkdir', path: '/d' }, { f: 'rename', path: '/a', to: '/d/a' }),
@@ -153,7 +154,7 @@ describe('a file client', () => {
     expect(lastRead(operations[0])).toBe('kept');
   });
 
-  it('cuts a file, and extends it with zeros instead of its old bytes', () => {
+  it('truncates a file, then extends it with zeros instead of its old bytes', () => {
     const truncate = (length: number): FileOperation => ({ f: 'truncate', path: '/a', length });
     const { operations } = run([
       startingAt(
@@ -175,7 +176,7 @@ describe('a file client', () => {
   it.each([
     ['paper', 'old'],
     ['strict', 'new'],
-  ] as const)('with the consistency %s, reads the %s data of a file that was just replaced', (consistency, data) => {
+  ] as const)('with %s consistency, reads the %s data from a file that was just replaced', (consistency, data) => {
     const read: FileOperation = { ...readAll, length: 3 };
     const scripts = [
       [...startingAt(1000, create, write('old')), ...startingAt(600, { f: 'truncate', path: '/a' }, write('new'))],
@@ -184,7 +185,7 @@ describe('a file client', () => {
     expect(lastRead(runScripts({ scripts, settings: { options: { consistency } } }).operations[1])).toBe(data);
   });
 
-  it('gets the size of a file, and the time of its last change', () => {
+  it("gets a file's size and change time", () => {
     const stat: FileOperation = { f: 'stat', path: '/a' };
     const { operations } = run([
       startingAt(1000, create, stat, write('x'.repeat(CHUNK_BYTES + 7)), stat, { f: 'stat', path: '/' }),
@@ -226,7 +227,7 @@ describe('a file client', () => {
     }
   });
 
-  it('gets no success for a write that only one replica has', () => {
+  it('does not report success for a write that reached only one replica', () => {
     const silent: Fault = { kind: 'pause', at: 1300 * MILLISECOND, until: 6 * SECOND, nodes: [1, 2, 4] };
     const { operations } = run(
       [startingAt(1000, create, write('one')).concat(startingAt(500, write('two')))],
@@ -236,7 +237,7 @@ describe('a file client', () => {
   });
 });
 
-it('a file survives if the only server that a fence has reached loses its disk', () => {
+it('a file survives if the only server that adopted a fence loses its disk', () => {
   const { operations, report } = runScripts({
     scripts: [
       [

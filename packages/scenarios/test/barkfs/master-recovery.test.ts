@@ -1,6 +1,4 @@
-/**
- * Recovery of the master after disk faults and power losses. Syncs take 40 ms, so that faults can occur during a sync.
- */
+/** Tests master recovery after disk faults and power losses. Syncs take 40 ms so that faults can interrupt them. */
 import type { ScriptStep } from '../../src/barkfs/workload/workload.ts';
 import type { Fault } from '@barksim/sim-core';
 import { MILLISECOND, SECOND } from '@barksim/sim-core';

@@ -54,7 +54,7 @@ function answered(value: FileOperation, result: string): Operation {
 }
 
 describe('the namespace model', () => {
-  it('accepts every result of the master, and has the same entries afterwards', () => {
+  it('accepts every result from the master and ends up with the same entries', () => {
     const random = new SeededStreams('namespace').stream('operations');
     const metadata = emptyMetadata();
     applyMasterOperation(metadata, { kind: 'open-session', client: 1, request: 1, maxSessions: 1 });
@@ -90,11 +90,11 @@ describe('the namespace model', () => {
       expect(namespaceModel.apply(after as VisibleEntries, compare)).toBe(after);
       answers.add(`${value.f} ${'errno' in result ? result.errno : 'ok'}`);
     }
-    // All errors of all operations, and their successes.
+    // Every operation succeeded at least once and hit each of its errors.
     expect(answers.size).toBe(46);
   });
 
-  it('accepts no other result', () => {
+  it('rejects incorrect results', () => {
     const entries: VisibleEntries = { '/a': { kind: 'directory' }, '/a/c': { kind: 'file', attributes: { a: '1' } } };
     const wrong: readonly (readonly [FileOperation, string])[] = [
       [{ f: 'create', path: '/a' }, 'done'],

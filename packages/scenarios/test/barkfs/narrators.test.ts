@@ -1,4 +1,4 @@
-/** The sentences about BarkFS, for states that have only the fields that the narrators read. */
+/** Tests the BarkFS narrators with minimal states that contain only the fields they read. */
 import { NO_SERVER, NO_SESSION } from '@barksim/barkfs-nodes/barkfs';
 import type { Narrator } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
@@ -6,7 +6,7 @@ import { chunkServerNarrator } from '../../src/barkfs/narrators/chunk-server-nar
 import { masterNarrator } from '../../src/barkfs/narrators/master-narrator.ts';
 import { fileClientNarrator } from '../../src/barkfs/narrators/words.ts';
 
-/** The sentences without their subject, the states before and after the event, and other fields of the event. */
+/** The expected text (minus the node's name), the states before and after the event, and any extra event fields. */
 type Case = [text: string, before: object, after: object, more?: object];
 
 const nodeNames = ['m1', 'cs1', 'cs2', 'c1'];
@@ -69,16 +69,17 @@ describe('a chunk server', () => {
     ],
     ['becomes primary of chunk 7 at version 2, with cs2', usual, primary],
     [
-      'becomes primary of chunk 7 at version 2, with cs2. is one of two primaries of chunk 7: cs2 still trusts its lease of version 2',
+      'becomes primary of chunk 7 at version 2, with cs2. ' +
+        'is one of two primaries of chunk 7: cs2 still trusts its lease for version 2',
       usual,
       primary,
       { stateOf: () => primary },
     ],
-    ['extends its lease of chunk 7 at version 2', primary, server({ lease: { ...LEASE, expiresAt: 200 } })],
-    ['gives up its lease of chunk 7 at version 2', primary, usual],
+    ['extends its lease on chunk 7 at version 2', primary, server({ lease: { ...LEASE, expiresAt: 200 } })],
+    ['gives up its lease on chunk 7 at version 2', primary, usual],
     ['applies mutation 4 of chunk 7 at version 2 as primary: write of 1 byte at offset 9', usual, mutated],
     ['is registered with m1', usual, server({}, { session: 6 })],
-    ['is not registered any more', usual, server({}, { session: NO_SESSION })],
+    ['is no longer registered', usual, server({}, { session: NO_SESSION })],
     [
       'rejects mutation 5 of chunk 7 at version 2 from cs2; it has version 2, mutation 3',
       usual,
@@ -91,11 +92,11 @@ describe('a chunk server', () => {
       primary,
       sends('c1', 'mutation-reply', { serial: 3, outcome: 'ok' }),
     ],
-  ])('gets the sentence "%s"', (text, before, after, more = {}) => {
+  ])('is narrated as "%s"', (text, before, after, more = {}) => {
     expect(narrate(chunkServerNarrator, 'cs1', { before, after, stateOf: () => usual, ...more })).toBe(text);
   });
 
-  it('is summed up by its replicas', () => {
+  it('has a summary that lists its replicas', () => {
     expect(chunkServerNarrator.node!(usual, nodeNames)).toBe('registered; chunk 7 at version 2, mutation 3 (10 bytes)');
   });
 
@@ -103,7 +104,7 @@ describe('a chunk server', () => {
     [99, 'cs1'],
     [100, undefined],
     [undefined, undefined],
-  ])('with its clock at %s shows the lease holder %s', (clockMicros, leaseHolder) => {
+  ])('at local time %s, shows %s as the lease holder', (clockMicros, leaseHolder) => {
     expect(chunkServerNarrator.holdings!(primary, { node: 'cs1', clockMicros, nodeNames })).toEqual([
       { item: 'chunk 7', version: 2, detail: '10 B', leaseHolder },
     ]);
@@ -165,49 +166,49 @@ describe('a master', () => {
     ['becomes leader of term 4', follower, usual],
     ['steps down as leader of term 4', usual, follower],
     ['renames /a to /b for c1', usual, renamed({})],
-    ['starts to drain cs2', usual, master({ machine: { draining: new Set([2]) } })],
+    ['starts draining cs2', usual, master({ machine: { draining: new Set([2]) } })],
     ['registers cs1 with 1 replica', usual, withServer()],
-    ['learns that the disk of cs1 is full', withServer(), withServer({ diskIsFull: true })],
+    ["learns that cs1's disk is full", withServer(), withServer({ diskIsFull: true })],
     ['declares cs1 dead, with 1 replica on it', withServer(), usual],
     ['creates chunk 7 of /log', empty, usual],
     ['removes chunk 7 from its metadata', usual, empty],
     ['learns that the replica of chunk 7 on cs2 is corrupt', usual, corrupt],
     [
-      'proposes version 3 of chunk 7 for cs1, cs2, for a new lease',
+      'proposes version 3 of chunk 7 to cs1, cs2 for a new lease',
       usual,
       master({ chunk: { round: { version: 3, servers: [1, 2], purpose: 'lease' } } }),
     ],
-    ['grants cs1 the lease of chunk 7 at version 2', usual, leased()],
-    ['learns that cs1 has the lease of chunk 7 at version 2', leased({ primary: NO_SERVER }), leased()],
-    ['extends the lease of cs1 on chunk 7 at version 2', leased(), leased({ expiresAt: 200 })],
-    ['counts the lease of cs1 on chunk 7 as ended', leased(), usual],
-    ['tells cs2 to copy chunk 7 at version 2 from cs1, because the chunk lacks 1 replica', usual, cloning],
+    ['grants cs1 the lease on chunk 7 at version 2', usual, leased()],
+    ['learns that cs1 holds the lease on chunk 7 at version 2', leased({ primary: NO_SERVER }), leased()],
+    ["extends cs1's lease on chunk 7 at version 2", leased(), leased({ expiresAt: 200 })],
+    ["considers cs1's lease on chunk 7 ended", leased(), usual],
+    ['tells cs2 to copy chunk 7 at version 2 from cs1, because the chunk is missing 1 replica', usual, cloning],
     ['records the copy of chunk 7 on cs2', cloning, usual, cloned('cs2')],
     ['stops waiting for the copy of chunk 7 on cs2', cloning, usual, cloned('cs1')],
     [
-      'tells cs1 to delete its replica of chunk 7 at version 2; it knows others on cs2 (version 2)',
+      'tells cs1 to delete its replica of chunk 7 at version 2; it knows of others on cs2 (version 2)',
       usual,
       usual,
       sends('cs1', 'delete-replica'),
     ],
     [
-      'tells c1 that chunk 7 of /log at version 2 is on cs1, cs2, with the primary cs2',
+      'tells c1 that chunk 7 of /log at version 2 is on cs1, cs2, with cs2 as primary',
       usual,
       usual,
       sends('c1', 'chunk-found', { replicas: [1, 2], primary: 2 }),
     ],
-  ])('gets the sentence "%s"', (text, before, after, more = {}) => {
+  ])('is narrated as "%s"', (text, before, after, more = {}) => {
     expect(narrate(masterNarrator, 'm1', { before, after, ...more })).toBe(text);
   });
 
-  it('is summed up by its servers and chunks', () => {
+  it('has a summary that lists its servers and chunks', () => {
     expect(masterNarrator.node!(withServer(), nodeNames)).toBe('leader of term 4; knows cs1; chunk 7 at version 2');
   });
 
   it.each([
     [100, 'cs1'],
     [101, undefined],
-  ])('with its clock at %i shows the lease holder %s, but only as the leader', (clockMicros, leaseHolder) => {
+  ])('at local time %i, shows %s as the lease holder, but only while it is leader', (clockMicros, leaseHolder) => {
     const holder = { node: 'm1', clockMicros, nodeNames };
     expect(masterNarrator.holdings!(leased(), holder)).toEqual([{ item: 'chunk 7', version: 2, leaseHolder }]);
     expect(masterNarrator.holdings!(follower, holder)).toBeUndefined();
@@ -218,22 +219,22 @@ describe('a client', () => {
   it.each([
     ['replacement of m1 by cs1', { f: 'replace-master', leaving: 0, joining: 1 }],
     ['report "backup"', { f: 'report', subject: 'backup' }],
-    ['write of 4 bytes at 2 of /a', { f: 'write', path: '/a', offset: 2, data: 'woof' }],
-  ])('names the operation: %s', (text, operation) => {
+    ['write of 4 bytes to /a at offset 2', { f: 'write', path: '/a', offset: 2, data: 'woof' }],
+  ])('describes an operation as: %s', (text, operation) => {
     expect(fileClientNarrator.operation!(operation, nodeNames)).toBe(text);
   });
 
   it.each([
     ['nothing', { names: [] }],
     ['4 bytes of chunk 7', { data: 'woof', pieces: [CHUNK] }],
-  ])('names the result: %s', (text, result) => {
+  ])('describes a result as: %s', (text, result) => {
     expect(fileClientNarrator.result!(result)).toBe(text);
   });
 
   it.each([
     [2, ''],
-    [1, 'receives result "ok" of mutation 3 of chunk 7 from cs1 for an earlier request'],
-  ])('that waits for request 2, and gets the reply to request %i, gets the sentence "%s"', (request, text) => {
+    [1, 'receives result "ok" for mutation 3 of chunk 7 from cs1 for an earlier request'],
+  ])('waiting for request 2 describes a reply to request %i as "%s"', (request, text) => {
     const header = {
       kind: 'message',
       from: 'cs1',

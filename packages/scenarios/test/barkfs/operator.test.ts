@@ -1,4 +1,4 @@
-/** The results of the operations of an operator. */
+/** Tests the results of operator commands. */
 import { REPLICA_FILE_PREFIX, type ClientOperation } from '@barksim/barkfs-nodes/barkfs';
 import { MILLISECOND, SECOND, type Fault } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
@@ -8,7 +8,7 @@ import { perform, results, runScripts, wait } from './script-runs.ts';
 const store = (path: string): ScriptStep[] =>
   [{ f: 'create', path } as const, { f: 'write', path, offset: 0, data: 'woof' } as const].map(perform);
 
-it('a verification finds all corrupt replicas, and the report names the lost and the degraded files', () => {
+it('verification finds all corrupt replicas, and the report lists lost and degraded files', () => {
   const rot = (node: number, handle: number): Fault => ({
     kind: 'bit-rot',
     node,
@@ -42,7 +42,7 @@ it('a verification finds all corrupt replicas, and the report names the lost and
   expect(results(operations[0]).slice(-3)).toEqual([found, found, { report: files }]);
 });
 
-it('a replacement can be repeated, and never changes the number of voters', () => {
+it('replacing a master is idempotent and never changes the number of voters', () => {
   const replace = (leaving: number, joining: number): ClientOperation => ({ f: 'replace-master', leaving, joining });
   const steps = [replace(0, 1), replace(0, 1), replace(1, 2), replace(0, 1), replace(2, 2), replace(2, 3)];
   const { operations, report } = runScripts({
@@ -55,7 +55,7 @@ it('a replacement can be repeated, and never changes the number of voters', () =
   expect(results(operations[0])).toEqual([done, done, done, 'EINVAL', 'EINVAL', 'EINVAL']);
 });
 
-it('a backup starts again if the leader is lost between its pieces', () => {
+it('a backup starts over if the leader is lost partway through', () => {
   const { operations, report } = runScripts({
     scripts: [[...store('/a'), { do: 'wait-until', micros: 2 * SECOND }, perform({ f: 'report', subject: 'backup' })]],
     faults: [{ kind: 'crash', nodes: ['leader'], at: 2 * SECOND + 10 * MILLISECOND }],

@@ -1,6 +1,6 @@
 /**
- * Each faulty program violates its property: in the swarm, or in a script if the swarm rarely shows that property first.
- * test/known-bugs.test.ts covers the remaining properties.
+ * Checks that each faulty program violates the expected property. Most run in the swarm, but a script is used where the
+ * swarm usually hits another property first. test/known-bugs.test.ts covers the remaining properties.
  */
 import { wrapHost } from '@barksim/authoring/protocols';
 import type { BarkfsOptions, Errno } from '@barksim/barkfs-nodes/barkfs';
@@ -60,7 +60,7 @@ function changingRequests(change: (write: any) => any): ProgramChanges {
   };
 }
 
-/** Reports each write or append that has succeeded as failed. */
+/** Makes clients report successful writes and appends as failed. */
 function failingWrites(errno: Errno): ProgramChanges {
   return {
     wrapFileClient: (client) => ({
@@ -78,7 +78,7 @@ function failingWrites(errno: Errno): ProgramChanges {
   };
 }
 
-/** Each search starts at the seed that is known to fail. If that has changed, the test prints the new one. */
+/** The faulty programs. Each search starts at a known failing seed, and prints a new one if that seed now passes. */
 const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: string, firstSeed?: number])[] = [
   ['a primary that does not wait for its secondaries', { chunkServerRules: { isComplete: () => true } }, REDUNDANCY, 2],
   [
@@ -160,16 +160,16 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
   ['a master that does not re-replicate', { masterRules: { missingReplicas: () => 0 } }, REPLICATION_RESTORED, 3],
   ['a master that keeps dead servers', { masterRules: { serverIsSilent: () => false } }, REPLICATION_RESTORED, 85],
   [
-    'a primary that writes other bytes',
+    'a primary that writes the wrong bytes',
     changingRequests((write) => ({ ...write, data: write.data.toUpperCase() })),
     WRITE_WHOLE,
   ],
-  ['a client that calls an applied write failed', failingWrites('ENOENT'), FAILURE_HAS_NO_EFFECT],
-  ['a client that gives up at once', failingWrites('EAGAIN'), ERRORS_HAVE_CAUSE],
+  ['a client that reports an applied write as failed', failingWrites('ENOENT'), FAILURE_HAS_NO_EFFECT],
+  ['a client that gives up immediately', failingWrites('EAGAIN'), ERRORS_HAVE_CAUSE],
   ['a primary that lets its leases expire', { chunkServerRules: { wantsExtension: () => false } }, LEASES_EXTENDED],
-  ['a master that extends no lease', { masterRules: { mayExtend: () => false } }, LEASES_EXTENDED],
+  ['a master that never extends leases', { masterRules: { mayExtend: () => false } }, LEASES_EXTENDED],
   [
-    'a chunk server that follows orders of any session',
+    'a chunk server that follows orders from any session',
     {
       wrapChunkServer: (server) => ({
         ...server,
@@ -201,7 +201,7 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
     REQUESTS_ANSWERED,
   ],
   [
-    'a chunk server whose verification stops',
+    'a chunk server whose verification stalls',
     {
       wrapChunkServer: (server) => ({
         ...server,
@@ -243,7 +243,7 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
   ],
 ];
 
-describe('properties of BarkFS', () => {
+describe('the BarkFS properties catch', () => {
   it.for(sampled(MUTATIONS, 1))('%s', ([, changes, property, firstSeed = 0]) => {
     const programs = makeBarkfsPrograms(changes);
     const scenario = swarmWith(programs);
@@ -251,12 +251,12 @@ describe('properties of BarkFS', () => {
     for (let seed = firstSeed; seed < firstSeed + MAX_SEEDS && !seen.includes(property); seed += 1) {
       const violation = runSeed(scenario, String(seed)).violations[0];
       if (violation !== undefined) seen.push(violation.property);
-      if (seed > firstSeed && seen.includes(property)) console.info(`Store the seed ${seed} to save this search.`);
+      if (seed > firstSeed && seen.includes(property)) console.info(`Set firstSeed to ${seed} to skip this search.`);
     }
     expect(seen).toContain(property);
   });
 
-  // In the swarm, a read almost always shows this bug first, and ends the run. These scripts do not read.
+  // In the swarm, a read almost always exposes this bug first and ends the run, so these scripts never read.
   it.each(['1', '2', '3'])('a client that mixes two files (C4), seed %s', (seed) => {
     const create = perform({ f: 'create', path: '/a' });
     const write = (bytes: number) => perform({ f: 'write', path: '/a', offset: 0, data: 'x'.repeat(bytes) });
@@ -276,11 +276,11 @@ describe('properties of BarkFS', () => {
 
 describe('harm in BarkFS', () => {
   const runs: readonly (readonly [claim: string, bug: string, seed: string, harm?: string])[] = [
-    ['data that one replica lacks is not lost', 'V2', '0'],
-    ['data that is on no usable replica may still have a copy', 'V7', '202'],
+    ['data missing from one replica is not lost', 'V2', '0'],
+    ['data missing from every usable replica may still have a copy', 'V7', '202'],
     ['data is lost when its last replica is deleted', 'B25', '98', DURABILITY],
     ['data is lost when its last copy is corrupt without a disk fault', 'S3', '194', DURABILITY],
-    ['leases of different versions may overlap', 'P2', '112'],
+    ['leases for different versions may overlap', 'P2', '112'],
     ['masters that all make the same mistake agree', 'G4', '8'],
     ['masters with different metadata disagree', 'K3', '1', MASTERS_AGREE],
     ['a client sees a mistake that all masters make', 'K4', '1', NAMESPACE_LINEARIZABLE],
@@ -291,8 +291,8 @@ describe('harm in BarkFS', () => {
   });
 
   it.each([
-    ['is kept if the copies have its bytes between them', 'write', ['a?', '?b'], undefined],
-    ['is lost if no copy has one of its bytes', 'write', ['a', 'a?'], 1],
+    ['survives if each of its bytes is on some copy', 'write', ['a?', '?b'], undefined],
+    ['is lost if one of its bytes is missing from every copy', 'write', ['a', 'a?'], 1],
     ['may be replaced by a write', 'write', ['xy'], undefined],
     ['is lost if another record replaces it everywhere', 'append', ['xy'], 0],
   ])('an acknowledged record %s', (_claim, laterKind, copies, lostByte) => {
@@ -304,11 +304,11 @@ describe('harm in BarkFS', () => {
   });
 });
 
-// The first 100 bytes need no time, and the other 1,000 need a second, less 10% for a fast clock.
+// The first 100 bytes aren't throttled. The other 1,000 take a second, minus 10% for a fast clock.
 it.each([
   ['reports a clone that is too fast', 899, { version: 2 }, [CLONE_LIMITS]],
   ['accepts a clone at the limit', 900, { version: 2 }, []],
-  ['ignores a replica of another version', 1, { version: 3 }, []],
+  ['ignores a replica with a different version', 1, { version: 3 }, []],
 ])('the bandwidth check %s', (_claim, tookMillis, replica, expected) => {
   const violated: string[] = [];
   const replicas = new Map([[7, { ...replica, length: 1_100 }]]);

@@ -8,7 +8,7 @@ import { barkfsSwarm } from '../../src/barkfs/swarm.ts';
 import { barkfsTour } from '../../src/barkfs/tour.ts';
 
 describe('barkfs/tour', () => {
-  it('keeps the file for any seed, and every fault finds its target', SLOW, () => {
+  it('keeps the file intact on every seed, and every fault hits its target', SLOW, () => {
     for (let seed = 0; seed < sized(2, 50); seed += 1) {
       const { violations, coverage } = runSeed(barkfsTour, String(seed), { strict: seed === 0 });
       expect(violations).toEqual([]);
@@ -32,7 +32,7 @@ describe.each(named)('$name', (scenario) => {
 });
 
 describe('barkfs/swarm', () => {
-  it('finds no violation in the correct BarkFS, and reaches its expected coverage in the nightly run', SLOW, () => {
+  it('passes when BarkFS has no bug, and reaches its expected coverage in the nightly run', SLOW, () => {
     const covered = new Set<string>();
     for (let seed = 0; seed < sized(4, 300); seed += 1) {
       const report = runSeed(barkfsSwarm, String(seed));
@@ -42,7 +42,7 @@ describe('barkfs/swarm', () => {
     if (IS_NIGHTLY) expect(barkfsSwarm.expectedCoverage.filter((name) => !covered.has(name))).toEqual([]);
   });
 
-  it('rejects an unknown bug, and lists the known ones', () => {
+  it('rejects an unknown bug and lists the known ones', () => {
     expect(() => runSeed(barkfsSwarm, '1', { bug: 'B99' })).toThrow(/has no bug 'B99': expected one of B19, B25, /);
   });
 
@@ -61,7 +61,7 @@ describe('every BarkFS scenario', () => {
   // `determinism.test.ts` compares the first two seconds of each scenario.
   it.each(
     (IS_NIGHTLY ? barkfsScenarios : [barkfsSwarm, barkfsTour]).map((scenario) => [scenario.name, scenario] as const),
-  )('%s gives the same strict fingerprint directly and through Immer', SLOW, (_name, scenario) => {
+  )('%s has the same strict fingerprint with and without Immer', SLOW, (_name, scenario) => {
     const seeds = scenario === barkfsSwarm ? sized(1, 30) : 1;
     for (let seed = 0; seed < seeds; seed += 1) {
       const options = { strict: true, untilMicros: 5 * SECOND };
@@ -72,9 +72,9 @@ describe('every BarkFS scenario', () => {
   });
 
   it.each([
-    ['a correct BarkFS', undefined],
-    ['one with B47', 'B47'],
-  ])('continues from a checkpoint in a new world with the same result: %s', SLOW, (_what, bug) => {
+    ['without a bug', undefined],
+    ['with bug B47', 'B47'],
+  ])('produces the same result when resumed from a checkpoint, %s', SLOW, (_what, bug) => {
     for (let seed = 2; seed < sized(3, 5); seed += 1) {
       const source = new WorldSource(barkfsSwarm, String(seed), bug === undefined ? {} : { bug });
       const first = source.create({ strict: true });

@@ -1,4 +1,4 @@
-/** Runs scripted clients with chosen faults, and returns their operations. */
+/** Runs scripted clients under the given faults and returns their operations. */
 import { at, defineScenario } from '@barksim/authoring';
 import type { Fault, Micros, OperationRecord, RunReport, Scenario, WorldView } from '@barksim/sim-core';
 import { SECOND, runSeed } from '@barksim/sim-core';
@@ -72,7 +72,7 @@ export function runScripts(run: ScriptRun, seed = '1'): ScriptOutcome {
   return { report, operations };
 }
 
-/** Returns the data of the last successful read. */
+/** Returns the data from the last successful read. */
 export function lastRead(records: readonly OperationRecord[] | undefined): string | undefined {
   const reads = (records ?? []).filter((record) => record.operation.f === 'read' && record.outcome === 'ok');
   return reads.at(-1)?.result.data;
@@ -82,7 +82,7 @@ export function results(records: readonly OperationRecord[] | undefined): unknow
   return (records ?? []).map((record) => record.result);
 }
 
-/** Returns the swarm with other programs. */
+/** Returns the swarm scenario with its programs replaced. */
 export function swarmWith(programs: BarkfsPrograms): Scenario {
   const byKind = new Map(Object.values(programs).map((program) => [program.kind, program]));
   return {

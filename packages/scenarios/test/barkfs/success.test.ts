@@ -1,4 +1,4 @@
-/** BarkFS must be useful, not only safe: a system that never replies does not return wrong data either. */
+/** Checks that the swarm requires progress, since a system that never replies would pass every safety check. */
 import type { BarkfsMessage } from '@barksim/barkfs-nodes/barkfs';
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
@@ -15,7 +15,7 @@ const REPLIES: readonly (readonly [string, BarkfsMessage['type']])[] = [
 ];
 
 describe('barkfs/swarm', () => {
-  it.each(REPLIES)('does not accept a BarkFS in which every %s fails', (_what, reply) => {
+  it.each(REPLIES)('reports a violation if every %s fails', (_what, reply) => {
     const programs = makeBarkfsPrograms({
       wrapFileClient: (client) => ({
         ...client,

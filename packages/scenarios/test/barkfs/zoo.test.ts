@@ -20,7 +20,7 @@ describe('the known BarkFS bugs', () => {
     }
   });
 
-  it('have unique ids and existing properties', () => {
+  it('have unique ids and only expect properties that exist', () => {
     const ids = barkfsZoo.map(({ id }) => id);
     expect(ids).toEqual([...new Set(ids)]);
     const ofKit = raftKit({ group: 'm', view: (state) => state })(() => undefined).propertyNames!;
@@ -33,7 +33,7 @@ it.each([
   ['drops an order to delete a removed chunk', { type: 'delete-replica', handle: 2 }, 0],
   ['sends an order to delete a replica of a live chunk', { type: 'delete-replica', handle: 1 }, 1],
   ['sends other messages', { type: 'other' }, 1],
-])('the master of G1 %s', (_claim, message, sentCount) => {
+])('a master with bug G1 %s', (_claim, message, sentCount) => {
   const correct: any = { onTimer: (_state: unknown, _timer: unknown, host: any) => host.send(1, message) };
   const master = barkfsZoo.find(({ id }) => id === 'G1')!.wrapMaster!(correct);
   const send = vi.fn<(to: number, message: any) => void>();

@@ -34,7 +34,7 @@ describe('a correct machine', () => {
     [1, sized(1, 20)],
     [3, sized(4, 300)],
     [5, sized(1, 100)],
-  ])('survives the default faults on %i servers between two groups of clients', (count, seeds) => {
+  ])('survives the default faults with %i servers declared between two client groups', (count, seeds) => {
     const servers = raftServers(STORE, { group: 'n', snapshotAfterEntries: 10, trailingEntries: 2 });
     const scenario = defineScenario({
       name: 'store',
@@ -54,7 +54,7 @@ describe('a correct machine', () => {
       expect(runSeed(scenario, `${seed}`)).toMatchObject({ verdict: 'pass', violations: [] });
   });
 
-  it('may keep and change its operations, and return parts of its state', () => {
+  it('may store and modify its operations, and return parts of its state', () => {
     const scenario = withPut(({ values }, operation) => {
       values.set(operation.key, operation);
       operation.value += '!';
@@ -72,30 +72,30 @@ describe('a correct machine', () => {
     expect(violationOf(scenarioOf({ apply: { put: touch }, read: order }))).toBeUndefined();
   });
 
-  it('is linearizable for a ready-made model', () => {
+  it('is linearizable against a built-in model', () => {
     expect(violationOf(scenarioOf({}, putOrGet, linearizable(keyValue())))).toBeUndefined();
   });
 });
 
-describe('a wrong machine', () => {
-  it('violates a ready-made model', () => {
+describe('a faulty machine', () => {
+  it('violates a built-in model', () => {
     const apply: Store['apply'] = {
       put: ({ values }, { key, value }) => void (values.has(key) || values.set(key, value)),
     };
     expect(violationOf(scenarioOf({ apply }, putOrGet, linearizable(keyValue())))?.property).toBe('linearizable');
   });
 
-  it('is told not to read a clock', () => {
+  it('is caught reading the clock', () => {
     expect(violationOf(withPut(() => Date.now()))?.seen).toMatch(/put key .* is not deterministic: it calls Date\.now/);
   });
 
-  it('is found if it counts outside its state', () => {
+  it('is caught keeping a counter outside its state', () => {
     let count = 0;
     const { seen } = violationOf(withPut(({ values }) => void values.set('id', (count += 1))))!;
     expect(seen).toContain('state.values.get("id") is 1, but 2 if it runs on a copy');
   });
 
-  it('is found if it changes an object that a snapshot would separate', () => {
+  it('is caught modifying an object that appears twice in its state', () => {
     const scenario = withPut(({ values }) => {
       if (values.size === 0) values.set('a', { count: 0 }).set('b', values.get('a'));
       else values.get('a').count += 1;
@@ -103,7 +103,7 @@ describe('a wrong machine', () => {
     expect(violationOf(scenario)?.seen).toContain('state.values.get("b").count is 1, but 0');
   });
 
-  it('is found if its servers differ, although each agrees with its copy', () => {
+  it('is caught when servers diverge, even if each passes the determinism check', () => {
     let calls = 0;
     expect(violationOf(withPut(({ values }) => void values.set('pair', calls++ >> 1)))).toMatchObject({
       property: 'replicas agree',
@@ -114,19 +114,19 @@ describe('a wrong machine', () => {
     });
   });
 
-  it('is found if a read changes the state', () => {
+  it('is caught changing its state during a read', () => {
     const { seen } = violationOf(scenarioOf({ read: { get: ({ values }) => void values.set('reads', 1) } }))!;
     expect(seen).toMatch(/the read get key "." changes state\.values\.get\("reads"\) from undefined to 1/);
   });
 
-  it('is told which operation throws', () => {
+  it('is reported with the operation that threw', () => {
     const scenario = withPut(() => {
       throw new RangeError('full');
     });
-    expect(violationOf(scenario)?.seen).toMatch(/put key .* throws RangeError: full\. Each server stops/);
+    expect(violationOf(scenario)?.seen).toMatch(/put key .* throws RangeError: full\. Every server crashes/);
   });
 
-  it('is told what is not plain data', () => {
+  it('is reported with the value that is not plain data', () => {
     expect(() => violationOf(withPut(async () => {}))).toThrow("the result of 'put' is a Promise");
     expect(() => violationOf(withPut(({ values }) => void values.set('a', /a/)))).toThrow(
       `after 'put', state.values.get("a") is a RegExp`,
@@ -136,20 +136,20 @@ describe('a wrong machine', () => {
 
 describe('bad input', () => {
   it.each([
-    [{ initial: 0 }, 'has no object as `initial`'],
+    [{ initial: 0 }, '`initial` must be an object'],
     [{ initial: { at: new Date(0) } }, 'initial.at is a Date'],
-    [{ apply: () => {} }, 'has no table of functions as `apply`'],
-    [{ reads: {} }, 'has `reads`'],
-    [{ read: STORE.apply }, "has 'put' in both"],
-  ])('%o is refused', (changes, message) => {
+    [{ apply: () => {} }, '`apply` must map operations to functions'],
+    [{ reads: {} }, 'unknown field `reads`'],
+    [{ read: STORE.apply }, "'put' is in both"],
+  ])('%o is rejected', (changes, message) => {
     expect(() => raftServers({ ...STORE, ...changes } as never)).toThrow(message);
   });
 
-  it('names the options, the operations and the group that are expected', () => {
+  it('produces errors that list the expected options, operations and group', () => {
     expect(() => raftServers(STORE, { clusterSize: 3 } as never)).toThrow("unknown option 'clusterSize'");
     expect(() => violationOf(scenarioOf({}, () => ({ type: 'toString' }) as never))).toThrow('put, get, size');
     const misplaced = defineScenario({ name: 'store', nodes: { n: [3, raftServers(STORE)] } });
-    expect(() => violationOf(misplaced)).toThrow("expected the servers as the group 'server'");
+    expect(() => violationOf(misplaced)).toThrow("Name the server group 'server'");
   });
 });
 
@@ -161,6 +161,6 @@ it.each([
     { b: 2, a: 1 },
     { path: 'state', one: '{"a":1,"b":2}', other: '{"b":2,"a":1}' },
   ],
-])('the difference of %o and %o is %o', (one, other, difference) => {
+])('the difference between %o and %o is %o', (one, other, difference) => {
   expect(findDifference(one, other, 'state')).toEqual(difference);
 });

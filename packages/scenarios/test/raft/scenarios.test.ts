@@ -8,7 +8,7 @@ const MAX_SEEDS = 20;
 const SEEDS = sized(3, MAX_SEEDS);
 
 describe.each(raftScenarios.map((scenario) => [scenario.name, scenario] as const))('%s', (_name, scenario) => {
-  it(`passes ${SEEDS} seeds, and reaches its expected coverage`, SLOW, () => {
+  it(`passes ${SEEDS} seeds and reaches its expected coverage`, SLOW, () => {
     const covered = new Set<string>();
     // The swarm needs a few hundred seeds; see below.
     const expected = scenario === raftSwarm ? [] : scenario.expectedCoverage;

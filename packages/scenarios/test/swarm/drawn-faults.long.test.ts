@@ -18,11 +18,11 @@ const endOf = (fault: Fault): number =>
   ('healSpreadMicros' in fault ? (fault.healSpreadMicros ?? 0) : 0);
 
 describe.each([raftSwarm, barkfsSwarm].map((scenario) => [scenario.name, scenario] as const))(
-  'the faults of %s',
+  'the faults in %s',
   (_name, scenario) => {
     const plans: Plan[] = Array.from({ length: 150 }, (_, seed) => scenario.draw(new SeededStreams(`plan ${seed}`)));
 
-    it('have valid targets, and end before the quiet time, except for one permanent crash', () => {
+    it('have valid targets and end before the quiet period, except for one permanent crash', () => {
       for (const plan of plans) {
         let permanentCrashes = 0;
         const { nodes, roles, quietFromMicros } = scenario.build(plan);

@@ -14,10 +14,10 @@ const swarms = scenarios
     return { ...swarm, drawn };
   });
 
-it('the swarms draw each common kind of fault for state machines, except three that Raft and BarkFS cannot survive', () => {
-  const kinds = FAULT_DEFINITIONS.filter(({ needs, isOptional }) => needs === undefined && isOptional !== true).map(
-    ({ kind }) => kind,
-  );
+it("the swarms draw every standard state machine fault, except three that Raft and BarkFS can't survive", () => {
+  // Swarms only draw `call-fault` on request.
+  const standard = FAULT_DEFINITIONS.filter(({ kind, needs }) => needs === undefined && kind !== 'call-fault');
+  const kinds = standard.map(({ kind }) => kind);
   expect(kinds.filter((kind) => !swarms.some(({ drawn }) => drawn.has(kind)))).toEqual([
     'misdirected-write',
     'rollback-disk',

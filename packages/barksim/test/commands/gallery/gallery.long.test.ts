@@ -7,13 +7,15 @@ import { barksim } from '../../support/run-barksim.ts';
 
 it('shows an incident with its source, its story and the control', async () => {
   const { stdout } = await barksim(['gallery', 'rethinkdb-2016']);
-  expect(stdout).toMatch(/^A removed server .*\nhttps:.*Violation an election has one winner\n.*Fault replay/s);
+  expect(stdout).toMatch(
+    /^A removed RethinkDB server .*\nhttps:.*Violation an election has one winner\n.*Fault replay/s,
+  );
   expect(stdout).toMatch(/Control: without the bug forgets-leaving\. The same run passes\.\n$/);
 });
 
 it('tells the note of each node once if several nodes boot together', async () => {
   const { stdout } = await barksim(['gallery', 'nats-2025']);
-  expect(stdout.match(/starts, and finds/g)).toHaveLength(3);
+  expect(stdout.match(/starts and finds/g)).toHaveLength(3);
 });
 
 it.each([

@@ -1,4 +1,4 @@
-/** Scenarios in which the disks of chunk servers fail. */
+/** Scenarios with disk failures on chunk servers. */
 import { REPLICA_FILE_PREFIX } from '@barksim/barkfs-nodes/barkfs';
 import { MILLISECOND, SECOND, type Fault } from '@barksim/authoring';
 import { shuffled } from '@barksim/authoring/protocols';
@@ -7,9 +7,9 @@ import { between, underLoad } from './under-load.ts';
 export const barkfsOldDisk = underLoad({
   name: 'barkfs/old-disk',
   description:
-    'a chunk server comes back with a disk from a backup\n' +
-    'A chunk server is down until its chunks are replicated again. It boots with the disk that it had before some ' +
-    'acknowledged writes. Its replicas have valid checksums. The master must recognize them as stale, and delete them.',
+    'a chunk server comes back with a disk restored from a backup\n' +
+    'A chunk server stays down until its chunks are re-replicated, then boots from an old disk that is missing some ' +
+    'acknowledged writes. The checksums are valid, but the master must detect the stale replicas and delete them.',
   expectedCoverage: ['fault/rollback-disk', 'barkfs/stale-replica-dropped'],
   faults(random, { chunkServers }) {
     const nodes = [random.pick(chunkServers)];
@@ -24,9 +24,9 @@ export const barkfsOldDisk = underLoad({
 export const barkfsBitRot = underLoad({
   name: 'barkfs/bit-rot',
   description:
-    'bits flip in two of the three replicas of a chunk\n' +
-    'Two replicas of the first chunk become corrupt at the same time. No client may get a wrong byte, and no write may ' +
-    'hide the corruption. Both replicas must be replaced by copies of the third.',
+    "bits flip in two of a chunk's three replicas\n" +
+    'Two replicas of the first chunk are corrupted at the same time. Clients must never read a wrong byte, and ' +
+    'writes must not mask the corruption. Both replicas must be replaced with copies of the third.',
   chunkServerCount: 3,
   options: { scrubMicros: 100 * MILLISECOND },
   expectedCoverage: ['barkfs/checksum-failure-caught', 'barkfs/corrupt-replica-reported', 'barkfs/re-replicated'],
@@ -42,9 +42,9 @@ export const barkfsBitRot = underLoad({
 export const barkfsDiskFull = underLoad({
   name: 'barkfs/disk-full',
   description:
-    'the disk of a primary or secondary is full while clients append\n' +
-    'An attempt to append may leave its record on some replicas only. The client retries without the full server. ' +
-    'Every acknowledged record must stay whole at its offset.',
+    'a primary or secondary runs out of disk space while clients append\n' +
+    'A failed append may leave its record on only some replicas. The client retries without the full server. ' +
+    'Every acknowledged record must remain intact at its offset.',
   workload: { weights: { append: 4, read: 3, create: 1 } },
   expectedCoverage: ['barkfs/disk-full', 'barkfs/mutation-failed'],
   faults(random) {

@@ -1,4 +1,4 @@
-/** A fault at every message of a write, one after the other. */
+/** Injects a fault at each message in the write path, one at a time. */
 import {
   at,
   defineScenario,
@@ -21,7 +21,7 @@ const MASTER = [0];
 const SERVERS = [1, 2, 3];
 const CLIENT = [4];
 
-/** The messages of the first write to a chunk, in order, with their receivers. */
+/** The messages exchanged during the first write to a chunk, in order, with their receivers. */
 const MESSAGES: readonly (readonly [BarkfsMessage['type'], readonly NodeId[]])[] = [
   ['find-primary', MASTER],
   ['adopt-version', SERVERS],
@@ -37,7 +37,7 @@ const MESSAGES: readonly (readonly [BarkfsMessage['type'], readonly NodeId[]])[]
   ['mutation-reply', CLIENT],
 ];
 
-/** The client does not crash, because it would start its script again. */
+/** One round per message and fault. The client is never crashed, because it would restart its script. */
 const ROUNDS = MESSAGES.flatMap(([type, nodes]) =>
   (nodes === CLIENT ? [false] : [false, true]).map((crashes) => ({ type, nodes, crashes })),
 );
@@ -85,8 +85,8 @@ const ALL_WRITTEN: Check = at(
   RUN_MICROS,
   { name: FILE_WHOLE, expected: `each of the ${ROUNDS.length} files reads back with the data that was written` },
   (_nodes, { history }) => {
-    const whole = history.operations.filter(({ operation, result }) => operation.f === 'read' && result?.data === DATA);
-    return whole.length === ROUNDS.length || `${whole.length} do`;
+    const reads = history.operations.filter(({ operation, result }) => operation.f === 'read' && result?.data === DATA);
+    return reads.length === ROUNDS.length || `only ${reads.length} read back correctly`;
   },
 );
 
@@ -94,9 +94,9 @@ export const barkfsEveryRpc: Scenario = defineScenario({
   ...barkfsCluster,
   name: 'barkfs/every-rpc',
   description:
-    'a fault at every message of a write, one after the other\n' +
-    `A write to a new chunk takes ${MESSAGES.length} kinds of messages. A client writes ${ROUNDS.length} files. Each ` +
-    'time, the next kind is lost, or its receivers crash while they handle it. Every write must succeed.',
+    'a fault at each message in the write path, one at a time\n' +
+    `Writing to a new chunk involves ${MESSAGES.length} message types. A client writes ${ROUNDS.length} files. For ` +
+    'each file, one message type is either dropped or crashes its receivers. Every write must still succeed.',
   duration: RUN_MICROS,
   rules: {
     expectedCoverage: [

@@ -1,4 +1,4 @@
-/** Scenarios in which the holder or the grantor of a lease fails (docs/internals/barkfs.md, Leases, Clocks). */
+/** Scenarios in which a lease holder or the granting master fails (docs/internals/barkfs.md, Leases, Clocks). */
 import { MILLISECOND, SECOND, type Fault } from '@barksim/authoring';
 import { drawSeries, type SeriesOptions } from '@barksim/authoring/protocols';
 import { between, underLoad } from './under-load.ts';
@@ -6,10 +6,10 @@ import { between, underLoad } from './under-load.ts';
 export const barkfsLeaderLost = underLoad({
   name: 'barkfs/leader-lost',
   description:
-    'the leading master crashes while it grants a lease\n' +
+    'the leading master crashes while granting a lease\n' +
     'The leader crashes after replicas have adopted a version, or after the primary has accepted its lease. The next ' +
-    'leader must not take good replicas for stale ones, and must not make a second server primary.',
-  // With a leader lease, the master handles a report in the event in which it arrives.
+    'leader must not mistake good replicas for stale ones or appoint a second primary.',
+  // With a leader lease, the master handles a report as soon as it arrives, within the same event.
   raft: { readMode: 'lease' },
   expectedCoverage: ['effect/crash-at', 'barkfs/other-master-followed', 'barkfs/lease-taken-over'],
   faults: (random) =>
@@ -25,9 +25,9 @@ export const barkfsPrimaryPaused = underLoad({
   name: 'barkfs/primary-paused',
   description:
     'the primary is paused for longer than its lease, while clients write\n' +
-    'Two clients write and append. The primary is paused for longer than its lease, several times. Another chunk server ' +
-    'must become primary, but there must never be two. Writes of the old primary must be rejected, and no acknowledged ' +
-    'data may be lost.',
+    'While two clients write and append, the primary is repeatedly paused until its lease expires. Another chunk ' +
+    "server must take over, but there must never be two primaries. The old primary's writes must be rejected, and no " +
+    'acknowledged data may be lost.',
   expectedCoverage: ['fault/pause', 'barkfs/lease-expired', 'barkfs/primary-changed', 'barkfs/no-lease'],
   faults(random) {
     const times: SeriesOptions = {
@@ -44,9 +44,9 @@ export const barkfsPrimaryPaused = underLoad({
 export const barkfsClockDrift = underLoad({
   name: 'barkfs/clock-drift',
   description:
-    "the primary's clock is far slower than leases allow, and there are two primaries\n" +
-    'The primary is cut off from the masters, and its clock runs at half speed. It still trusts its lease when another server ' +
-    'has the next one. Secondaries must reject its writes by their version, so that no acknowledged data is lost.',
+    "the primary's clock runs far slower than leases allow, resulting in two primaries\n" +
+    'The primary is cut off from the masters and its clock runs at half speed, so it still trusts its lease after ' +
+    'another server takes over. Secondaries must reject its outdated writes so that no acknowledged data is lost.',
   // Clients keep writing to the old primary.
   options: { cacheTimeoutMicros: 10 * SECOND },
   expectedCoverage: ['fault/clock-drift', 'barkfs/primary-changed', 'barkfs/fenced-mutation-refused'],
@@ -62,9 +62,9 @@ export const barkfsClockDrift = underLoad({
 export const barkfsSnapshots = underLoad({
   name: 'barkfs/snapshots',
   description:
-    'clients take snapshots of files that others write, while the masters cannot reach the primary\n' +
-    'Clients copy, truncate, delete and write files. A snapshot must have every write that was acknowledged before it, ' +
-    'and none that started after it. The master must revoke leases without a reply of the primary.',
+    'clients snapshot files that are being written while the masters cannot reach the primary\n' +
+    'Clients copy, truncate, delete and write files. A snapshot must include every write acknowledged before it and ' +
+    'none that started after it. The master must revoke leases without hearing from the primary.',
   workload: {
     weights: { read: 6, write: 8, append: 4, create: 1, mkdir: 1, snapshot: 6, delete: 2, truncate: 1, undelete: 1 },
     writtenPaths: ['/a/written', '/a/other', '/b/written'],

@@ -1,6 +1,6 @@
 /**
- * A scenario in which all masters are lost, and new ones start from a backup (docs/internals/barkfs.md, Backups). It has
- * its own checks, because a restore undoes acknowledged changes, which the properties of the other scenarios forbid.
+ * A scenario in which all masters are lost and new ones start from a backup (docs/internals/barkfs.md, Backups). It has
+ * its own checks, because a restore rolls back acknowledged changes and would violate the usual properties.
  */
 import {
   at,
@@ -31,16 +31,14 @@ import { QUICK_DISK, QUIET_NETWORK } from '../settings.ts';
 import { perform, type ScriptStep } from '../workload/workload.ts';
 import { between } from './under-load.ts';
 
-const [OLD_MASTERS, NEW_MASTERS, CHUNK_SERVERS] = [
-  [0, 1, 2],
-  [3, 4, 5],
-  [6, 7, 8, 9],
-];
+const OLD_MASTERS = [0, 1, 2];
+const NEW_MASTERS = [3, 4, 5];
+const CHUNK_SERVERS = [6, 7, 8, 9];
 const TOPOLOGY = { masters: [...OLD_MASTERS, ...NEW_MASTERS], chunkServers: CHUNK_SERVERS };
 const PURGE_MICROS = 16 * SECOND;
 const RUN_MICROS = 19 * SECOND;
 
-/** The files whose contents must survive. Each has its path as its contents. */
+/** The files that must survive the restore. Each one contains its own path. */
 const KEPT_FILES = ['/old-1', '/old-2', '/new'];
 
 const waitUntil = (micros: number): ScriptStep => ({ do: 'wait-until', micros });
@@ -55,12 +53,12 @@ const SCRIPT: readonly ScriptStep[] = [
   ...store('/old-2'),
   ...steps(DRAIN, { f: 'report', subject: 'backup' }, { ...DRAIN, f: 'undrain' }),
   waitUntil(2 * SECOND),
-  // The old masters use up handles and versions that the backup does not know.
+  // The old masters allocate handles and versions that aren't in the backup.
   ...store('/orphan-1'),
   ...steps({ f: 'snapshot', path: '/old-1', to: '/copy' }, { f: 'append', path: '/old-2', record: 'later' }),
   ...store('/orphan-2'),
   waitUntil(10 * SECOND),
-  // The first change fails if the session is of the old masters.
+  // This first change fails if the client still has a session from the old masters.
   ...steps({ f: 'mkdir', path: '/directory' }),
   ...store('/new'),
   ...READS,
@@ -93,7 +91,7 @@ const operator: AnyProgram = {
   },
 };
 
-/** Has no identity, and ignores the cluster, until it restarts with the backup on its disk. */
+/** A replacement master. It has no identity and ignores the cluster until it restarts with the backup on its disk. */
 const newMaster: AnyProgram = {
   ...master,
   messageTypes: [...master.messageTypes, 'backup'],
@@ -109,9 +107,9 @@ export const barkfsRestore: Scenario = defineScenario({
   name: 'barkfs/restore',
   description:
     'all masters are lost, and new ones start from an older backup\n' +
-    'A client writes files before and after a backup. The masters are lost, and new ones start from the backup, while ' +
-    'chunk servers and a new master crash. Old and new files must read back. The chunks that the backup does not know ' +
-    'must stay until the operator purges them, and the masters must refuse to drain a server until then.',
+    'A client writes files before and after a backup. All masters are then lost, and new ones start from the backup ' +
+    'while chunk servers and a new master crash. Both old and new files must be readable. Chunks that are not in the ' +
+    'backup must be kept until the operator purges them, and until then the masters must refuse to drain a server.',
   duration: RUN_MICROS,
   faults: {
     until: 12 * SECOND,
@@ -144,25 +142,25 @@ export const barkfsRestore: Scenario = defineScenario({
   checks: [
     at(
       PURGE_MICROS - 1,
-      { name: RESTORE_KEEPS_DATA, expected: 'before the purge, the masters refuse a drain, and drain no server' },
+      { name: RESTORE_KEEPS_DATA, expected: 'before the purge, drain requests are refused and no server is draining' },
       (_nodes, { view }) => findWrongDrain(view, 'EBUSY', []) ?? true,
     ),
     at(
       RUN_MICROS,
-      { name: RESTORE_KEEPS_DATA, expected: 'after the purge, the masters accept a drain' },
+      { name: RESTORE_KEEPS_DATA, expected: 'after the purge, the masters accept a drain request' },
       (_nodes, { view }) => findWrongDrain(view, 'ok', [DRAIN.server]) ?? true,
     ),
     at(
       PURGE_MICROS - 1,
       {
         name: RESTORE_KEEPS_DATA,
-        expected: 'before the purge, the replicas of chunks that the backup does not know stay',
+        expected: 'replicas of chunks that are not in the backup are kept until the purge',
       },
       (_nodes, { view }) => countOrphans(view) >= 2 || `${countOrphans(view)} such replicas are left`,
     ),
     at(
       RUN_MICROS,
-      { name: RESTORE_KEEPS_DATA, expected: 'the files of the backup, and those written after the restore, read back' },
+      { name: RESTORE_KEEPS_DATA, expected: 'backed-up files and files written after the restore read back correctly' },
       (_nodes, { view }) => findWrongRead(view) ?? true,
     ),
     at(
@@ -173,7 +171,7 @@ export const barkfsRestore: Scenario = defineScenario({
   ],
 });
 
-/** One chunk server is down at a time. */
+/** Draws the crashes around the restore. At most one chunk server is down at a time. */
 function drawFaults(random: RandomStream): Fault[] {
   const crash = (nodes: readonly NodeId[], at: number): Fault => ({
     kind: 'crash',
@@ -193,7 +191,7 @@ function drawFaults(random: RandomStream): Fault[] {
 const restoredMetadata = (view: WorldView) =>
   newestMetadata(view, makeBarkfsOptions({ ...TOPOLOGY, masters: NEW_MASTERS }));
 
-/** Compares the result of the latest drain, and the servers that drain now. */
+/** Describes the problem if the latest drain result or the set of draining servers is not as expected. */
 function findWrongDrain(view: WorldView, ending: 'ok' | 'EBUSY', servers: readonly NodeId[]): string | undefined {
   const { outcome, result } = view.history.operations.findLast(({ operation }) => operation.f === 'drain')!;
   const draining = [...restoredMetadata(view).draining];
@@ -209,7 +207,7 @@ function countOrphans(view: WorldView): number {
 
 function findWrongRead(view: WorldView): string | undefined {
   const reads = view.history.operations.filter(({ operation }) => operation.f === 'read');
-  if (reads.length < 2 * READS.length) return `only ${reads.length} reads have started`;
+  if (reads.length < 2 * READS.length) return `only ${reads.length} reads started`;
   const wrong = reads.find(({ operation, result }) => result?.data !== operation.path);
   return wrong && `the read of ${wrong.operation.path} ended with ${JSON.stringify(wrong.result)}`;
 }

@@ -10,8 +10,8 @@ export const barkfsRackLost = underLoad({
   name: 'barkfs/rack-lost',
   description:
     'one of three racks is lost permanently\n' +
-    'Nine chunk servers are in three racks, and one rack loses power. Every chunk must have a replica in another rack. ' +
-    'The master must restore three replicas in two racks, within its limits for clones.',
+    'Nine chunk servers are spread over three racks, and one rack loses power. Every chunk must have a replica in ' +
+    'another rack. The master must restore three replicas across two racks without exceeding its clone limits.',
   chunkServerCount: 9,
   options: { racks: [0, 0, 0, 1, 1, 1, 2, 2, 2], maxClones: 3, maxClonesPerServer: 1, cloneBytesPerSecond: 10_000 },
   expectedCoverage: ['barkfs/server-declared-dead', 'barkfs/re-replicated'],
@@ -31,9 +31,9 @@ export const barkfsRackLost = underLoad({
 export const barkfsDecommission = underLoad({
   name: 'barkfs/decommission',
   description:
-    'a chunk server is drained and switched off while clients write\n' +
-    'Chunks have a single replica, so that a forgotten one is lost. An operator drains a server, and the leading master ' +
-    'crashes meanwhile. The next leader must finish the work, including chunks that are being written.',
+    'a chunk server is drained and shut down while clients write\n' +
+    'Each chunk has a single replica, so any chunk left behind is lost. The leading master crashes while an operator ' +
+    'is draining a server. The next leader must finish the job, including chunks that are being written.',
   chunkServerCount: 3,
   options: { replicationGoal: 1 },
   expectedCoverage: ['barkfs/replica-moved', 'barkfs/stale-replica-dropped'],
@@ -54,7 +54,7 @@ export const barkfsDecommission = underLoad({
         const { result } = view.history.operations.findLast(({ operation }) => operation.f === 'drain')!;
         return result?.replicasLeft === 0
           ? (findUnavailableChunk(view, options) ?? true)
-          : `the result ${JSON.stringify(result)}`;
+          : `the drain returned ${JSON.stringify(result)}`;
       },
     ),
 });
@@ -63,8 +63,8 @@ export const barkfsNewServer = underLoad({
   name: 'barkfs/new-server',
   description:
     'an empty chunk server joins, and the master fills it gradually\n' +
-    'Clients write to three chunk servers, and stop. Then a fourth one starts. The master must move replicas there until ' +
-    'all servers have nearly the same number, and then leave them where they are.',
+    'Clients write to three chunk servers and then stop. When a fourth server starts, the master must move replicas ' +
+    'to it until the servers are nearly balanced, and then stop moving them.',
   chunkServerCount: 4,
   options: { rebalanceMicros: 300 * MILLISECOND, rebalanceDifference: 2 },
   workload: { stopAtMicros: 4 * SECOND },
@@ -77,7 +77,7 @@ export const barkfsNewServer = underLoad({
       RUN_MICROS,
       {
         name: BALANCED,
-        expected: 'the numbers of replicas differ by at most one, and no replica has moved in the last two seconds',
+        expected: 'replica counts differ by at most one, and no replica has moved in the last two seconds',
       },
       (_nodes, { view }) => {
         const replicas = chunkServers.map((server) => [
@@ -86,7 +86,7 @@ export const barkfsNewServer = underLoad({
         const counts = replicas.map(({ length }) => length);
         if (Math.max(...counts) - Math.min(...counts) > 1) return `the servers have ${counts.join(', ')} replicas`;
         const moved = replicas.flat().find(({ adoptedAt }) => adoptedAt > view.nowMicros - 2 * SECOND);
-        return moved === undefined || `chunk ${moved.handle} has moved`;
+        return moved === undefined || `chunk ${moved.handle} moved`;
       },
     ),
 });

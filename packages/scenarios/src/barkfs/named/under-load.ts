@@ -1,4 +1,4 @@
-/** Builds a scenario in which clients read, write and append while one chosen thing goes wrong. */
+/** Builds a scenario in which clients read, write and append during one specific failure. */
 import {
   defineScenario,
   liveness,
@@ -19,16 +19,16 @@ import { clusterOptions, QUICK_DISK, QUIET_NETWORK, type BarkfsSettings } from '
 import type { RandomWorkload, ScriptStep, Workload } from '../workload/workload.ts';
 
 export interface UnderLoad extends Pick<Scenario, 'name' | 'description' | 'expectedCoverage'> {
-  /** Default: 5. There are three masters. */
+  /** The number of chunk servers. Default: 5. There are always three masters. */
   readonly chunkServerCount?: number;
   readonly options?: Partial<BarkfsOptions>;
   readonly raft?: Partial<RaftOptions>;
   readonly workload?: Partial<RandomWorkload>;
-  /** The steps of one more client. */
+  /** A script for an additional client to run. */
   readonly script?: (options: BarkfsOptions) => ScriptStep[];
-  /** The faults must end within 10 s. */
+  /** Draws the faults. Except for permanent ones, they must end within the first 10 seconds. */
   readonly faults: (random: RandomStream, options: BarkfsOptions) => Fault[];
-  /** One more check. */
+  /** An additional check for this scenario. */
   readonly check?: (options: BarkfsOptions) => Check;
 }
 
@@ -100,7 +100,7 @@ export function underLoad({
   });
 }
 
-/** Draws a time from a range in milliseconds. */
+/** Draws a time between two bounds given in milliseconds, and returns it in microseconds. */
 export function between(random: RandomStream, minMillis: number, maxMillis: number): Micros {
   return random.int(minMillis, maxMillis) * MILLISECOND;
 }

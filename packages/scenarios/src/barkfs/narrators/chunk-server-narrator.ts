@@ -1,4 +1,4 @@
-/** Describes the decisions of chunk servers, and the replicas that they have. */
+/** Describes what a chunk server does and which replicas it holds. */
 import {
   isCorrupt,
   NO_SESSION,
@@ -28,10 +28,10 @@ export const chunkServerNarrator: Narrator<ChunkServerState, BarkfsMessage> = {
     ]);
   },
   node({ session, replicas }) {
-    const held = [...replicas.values()].map(
-      (replica) =>
-        `${chunkAt(replica)}, mutation ${replica.serial} (${replica.length} bytes${isCorrupt(replica) ? ', corrupt' : ''})`,
-    );
+    const held = [...replicas.values()].map((replica) => {
+      const detail = `${replica.length} bytes${isCorrupt(replica) ? ', corrupt' : ''}`;
+      return `${chunkAt(replica)}, mutation ${replica.serial} (${detail})`;
+    });
     return `${session === NO_SESSION ? 'not registered' : 'registered'}; ${listChunks(held)}`;
   },
   holdings: ({ replicas }, { node, clockMicros }) =>
@@ -44,7 +44,7 @@ export const chunkServerNarrator: Narrator<ChunkServerState, BarkfsMessage> = {
     })),
 };
 
-/** Whether the server trusts its lease, by its own clock. */
+/** Whether the server holds a lease that is still valid according to its own clock. */
 function isPrimary(replica: Replica | undefined, clockMicros: Micros | undefined): boolean {
   const lease = replica?.lease ?? null;
   return lease !== null && clockMicros !== undefined && clockMicros < lease.expiresAt;
@@ -83,21 +83,17 @@ function describeReplica(before: Replica | undefined, after: Replica | undefined
 function describeLease({ lease: earlier }: Replica, replica: Replica, event: ServerEvent): Fact[] {
   const { lease, handle } = replica;
   if (lease === null)
-    return earlier === null ? [] : [[2, `gives up its lease of ${chunkAt({ handle, version: earlier.version })}`]];
+    return earlier === null ? [] : [[2, `gives up its lease on ${chunkAt({ handle, version: earlier.version })}`]];
   const chunk = chunkAt({ handle, version: lease.version });
   if (lease.version === earlier?.version)
-    return lease.expiresAt > earlier.expiresAt ? [[1, `extends its lease of ${chunk}`]] : [];
+    return lease.expiresAt > earlier.expiresAt ? [[1, `extends its lease on ${chunk}`]] : [];
   const { node, after, nodeNames, stateOf, clockMicrosOf } = event;
   const rivals = after.options.chunkServers.flatMap((server): Fact[] => {
     const name = nodeNames[server]!;
     const other = (stateOf(name) as ChunkServerState | undefined)?.replicas?.get(handle);
     if (name === node || !isPrimary(other, clockMicrosOf(name))) return [];
-    return [
-      [
-        3,
-        `is one of two primaries of chunk ${handle}: ${name} still trusts its lease of version ${other!.lease!.version}`,
-      ],
-    ];
+    const reason = `${name} still trusts its lease for version ${other!.lease!.version}`;
+    return [[3, `is one of two primaries of chunk ${handle}: ${reason}`]];
   });
   return [
     [3, `becomes primary of ${chunk}, with ${namesOf(lease.secondaries, nodeNames) || 'no secondaries'}`],
@@ -115,17 +111,11 @@ function describeMutation({ before, after }: ServerEvent): Fact[] {
 
 function describeSession({ before, after, nodeNames }: ServerEvent): Fact[] {
   if (after.session === before.session) return [];
-  return [
-    [
-      2,
-      after.session === NO_SESSION
-        ? 'is not registered any more'
-        : `is registered with ${nodeNames[after.master.node]}`,
-    ],
-  ];
+  if (after.session === NO_SESSION) return [[2, 'is no longer registered']];
+  return [[2, `is registered with ${nodeNames[after.master.node]}`]];
 }
 
-/** Compares the lengths, because a copy can be incomplete, and the source can change meanwhile. */
+/** Describes a finished clone. Shows both lengths if the copy is incomplete or its source has since changed size. */
 function describeCopy(
   { handle, version, length }: Replica,
   sources: readonly NodeId[],
@@ -145,7 +135,7 @@ function describeReply({ to, data }: ServerEvent['lines'][number], { after, node
     case 'read-reply':
       return [[2, `sends ${to} ${counted(message.data.length, 'byte')} at ${message.offset} of ${chunkAt(message)}`]];
     case 'read-refused':
-      return [[2, `refuses the read of ${to}: its replica is ${message.reason}`]];
+      return [[2, `refuses a read from ${to} because its replica is ${message.reason}`]];
     case 'mutation-ack': {
       if (message.applied) return [];
       const replica = after.replicas.get(message.handle);
@@ -156,7 +146,7 @@ function describeReply({ to, data }: ServerEvent['lines'][number], { after, node
     }
     case 'mutation-reply': {
       const { handle, version, serial, outcome } = message;
-      if (outcome !== 'ok') return [[2, `answers the mutation of chunk ${handle} by ${to} with "${outcome}"`]];
+      if (outcome !== 'ok') return [[2, `replies "${outcome}" to ${to}'s mutation of chunk ${handle}`]];
       const lease = after.replicas.get(handle)?.lease;
       const others =
         lease?.version === version ? `; its secondaries: ${namesOf(lease.secondaries, nodeNames) || 'none'}` : '';

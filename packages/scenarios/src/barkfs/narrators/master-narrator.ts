@@ -1,4 +1,4 @@
-/** Describes the decisions of the master of BarkFS, and its records of chunks. */
+/** Describes what a BarkFS master decides and what it knows about each chunk. */
 import {
   isCorrupt,
   NO_SERVER,
@@ -48,7 +48,7 @@ function describeEvent(event: MasterEvent): Fact[] {
   ];
 }
 
-/** Describes the changes of files and servers that the node has applied. */
+/** Describes the namespace changes and drain requests that the master applied in this event. */
 function describeApplied({ before, after, nodeNames }: MasterEvent): Fact[] {
   const applied = after.log.slice(
     Math.max(0, before.lastApplied - after.baseIndex),
@@ -61,18 +61,19 @@ function describeApplied({ before, after, nodeNames }: MasterEvent): Fact[] {
     const [earlier, result] = [before, after].map(({ machine }) =>
       machine.replies.sessions.get(once.session)?.replies.get(once.request),
     );
-    // A retry that is in the log twice takes effect once.
+    // A retried request can appear in the log twice, but it only takes effect once.
     if (result === undefined || 'errno' in result || earlier !== undefined) return [];
     const to = 'to' in change ? ` to ${change.to}` : '';
     return [[2, `${VERBS[change.f]} ${change.path}${to} for ${nodeNames[client]}`]];
   });
-  const [drained, draining] = [before.machine.draining, after.machine.draining];
+  const wereDraining = before.machine.draining;
+  const draining = after.machine.draining;
   return [
     ...new Map(changes.map((fact) => [fact[1], fact])).values(),
     ...[...draining]
-      .filter((server) => !drained.has(server))
-      .map((server): Fact => [3, `starts to drain ${nodeNames[server]}`]),
-    ...[...drained]
+      .filter((server) => !wereDraining.has(server))
+      .map((server): Fact => [3, `starts draining ${nodeNames[server]}`]),
+    ...[...wereDraining]
       .filter((server) => !draining.has(server))
       .map((server): Fact => [3, `stops draining ${nodeNames[server]}`]),
   ];
@@ -83,7 +84,7 @@ const VERBS: Readonly<Record<NamespaceRequest['f'], string>> = {
   mkdir: 'creates the directory',
   delete: 'deletes',
   rename: 'renames',
-  'set-attributes': 'sets attributes of',
+  'set-attributes': 'sets attributes on',
   snapshot: 'snapshots',
   truncate: 'truncates',
   undelete: 'restores',
@@ -95,15 +96,12 @@ function describeServers({ before, after, nodeNames }: MasterEvent): Fact[] {
     const known = before.leading?.servers.get(server);
     if (known?.session !== session)
       facts.push([2, `registers ${nodeNames[server]} with ${counted(chunks.size, 'replica')}`]);
-    if (diskIsFull && known?.diskIsFull !== true)
-      facts.push([3, `learns that the disk of ${nodeNames[server]} is full`]);
+    if (diskIsFull && known?.diskIsFull !== true) facts.push([3, `learns that ${nodeNames[server]}'s disk is full`]);
   }
   for (const [server, { chunks }] of before.leading?.servers ?? []) {
-    if (after.leading?.servers.has(server) === false)
-      facts.push([
-        3,
-        `declares ${nodeNames[server]} dead${chunks.size === 0 ? '' : `, with ${counted(chunks.size, 'replica')} on it`}`,
-      ]);
+    if (after.leading?.servers.has(server) !== false) continue;
+    const held = chunks.size === 0 ? '' : `, with ${counted(chunks.size, 'replica')} on it`;
+    facts.push([3, `declares ${nodeNames[server]} dead${held}`]);
   }
   return facts;
 }
@@ -118,7 +116,7 @@ function describeChunks({ before, after }: MasterEvent): Fact[] {
   return [...changed, ...removed.map((handle): Fact => [2, `removes chunk ${handle} from its metadata`])];
 }
 
-/** Describes the changes of a chunk's replicas, lease, version round and repair. */
+/** Describes changes to a chunk's replicas, lease, version round and repair status. */
 function describeCoordination(chunk: ChunkCoordination, event: MasterEvent): Fact[] {
   const { nodeNames } = event;
   const { handle, round } = chunk;
@@ -134,7 +132,7 @@ function describeCoordination(chunk: ChunkCoordination, event: MasterEvent): Fac
     const purpose = round.purpose === 'lease' ? 'for a new lease' : 'as a fence against writes';
     facts.push([
       2,
-      `proposes version ${round.version} of chunk ${handle} for ${namesOf(round.servers, nodeNames)}, ${purpose}`,
+      `proposes version ${round.version} of chunk ${handle} to ${namesOf(round.servers, nodeNames)} ${purpose}`,
     ]);
   }
   return [...facts, ...describeRepair(earlier, chunk, event)];
@@ -148,13 +146,14 @@ function describeLease(
   const previous = earlier?.lease ?? null;
   if (lease === null) {
     const holder = previous === null ? undefined : nodeNames[previous.primary];
-    return holder === undefined ? [] : [[2, `counts the lease of ${holder} on chunk ${handle} as ended`]];
+    return holder === undefined ? [] : [[2, `considers ${holder}'s lease on chunk ${handle} ended`]];
   }
   if (lease.primary === NO_SERVER) return [];
-  const [primary, chunk] = [nodeNames[lease.primary], chunkAt({ handle, version: lease.version })];
-  if (lease.version !== previous?.version) return [[2, `grants ${primary} the lease of ${chunk}`]];
-  if (lease.primary !== previous.primary) return [[2, `learns that ${primary} has the lease of ${chunk}`]];
-  return lease.expiresAt > previous.expiresAt ? [[1, `extends the lease of ${primary} on ${chunk}`]] : [];
+  const primary = nodeNames[lease.primary];
+  const chunk = chunkAt({ handle, version: lease.version });
+  if (lease.version !== previous?.version) return [[2, `grants ${primary} the lease on ${chunk}`]];
+  if (lease.primary !== previous.primary) return [[2, `learns that ${primary} holds the lease on ${chunk}`]];
+  return lease.expiresAt > previous.expiresAt ? [[1, `extends ${primary}'s lease on ${chunk}`]] : [];
 }
 
 function describeRepair(
@@ -172,7 +171,7 @@ function describeRepair(
     facts.push([2, `${isComplete ? 'records' : 'stops waiting for'} the copy of chunk ${handle} on ${target}`]);
   }
   if (clone !== null) {
-    const why = missing > 0 ? `the chunk lacks ${counted(missing, 'replica')}` : 'a replica has to move';
+    const why = missing > 0 ? `the chunk is missing ${counted(missing, 'replica')}` : 'a replica has to move';
     const chunk = chunkAt({ handle, version: clone.version });
     facts.push([
       2,
@@ -190,23 +189,24 @@ function describeMessage(
   switch (message.type) {
     case 'delete-replica': {
       const others = otherReplicas(message.handle, receiver, leading, nodeNames);
-      return [[2, `tells ${receiver} to delete its replica of ${chunkAt(message)}; it knows ${others}`]];
+      return [[2, `tells ${receiver} to delete its replica of ${chunkAt(message)}; it knows of ${others}`]];
     }
     case 'chunk-found': {
       const { handle, version, replicas, primary } = message;
-      const places = `${namesOf(replicas, nodeNames) || 'no server'}${primary === NO_SERVER ? '' : `, with the primary ${nodeNames[primary]}`}`;
+      const withPrimary = primary === NO_SERVER ? '' : `, with ${nodeNames[primary]} as primary`;
+      const places = `${namesOf(replicas, nodeNames) || 'no server'}${withPrimary}`;
       return [
         [2, `tells ${receiver} that chunk ${handle}${fileOf(handle, machine)} at version ${version} is on ${places}`],
       ];
     }
     case 'unknown-session':
-      return [[2, `does not know the session of ${receiver}`]];
+      return [[2, `does not recognize ${receiver}'s session`]];
     default:
       return [];
   }
 }
 
-/** Such as `others on cs1 (version 1), cs2 (version 2)`. */
+/** Lists a chunk's other known replicas, as in `others on cs1 (version 1), cs2 (version 2)`. */
 function otherReplicas(
   handle: number,
   receiver: string,
@@ -216,10 +216,10 @@ function otherReplicas(
   const others = (leading?.coordination.get(handle)?.replicas ?? [])
     .filter(({ server }) => nodeNames[server] !== receiver)
     .map(({ server, version }) => `${nodeNames[server]} (version ${version})`);
-  return others.length === 0 ? 'no other' : `others on ${others.join(', ')}`;
+  return others.length === 0 ? 'no others' : `others on ${others.join(', ')}`;
 }
 
-/** Such as ` of /log`. Returns an empty string if no file has the chunk. */
+/** Returns a suffix with the chunk's file, such as ` of /log`, or an empty string if it doesn't belong to a file. */
 function fileOf(handle: number, { namespace, chunks }: MasterState['machine']): string {
   const fileId = chunks.get(handle)?.fileId;
   const [path] = [...namespace].find(([, entry]) => entry.kind === 'file' && entry.fileId === fileId) ?? [];

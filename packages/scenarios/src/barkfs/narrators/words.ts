@@ -1,4 +1,4 @@
-/** Names messages, files and nodes in the sentences about BarkFS. */
+/** Shared wording for messages, files and nodes in BarkFS stories. */
 import type {
   BarkfsMessage,
   ChunkVersion,
@@ -10,7 +10,7 @@ import type { NodeId } from '@barksim/authoring';
 import type { Narrator, Sentence } from '@barksim/authoring/protocols';
 import type { WorkloadState } from '../workload/client-program.ts';
 
-/** A sentence without the node at its start. */
+/** A sentence about a node, minus the node's name at the start. */
 export type Fact = readonly [importance: Sentence['importance'], text: string];
 
 export function namesOf(nodes: Iterable<NodeId>, nodeNames: readonly string[]): string {
@@ -32,13 +32,13 @@ export function aboutNode(node: string, facts: readonly Fact[]): Sentence[] {
 
 const MAX_LISTED = 3;
 
-/** Lists a few chunks, and counts many. */
+/** Lists the chunks, or just gives their count if there are more than `MAX_LISTED`. */
 export function listChunks(chunks: readonly string[]): string {
   if (chunks.length > MAX_LISTED) return `${chunks.length} chunks`;
   return chunks.join('; ') || 'no chunks';
 }
 
-/** Messages whose loss matters. */
+/** Message types that are worth mentioning in a story when they are lost. */
 const IMPORTANT: readonly BarkfsMessage['type'][] = [
   'register',
   'read',
@@ -51,7 +51,7 @@ const IMPORTANT: readonly BarkfsMessage['type'][] = [
   'mutation-reply',
 ];
 
-/** The names of messages, for all nodes of BarkFS. */
+/** Readable message names, shared by all BarkFS narrators. */
 export const messageNames: Pick<Narrator<unknown, BarkfsMessage>, 'message' | 'isRoutine'> = {
   message: nameMessage,
   isRoutine: ({ type }) => !IMPORTANT.includes(type),
@@ -75,18 +75,20 @@ function nameMessage(message: BarkfsMessage): string {
       return `mutation ${message.mutation.serial} of chunk ${message.mutation.handle}`;
     case 'mutation-ack':
       return `${message.applied ? 'ack' : 'rejection'} of mutation ${message.serial} of chunk ${message.handle}`;
-    case 'mutation-reply':
-      return `result "${message.outcome}" of ${message.serial === 0 ? 'a mutation' : `mutation ${message.serial}`} of chunk ${message.handle}`;
+    case 'mutation-reply': {
+      const mutation = message.serial === 0 ? 'a mutation' : `mutation ${message.serial}`;
+      return `result "${message.outcome}" for ${mutation} of chunk ${message.handle}`;
+    }
     case 'read-reply':
       return `${message.data.length} bytes at ${message.offset} of chunk ${message.handle}`;
     case 'adopt-version':
       return `version ${message.version} of chunk ${message.handle}`;
     case 'version-adopted':
-      return `ack of version ${message.version} of chunk ${message.handle}`;
+      return `ack for version ${message.version} of chunk ${message.handle}`;
     case 'grant-lease':
-      return `lease of chunk ${message.handle}`;
+      return `lease on chunk ${message.handle}`;
     case 'lease-held':
-      return `ack of the lease of chunk ${message.handle}`;
+      return `lease ack for chunk ${message.handle}`;
     case 'clone-chunk':
       return `order to copy chunk ${message.handle}`;
     case 'pull-chunk':
@@ -94,11 +96,11 @@ function nameMessage(message: BarkfsMessage): string {
     case 'chunk-copy':
       return `piece of chunk ${message.handle}`;
     case 'chunk-cloned':
-      return `report of a complete copy of ${chunkAt(message)}`;
+      return `copy confirmation for ${chunkAt(message)}`;
     case 'delete-replica':
       return `order to delete chunk ${message.handle}`;
     case 'replica-deleted':
-      return `ack of the deletion of chunk ${message.handle}`;
+      return `deletion ack for chunk ${message.handle}`;
     case 'namespace-result':
       return `result ${describeResult(message.result)}`;
     default:
@@ -113,13 +115,13 @@ export const fileClientNarrator: Narrator = {
     if (operation.f === 'replace-master')
       return `replacement of ${nodeNames[operation.leaving]} by ${nodeNames[operation.joining]}`;
     if (operation.f === 'report') return `report "${operation.subject}"`;
-    if (operation.f === 'purge-orphans') return 'purge of orphans';
+    if (operation.f === 'purge-orphans') return 'orphan purge';
     const { f, path } = operation;
     switch (operation.f) {
       case 'read':
-        return `read of ${operation.length} bytes at ${operation.offset} of ${path}`;
+        return `read of ${operation.length} bytes from ${path} at offset ${operation.offset}`;
       case 'write':
-        return `write of ${operation.data.length} bytes at ${operation.offset} of ${path}`;
+        return `write of ${operation.data.length} bytes to ${path} at offset ${operation.offset}`;
       case 'append':
         return `append of ${operation.record.length} bytes to ${path}`;
       case 'truncate':

@@ -1,8 +1,8 @@
 /**
- * Checks the safety properties of BarkFS after each event. It sees the states and disks of all nodes, and keeps a
- * ledger of what was written and acknowledged. Counters in the node states show whether there is anything to check.
+ * Checks the BarkFS safety properties after each event. The observer sees every node's state and disk, and keeps a
+ * ledger of what was written and acknowledged. It uses counters in the node states to skip unnecessary checks.
  *
- * Messages are collected while a handler runs, and checked after it, when the states are consistent.
+ * Messages are collected while a handler runs and checked after it returns, when the state is consistent again.
  */
 import type { BarkfsMessage, BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
 import type { Fault, Micros, NodeId } from '@barksim/authoring';
@@ -25,7 +25,7 @@ export interface PlannedFaults {
   readonly faults: readonly Fault[];
   /** When the last fault ends, or null if some nodes stay faulty. */
   readonly quietFromMicros: Micros | null;
-  /** Whether clients may end operations early. Default: false. */
+  /** Whether clients may cancel operations. Default: false. */
   readonly cancelsOperations?: boolean;
 }
 
@@ -93,7 +93,7 @@ export function barkfsObserver(
 }
 
 function checkServerEvent(context: ObserverContext, server: NodeId, sent: readonly SentMessage[]): void {
-  // A sync may end on the disk of a server that is down.
+  // A disk sync can complete while its server is down.
   if (context.view.isUp(server)) checkConduct(context, server, sent);
   checkServer(context, server);
 }

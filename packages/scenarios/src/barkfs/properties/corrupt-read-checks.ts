@@ -1,6 +1,6 @@
 /**
- * Checks reads of chunks with corrupt replicas. A read succeeds if each of its blocks is intact on some replica, and
- * fails without a long wait otherwise. The disks tell which blocks are intact, and not the servers.
+ * Checks reads from chunks with corrupt replicas. A read must succeed if every block it needs is intact on some
+ * replica, and fail promptly otherwise. The check inspects the disks instead of trusting the servers' reports.
  */
 import { corruptOnAll, isCorrupt, readableChunk, type FileOperation } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND } from '@barksim/authoring';
@@ -12,13 +12,13 @@ import { inspectReplicas } from './models/lost-blocks.ts';
 import type { ObserverContext } from './observer-context.ts';
 import { INTACT_BLOCKS_READ, LOST_READS_FAIL } from './property-names.ts';
 
-/** Enough time for an election, for the reports of the chunk servers, and for a clone that fails and is tried again. */
+/** Enough time for an election, the chunk servers' reports, and one retry of a failed clone. */
 const BOUND_MICROS = 4 * SECOND;
 
-/** `intact`: no replica is corrupt. `scattered`: some are, but each block of the read is intact on one. */
+/** The state of the data being read. `scattered` means some replicas are corrupt, but each block survives somewhere. */
 type Condition = 'intact' | 'scattered' | 'lost' | 'unknown';
 
-/** Called for a read that has ended with an error, or is still in progress at the end of the run. */
+/** Checks a read that failed or is still in progress at the end of the run. */
 export function checkUnsuccessfulRead(context: ObserverContext, record: OperationRecord): void {
   const { view, options, quietFromMicros, report } = context;
   const { client, operation, outcome, result, invokedAtMicros } = record;
@@ -28,25 +28,25 @@ export function checkUnsuccessfulRead(context: ObserverContext, record: Operatio
     options.chunkServers.every((server) => view.isUp(server));
   if (!isRefused && !isLate) return;
   const condition = conditionOf(context, record);
-  const read = `a read of ${operation.length} bytes at ${operation.offset} of ${operation.path}`;
-  const end = outcome === 'open' ? 'still waits' : `got ${result}`;
+  const read = `a read of ${operation.length} bytes from ${operation.path} at offset ${operation.offset}`;
+  const end = outcome === 'open' ? 'is still waiting' : `got ${result}`;
   const seen = `${view.nameOf(client)} ${end} after ${formatMicros(view.nowMicros - invokedAtMicros)}`;
   const isWrong = isLate ? condition === 'scattered' : condition !== 'lost' && !mayHaveHealed(context);
   if (isWrong && condition !== 'unknown') {
     const expected = `${read} succeeds, because each of its blocks is intact on some replica`;
     report.violation(INTACT_BLOCKS_READ, expected, seen, [client]);
   } else if (condition === 'lost' && isLate) {
-    const expected = `${read} fails within ${formatMicros(BOUND_MICROS)}, because one of its blocks is corrupt on all replicas`;
+    const expected = `${read} fails within ${formatMicros(BOUND_MICROS)}, because a block is corrupt on all replicas`;
     report.violation(LOST_READS_FAIL, expected, seen, [client]);
   }
 }
 
-/** A restarted server writes the changes in its log again. This may restore a block that it has reported as corrupt. */
+/** Whether a server may have repaired a block it reported as corrupt, by replaying its log after a restart. */
 function mayHaveHealed({ view, options }: ObserverContext): boolean {
   return options.chunkServers.some((server) => view.bootCountOf(server) > 1 && mayHaveCorruptReplicas(view, server));
 }
 
-/** Includes the replicas on servers that are down, because these may return. */
+/** Classifies the data that a read needs. Servers that are down count too, because they may come back. */
 function conditionOf({ view, options, state }: ObserverContext, record: OperationRecord): Condition {
   const { chunkBytes, checksumBlockBytes, chunkServers } = options;
   const { offset, length }: Extract<FileOperation, { f: 'read' }> = record.operation;
@@ -56,7 +56,8 @@ function conditionOf({ view, options, state }: ObserverContext, record: Operatio
   if (chunkServers.some((server) => mayHideBlocks(view, server))) return 'unknown';
   let condition: Condition = 'intact';
   for (const [index, handle] of file.chunks.entries()) {
-    const [from, to] = [Math.max(0, offset - index * chunkBytes), offset + length - index * chunkBytes];
+    const from = Math.max(0, offset - index * chunkBytes);
+    const to = offset + length - index * chunkBytes;
     if (from >= Math.min(to, chunkBytes)) continue;
     const chunk = readableChunk(state.metadata, handle);
     // A truncated chunk is read from a copy, which needs all blocks of its source.

@@ -1,10 +1,11 @@
 /**
- * Checks durability and the equality of replicas. An acknowledged byte must be on all current replicas at first. It must
- * stay on `minReplicas` usable replicas, less one for each disk that a fault has damaged. If that leaves none, it may
- * still only be lost if the faults have hit its own replicas. Only the loss of the last copy violates `DURABILITY`.
+ * Checks that data is durable and that replicas match. When a byte is acknowledged, it must be on all current replicas.
+ * After that, it must stay on `minReplicas` usable replicas, minus one for each disk damaged by a fault. Even if that
+ * leaves zero, the byte may only be lost if the faults hit its own replicas. Having too few copies violates
+ * `REDUNDANCY`, and losing the last one violates `DURABILITY`.
  *
- * Later checks run when data could be lost: when a version becomes current, when a replica changes or disappears, when
- * a server boots, and at the end.
+ * The checks run again whenever data could be lost: when a version becomes current, when a replica changes or
+ * disappears, when a server boots, and at the end of the run.
  */
 import type { ChunkHandle, ChunkMetadata } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
@@ -25,8 +26,8 @@ import {
 } from './models/replica-view.ts';
 
 /**
- * Checks that all current replicas have the mutation when it is acknowledged. Ignores corrupt replicas, which are the
- * fault of the disk.
+ * Checks that all current replicas have the mutation when it is acknowledged. Corrupt replicas are ignored, because the
+ * disk is to blame for those.
  */
 export function checkAcknowledgedMutation(
   context: ObserverContext,
@@ -46,8 +47,9 @@ export function checkAcknowledgedMutation(
     const end = mutation.offset + mutation.data.length;
     report.violation(
       REDUNDANCY,
-      `the acknowledged bytes ${mutation.offset} to ${end} of chunk ${ledger.handle} are durable on all replicas at version ${chunk.version}`,
-      `${view.nameOf(server)} differs from byte ${missing} on; its replica has ${stored.data.length} bytes`,
+      `acknowledged bytes ${mutation.offset} to ${end} of chunk ${ledger.handle} are durable ` +
+        `on all replicas at version ${chunk.version}`,
+      `${view.nameOf(server)}'s replica has ${stored.data.length} bytes and first differs at byte ${missing}`,
       [server],
       { evidence: mutation.appliedIn },
     );
@@ -56,7 +58,7 @@ export function checkAcknowledgedMutation(
   if (copies < promisedCopies(context.options, chunk)) checkDurability(context, ledger.handle);
 }
 
-/** Checks that a fence does not leave the data on fewer disks than a write would. `servers` have adopted it. */
+/** Checks that a fence adopted by `servers` leaves the data on at least as many disks as a write requires. */
 export function checkFenceKeepsReplicas(
   context: ObserverContext,
   chunk: ChunkMetadata,
@@ -64,18 +66,19 @@ export function checkFenceKeepsReplicas(
 ): void {
   const least = promisedCopies(context.options, chunk);
   if (chunk.isLeased || chunk.settledVersion < chunk.version || servers.length >= least) return;
-  // Faults have hit all promised copies and destroyed a block, so the chunk cannot get good replicas any more.
+  // If faults hit every promised copy and destroyed a block, the chunk can never have a good replica again.
   if (requiredCopies(context.view, context.options, chunk) <= 0 && !hasAllBlocks(context.view, context.options, chunk))
     return;
+  const names = servers.map((server) => context.view.nameOf(server)).join(', ');
   context.report.violation(
     REDUNDANCY,
     `a fence leaves chunk ${chunk.handle} on at least ${least} disks`,
-    `version ${chunk.version} makes all replicas useless except ${servers.map((server) => context.view.nameOf(server)).join(', ')}`,
+    `version ${chunk.version} invalidates every replica except those on ${names}`,
     servers,
   );
 }
 
-/** Checks that enough replicas which the master can still use have each acknowledged byte. */
+/** Checks that every acknowledged byte is on enough replicas that the master can still use. */
 export function checkDurability(context: ObserverContext, handle: ChunkHandle): void {
   const ledger = context.state.ledgers.get(handle);
   const chunk = chunkOf(context, handle);
@@ -95,14 +98,14 @@ export function checkDurability(context: ObserverContext, handle: ChunkHandle): 
   }
   const lost = findUnusableByte(ledger, current);
   if (lost < 0 && copies < required) {
-    const expected = `after the faults so far, the acknowledged bytes of chunk ${handle} are on ${required} usable replicas`;
-    context.report.violation(REDUNDANCY, expected, `they are on ${copies}`, ledger.members.slice());
+    const expected = `given the faults so far, chunk ${handle}'s acknowledged data is on ${required} usable replicas`;
+    context.report.violation(REDUNDANCY, expected, `it is on only ${copies}`, ledger.members.slice());
   }
   if (lost < 0 || isLostToFaults(context, ledger, chunk)) return;
   checkLastCopy(context, ledger, chunk);
   context.report.violation(
     REDUNDANCY,
-    `the acknowledged byte ${lost} of chunk ${handle} is on a replica at version ${chunk.settledVersion} or later`,
+    `acknowledged byte ${lost} of chunk ${handle} is on a replica at version ${chunk.settledVersion} or later`,
     current.length === 0
       ? 'no intact replica has that version'
       : `it is on none of the ${current.length} intact replicas at that version`,
@@ -111,7 +114,7 @@ export function checkDurability(context: ObserverContext, handle: ChunkHandle): 
   );
 }
 
-/** Checks that some server has each acknowledged byte, even if its replica is stale, partly corrupt or not durable. */
+/** Checks that every acknowledged byte still exists somewhere, even on a stale, partly corrupt or unsynced replica. */
 function checkLastCopy(context: ObserverContext, ledger: ChunkLedger, chunk: ChunkMetadata): void {
   const { view, options, report, state } = context;
   if (!state.knowsMetadata) return;
@@ -146,9 +149,10 @@ export function checkReplicasAgree(context: ObserverContext, handle: ChunkHandle
     const different = findMissingByte(ledger, stored.data);
     if (different < 0 || !isIntact(stored, context.options)) continue;
     const byte = stored.data[different];
+    const expectedByte = JSON.stringify(ledger.acknowledgedData[different]);
     context.report.violation(
       REPLICAS_EQUAL,
-      `every replica of chunk ${handle} at version ${chunk.version} has ${JSON.stringify(ledger.acknowledgedData[different])} at byte ${different}`,
+      `every replica of chunk ${handle} at version ${chunk.version} has ${expectedByte} at byte ${different}`,
       `${context.view.nameOf(server)} has ${byte === undefined ? 'a shorter replica' : JSON.stringify(byte)}`,
       [server],
       evidenceOf(ledger, different),
@@ -180,8 +184,8 @@ function findUnusableByte(ledger: ChunkLedger, current: readonly ReplicaWithData
 }
 
 /**
- * Whether all replicas were lost to disk faults. No replication can compensate for that. The earlier members of an
- * unsettled version may have been deleted after clones, so it is enough that faults have hit `minReplicas` members.
+ * Whether disk faults destroyed every replica, which replication can't protect against. For an unsettled version,
+ * losing `minReplicas` members is enough, because earlier members may have been deleted after cloning.
  */
 function isLostToFaults(context: ObserverContext, { members, damaged }: ChunkLedger, chunk: ChunkMetadata): boolean {
   if (requiredCopies(context.view, context.options, chunk) > 0) return false;
@@ -200,7 +204,7 @@ function isDamagedNow(context: ObserverContext, server: NodeId, handle: ChunkHan
   return !isIntact(stored, context.options);
 }
 
-/** Records that a server has lost its replica to a disk fault. */
+/** Records that a server lost its replica to a disk fault. */
 export function recordDamage(context: ObserverContext, server: NodeId, handle: ChunkHandle): void {
   const ledger = context.state.ledgers.get(handle);
   if (ledger !== undefined && ledger.members.includes(server) && !ledger.damaged.includes(server)) {
@@ -208,7 +212,7 @@ export function recordDamage(context: ObserverContext, server: NodeId, handle: C
   }
 }
 
-/** Records disk faults between the ack of a replica and the end of the round. */
+/** Records any disk damage that occurred between a replica's ack and the end of the version round. */
 export function recordDamageSinceAdoption(context: ObserverContext, server: NodeId, handle: ChunkHandle): void {
   const isReplacedDisk = context.view.bootCountOf(server) > 1 && serverStateOf(context, server).diskWasEmpty;
   if (isReplacedDisk && readDurableReplica(context.view, server, handle) === undefined) {
@@ -223,7 +227,7 @@ export function recordCorruption(context: ObserverContext, server: NodeId, handl
   if (stored !== undefined && !isIntact(stored, context.options)) recordDamage(context, server, handle);
 }
 
-/** Records a clone of the current version as a member. */
+/** Adds a server to the ledger's members after it clones the current version. */
 export function recordClone(context: ObserverContext, server: NodeId, handle: ChunkHandle, version: number): void {
   const ledger = context.state.ledgers.get(handle);
   if (ledger === undefined || version !== chunkOf(context, handle)?.version) return;

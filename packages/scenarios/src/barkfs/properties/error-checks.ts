@@ -1,6 +1,6 @@
 /**
- * Checks operations that did not succeed: each error has its cause, and a failed write has no effect. The model of the
- * namespace checks the errors that depend only on paths, and that failed changes of the namespace have no effect.
+ * Checks unsuccessful operations: every error must have a valid cause, and a failed write must have no effect. Path
+ * errors and failed namespace changes are checked by the namespace model instead.
  */
 import type { Bytes, ClientOperation, Errno, FileId, FileOperation, MasterState } from '@barksim/barkfs-nodes/barkfs';
 import type { Micros, NodeId } from '@barksim/authoring';
@@ -23,25 +23,24 @@ const CAUSES: Readonly<Partial<Record<Errno, Cause>>> = {
     holds: ({ view }) => view.startedFaults.some(({ kind }) => kind === 'disk-full'),
   },
   EIO: {
-    description: 'the disk of a chunk server had a fault',
+    description: 'a chunk server had a disk fault',
     holds: ({ view, options }) => options.chunkServers.some((server) => mayHaveCorruptReplicas(view, server)),
   },
-  EAGAIN: { description: 'its time is over', holds: hasTimedOut },
+  EAGAIN: { description: 'it timed out', holds: hasTimedOut },
   ESTALE: {
-    description: 'clients have opened more sessions than the masters keep',
+    description: 'clients opened more sessions than the masters keep',
     holds: ({ state, options }) => state.openedSessions > options.maxSessions,
   },
 };
 
-/** Called for the outcomes `failed` and `unknown`. */
+/** Checks an operation whose outcome is `failed` or `unknown`. */
 export function checkError(context: ObserverContext, record: OperationRecord): void {
   const { operation, outcome, result, client } = record;
   const cause = CAUSES[result as Errno];
   if (cause?.holds(context, record) === false) {
-    const seen = `${context.view.nameOf(client)} got it for ${operation.f} ${operation.path}`;
-    context.report.violation(ERRORS_HAVE_CAUSE, `an operation ends with ${result} only if ${cause.description}`, seen, [
-      client,
-    ]);
+    const expected = `an operation ends with ${result} only if ${cause.description}`;
+    const seen = `${context.view.nameOf(client)} got ${result} for ${operation.f} ${operation.path}`;
+    context.report.violation(ERRORS_HAVE_CAUSE, expected, seen, [client]);
   }
   const data = outcome === 'failed' ? firstPieceOf(context, operation) : '';
   if (data === '') return;
@@ -49,32 +48,32 @@ export function checkError(context: ObserverContext, record: OperationRecord): v
   if (context.state.appliedData.has(data)) reportEffect(context, data);
 }
 
-/** Called when a primary has applied a write or a record. A late request may do that after its operation has ended. */
+/** Checks that the data a primary just applied isn't from a delayed request whose operation already failed. */
 export function checkNotFailed(context: ObserverContext, data: Bytes): void {
   context.state.appliedData.add(data);
   if (context.state.failedData.has(data)) reportEffect(context, data);
 }
 
-/** Does nothing if another operation explains the data. */
+/** Reports that a failed operation took effect, unless another operation could have written the same data. */
 function reportEffect({ view, report }: ObserverContext, data: Bytes): void {
   const writers = view.history.operations.filter(({ operation }) => dataOf(operation).includes(data));
   if (writers.some(({ outcome }) => outcome !== 'failed')) return;
   const { operation, client, result } = writers.at(-1)!;
   report.violation(
     FAILURE_HAS_NO_EFFECT,
-    `the ${operation.f} to ${operation.path}, which has failed with ${result}, changes nothing`,
-    `a primary has applied ${data.length} of its bytes`,
+    `the ${operation.f} to ${operation.path} has no effect, because it failed with ${result}`,
+    `a primary applied ${data.length} of its bytes`,
     [client],
   );
 }
 
-/** Returns the data that an operation writes, which may be none. */
+/** Returns the data that a write or append carries, or an empty string for other operations. */
 export function dataOf(operation: FileOperation): Bytes {
   if (operation.f === 'append') return payloadText(operation.record);
   return operation.f === 'write' ? payloadText(operation.data) : '';
 }
 
-/** A client writes the later pieces only after the first one. */
+/** Returns the part of the data that goes into the first chunk. Clients send the rest only after that part succeeds. */
 function firstPieceOf({ options: { chunkBytes } }: ObserverContext, operation: FileOperation): Bytes {
   return dataOf(operation).slice(0, chunkBytes - (operation.f === 'write' ? operation.offset % chunkBytes : 0));
 }
@@ -99,16 +98,17 @@ function hasInvalidArguments(context: ObserverContext, record: OperationRecord):
   const { offset = 0, length = dataOf(operation).length } = operation as { offset?: number; length?: number };
   if (![offset, length].every((number) => Number.isSafeInteger(number) && number >= 0)) return true;
   const files = possibleFiles(context.state.fileNames, record, context.options);
-  // The model of the namespace checks other paths than those of files.
+  // The namespace model checks paths that don't refer to a file.
   if (files.length === 0) return true;
   if (operation.f === 'read' || operation.f === 'append') return false;
-  // The operation must skip a chunk. A write only does that at its start, unless the path names another file meanwhile.
+  // The only remaining cause is skipping a chunk. A write can only do that at its start offset, unless the path was
+  // reassigned to another file partway through.
   const position = operation.f === 'write' && files.length === 1 ? offset : offset + length - 1;
   const index = Math.floor(position / chunkBytes);
   return files.some(({ fileId }) => countWrittenChunks(context, fileId, record.invokedAtMicros) < index);
 }
 
-/** A spare can replace one of the first voters, unless a client has asked for another replacement. */
+/** Whether `replace-master` may be refused. Swapping an original voter for a spare must work if it's the only swap. */
 function mayRefuseReplacement(
   { view, options: { masters } }: ObserverContext,
   { leaving, joining }: { leaving: NodeId; joining: NodeId },
@@ -122,7 +122,7 @@ function mayRefuseReplacement(
   return hasOther || !masters.includes(leaving) || spares.includes(leaving) || !spares.includes(joining);
 }
 
-/** Counts the chunks of a file up to the last one with a write that was acknowledged before this time. */
+/** Counts a file's chunks, up to the last one that had an acknowledged write before `beforeMicros`. */
 function countWrittenChunks(context: ObserverContext, fileId: FileId, beforeMicros: Micros): number {
   const isWritten = (handle: number): boolean =>
     ledgerOf(context, handle).mutations.some(

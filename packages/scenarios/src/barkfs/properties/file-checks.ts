@@ -1,6 +1,6 @@
 /**
- * Checks what changes of the namespace do to the contents of files, and the references of chunks. The contents of a file
- * are its acknowledged bytes.
+ * Checks how namespace changes affect file contents and chunk reference counts. Only acknowledged bytes count as a
+ * file's contents.
  */
 import {
   overlayBytes,
@@ -23,10 +23,10 @@ import {
   SNAPSHOT_ISOLATION,
 } from './property-names.ts';
 
-/** The files at the visible paths, before a change. */
+/** Maps each visible path to the file it referred to before a change. */
 export type FilesByPath = ReadonlyMap<string, FileId>;
 
-/** Called after a change has succeeded. Also notes which files it has deleted. */
+/** Checks file contents after a successful namespace change, and records any file that it deleted. */
 export function checkChangedFiles(
   context: ObserverContext,
   { change, wall }: OperationOf<'namespace'>,
@@ -60,11 +60,11 @@ export function checkChangedFiles(
   const kept = state.metadata.files.get(fileId);
   if (kept !== undefined && kept.keepUntilWall !== null) return;
   const expected = `the file that was at ${replaced} is kept until it expires`;
-  const seen = kept === undefined ? 'it was removed at once' : 'it has no time of expiry';
+  const seen = kept === undefined ? 'it was removed immediately' : 'it has no expiry time';
   context.report.violation(kept === undefined ? DURABILITY : CONTENTS_KEPT, expected, seen, context.options.masters);
 }
 
-/** Called after `undelete` has found no file, although its directory exists. */
+/** Checks that there really was nothing to restore when `undelete` failed with `ENOENT` in an existing directory. */
 export function checkNothingToRestore({ state, report, options }: ObserverContext, path: string): void {
   const kept = state.deletions.find((deletion) => deletion.path === path && state.metadata.files.has(deletion.fileId));
   if (kept === undefined) return;
@@ -72,7 +72,7 @@ export function checkNothingToRestore({ state, report, options }: ObserverContex
   report.violation(CONTENTS_KEPT, expected, 'undelete failed with ENOENT', options.masters);
 }
 
-/** Called when a deleted file has expired. Checks that its time is over on the leader's clock, unless that had a fault. */
+/** Checks that a deleted file was kept for its full retention period. Skipped if the leader had a clock fault. */
 export function checkExpiry({ state, view, options, report }: ObserverContext, leader: NodeId, fileId: FileId): void {
   const deletion = state.deletions.findLast((other) => other.fileId === fileId);
   const clockFaults = view.startedFaults.filter(({ kind }) => findFaultDefinition(kind)!.family === 'clocks');
@@ -104,13 +104,13 @@ function expectContents(context: ObserverContext, change: NamespaceRequest, path
   if (contents === expected) return;
   context.report.violation(
     change.f === 'snapshot' ? SNAPSHOT_ISOLATION : CONTENTS_KEPT,
-    `after the ${change.f} of ${change.path}, ${path} has the ${expected.length} bytes that the old file had`,
-    `it has ${contents.length} other bytes`,
+    `after ${change.f} ${change.path}, ${path} contains ${expected.length} bytes that match the original file`,
+    `its contents differ (${contents.length} bytes)`,
     context.options.masters,
   );
 }
 
-/** Notes which chunks a new or changed file reads from. Checks that none of them was removed before. */
+/** Records which chunks a new or changed file reads from, and checks that none of them was previously removed. */
 export function recordChunksOf(context: ObserverContext, fileId: FileId): void {
   const { state, report, options } = context;
   for (const [index, handle] of (state.metadata.files.get(fileId)?.chunks ?? []).entries()) {
@@ -129,7 +129,7 @@ export function recordChunksOf(context: ObserverContext, fileId: FileId): void {
   }
 }
 
-/** Checks that exactly those chunks exist that files or copies refer to, with the right counts. */
+/** Checks that a chunk exists if and only if a file or copy refers to it, and that its reference count is correct. */
 export function checkReferences(
   { report, view }: ObserverContext,
   master: NodeId,
@@ -143,6 +143,7 @@ export function checkReferences(
     (handle) => chunks.get(handle)?.references !== counts.get(handle),
   );
   if (wrong === undefined) return;
-  const seen = `${view.nameOf(master)} ${chunks.has(wrong) ? `counts ${chunks.get(wrong)!.references}` : 'has removed it'}`;
+  const problem = chunks.has(wrong) ? `counts ${chunks.get(wrong)!.references}` : 'removed it';
+  const seen = `${view.nameOf(master)} ${problem}`;
   report.violation(REFERENCES_COUNTED, `chunk ${wrong} has ${counts.get(wrong) ?? 0} references`, seen, [master]);
 }

@@ -1,4 +1,4 @@
-/** Checks that removed files and stale replicas free their space, once faults have ended. */
+/** Checks that the space used by removed files and stale replicas is reclaimed once the faults end. */
 import type { ChunkHandle, MasterMetadata } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type Micros, type NodeId } from '@barksim/authoring';
 import { findLeadingMaster } from '../masters.ts';
@@ -10,7 +10,7 @@ import { GARBAGE_DELETED } from './property-names.ts';
 /** Enough time for chunk servers to register after the last fault, and to delete replicas. */
 const BOUND_MICROS = 4 * SECOND;
 
-/** Called at the end of the run. */
+/** Checks that no garbage is left at the end of the run. */
 export function checkGarbage(context: ObserverContext): void {
   const { options, quietFromMicros, report, state, view } = context;
   if (quietFromMicros === null || view.nowMicros < quietFromMicros + BOUND_MICROS) return;
@@ -21,8 +21,8 @@ export function checkGarbage(context: ObserverContext): void {
       if (view.nowMicros - removedAt < BOUND_MICROS) continue;
       report.violation(
         GARBAGE_DELETED,
-        `stale replicas, and those of removed chunks, are deleted within ${formatMicros(BOUND_MICROS)}`,
-        `${view.nameOf(server)} still has chunk ${handle}, which is garbage since ${formatMicros(removedAt)}`,
+        `stale replicas and replicas of removed chunks are deleted within ${formatMicros(BOUND_MICROS)}`,
+        `${view.nameOf(server)} still has chunk ${handle}, which has been garbage since ${formatMicros(removedAt)}`,
         [server],
       );
       return;
@@ -32,7 +32,7 @@ export function checkGarbage(context: ObserverContext): void {
   if (leader !== undefined) checkExpiredFiles(context, leader.node, leader.metadata);
 }
 
-/** Returns when a full set of good replicas got a higher version than this one, or Infinity. */
+/** Returns the time when a full set of good replicas superseded `version`, or Infinity if that hasn't happened. */
 function replacedAt(context: ObserverContext, handle: ChunkHandle, version: number): Micros {
   const chunk = chunkOf(context, handle);
   if (chunk === undefined || version >= chunk.version) return Infinity;
@@ -42,12 +42,12 @@ function replacedAt(context: ObserverContext, handle: ChunkHandle, version: numb
   return servers.filter(isGood).length < chunk.replicationGoal ? Infinity : ledgerOf(context, handle).grantedAtMicros;
 }
 
-/** Files expire by the clock of the leading master. */
+/** Checks that expired files have been removed. Expiry is based on the leader's clock. */
 function checkExpiredFiles({ report, view }: ObserverContext, leader: NodeId, metadata: MasterMetadata): void {
   const wallMicros: Micros = view.wallClockOf(leader);
   for (const { fileId, keepUntilWall } of metadata.files.values()) {
     if (keepUntilWall === null || wallMicros - keepUntilWall < BOUND_MICROS) continue;
-    const expected = `deleted files are removed within ${formatMicros(BOUND_MICROS)} after they expire`;
+    const expected = `deleted files are removed within ${formatMicros(BOUND_MICROS)} of expiring`;
     const seen = `file ${fileId} expired ${formatMicros(wallMicros - keepUntilWall)} ago`;
     report.violation(GARBAGE_DELETED, expected, seen, [leader]);
     return;

@@ -1,4 +1,4 @@
-/** The properties of BarkFS whose violation is harm. */
+/** The BarkFS properties whose violations count as harm. */
 import type { Harms } from '@barksim/authoring/protocols';
 import {
   APPEND,
@@ -10,8 +10,8 @@ import {
 } from './property-names.ts';
 
 /**
- * All other properties are rules. A replica that lacks data may be replaced before a client reads it, and of two
- * primaries, only the one with the later version can complete a write.
+ * Any property not listed here is a rule. For example, a replica with missing data may be replaced before a client
+ * reads it, and if there are two primaries, only the one with the newer version can complete a write.
  */
 export const BARKFS_HARMS: Harms = {
   [DURABILITY]: 'loss',

@@ -71,21 +71,22 @@ function checkRead(context: ObserverContext, record: OperationRecord, result: Re
   }
 }
 
-/** Checks that all chunks of an acknowledged write belong to one file that had the path. */
+/** Checks that an acknowledged write went entirely to one file, and that its path referred to that file. */
 function checkWrite(context: ObserverContext, record: OperationRecord, result: MutationResult): void {
   const { state, options, report, view } = context;
   const written = result.pieces.map(({ handle }) => ownerOf(context, handle));
   const files = possibleFiles(state.fileNames, record, options);
   if (files.some(({ fileId }) => written.every((other) => other === fileId))) return;
+  const candidates = files.map(({ fileId }) => `file ${fileId}`).join(', then ');
   report.violation(
     WRITE_WHOLE,
-    `all chunks of the acknowledged write to ${record.operation.path} belong to one file that had this path`,
-    `${view.nameOf(record.client)} wrote to file ${written.join(' and file ')}; the path named file ${files.map(({ fileId }) => fileId).join(', then file ')}`,
+    `the acknowledged write to ${record.operation.path} goes entirely to one file at that path`,
+    `${view.nameOf(record.client)} wrote to file ${written.join(' and file ')}; the path referred to ${candidates}`,
     [record.client],
   );
 }
 
-/** Checks that primaries have acknowledged exactly the data of the operation, at its offset or at the returned one. */
+/** Checks that primaries acknowledged exactly the operation's data, at the requested or returned offset. */
 function checkWrittenData(context: ObserverContext, record: OperationRecord, { pieces }: MutationResult): void {
   const { operation, client } = record;
   const { chunkBytes } = context.options;
@@ -105,35 +106,36 @@ function checkWrittenData(context: ObserverContext, record: OperationRecord, { p
   if (written === dataOf(operation)) return;
   context.report.violation(
     operation.f === 'append' ? APPEND : WRITE_WHOLE,
-    `the ${dataOf(operation).length} bytes of the acknowledged ${operation.f} to ${operation.path} are at their place`,
-    `primaries have acknowledged ${written.length} bytes there, or other ones`,
+    `all ${dataOf(operation).length} bytes of the acknowledged ${operation.f} to ${operation.path} are in place`,
+    `primaries acknowledged different data at that offset (${written.length} bytes)`,
     [client],
   );
 }
 
-/** Returns the first file that had the chunk. Only this one can have written to it. */
+/** Returns the chunk's original file. Shared chunks never change, so no other file can have written to it. */
 function ownerOf(context: ObserverContext, handle: ChunkHandle): FileId | undefined {
   const [first] = ledgerOf(context, handle).files.keys();
   return first;
 }
 
-/** Larger than any chunk. */
+/** Combines a chunk index and an offset into one position. Must be larger than any chunk. */
 const POSITIONS_PER_CHUNK = 0x1_0000_0000;
 
 /** Checks that the record follows all records that were acknowledged before the append began. */
 function checkAppend(context: ObserverContext, record: OperationRecord, result: MutationResult): void {
   const [piece] = result.pieces;
   if (piece === undefined)
-    return context.report.violation(APPEND, 'an append returns its offset', 'it has none', [record.client]);
+    return context.report.violation(APPEND, 'an append returns its offset', 'no offset was returned', [record.client]);
   const chunk = chunkOf(context, piece.handle);
   if (chunk === undefined) return;
   const appends = appendsOf(context, chunk.fileId);
   const place = piece.index * POSITIONS_PER_CHUNK + piece.offset;
   const before = furthestBefore(appends, record.invokedOrder);
   if (place <= before) {
+    const previous = `chunk ${Math.floor(before / POSITIONS_PER_CHUNK)}, offset ${before % POSITIONS_PER_CHUNK}`;
     context.report.violation(
       APPEND,
-      `the record follows those acknowledged before, at chunk ${Math.floor(before / POSITIONS_PER_CHUNK)}, offset ${before % POSITIONS_PER_CHUNK}`,
+      `the record comes after the previously acknowledged record at ${previous}`,
       `it is at chunk ${piece.index}, offset ${piece.offset}`,
       [record.client],
     );
@@ -152,7 +154,7 @@ function appendsOf(context: ObserverContext, fileId: number): FileAppends {
   return appends;
 }
 
-/** Returns the highest position of the appends that had returned before the given order, or -1. */
+/** Returns the highest position among appends that returned before `invokedOrder`, or -1 if there are none. */
 function furthestBefore(appends: FileAppends, invokedOrder: number): number {
   for (let i = appends.returnedOrders.length - 1; i >= 0; i -= 1) {
     if (appends.returnedOrders[i]! < invokedOrder) return appends.furthest[i]!;

@@ -1,10 +1,10 @@
-/** Checks that a lease in use is extended (GFS §3.1): the primary asks, the leader agrees, and the primary uses it. */
+/** Checks that extensions for active leases are requested, granted and applied (GFS §3.1). */
 import { clockMarginMicros, type ChunkHandle, type ChunkVersion, type MasterState } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
 import { chunkOf, serverStateOf, watchedServer, type MessageOf, type ObserverContext } from './observer-context.ts';
 import { LEASES_EXTENDED } from './property-names.ts';
 
-/** Notes a lease when the leader first grants it. */
+/** Records a lease when the leader first grants it. */
 export function recordGrant(
   { state, view, options }: ObserverContext,
   master: NodeId,
@@ -12,12 +12,12 @@ export function recordGrant(
   { handle, version, term }: MessageOf<'grant-lease'>,
 ): void {
   if (state.leases.get(handle)?.version === version) return;
-  // The first order may have been left out, because the server was not registered.
+  // Use the leader's grant time, because the first message may not have been sent if the server wasn't registered.
   const { lease } = (view.stateOf(master) as MasterState).leading?.coordination.get(handle) ?? {};
   state.leases.set(handle, { term, primary, version, expiresAt: (lease?.grantedAt ?? 0) + options.leaseMicros });
 }
 
-export function checkExtensionsAsked(
+export function checkExtensionsRequested(
   context: ObserverContext,
   server: NodeId,
   heartbeat: MessageOf<'heartbeat'>,
@@ -26,13 +26,13 @@ export function checkExtensionsAsked(
   for (const [handle, version] of written) {
     const lease = serverStateOf(context, server).replicas.get(handle)?.lease;
     if (lease?.version === version && heartbeat.sentAt < lease.expiresAt && !includes(heartbeat.extend, handle))
-      reportUnextended(context, server, handle, 'does not ask for it');
+      reportUnextended(context, server, handle, 'did not request an extension');
   }
   written.clear();
   context.state.lastHeartbeats.set(server, heartbeat);
 }
 
-/** A leader may refuse once it has begun to raise the version, or if the disk of the primary is full. */
+/** Checks that the leader grants extensions, unless it is raising the version or the primary's disk is full. */
 export function checkExtensionsGranted(
   context: ObserverContext,
   master: NodeId,
@@ -42,14 +42,15 @@ export function checkExtensionsGranted(
   const { state, view, options } = context;
   const heartbeat = state.lastHeartbeats.get(server);
   const { leading }: MasterState = view.stateOf(master);
-  for (const { handle, version } of heartbeat?.sentAt === sentAt && !heartbeat.diskIsFull ? heartbeat.extend : []) {
+  if (heartbeat?.sentAt !== sentAt || heartbeat.diskIsFull) return;
+  for (const { handle, version } of heartbeat.extend) {
     const lease = state.leases.get(handle);
     if (lease?.term !== term || lease.primary !== server || lease.version !== version) continue;
     const now = view.monotonicClockOf(master);
     const isReplaced =
       chunkOf(context, handle)?.proposedVersion !== version || leading?.coordination.get(handle)?.round !== null;
     if (includes(extended, handle)) lease.expiresAt = now + options.leaseMicros;
-    else if (now < lease.expiresAt && !isReplaced) reportUnextended(context, master, handle, 'refuses it');
+    else if (now < lease.expiresAt && !isReplaced) reportUnextended(context, master, handle, 'refused the extension');
   }
 }
 
@@ -62,7 +63,7 @@ export function checkExtensionsUsed(
   for (const { handle, version } of extended) {
     const lease = serverStateOf(context, server).replicas.get(handle)?.lease;
     if (lease?.version === version && lease.expiresAt < least)
-      reportUnextended(context, server, handle, 'does not use the extension');
+      reportUnextended(context, server, handle, 'ignored the extension');
   }
 }
 
@@ -71,6 +72,6 @@ function includes(leases: readonly ChunkVersion[], handle: ChunkHandle): boolean
 }
 
 function reportUnextended({ view, report }: ObserverContext, node: NodeId, handle: ChunkHandle, seen: string): void {
-  const expected = `the lease of chunk ${handle} is extended, because it is valid and in use`;
+  const expected = `the lease on chunk ${handle} is extended, because it is valid and in use`;
   report.violation(LEASES_EXTENDED, expected, `${view.nameOf(node)} ${seen}`, [node]);
 }

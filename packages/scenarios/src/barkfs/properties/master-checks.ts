@@ -1,6 +1,6 @@
 /**
- * Follows the log of the masters, and checks the operations that they apply. Keeps its own metadata, because each master
- * may lag behind, and may restart.
+ * Follows the masters' log and checks the operations they apply. The observer keeps its own copy of the metadata,
+ * because any master may lag behind or restart.
  */
 import type { NodeId } from '@barksim/authoring';
 import { digest, type OnceHeader } from '@barksim/authoring/protocols';
@@ -52,7 +52,7 @@ export function checkMaster(context: ObserverContext, node: NodeId): void {
   if (!state.knowsMetadata) checkMastersAgree(context, node);
 }
 
-/** Compares the whole metadata of each master that is up to date. Too slow for every entry, so it runs at the end. */
+/** Checks each up-to-date master's full metadata against the log. This is slow, so it only runs at the end. */
 export function checkFinalMetadata(context: ObserverContext): void {
   const { state, view, options, report } = context;
   for (const node of options.masters) {
@@ -60,13 +60,13 @@ export function checkFinalMetadata(context: ObserverContext): void {
     if (!view.isUp(node) || lastApplied !== state.terms.length - 1) continue;
     checkReferences(context, node, machine);
     if (digest(takeCheckpoint(machine)) === digest(takeCheckpoint(state.metadata))) continue;
-    const expected = `after entry ${lastApplied}, every master has the metadata that results from the log`;
+    const expected = `after entry ${lastApplied}, every master's metadata matches the log`;
     checkMastersAgree(context, node);
-    report.violation(METADATA_FOLLOWS_LOG, expected, `${view.nameOf(node)} has other metadata`, [node]);
+    report.violation(METADATA_FOLLOWS_LOG, expected, `${view.nameOf(node)} has different metadata`, [node]);
   }
 }
 
-/** Compares the sizes of a master's metadata with those that result from the log. */
+/** Cheaply checks a master's metadata against the log by comparing only sizes and counters. */
 function checkSameMetadata({ state, view, report }: ObserverContext, node: NodeId): void {
   const { machine }: MasterState = view.stateOf(node);
   if (hasSameSizes(machine, state.metadata)) return;
@@ -75,7 +75,7 @@ function checkSameMetadata({ state, view, report }: ObserverContext, node: NodeI
   report.violation(METADATA_FOLLOWS_LOG, condition, `${view.nameOf(node)} has ${describeSizes(machine)}`, [node]);
 }
 
-/** Compares a master with the others. Masters that have all made the same mistake still agree. */
+/** Compares a master's metadata with its peers'. This doesn't catch a mistake that they all make. */
 function checkMastersAgree({ view, options, report }: ObserverContext, node: NodeId): void {
   const { lastApplied, machine }: MasterState = view.stateOf(node);
   for (const other of options.masters) {
@@ -118,14 +118,14 @@ function checkApplied(context: ObserverContext, node: NodeId, index: number, ent
   } else if (known !== entry.term) {
     context.report.violation(
       MASTERS_AGREE,
-      `every master applies the same entry ${index}, which is of term ${known}`,
-      `${context.view.nameOf(node)} applies one of term ${entry.term}`,
+      `every master applies the same entry at index ${index}, from term ${known}`,
+      `${context.view.nameOf(node)} applied an entry from term ${entry.term}`,
       [node],
     );
   }
 }
 
-/** `proposer` is undefined if a later leader has committed the operation. */
+/** Applies an operation to the observer's metadata. `proposer` is undefined if a later leader committed it. */
 function onAppliedOperation(context: ObserverContext, operation: MasterOperation, proposer: NodeId | undefined): void {
   const { state } = context;
   if ('wall' in operation) state.logTimeWall = Math.max(state.logTimeWall, operation.wall);
@@ -139,7 +139,7 @@ function onAppliedOperation(context: ObserverContext, operation: MasterOperation
   if (operation.kind === 'add-chunk' && result.kind === 'chunk-added') recordChange(context, operation.fileId);
 }
 
-/** The file is new, or has got a chunk. */
+/** Records that a file was created or gained a chunk. */
 function recordChange(context: ObserverContext, fileId: FileId): void {
   const { changeTimes, logTimeWall } = context.state;
   changeTimes.set(fileId, [...(changeTimes.get(fileId) ?? []), logTimeWall]);
@@ -155,8 +155,8 @@ function onDrain(context: ObserverContext, operation: OperationOf<'drain'>): voi
   if (state.metadata.draining.has(server) === mustDrain) return;
   report.violation(
     DRAINED,
-    'the latest request decides whether a server drains',
-    `${view.nameOf(server)} ${mustDrain ? 'does not' : 'does'}`,
+    'the latest request determines whether a server is draining',
+    `${view.nameOf(server)} ${mustDrain ? 'is not' : 'is'} draining`,
     [server],
   );
 }
@@ -205,7 +205,7 @@ function onVersions(context: ObserverContext, operation: OperationOf<'versions'>
   for (const before of chunksBefore) onVersionGranted(context, before);
 }
 
-/** The replicas of the round become the members of the chunk. An unsettled version keeps the earlier members too. */
+/** Makes the round's servers the ledger's members. If the version is unsettled, the earlier members stay too. */
 function onVersionGranted(
   context: ObserverContext,
   before: Pick<ChunkMetadata, 'handle' | 'fileId' | 'origin' | 'version'>,

@@ -1,7 +1,4 @@
-/**
- * Checks messages when they are sent: the replicas that the master names, the data that chunk servers send, and
- * acknowledgements.
- */
+/** Checks outgoing messages: replica locations from masters, and data and acks from chunk servers. */
 import type { BarkfsMessage, Bytes, ChunkHandle, MasterState, ServerOrder } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, type NodeId } from '@barksim/authoring';
 import { payloadText } from '@barksim/authoring/protocols';
@@ -20,7 +17,7 @@ import {
 } from './property-names.ts';
 import { acknowledge, findMutation, findStaleByte, mutationOrder } from './models/chunk-ledger.ts';
 import { checkAcknowledgedMutation, checkReplicasAgree, recordClone } from './durability-checks.ts';
-import { checkExtensionsAsked, checkExtensionsGranted, recordGrant } from './lease-checks.ts';
+import { checkExtensionsRequested, checkExtensionsGranted, recordGrant } from './lease-checks.ts';
 import type { ObserverContext } from './observer-context.ts';
 import { chunkOf, ledgerOf, watchedServer } from './observer-context.ts';
 import { findReplica } from './models/replica-view.ts';
@@ -30,7 +27,7 @@ export function checkMessage(context: ObserverContext, from: NodeId, to: NodeId,
   switch (message.type) {
     case 'chunk-found':
       for (const { handle, version, replicas } of [message, ...message.following]) {
-        checkVersionTold(context, handle, version);
+        checkReportedVersion(context, handle, version);
         checkParticipants(context, handle, replicas, 'sent to clients');
       }
       break;
@@ -45,7 +42,7 @@ export function checkMessage(context: ObserverContext, from: NodeId, to: NodeId,
       watchedServer(context, from).owedAcks.delete(message.handle);
       break;
     case 'heartbeat':
-      checkExtensionsAsked(context, from, message);
+      checkExtensionsRequested(context, from, message);
       break;
     case 'grant-lease':
       checkParticipants(context, message.handle, [to, ...message.secondaries], 'part of a lease');
@@ -79,12 +76,12 @@ export function checkMessage(context: ObserverContext, from: NodeId, to: NodeId,
   }
 }
 
-/** Whether the node is a master that another one has replaced as leader. It may not know the latest operations. */
+/** Whether the node is a master from an outdated term, which may not have seen the latest operations. */
 function wasReplaced({ view, options, state }: ObserverContext, node: NodeId): boolean {
   return options.masters.includes(node) && (view.stateOf(node) as MasterState).currentTerm < state.terms.at(-1)!;
 }
 
-/** Checks that a leader keeps the session of a server that it has heard from recently. */
+/** Checks that the leader doesn't drop a server's session if it heard from that server recently. */
 function checkSession(
   { state, view, options, report }: ObserverContext,
   master: NodeId,
@@ -96,19 +93,19 @@ function checkSession(
   const known = state.sessions.get(server);
   const acceptedAt = 'acceptedAt' in order ? order.acceptedAt : known?.acceptedAt;
   const isKnown = known?.session === session && known.term === term && known.acceptedAt === acceptedAt;
-  // A duplicate of the registration is no sign of life.
+  // A duplicate registration doesn't show that the server is still alive.
   if (type === 'heartbeat-reply' || (type === 'registered' && !isKnown))
     state.sessions.set(server, { session, term, acceptedAt, heardAt: now });
   if (type !== 'unknown-session' || !isKnown || now - known.heardAt >= options.serverTimeoutMicros) return;
   report.violation(
     NO_FALSE_DEATH,
     `a chunk server only counts as dead after ${formatMicros(options.serverTimeoutMicros)} of silence`,
-    `${view.nameOf(master)} has removed ${view.nameOf(server)} after at most ${formatMicros(now - known.heardAt)}`,
+    `${view.nameOf(master)} removed ${view.nameOf(server)} after at most ${formatMicros(now - known.heardAt)}`,
     [master, server],
   );
 }
 
-/** Checks that a leader does not accept a heartbeat after a later one. Only a registration starts again. */
+/** Checks that the leader never accepts heartbeats out of order. A new registration resets the order. */
 function checkHeartbeatIsNew(
   { state, view, report }: ObserverContext,
   master: NodeId,
@@ -121,12 +118,13 @@ function checkHeartbeatIsNew(
   const last = state.heartbeats.get(key) ?? -1;
   state.heartbeats.set(key, order.sentAt);
   if (order.sentAt > last) return;
-  const seen = `${view.nameOf(master)} has accepted the one that ${view.nameOf(server)} sent at ${order.sentAt}, after that of ${last}`;
+  const heartbeat = `${view.nameOf(server)}'s heartbeat from time ${order.sentAt}`;
+  const seen = `${view.nameOf(master)} accepted ${heartbeat} after the one from time ${last}`;
   report.violation(OLD_MESSAGES_IGNORED, 'a master ignores old heartbeats', seen, [master, server]);
 }
 
 /** Checks that clients get the current version. */
-function checkVersionTold(context: ObserverContext, handle: ChunkHandle, version: number): void {
+function checkReportedVersion(context: ObserverContext, handle: ChunkHandle, version: number): void {
   const chunk = chunkOf(context, handle);
   if (chunk === undefined) {
     // One event may commit many entries. The request is then concurrent with the removal, and may be answered first.
@@ -143,7 +141,7 @@ function checkVersionTold(context: ObserverContext, handle: ChunkHandle, version
   }
 }
 
-/** Checks that no stale replica is used. A missing replica is not stale: the server refuses the request. */
+/** Checks that no stale replica is used. A missing replica is harmless, because its server refuses the request. */
 function checkParticipants(
   context: ObserverContext,
   handle: ChunkHandle,
@@ -189,7 +187,7 @@ function checkGrant(
   }
 }
 
-/** Checks that a lease has enough replicas. An acknowledged mutation is only on the replicas of the lease. */
+/** Checks that a lease covers enough replicas, since only those replicas receive its mutations. */
 function checkCopies(
   context: ObserverContext,
   primary: NodeId,
@@ -212,13 +210,13 @@ function checkBytes(context: ObserverContext, server: NodeId, handle: ChunkHandl
   if (wrong < 0) return;
   context.report.violation(
     INTEGRITY,
-    `every byte that is sent of chunk ${handle} was written there, or is zero`,
+    `every byte served from chunk ${handle} was either written at that position or is zero`,
     `${context.view.nameOf(server)} sent ${JSON.stringify(data[wrong - offset])} for byte ${wrong}`,
     [server],
   );
 }
 
-/** Checks that a primary does not apply a repeated request again. A new request of the same write may take effect. */
+/** Checks that a primary doesn't reapply a duplicate request. A new request for the same write is allowed. */
 function checkAppliedOnce(
   { state, report, view }: ObserverContext,
   primary: NodeId,
@@ -229,7 +227,7 @@ function checkAppliedOnce(
   const first = state.serials.get(key) ?? serial;
   state.serials.set(key, first);
   if (first === serial) return;
-  const seen = `${view.nameOf(primary)} applied a request of ${view.nameOf(client)} as mutations ${first} and ${serial}`;
+  const seen = `${view.nameOf(primary)} applied ${view.nameOf(client)}'s request as mutations ${first} and ${serial}`;
   report.violation(APPLIED_ONCE, 'a primary applies each request at most once', seen, [primary, client]);
 }
 
@@ -246,7 +244,8 @@ function recordAck(
     context.report.violation(
       REPLICA_ORDER,
       'the primary only acknowledges mutations that it has applied',
-      `${context.view.nameOf(primary)} acknowledged mutation ${serial} of chunk ${handle} at version ${version}, which it has not applied`,
+      `${context.view.nameOf(primary)} acknowledged mutation ${serial} of chunk ${handle} at version ${version} ` +
+        'without applying it',
       [primary],
     );
     return;

@@ -1,7 +1,7 @@
 /**
- * Checks that the namespace is linearizable. Whenever no client operation is in progress, it checks the operations
- * since the last such moment, and then drops them. They must lead from the master's entries at that moment to its
- * current ones. If clients are never idle at the same time, the history grows.
+ * Checks that the namespace is linearizable. Whenever all clients are idle, the operations since the previous check are
+ * verified and discarded. Some ordering of them must turn the master's previous entries into its current ones. If the
+ * clients are never idle at the same time, the history keeps growing.
  */
 import { NAMESPACE_CHANGES, type FileOperation, type NamespaceResult } from '@barksim/barkfs-nodes/barkfs';
 import {
@@ -23,19 +23,19 @@ import {
 import type { ObserverContext } from './observer-context.ts';
 
 export interface NamespaceHistory {
-  /** The entries of the master at the last check. */
+  /** The master's entries at the last check. */
   entries: VisibleEntries;
-  /** Operations since the last check, and earlier changes without a reply, which may still take effect. */
+  /** Operations since the last check, plus earlier unanswered changes that may still take effect. */
   operations: NamespaceOperation[];
 }
 
 interface NamespaceOperation extends Operation {
-  /** For a change without a reply: whether it was part of an earlier check. */
-  readonly isOfEarlierCheck?: boolean;
+  /** Whether this is an unanswered change carried over from an earlier check. */
+  readonly isCarriedOver?: boolean;
 }
 
 const MAX_SEARCH_STEPS = 300_000;
-/** The observer compares the entries after all completed operations. */
+/** Orders the observer's `compare` operation after every completed operation. */
 const AFTER_ALL = Number.MAX_SAFE_INTEGER;
 
 const QUERIES: readonly string[] = ['list', 'stat'];
@@ -45,8 +45,8 @@ export function addNamespaceOperation(history: NamespaceHistory, record: Operati
   const value: FileOperation = record.operation;
   const { f } = value;
   const isRefused = outcome === 'failed' && isNamespaceError(record.result);
-  const isOfNamespace = NAMESPACE_CHANGES.includes(f) || QUERIES.includes(f);
-  if (isOfNamespace && (outcome === 'ok' || isRefused)) {
+  const isNamespaceRequest = NAMESPACE_CHANGES.includes(f) || QUERIES.includes(f);
+  if (isNamespaceRequest && (outcome === 'ok' || isRefused)) {
     const result = isRefused ? record.result : answerText(record.result as NamespaceResult);
     history.operations.push({ id, client, f, value, invokedOrder, returnedOrder, result });
   } else if (NAMESPACE_CHANGES.includes(f) && outcome !== 'failed') {
@@ -56,7 +56,7 @@ export function addNamespaceOperation(history: NamespaceHistory, record: Operati
   }
 }
 
-/** Only valid while no client operation is in progress. */
+/** Checks the operations since the last check. Call this only while no client operation is in progress. */
 export function checkNamespace(context: ObserverContext): void {
   const { state } = context;
   const { namespace, metadata } = state;
@@ -78,10 +78,10 @@ export function checkNamespace(context: ObserverContext): void {
   namespace.entries = entries;
   namespace.operations = operations
     .filter((operation) => mayStillTakeEffect(operation, operations))
-    .map((operation) => ({ ...operation, isOfEarlierCheck: true }));
+    .map((operation) => ({ ...operation, isCarriedOver: true }));
 }
 
-/** Checks the results since the last check on their own, if the entries of the master are not known. */
+/** Checks the remaining operations against each other if the observer has lost track of the master's metadata. */
 export function checkFinalNamespace(context: ObserverContext): void {
   const { state, view } = context;
   if (state.knowsMetadata) return;
@@ -108,10 +108,11 @@ function searchOrder({ view, options, state, report }: ObserverContext, operatio
   const { witness, statesBefore } = verdict;
   const clients = new Set(witness.flatMap(({ client }) => (typeof client === 'number' ? [client] : [])));
   const before = statesBefore.map((entries) => describeEntries(entries as VisibleEntries) || '(none)').join(' or ');
+  const steps = witness.map((operation) => describeOperation(operation, view)).join('; ');
   report.violation(
     NAMESPACE_LINEARIZABLE,
-    'a sequential order of the operations explains all results, and the entries of the master afterwards',
-    `no order does, starting from the entries ${before}: ${witness.map((operation) => describeOperation(operation, view)).join('; ')}`,
+    "some sequential order of the operations explains their results and the master's final entries",
+    `no such order exists, starting from the entries ${before}: ${steps}`,
     [...options.masters, ...clients],
     { about: witness.flatMap(({ id, client }) => (typeof client === 'number' ? { type: 'operation', id } : [])) },
   );
@@ -121,7 +122,8 @@ function describeOperation({ client, f, value, result }: Operation, view: WorldV
   if (typeof client !== 'number') return `the master has ${result || '(none)'}`;
   const { path, to } = value as { path: string; to?: string };
   const answer = f === 'resolve' ? `failed with ${result}` : (result ?? 'no reply');
-  return `${view.nameOf(client)}: ${(value as FileOperation).f} ${path}${to === undefined ? '' : ` to ${to}`}, ${answer}`;
+  const paths = to === undefined ? path : `${path} to ${to}`;
+  return `${view.nameOf(client)}: ${(value as FileOperation).f} ${paths}, ${answer}`;
 }
 
 function isAnswered({ returnedOrder }: Operation): boolean {
@@ -129,12 +131,12 @@ function isAnswered({ returnedOrder }: Operation): boolean {
 }
 
 /**
- * Whether a change without a reply may still take effect. `operations` are those since the last check. No operation was in
- * progress then, so an earlier change is ruled out once the same client has made another one (docs/internals/barkfs.md,
- * Retries).
+ * Whether an unanswered change may still take effect, given the `operations` since the last check. All clients were
+ * idle at that check, so an older change is ruled out once the same client completes another one
+ * (docs/internals/barkfs.md, Retries).
  */
 function mayStillTakeEffect(operation: NamespaceOperation, operations: readonly Operation[]): boolean {
   const isOvertaken = (later: Operation): boolean =>
     later.client === operation.client && isAnswered(later) && NAMESPACE_CHANGES.includes(later.f);
-  return !isAnswered(operation) && !(operation.isOfEarlierCheck === true && operations.some(isOvertaken));
+  return !isAnswered(operation) && !(operation.isCarriedOver === true && operations.some(isOvertaken));
 }

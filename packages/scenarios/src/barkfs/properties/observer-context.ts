@@ -1,4 +1,4 @@
-/** State and queries that all checks of the BarkFS observer share. */
+/** State and queries shared by all of the BarkFS observer's checks. */
 import {
   emptyMetadata,
   type BarkfsMessage,
@@ -37,31 +37,32 @@ export interface SentMessage {
   readonly message: BarkfsMessage;
 }
 
-/** A chunk server at the last check. */
+/** A chunk server's state as of the last check. */
 export interface WatchedServer {
   master: NodeId;
   session: Micros;
   term: number;
   cloneCount: number;
-  /** The bytes that its clones in progress have stored. */
+  /** The number of bytes stored so far by the server's unfinished clones. */
   clonedBytes: number;
-  /** The chunks whose version it has adopted, but not confirmed yet. */
+  /** Chunks whose new version the server has adopted but not yet acknowledged. */
   owedAcks: Set<ChunkHandle>;
-  /** The version of each chunk to which it has written as primary since its last heartbeat. */
+  /** The version of each chunk that the server has written as primary since its last heartbeat. */
   written: Map<ChunkHandle, number>;
-  /** When it last started to verify each replica. */
+  /** When the server last started scrubbing each replica. */
   scrubbedAt: Map<ChunkHandle, Micros>;
   changeCount: number;
   mutationCount: number;
   versions: Map<ChunkHandle, number>;
-  /** The last mutation of each replica, see `mutationOrder`. */
+  /** The `mutationOrder` of each replica's latest mutation. */
   orders: Map<ChunkHandle, number>;
   corrupt: Set<ChunkHandle>;
 }
 
 export interface FileAppends {
-  /** When the appends to this file returned, in order, and the highest position up to each of them. */
+  /** The `returnedOrder` of each append to this file, in ascending order. */
   returnedOrders: number[];
+  /** For each of those appends, the highest record position so far. */
   furthest: number[];
 }
 
@@ -72,7 +73,7 @@ export interface ObserverState {
   proposals: Map<ChunkHandle, { version: number; servers: NodeId[] }>;
   /** The primary and secondaries of each lease, by `handle@version`. */
   grants: Map<string, string>;
-  /** The last session that a leader has confirmed to each chunk server, and when, on the leader's clock. */
+  /** Each chunk server's latest confirmed session, and when the leader last heard from it (on the leader's clock). */
   sessions: Map<
     NodeId,
     { readonly session: Micros; readonly term: number; readonly acceptedAt: Micros | undefined; heardAt: Micros }
@@ -81,31 +82,33 @@ export interface ObserverState {
   cloneOrders: Map<string, Micros>;
   /** The deleted files that can be restored, oldest first. */
   deletions: { readonly path: string; readonly fileId: FileId; readonly wall: Micros }[];
-  /** The highest wall-clock time in the log, and the times at which each file was created or got a chunk. */
+  /** The highest wall-clock time in the log. */
   logTimeWall: Micros;
+  /** The times at which each file was created or gained a chunk. */
   changeTimes: Map<FileId, Micros[]>;
-  /** The serial number that a primary has given to each request, by `client:request:handle@version`. */
+  /** The serial number that the primary assigned to each request, by `client:request:handle@version`. */
   serials: Map<string, number>;
-  /** The highest `firstOpen` that a chunk server has got from each client session. */
+  /** The highest `firstOpen` that any chunk server has received from each client session. */
   firstOpen: Map<number, number>;
-  /** The data of all writes and appends that primaries have applied, and of the first pieces of those that have failed. */
+  /** The data from every write and append that a primary applied. */
   appliedData: Set<Bytes>;
+  /** The first piece of data from every failed write and append. */
   failedData: Set<Bytes>;
-  /** `sentAt` of the last heartbeat that a master has replied to, by `master:server`. */
+  /** The `sentAt` time of the last heartbeat that a master replied to, by `master:server`. */
   heartbeats: Map<string, Micros>;
-  /** The lease of each chunk, as the leader of `term` has granted or extended it. On that leader's clock. */
+  /** Each chunk's lease, as granted or extended by the leader in `term`. The expiry is on that leader's clock. */
   leases: Map<ChunkHandle, { term: number; primary: NodeId; version: number; expiresAt: Micros }>;
-  /** The last heartbeat of each chunk server. */
+  /** The latest heartbeat from each chunk server. */
   lastHeartbeats: Map<NodeId, MessageOf<'heartbeat'>>;
   openedSessions: number;
   appends: Map<number, FileAppends>;
   namespace: NamespaceHistory;
   fileNames: FileName[];
-  /** After all operations that any master has applied. */
+  /** The expected metadata, reflecting every operation that any master has applied. */
   metadata: MasterMetadata;
-  /** False once a master's metadata has differed. Its file ids and handles may then not match the observer's. */
+  /** Becomes false if a master's metadata diverges, since its file ids and handles may no longer match ours. */
   knowsMetadata: boolean;
-  /** When the chunks of removed files were removed. */
+  /** When each removed chunk was dropped from the metadata. */
   removedChunks: Map<ChunkHandle, Micros>;
   /** Term of each applied entry, by index. */
   terms: number[];
@@ -155,12 +158,12 @@ export function serverStateOf(context: ObserverContext, server: NodeId): ChunkSe
   return context.view.stateOf(server);
 }
 
-/** Returns undefined if the chunk was deleted. */
+/** Returns a chunk's expected metadata, or undefined if the chunk was removed. */
 export function chunkOf(context: ObserverContext, handle: ChunkHandle): ChunkMetadata | undefined {
   return context.state.metadata.chunks.get(handle);
 }
 
-/** A copy follows its source until it has replicas, because the source may still get late acknowledgements. */
+/** Returns a chunk's ledger. A copy without replicas is derived from its source each time, to pick up late acks. */
 export function ledgerOf(context: ObserverContext, handle: ChunkHandle): ChunkLedger {
   let ledger = context.state.ledgers.get(handle);
   if (ledger === undefined) {

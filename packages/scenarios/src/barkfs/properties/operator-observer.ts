@@ -1,4 +1,4 @@
-/** Checks what an operator is told: that a master is replaced, that a server is verified, and the contents of reports. */
+/** Checks the results of operator commands: master replacements, server verifications and reports. */
 import {
   corruptOnAll,
   isCorrupt,
@@ -29,20 +29,20 @@ import { mayHaveCorruptReplicas } from './models/excuses.ts';
 import { CORRUPTION_FOUND, REPLACEMENT_COMMITTED, REPORTS_TRUE, REQUESTS_ANSWERED } from './property-names.ts';
 import { isIntact, readReplica } from './models/replica-view.ts';
 
-/** A server without faults verifies the few replicas of a run much faster. */
+/** The time limit for a verification. Runs have few replicas, so a healthy server finishes much sooner. */
 const VERIFICATION_BOUND_MICROS = 2 * SECOND;
 
 interface OperatorObserverState {
   endedSeen: number;
-  /** By client: the report in progress. */
+  /** The report that each client is waiting for. */
   reports: Map<NodeId, WatchedReport>;
-  /** By server: the latest verification. */
+  /** Each server's latest verification. */
   verifications: Map<NodeId, WatchedVerification>;
 }
 
 interface WatchedVerification {
   readonly startedAtMicros: Micros;
-  /** Digests of the replicas that were corrupt at the start, and not known to be. */
+  /** Digests of the replicas that had undetected corruption when the verification started. */
   readonly unnoticed: number[];
 }
 
@@ -50,7 +50,7 @@ interface WatchedReport {
   readonly subject: ReportSubject;
   /** The last entry that any master had applied when the client asked. */
   readonly appliedBefore: number;
-  /** Digests of the true contents, at each time since then when a master that was up to date has started a report. */
+  /** Digests of the acceptable reports, one for each time an up-to-date master started sending this report. */
   readonly truths: number[];
 }
 
@@ -107,7 +107,7 @@ function trueReport(leader: MasterState, subject: ReportSubject): unknown {
   return backup.deletedFiles.map((fileId) => ({ fileId, path: leader.machine.files.get(fileId)!.deletedFrom }));
 }
 
-/** Goes by the replicas that the leader knows of, because its knowledge lags behind the disks. */
+/** Lists the damaged files based on what the leader knows, which can lag behind what is on the disks. */
 function damagedFiles({ machine, leading }: MasterState): unknown[] {
   const replicasOf = (handle: number, version: number): KnownReplica[] =>
     leading!.coordination.get(handle)?.replicas.filter((known) => known.version >= version) ?? [];
@@ -141,10 +141,10 @@ function checkOutcome(context: Context, { client, outcome, result, ...record }: 
   if (outcome !== 'ok') return;
   if (watched!.truths.includes(digest(JSON.stringify(result.report)))) return;
   const expected = `the report "${operation.subject}" describes the metadata at one instant during the operation`;
-  report.violation(REPORTS_TRUE, expected, `${view.nameOf(client)} got another one`, [client]);
+  report.violation(REPORTS_TRUE, expected, `${view.nameOf(client)} got a different report`, [client]);
 }
 
-/** The operator may now switch the old master off. */
+/** Checks that a replacement is committed, so that the operator can safely shut down the old master. */
 function checkReplacement(context: Context, { leaving, joining }: { leaving: NodeId; joining: NodeId }): void {
   const { view, report } = context;
   const newest = masterStates(context).reduce((best, state) => (state.commitIndex > best.commitIndex ? state : best));
@@ -155,7 +155,7 @@ function checkReplacement(context: Context, { leaving, joining }: { leaving: Nod
     );
   });
   if (isReplaced) return;
-  const expected = `a committed configuration has the voter ${view.nameOf(joining)} in place of ${view.nameOf(leaving)}`;
+  const expected = `a committed configuration replaces voter ${view.nameOf(leaving)} with ${view.nameOf(joining)}`;
   report.violation(REPLACEMENT_COMMITTED, expected, formatConfiguration(newest.configuration), [leaving, joining]);
 }
 
@@ -170,20 +170,20 @@ function onVerifyResult(context: Context, server: NodeId, { replicasLeft, corrup
   const { startedAtMicros, unnoticed } = state.verifications.get(server)!;
   const name = view.nameOf(server);
   if (corruptReplicas > 0 && !mayHaveCorruptReplicas(view, server)) {
-    const expected = 'a verification counts no corrupt replicas on a disk without faults';
-    report.violation(CORRUPTION_FOUND, expected, `${name} has counted ${corruptReplicas}`, [server]);
+    const expected = 'verification finds no corrupt replicas on a healthy disk';
+    report.violation(CORRUPTION_FOUND, expected, `${name} reported ${corruptReplicas}`, [server]);
   }
   if (replicasLeft > 0) {
     if (view.nowMicros - startedAtMicros < VERIFICATION_BOUND_MICROS || mayBeDelayed(view, server)) return;
-    const expected = `a server without faults ends a verification within ${VERIFICATION_BOUND_MICROS / SECOND} s`;
+    const expected = `a healthy server finishes verification within ${VERIFICATION_BOUND_MICROS / SECOND} s`;
     report.violation(REQUESTS_ANSWERED, expected, `${name} has ${replicasLeft} replicas left`, [server]);
   } else if (unnoticedCorruption(context, server).some((replica) => unnoticed.includes(replica))) {
-    const expected = 'a verification finds every replica that was corrupt at its start';
-    report.violation(CORRUPTION_FOUND, expected, `${name} has missed one`, [server]);
+    const expected = 'verification finds every replica that was corrupt when it started';
+    report.violation(CORRUPTION_FOUND, expected, `${name} missed one`, [server]);
   }
 }
 
-/** Whether a fault may have hit the process or the disk of the server. A role may stand for any server. */
+/** Whether a fault may have hit the server's process or disk. A fault that targets a role could hit any server. */
 function mayBeDelayed(view: WorldView, server: NodeId): boolean {
   return view.startedFaults.some(
     (fault) =>

@@ -1,4 +1,4 @@
-/** Checks where replicas are placed, and the limits of clones. */
+/** Checks replica placement and clone limits. */
 import {
   cloneMicros,
   rackOf,
@@ -14,19 +14,19 @@ import { mayHaveCorruptReplicas } from './models/excuses.ts';
 import { chunkOf, serverStateOf, type ObserverContext } from './observer-context.ts';
 import { CLONE_LIMITS, PLACEMENT } from './property-names.ts';
 
-/** By this time after the last fault, the master knows which servers run and have space. */
+/** How long the master needs after the last fault to learn which servers are up and have free space. */
 const SETTLED_MICROS = 2 * SECOND;
 
 export function countRacks(options: BarkfsOptions, servers: readonly NodeId[]): number {
   return new Set(servers.map((server) => rackOf(options, server))).size;
 }
 
-/** Returns the servers that run and are not draining. */
+/** Returns the servers that are up and not draining. */
 export function activeServers(view: WorldView, options: BarkfsOptions, { draining }: MasterMetadata): NodeId[] {
   return options.chunkServers.filter((server) => view.isUp(server) && !draining.has(server));
 }
 
-/** Checks that the servers of a round are distinct and not too many, and that a new chunk spans two racks. */
+/** Checks that a round uses distinct servers, stays within the replication goal, and puts a new chunk in two racks. */
 export function checkRoundServers(context: ObserverContext, { handle, version, servers }: ProposedVersion): void {
   const { view, options, report, quietFromMicros, state } = context;
   const chunk = chunkOf(context, handle);
@@ -38,7 +38,7 @@ export function checkRoundServers(context: ObserverContext, { handle, version, s
       `it is placed on ${servers.map((server) => view.nameOf(server)).join(', ')}`,
       servers,
     );
-  // Corrupt replicas take part in fences in addition.
+  // Corrupt replicas also take part in fences, but don't count toward the goal.
   const good = chunk.version === 0 ? servers : servers.filter((server) => !mayHaveCorruptReplicas(view, server));
   if (new Set(servers).size < servers.length || good.length > chunk.replicationGoal) {
     violation(`chunk ${handle} is on at most ${chunk.replicationGoal} distinct servers`);
@@ -47,7 +47,7 @@ export function checkRoundServers(context: ObserverContext, { handle, version, s
     quietFromMicros !== null && view.nowMicros > Math.max(quietFromMicros, state.drainedAtMicros) + SETTLED_MICROS;
   if (version > 1 || !isSettled) return;
   const racks = Math.min(2, chunk.replicationGoal, countRacks(options, activeServers(view, options, state.metadata)));
-  if (countRacks(options, servers) < racks) violation(`the new chunk ${handle} is in two racks`);
+  if (countRacks(options, servers) < racks) violation(`new chunk ${handle} spans two racks`);
 }
 
 export function checkCloneOrder(
@@ -67,23 +67,24 @@ export function checkCloneOrder(
   report.violation(
     CLONE_LIMITS,
     `at most ${options.maxClones} clones are in progress, and at most ${options.maxClonesPerServer} per server`,
-    `${view.nameOf(master)} has ${clones.length}, and ${busiest} on one server`,
+    `${view.nameOf(master)} has ${clones.length} in progress, including ${busiest} on one server`,
     [master],
   );
 }
 
-/** Called when a clone is complete. Its first piece needs no time, and the target's clock may be fast. */
+/** Checks a finished clone against the bandwidth limit, allowing for an unthrottled first piece and a fast clock. */
 export function checkCloneBandwidth(context: ObserverContext, target: NodeId, { handle, version }: ChunkVersion): void {
   const { view, options, report, state } = context;
   const orderedAt = state.cloneOrders.get(`${target}:${handle}@${version}`);
   const replica = serverStateOf(context, target).replicas.get(handle);
   if (orderedAt === undefined || replica?.version !== version) return;
   const leastMicros = cloneMicros(options, replica.length - options.copyBytes) * (1 - options.maxDriftPpm / 1_000_000);
-  if (view.nowMicros - orderedAt >= leastMicros) return;
+  const elapsedMicros = view.nowMicros - orderedAt;
+  if (elapsedMicros >= leastMicros) return;
   report.violation(
     CLONE_LIMITS,
     `a clone copies at most ${options.cloneBytesPerSecond} bytes per second`,
-    `${view.nameOf(target)} copied ${replica.length} bytes of chunk ${handle} in ${formatMicros(view.nowMicros - orderedAt)}`,
+    `${view.nameOf(target)} copied ${replica.length} bytes of chunk ${handle} in ${formatMicros(elapsedMicros)}`,
     [target],
   );
 }

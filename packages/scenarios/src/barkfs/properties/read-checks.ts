@@ -1,11 +1,11 @@
 /**
- * Checks the data of reads. All bytes must be from one file that the path named. Each byte must have been written at
- * its position, and must not be older than the writes that the read has to see.
+ * Checks the data that reads return. All bytes must come from a single file that the path referred to. Each byte must
+ * have been written at that position and must not be stale.
  *
- * These are the writes that were acknowledged before the read began, up to the version of the replica. Writes at later
- * versions only count if they were acknowledged before the client could have cached the location.
+ * A read must see every write acknowledged before it began, up to the serving replica's version. It only has to see
+ * writes at later versions if they were acknowledged before the client could have cached the location.
  *
- * A strict read has to see every write that was acknowledged before it began, or that an earlier read has returned.
+ * A strict read must see every write that was acknowledged before it began or returned by an earlier read.
  */
 import type { Bytes, FileId, FileOperation, ReadPiece, ReadResult, StatResult } from '@barksim/barkfs-nodes/barkfs';
 import type { Micros } from '@barksim/authoring';
@@ -48,7 +48,7 @@ export function checkReadContents(context: ObserverContext, record: OperationRec
         reportWrong(
           context,
           record,
-          `bytes ${from} to ${to} from chunk ${piece.handle}, which is not that part of the file`,
+          `bytes ${from} to ${to} from chunk ${piece.handle}, which doesn't hold that part of the file`,
         );
         return;
       }
@@ -72,7 +72,7 @@ export function checkReadContents(context: ObserverContext, record: OperationRec
   checkLength(context, record, result);
 }
 
-/** Treats a mutation as acknowledged if a read has returned a byte that only it, or a retry of it, has written. */
+/** Treats a mutation as acknowledged once a read returns a byte that only that mutation (or a retry) wrote. */
 function recordSeen(context: ObserverContext, ledger: ChunkLedger, data: Bytes, offset: number): void {
   if (ledger.acknowledgedData.startsWith(data, offset)) return;
   for (let i = 0; i < data.length; i += 1) {
@@ -92,7 +92,7 @@ function mayBeAssembled(context: ObserverContext, { handle }: ChunkLedger): bool
   return chunk === undefined || requiredCopies(context.view, context.options, chunk) <= 0;
 }
 
-/** Checks that the status is of a file that had the path, and its time and size. */
+/** Checks the file id, change time and size that `stat` returned. */
 export function checkStat(context: ObserverContext, record: OperationRecord, result: StatResult): void {
   if (result.kind === 'directory') return;
   const { state, report, view } = context;
@@ -103,13 +103,13 @@ export function checkStat(context: ObserverContext, record: OperationRecord, res
     violation(`stat returns a file that had the path ${path}`, `file ${result.fileId}`);
   const times = state.changeTimes.get(result.fileId) ?? [];
   if (!times.includes(result.changedAtWall))
-    violation(`${path} was created or got a chunk at ${times.join(' or ')}`, String(result.changedAtWall));
+    violation(`${path} was created or gained a chunk at ${times.join(' or ')}`, String(result.changedAtWall));
   const [least, greatest] = withoutSize ? [0, 0] : sizeBounds(context, record, result);
   if (result.size < least || result.size > greatest)
     violation(`the size of ${path} is between ${least} and ${greatest} bytes`, `${result.size} bytes`);
 }
 
-/** Hidden paths have no recorded names. */
+/** Whether the operation's path could have referred to this file. Hidden paths aren't tracked, so they always pass. */
 function hadPath({ state, options }: ObserverContext, record: OperationRecord, fileId: FileId): boolean {
   return (
     isHidden(record.operation.path) ||
@@ -118,8 +118,8 @@ function hadPath({ state, options }: ObserverContext, record: OperationRecord, f
 }
 
 /**
- * Returns the bounds for the size of a file. It includes all writes that a read would have to see, and nothing that was
- * never written.
+ * Returns the range of valid sizes for a file. The size must cover every write that a read has to see, but nothing that
+ * was never written.
  */
 function sizeBounds(
   context: ObserverContext,
@@ -130,7 +130,8 @@ function sizeBounds(
   const file = state.metadata.files.get(fileId);
   if (file === undefined) return [0, Infinity];
   const cachedSince = oldestLocationMicros(record, options);
-  let [least, greatest] = [0, 0];
+  let least = 0;
+  let greatest = 0;
   for (const [index, handle] of file.chunks.entries()) {
     const piece = pieces.find((other) => other.index === index);
     // The last chunk may be empty, because a write to it has failed.
@@ -144,7 +145,7 @@ function sizeBounds(
   return [least, greatest];
 }
 
-/** Checks that a read names its file, and returns the requested bytes up to the end of that file. */
+/** Checks that a read returns the right file id, and is only cut short by the end of the file. */
 function checkLength(context: ObserverContext, record: OperationRecord, result: ReadResult): void {
   const { offset, length }: ReadOperation = record.operation;
   if (length === 0) return;
@@ -152,7 +153,7 @@ function checkLength(context: ObserverContext, record: OperationRecord, result: 
   const [least, greatest] = sizeBounds(context, record, result);
   const upTo = (size: number): number => Math.min(length, Math.max(0, size - offset));
   if (result.data.length >= upTo(least) && result.data.length <= upTo(greatest)) return;
-  reportWrong(context, record, `${result.data.length} bytes of a file with ${least} to ${greatest}`);
+  reportWrong(context, record, `${result.data.length} bytes from a file that is ${least} to ${greatest} bytes long`);
 }
 
 function mustSee(
@@ -162,8 +163,8 @@ function mustSee(
   cachedSince: Micros,
 ): boolean {
   if (!mutation.acknowledged) return false;
-  const isOfServedVersion = piece !== undefined && mutation.order < mutationOrder(piece.servedVersion + 1, 0);
-  return mutation.acknowledgedAtMicros < (isOfServedVersion ? record.invokedAtMicros : cachedSince);
+  const isWithinServedVersion = piece !== undefined && mutation.order < mutationOrder(piece.servedVersion + 1, 0);
+  return mutation.acknowledgedAtMicros < (isWithinServedVersion ? record.invokedAtMicros : cachedSince);
 }
 
 function reportWrong(
@@ -176,7 +177,8 @@ function reportWrong(
   const name = context.view.nameOf(record.client);
   context.report.violation(
     READ_CONTENTS,
-    `a read of ${length} bytes at ${offset} of ${path} returns what was written there, as new as the cached location allows`,
+    `a read of ${length} bytes from ${path} at offset ${offset} returns what was written there, ` +
+      'and is no more stale than the cached location',
     `${name} got ${seen}`,
     [record.client],
     events,

@@ -1,29 +1,30 @@
-/** Checks a cluster that has had nothing to do for a while: it is silent, balanced, verified, and has cleaned up. */
+/** Checks that an idle cluster has finished its work, balanced and scrubbed its replicas, and cleaned up. */
 import { isCorrupt, isReplicaCell, rackOf, REPLICA_LOG, type ChunkHandle } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type Micros, type NodeId } from '@barksim/authoring';
-import { lacksChunkByFaults } from '../deadlines.ts';
+import { faultsExplainDataLoss } from '../deadlines.ts';
 import { findLeadingMaster } from '../masters.ts';
 import { serverStateOf, watchedServer, type ObserverContext } from './observer-context.ts';
 import { activeServers } from './placement-checks.ts';
 import { BALANCED, COMES_TO_REST, CORRUPTION_FOUND } from './property-names.ts';
 import { readIntactReplica } from './models/replica-view.ts';
 
-/** Longer than a clone that fails and is tried again. */
+/** How long a cluster must be quiet to count as idle. This leaves time to retry a failed clone. */
 const REST_MICROS = 2 * SECOND;
 
-/** Called at the end of the run. Does nothing unless faults, operations, log entries and changes of replicas have stopped. */
+/** Checks the cluster at the end of the run, provided that all faults, operations and changes have stopped. */
 export function checkRest(context: ObserverContext): void {
   const { view, options, state, quietFromMicros, report } = context;
   if (quietFromMicros === null || view.history.invokedCount !== view.history.endedCount) return;
   const restMicros = view.nowMicros - Math.max(quietFromMicros + REST_MICROS, state.workedAtMicros);
   if (restMicros < REST_MICROS) return;
   const leader = findLeadingMaster(view, options);
-  if (leader === undefined || lacksChunkByFaults(view, options)) return;
+  if (leader === undefined || faultsExplainDataLoss(view, options)) return;
   const expected = `nothing is left to do ${formatMicros(REST_MICROS)} after the last change`;
   const { busy, surplus, moves, additions } = leader.leading;
   const [handle] = [...busy, ...surplus, ...moves];
   if (handle !== undefined || additions.length > 0) {
-    const seen = `${view.nameOf(leader.node)} still works on ${handle === undefined ? 'a new chunk' : `chunk ${handle}`}`;
+    const chunk = handle === undefined ? 'a new chunk' : `chunk ${handle}`;
+    const seen = `${view.nameOf(leader.node)} is still working on ${chunk}`;
     report.violation(COMES_TO_REST, expected, seen, [leader.node]);
   }
   for (const server of options.chunkServers) {
@@ -41,18 +42,18 @@ function findLeftover(context: ObserverContext, server: NodeId): string | undefi
   const disk = context.view.diskOf(server);
   const used = new Set(Array.from(replicas.values(), ({ file }) => file));
   const unused = disk.fileNames().find((file) => !used.has(file));
-  if (unused !== undefined) return `the file ${unused}, which belongs to no replica`;
-  if (disk.cellNames().filter(isReplicaCell).length > replicas.size) return 'the description of a deleted replica';
+  if (unused !== undefined) return `the file ${unused}, which doesn't belong to any replica`;
+  if (disk.cellNames().filter(isReplicaCell).length > replicas.size) return 'metadata for a deleted replica';
   const { firstIndex, lastIndex } = disk.log(REPLICA_LOG);
   if (lastIndex - firstIndex > context.options.checkpointRecords)
     return `a log of ${lastIndex - firstIndex + 1} records`;
   if (inFlight.length + fileChanges.length > 0) return 'a mutation in progress';
   if (watchedServer(context, server).owedAcks.size > 0) return 'a version that it has not confirmed';
   if (clones.length > 0) return 'a copy in progress';
-  return unreported.size > 0 ? 'a change that it still reports' : undefined;
+  return unreported.size > 0 ? 'a change that it is still reporting' : undefined;
 }
 
-/** Does nothing unless the server has had the time to verify all its replicas. */
+/** Checks that a server scrubbed all its replicas, if it was idle long enough to do so. */
 function checkScrubbed(context: ObserverContext, server: NodeId, restMicros: Micros): void {
   const { view, options, report } = context;
   const replicas = Array.from(serverStateOf(context, server).replicas.values());
@@ -71,7 +72,7 @@ function checkScrubbed(context: ObserverContext, server: NodeId, restMicros: Mic
   report.violation(CORRUPTION_FOUND, 'chunk servers find corrupt replicas that nobody reads', seen, [server]);
 }
 
-/** Compares servers of the same rack only. A move to another rack could leave a chunk in one. */
+/** Checks the balance within each rack. Moves between racks aren't required, as they could reduce rack diversity. */
 function checkBalance(context: ObserverContext): void {
   const { view, options, state, report } = context;
   const active = activeServers(view, options, state.metadata);
@@ -82,7 +83,7 @@ function checkBalance(context: ObserverContext): void {
         rackOf(options, other) === rackOf(options, full) && count(full) - count(other) >= options.rebalanceDifference,
     );
     if (empty === undefined) continue;
-    const expected = `the numbers of replicas in a rack differ by less than ${options.rebalanceDifference}`;
+    const expected = `replica counts within a rack differ by less than ${options.rebalanceDifference}`;
     report.violation(
       BALANCED,
       expected,

@@ -40,7 +40,7 @@ export function checkServer(context: ObserverContext, server: NodeId): void {
   }
 }
 
-/** A fault stopped the handler. Its last write may be on the disk, and other nodes may have received its messages. */
+/** Records the last mutation of a handler that a fault interrupted. It may have reached the disk or other nodes. */
 export function onServerAbort(context: ObserverContext, server: NodeId): void {
   const { mutationCount, lastMutation } = serverStateOf(context, server);
   const watched = watchedServer(context, server);
@@ -52,7 +52,7 @@ export function onServerAbort(context: ObserverContext, server: NodeId): void {
   recordMutation(context, server, watched, lastMutation);
 }
 
-/** After a restart, only what was on the disk counts. */
+/** Resets the observer's view of a restarted server to what it recovered from disk. */
 export function onServerBoot(context: ObserverContext, server: NodeId): void {
   const state = serverStateOf(context, server);
   const watched = watchedServer(context, server);
@@ -74,7 +74,7 @@ export function onServerBoot(context: ObserverContext, server: NodeId): void {
   }
 }
 
-/** The primary defines the order. The mutations of secondaries must match it. */
+/** Adds a primary's mutation to the ledger, or checks that a secondary's mutation matches the primary's. */
 function recordMutation(
   context: ObserverContext,
   server: NodeId,
@@ -100,9 +100,8 @@ function recordMutation(
   }
   if (applied.asPrimary) {
     if (known !== undefined) {
-      context.report.violation(REPLICA_ORDER, `there is one ${what}`, `${name} used the number again, as primary`, [
-        server,
-      ]);
+      const seen = `${name} reused the serial number as primary`;
+      context.report.violation(REPLICA_ORDER, `there is only one ${what}`, seen, [server]);
     }
     checkSizeLimits(context, server, applied);
     checkNothingOverwritten(context, server, ledger, applied);
@@ -112,7 +111,7 @@ function recordMutation(
   } else if (known === undefined) {
     context.report.violation(
       REPLICA_ORDER,
-      'secondaries only apply mutations of a primary',
+      'secondaries only apply mutations that come from a primary',
       `${name} applied ${what}, which no primary has applied`,
       [server],
     );
@@ -132,9 +131,7 @@ function checkNotShared(context: ObserverContext, server: NodeId, { handle, vers
   const chunk = chunkOf(context, handle);
   if (chunk === undefined || version < chunk.version || ledgerOf(context, handle).files.size <= 1) return;
   const seen = `${context.view.nameOf(server)} wrote to it at the current version, ${version}`;
-  context.report.violation(SNAPSHOT_ISOLATION, `chunk ${handle} does not change, because files have shared it`, seen, [
-    server,
-  ]);
+  context.report.violation(SNAPSHOT_ISOLATION, `chunk ${handle} never changes once files share it`, seen, [server]);
 }
 
 function checkSizeLimits(
@@ -147,8 +144,8 @@ function checkSizeLimits(
   if (fits && (kind === 'write' || length <= appendMaxBytes)) return;
   report.violation(
     SIZE_LIMITS,
-    `chunks have at most ${chunkBytes} bytes, records and padding at most ${appendMaxBytes}, and padding ends a chunk`,
-    `${view.nameOf(server)} applied a ${kind} at ${offset} to ${offset + length} of chunk ${handle}`,
+    `chunks hold at most ${chunkBytes} bytes, records and padding at most ${appendMaxBytes}, and padding fills a chunk`,
+    `${view.nameOf(server)} applied a mutation (${kind}) to bytes ${offset} to ${offset + length} of chunk ${handle}`,
     [server],
   );
 }
@@ -177,10 +174,12 @@ function checkNothingOverwritten(
   );
   if (hit !== undefined) {
     ledger.hasOverwrittenRecord = true;
+    const range = `bytes ${hit.offset} to ${hit.offset + hit.data.length}`;
+    const written = applied.kind === 'pad' ? 'padding' : 'another record';
     context.report.violation(
       REDUNDANCY,
-      `the acknowledged record at ${hit.offset} to ${hit.offset + hit.data.length} of chunk ${ledger.handle} is not overwritten`,
-      `${context.view.nameOf(server)}, as primary, wrote ${applied.kind === 'pad' ? 'padding' : 'another record'} at ${applied.offset} to ${end}`,
+      `the acknowledged record at ${range} of chunk ${ledger.handle} is not overwritten`,
+      `${context.view.nameOf(server)}, as primary, wrote ${written} at bytes ${applied.offset} to ${end}`,
       [server],
       { evidence: hit.appliedIn },
     );
@@ -188,8 +187,8 @@ function checkNothingOverwritten(
 }
 
 /**
- * Checks that leases do not overlap. Only called when a lease begins or is extended, because that is when an overlap
- * begins.
+ * Checks that leases don't overlap. An overlap can only begin when a lease is granted or extended, so this doesn't need
+ * to run after every event.
  */
 function checkLeases(context: ObserverContext, server: NodeId, state: ChunkServerState): void {
   const { view, report } = context;
@@ -202,15 +201,16 @@ function checkLeases(context: ObserverContext, server: NodeId, state: ChunkServe
       if (rival === null || rival === undefined || view.monotonicClockOf(other) >= rival.expiresAt) continue;
       report.violation(
         UNIQUE_PRIMARY,
-        `at most one chunk server holds the lease of chunk ${handle}`,
-        `${view.nameOf(server)} holds it at version ${lease.version} and ${view.nameOf(other)} at version ${rival.version}, both by their own clocks`,
+        `at most one chunk server holds the lease on chunk ${handle}`,
+        `according to their own clocks, ${view.nameOf(server)} holds it at version ${lease.version} ` +
+          `and ${view.nameOf(other)} at version ${rival.version}`,
         [server, other],
       );
     }
   }
 }
 
-/** Checks that a lease would end in time if the primary's clock were as slow as allowed, and the leader's as fast. */
+/** Checks that a lease would expire in time even with the slowest allowed primary clock and fastest leader clock. */
 function checkLeaseMargin(
   { view, options, report }: ObserverContext,
   server: NodeId,
@@ -221,11 +221,11 @@ function checkLeaseMargin(
   const mostMicros = Math.ceil(options.leaseMicros * (1 - (2 * options.maxDriftPpm) / 1_000_000));
   if (leftMicros <= mostMicros) return;
   const expected = `a primary holds a lease for at most ${formatMicros(mostMicros)}, because clocks drift`;
-  const seen = `${view.nameOf(server)} holds that of chunk ${handle} for ${formatMicros(leftMicros)}`;
+  const seen = `${view.nameOf(server)} holds the lease on chunk ${handle} for ${formatMicros(leftMicros)}`;
   report.violation(UNIQUE_PRIMARY, expected, seen, [server]);
 }
 
-/** Checks the versions of replicas. Checks durability when a replica has changed or disappeared. */
+/** Checks that replica versions never decrease, and rechecks durability when a replica changes or disappears. */
 function checkReplicas(
   context: ObserverContext,
   server: NodeId,
@@ -277,7 +277,7 @@ function checkCorruption(context: ObserverContext, server: NodeId, handle: Chunk
   );
 }
 
-/** Checks that the deleted replica was stale, corrupt, or without a file. */
+/** Checks that a deleted replica was stale, corrupt, or part of a removed chunk. */
 function checkDeletion(context: ObserverContext, server: NodeId, watched: WatchedServer, handle: ChunkHandle): void {
   const chunk = chunkOf(context, handle);
   const version = watched.versions.get(handle)!;

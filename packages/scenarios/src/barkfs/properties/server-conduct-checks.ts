@@ -1,6 +1,6 @@
 /**
- * Checks what a chunk server does with a message. A retry or a timeout hides most mistakes here from clients, except by
- * a delay.
+ * Checks how a chunk server responds to each message. Retries and timeouts mask most of these mistakes, so clients
+ * would only notice a delay.
  */
 import type { BarkfsMessage, ChunkServerState, ServerOrder } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
@@ -9,7 +9,7 @@ import type { MessageOf, ObserverContext, SentMessage, WatchedServer } from './o
 import { serverStateOf, watchedServer } from './observer-context.ts';
 import { OLD_MESSAGES_IGNORED, REQUESTS_ANSWERED } from './property-names.ts';
 
-/** A message that a server has handled, and what it has sent meanwhile. */
+/** A message that a server handled, and the messages it sent in response. */
 interface Step<Message = BarkfsMessage> {
   readonly server: NodeId;
   readonly from: NodeId;
@@ -17,7 +17,7 @@ interface Step<Message = BarkfsMessage> {
   readonly sent: readonly SentMessage[];
 }
 
-/** Runs before the other checks of the server, which update what is watched. */
+/** Checks a server's response to the current event. Must run before `checkServer`, which updates the watched state. */
 export function checkConduct(context: ObserverContext, server: NodeId, sent: readonly SentMessage[]): void {
   const { handled, handledFrom: from, nowMicros } = context.view;
   const state = serverStateOf(context, server);
@@ -28,7 +28,7 @@ export function checkConduct(context: ObserverContext, server: NodeId, sent: rea
   if (message.type === 'scrub-loaded') watched.scrubbedAt.set(state.scrub.handle, nowMicros);
   else if (message.type === 'write' || message.type === 'append')
     checkRepeatedReply(context, { server, from, message, sent });
-  else if (message.type === 'mutation-ack') checkRefusalTold(context, { server, from, message, sent });
+  else if (message.type === 'mutation-ack') checkDiskFullReported(context, { server, from, message, sent });
   else if (message.type === 'chunk-copy') checkCloneContinues(context, { server, from, message, sent });
   else if ('term' in message) checkOrder(context, { server, from, message, sent });
   watchSession(watched, state);
@@ -50,8 +50,8 @@ function clonedBytesOf({ clones }: ChunkServerState): number {
 function checkOrder(context: ObserverContext, step: Step<ServerOrder>): void {
   const { server, from, message } = step;
   const { master, session, term } = watchedServer(context, server);
-  const isOfSession = message.type === 'registered' ? message.session > session : message.session === session;
-  if (from !== master || message.term < term || !isOfSession) return checkIgnored(context, step);
+  const matchesSession = message.type === 'registered' ? message.session > session : message.session === session;
+  if (from !== master || message.term < term || !matchesSession) return checkIgnored(context, step);
   const { replicas } = serverStateOf(context, server);
   if (message.type === 'heartbeat-reply') checkExtensionsUsed(context, server, message);
   if (message.type === 'unknown-session' && serverStateOf(context, server).session === session && session >= 0)
@@ -59,7 +59,7 @@ function checkOrder(context: ObserverContext, step: Step<ServerOrder>): void {
   if (message.type === 'delete-replica' && !replicas.has(message.handle)) expectReply(context, step, 'replica-deleted');
   if (message.type === 'adopt-version') {
     const replica = replicas.get(message.handle);
-    // The reply waits for the disk.
+    // The ack is sent later, once the version is durable.
     if (replica?.version === message.version) watchedServer(context, server).owedAcks.add(message.handle);
   }
   if (message.type === 'grant-lease') {
@@ -77,13 +77,13 @@ function checkIgnored(context: ObserverContext, { server, from, message, sent }:
   if (isSame && !sent.some((each) => each.from === server)) return;
   report.violation(
     OLD_MESSAGES_IGNORED,
-    'a chunk server ignores the orders of other sessions, and of replaced leaders',
-    `${view.nameOf(server)} has followed ${message.type} of session ${message.session} and term ${message.term}`,
+    'a chunk server ignores orders from other sessions and deposed leaders',
+    `${view.nameOf(server)} acted on ${message.type} from session ${message.session}, term ${message.term}`,
     [server, from],
   );
 }
 
-/** Checks that a primary replies again to a request that it has completed, as long as the client waits for it. */
+/** Checks that a primary resends its reply to a completed request if the client is still waiting for it. */
 function checkRepeatedReply(context: ObserverContext, step: Step<MessageOf<'write' | 'append'>>): void {
   const { serials, firstOpen } = context.state;
   const { session, request, handle, version } = step.message;
@@ -93,8 +93,8 @@ function checkRepeatedReply(context: ObserverContext, step: Step<MessageOf<'writ
     expectReply(context, step, 'mutation-reply');
 }
 
-/** Checks that a client learns that the disk of a secondary is full, and of no other one. */
-function checkRefusalTold(context: ObserverContext, step: Step<MessageOf<'mutation-ack'>>): void {
+/** Checks that the client gets `no-space` if and only if the secondary reported a full disk. */
+function checkDiskFullReported(context: ObserverContext, step: Step<MessageOf<'mutation-ack'>>): void {
   const { message } = step.sent.find(({ from }) => from === step.server) ?? {};
   if (message?.type === 'mutation-reply' && (message.outcome === 'no-space') !== step.message.diskIsFull)
     reportUnanswered(context, step, 'a reply that tells the client whether the disk is full');
@@ -106,11 +106,11 @@ function checkReadsReleased(context: ObserverContext, server: NodeId): void {
   for (const { handle, lease } of replicas.values()) {
     if (lease === null || lease.reads.length === 0 || inFlight.some((mutation) => mutation.handle === handle)) continue;
     const expected = `a read of chunk ${handle} is answered once the mutations before it are complete`;
-    context.report.violation(REQUESTS_ANSWERED, expected, `${context.view.nameOf(server)} still holds it`, [server]);
+    context.report.violation(REQUESTS_ANSWERED, expected, `${context.view.nameOf(server)} has not replied`, [server]);
   }
 }
 
-/** Checks that the target of a clone asks for the next piece, unless it has to wait for the bandwidth. */
+/** Checks that a clone's target requests the next piece, unless it is being throttled. */
 function checkCloneContinues(context: ObserverContext, step: Step<MessageOf<'chunk-copy'>>): void {
   const now = context.view.monotonicClockOf(step.server);
   const state = serverStateOf(context, step.server);
@@ -125,6 +125,6 @@ function expectReply(context: ObserverContext, step: Step, type: BarkfsMessage['
 }
 
 function reportUnanswered({ view, report }: ObserverContext, { server, from, message }: Step, reply: string): void {
-  const expected = `${view.nameOf(server)} answers ${message.type} of ${view.nameOf(from)} with ${reply}`;
-  report.violation(REQUESTS_ANSWERED, expected, 'it does not', [server, from]);
+  const expected = `${view.nameOf(server)} responds to ${message.type} from ${view.nameOf(from)} with ${reply}`;
+  report.violation(REQUESTS_ANSWERED, expected, 'it sent no such response', [server, from]);
 }

@@ -1,13 +1,13 @@
 /**
- * Runs without faults, in which one client has a fast cluster to itself. Each operation must then be quick. In other
- * runs, a retry or the next tick makes up for a message that is never sent.
+ * Fault-free runs in which one client has a fast cluster to itself, so every operation must finish quickly. These runs
+ * catch messages that are never sent, which a retry or the next tick would otherwise cover up.
  */
 import { MILLISECOND, SECOND } from '@barksim/authoring';
 import type { Plan } from '@barksim/authoring/protocols';
 import { changeWorkloads, QUICK_DISK, QUIET_NETWORK, type BarkfsSettings } from '../settings.ts';
 import { DEFAULT_WEIGHTS } from '../workload/workload.ts';
 
-/** Probability of such a run, in parts per million. */
+/** Probability of a fault-free run, in parts per million. */
 export const CALM_PPM = 40_000;
 
 export function calmPlan(drawn: BarkfsSettings): Plan<BarkfsSettings> {
@@ -21,12 +21,12 @@ export function calmPlan(drawn: BarkfsSettings): Plan<BarkfsSettings> {
     settings: {
       ...settings,
       workloads: workloads.slice(0, 1),
-      // Writers would wait for moves.
+      // Turn off rebalancing, because writers would have to wait for replicas to move.
       options: { ...settings.options, racks: [], rebalanceDifference: 1_000 },
       network: QUIET_NETWORK,
       disk: QUICK_DISK,
       quietFromMicros: 2 * SECOND,
-      // Less than a tick, which takes `heartbeatMicros`.
+      // This is shorter than one tick (`heartbeatMicros`).
       operationBoundMicros: 90 * MILLISECOND,
     },
     faults: [],

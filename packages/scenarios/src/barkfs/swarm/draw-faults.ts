@@ -1,14 +1,14 @@
 /**
- * Draws the faults of `barkfs/swarm`. These are excluded or limited, because BarkFS does not tolerate them by design:
+ * Draws the faults for `barkfs/swarm`. Faults that BarkFS isn't designed to tolerate are excluded or limited:
  *
- * - Monotonic clocks only drift, and stay within the bound of leases (docs/internals/barkfs.md, Clocks).
+ * - Monotonic clocks never jump, and only drift as much as leases allow (docs/internals/barkfs.md, Clocks).
  * - `rollback-disk`, `sync-lies`, `misdirected-write` and `misdirected-read` are excluded. They can restore an old
  *   replica with correct checksums and the current version.
- * - Only chunk servers lose durable data. A master without its disk stays out of the cluster. Every chunk keeps a good
- *   replica, except in the runs of `scattered-rot.ts`.
- * - A single master has no torn or reordered writes, because its log has no other copy.
- * - `slow-service`, `lost-workers` and `restart-as` are excluded. Nodes have no capacity limit, and there is one
- *   version of each program.
+ * - Only chunk servers lose durable data, because a master that loses its disk never rejoins. Every chunk keeps a good
+ *   replica, except in the runs from `scattered-rot.ts`.
+ * - A lone master gets no torn or reordered writes, because there is no other copy of its log.
+ * - `slow-service`, `lost-workers` and `restart-as` are excluded, because nodes have no capacity limit and each program
+ *   has only one version.
  * - Checksums detect all corrupted messages.
  */
 import { MILLISECOND, SECOND, type Fault, type FaultKind, type NodeId, type RandomStream } from '@barksim/authoring';
@@ -55,7 +55,7 @@ export const SWARM_FAULT_KINDS: readonly FaultKind[] = [
   'clock-drift',
 ];
 
-/** After these faults, a master may need the log of another one to recover. */
+/** Faults after which a master may need another master's log to recover. */
 export const DAMAGES_LOGS: ReadonlySet<FaultKind> = new Set<FaultKind>(['torn-write', 'reordered-writes']);
 
 interface Cluster extends BarkfsOptions {
@@ -94,8 +94,8 @@ export function drawFaults(streams: RandomStreams, options: BarkfsOptions, nodeC
 }
 
 /**
- * Crashes a server after a write to its disk, and again soon after its restart. The write may be torn. It may also have
- * been read at boot without being durable.
+ * Crashes a server after a disk write, and again soon after it restarts. The write may be torn, or the server may read
+ * it at boot before it is durable.
  */
 function drawTornLog({ random, at, until }: FaultDrawing, servers: readonly NodeId[]): Fault[] {
   const nodes = [random.pick(servers)];
@@ -109,7 +109,7 @@ function drawTornLog({ random, at, until }: FaultDrawing, servers: readonly Node
   ];
 }
 
-/** Corrupts several replicas of one server, or a cell. Servers read cells only at boot, so this one also restarts. */
+/** Corrupts several replicas or one cell on a server. Cells are only read at boot, so that case adds a restart. */
 function drawChunkRot({ random, at, until }: FaultDrawing, chunkServers: readonly NodeId[]): Fault[] {
   const node = random.pick(chunkServers);
   if (random.chance(250_000))
@@ -118,7 +118,7 @@ function drawChunkRot({ random, at, until }: FaultDrawing, chunkServers: readonl
       { kind: 'restart', nodes: [node], at: random.int(at, until - 1) },
     ];
   const count = random.int(1, 6);
-  // Without an end, the data on the disk is corrupt. With an end, later reads return the correct data.
+  // Without `until`, the corruption is permanent. With it, later reads return the correct data again.
   const end = random.chance(300_000) ? { until } : {};
   const instants = new Set(Array.from({ length: count }, () => random.int(at, until - 1)));
   return [...instants].map((instant) => ({
@@ -144,8 +144,8 @@ function drawServerLoss(random: RandomStream, { chunkServers, replicationGoal }:
 }
 
 /**
- * Cuts the leading master off from the other masters. Clients and chunk servers still reach it, although
- * another one soon leads.
+ * Cuts the leader off from the other masters. Clients and chunk servers can still reach it, even after a new leader is
+ * elected.
  */
 function drawLeaderIsolation(random: RandomStream, { masters }: BarkfsOptions): Fault[] {
   const at = random.int(500 * MILLISECOND, QUIET_FROM_MICROS - 2 * SECOND);
@@ -153,8 +153,8 @@ function drawLeaderIsolation(random: RandomStream, { masters }: BarkfsOptions): 
 }
 
 /**
- * Restarts a client several times while the network replays its messages. Masters then receive changes of its earlier
- * sessions (docs/internals/barkfs.md, Retries).
+ * Restarts a client several times while the network replays its messages, so that the masters receive changes from its
+ * earlier sessions (docs/internals/barkfs.md, Retries).
  */
 function drawClientRestarts(random: RandomStream, { masters, chunkServers, nodeCount }: Cluster): Fault[] {
   const client = random.int(masters.length + chunkServers.length, nodeCount - 1);
@@ -168,7 +168,7 @@ function drawClientRestarts(random: RandomStream, { masters, chunkServers, nodeC
   ];
 }
 
-/** Draws at most one drift per node, because drifts add up. The sum stays within the bound. */
+/** Draws at most one drift fault per node, because drifts add up and the total must stay within the bound. */
 function drawClockDrift(random: RandomStream, { nodeCount }: Cluster): Fault[] {
   const maxPpm = MAX_DRIFT_PPM - BASE_DRIFT_PPM;
   const all = Array.from({ length: nodeCount }, (_, node) => node);
@@ -192,9 +192,7 @@ function drawClockDrift(random: RandomStream, { nodeCount }: Cluster): Fault[] {
     });
 }
 
-/**
- * Limits data loss to chunk servers, to fewer servers than a chunk has replicas, and never to the last good replica.
- */
+/** Restricts data loss to fewer chunk servers than the replication goal, and protects the last good replica. */
 export function barkfsBudget(options: BarkfsOptions, mayDamageAllReplicas = false): FaultBudget {
   const { masters, chunkServers, replicationGoal } = options;
   if (mayDamageAllReplicas) return { limits: [{ nodes: masters, mostDamaged: 0 }] };
@@ -208,8 +206,8 @@ export function barkfsBudget(options: BarkfsOptions, mayDamageAllReplicas = fals
 }
 
 /**
- * Whether a chunk would only have current replicas on damaged servers. Fewer damaged servers than the promised copies are
- * always allowed, whatever the master has done with the chunk.
+ * Whether all of some chunk's current replicas would be on damaged servers. Damaging fewer servers than the promised
+ * number of copies is always allowed, no matter where the master put the chunk.
  */
 function losesLastReplica(view: WorldView, damaged: readonly NodeId[], options: BarkfsOptions): boolean {
   const { chunkServers } = options;

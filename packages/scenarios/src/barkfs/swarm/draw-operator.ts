@@ -1,4 +1,4 @@
-/** Adds an operator to runs of `barkfs/swarm`. It replaces masters, adds and drains servers, purges, checks and backs up. */
+/** Adds an operator to `barkfs/swarm` runs, to replace masters, add and drain servers, purge, verify and back up. */
 import { MILLISECOND, SECOND, type Fault, type Micros, type NodeId, type RandomStream } from '@barksim/authoring';
 import { shuffled } from '@barksim/authoring/protocols';
 import { REPLICA_FILE_PREFIX } from '@barksim/barkfs-nodes/barkfs';
@@ -9,9 +9,9 @@ import { QUIET_FROM_MICROS } from './draw-settings.ts';
 
 /** Probability that a run has an operator, in parts per million. */
 export const OPERATOR_PPM = 300_000;
-/** Probability that the first master to be replaced is lost permanently before. */
+/** Probability that the first master being replaced crashes permanently. */
 const MASTER_LOSS_PPM = 400_000;
-/** Probability that a chunk server starts late, as one that was added. */
+/** Probability that a chunk server starts late, as if it had just been added. */
 const NEW_SERVER_PPM = 300_000;
 /** Probability that a replica becomes corrupt shortly before the first verification. */
 const CORRUPTION_PPM = 400_000;
@@ -31,7 +31,7 @@ export function withOperator(random: RandomStream, settings: BarkfsSettings): Ba
     masterCount: voterCount + spareCount,
     raft: { ...settings.raft, spareCount },
     clocks: settings.clocks.toSpliced(voterCount, 0, ...Array.from({ length: spareCount }, () => ({}))),
-    // A replacement that the faults have delayed may need another election.
+    // A replacement delayed by faults may need an extra election.
     registrationBoundMicros: settings.registrationBoundMicros + (spareCount > 0 ? SECOND : 0),
   };
   const { masters, chunkServers } = clusterOptions(grown);
@@ -50,7 +50,7 @@ function drawStart(random: RandomStream): Micros {
   return random.int(500 * MILLISECOND, QUIET_FROM_MICROS - SECOND);
 }
 
-/** The second replacement may be of the master that the first one adds. It is refused if it comes too early. */
+/** Draws one replacement per spare. The second may remove the master that the first adds, and fails if too early. */
 function drawReplacements(random: RandomStream, masters: readonly NodeId[], voterCount: number): OperatorTask[] {
   const voters = masters.slice(0, voterCount);
   return masters.slice(voterCount).map((joining) => {
@@ -71,7 +71,7 @@ function drawChecks(random: RandomStream, chunkServers: readonly NodeId[]): Oper
   return shuffled(random, tasks).slice(random.int(0, 4));
 }
 
-/** Adds the events that an operator reacts to. Returns the faults of a run without an operator as they are. */
+/** Adds faults for the operator to react to. If the run has no operator, returns the faults unchanged. */
 export function withOperatorFaults(random: RandomStream, settings: BarkfsSettings, faults: readonly Fault[]): Fault[] {
   const operator = settings.workloads.find((workload) => workload.kind === 'operator');
   if (operator === undefined) return [...faults];
@@ -79,7 +79,7 @@ export function withOperatorFaults(random: RandomStream, settings: BarkfsSetting
   const voterCount = settings.masterCount - settings.raft!.spareCount!;
   const replacement = operator.tasks.find((task) => task.do === 'replace');
   const isLoss = replacement !== undefined && replacement.leaving < voterCount && random.chance(MASTER_LOSS_PPM);
-  // A master with a damaged log needs a majority without itself.
+  // A master with a damaged log can only recover if the other masters form a majority.
   const all = faults.filter(({ kind }) => (voterCount > 1 && !isLoss) || !DAMAGES_LOGS.has(kind));
   if (isLoss && voterCount > 1)
     all.push({ kind: 'crash', nodes: [replacement.leaving], at: random.int(0, replacement.atMicros + SECOND / 2) });

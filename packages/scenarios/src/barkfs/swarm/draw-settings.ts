@@ -1,4 +1,4 @@
-/** Draws the settings of `barkfs/swarm`: cluster, network, disks, clocks and workloads. */
+/** Draws the settings for `barkfs/swarm`: cluster, network, disks, clocks and workloads. */
 import type { RaftOptions } from '@barksim/barkfs-nodes/raft';
 import { MILLISECOND, SECOND, type RandomStream } from '@barksim/authoring';
 import {
@@ -12,7 +12,7 @@ import { lastOperations } from '../last-operations.ts';
 import type { BarkfsSettings } from '../settings.ts';
 import { DEFAULT_WEIGHTS, type OperationWeights, type RandomWorkload } from '../workload/workload.ts';
 
-/** When the last fault ends, except for servers that are lost permanently. */
+/** When the last fault ends, not counting permanently lost servers. */
 export const QUIET_FROM_MICROS = 8_500 * MILLISECOND;
 export const SWARM_RUN_MICROS = 15 * SECOND;
 const WORKLOAD_STOPS_MICROS = 11 * SECOND;
@@ -20,7 +20,7 @@ const REGISTRATION_BOUND_MICROS = 3 * SECOND;
 const REPLICATION_BOUND_MICROS = 6 * SECOND;
 const LAST_OPERATIONS_BOUND_MICROS = 6_400 * MILLISECOND;
 
-/** Maximum drift of clocks without a fault. Faults add to it, up to `MAX_DRIFT_PPM`. */
+/** Maximum drift of a healthy clock. Faults add to this, up to a total of `MAX_DRIFT_PPM`. */
 export const BASE_DRIFT_PPM = 5_000;
 export const MAX_DRIFT_PPM = 20_000;
 
@@ -54,7 +54,7 @@ export function drawSettings(random: RandomStream): BarkfsSettings {
       maxClonesPerServer: random.int(1, 3),
       rebalanceMicros: random.pick([200, 500]) * MILLISECOND,
       rebalanceDifference: random.pick([2, 4, 1_000]),
-      // Runs are short, and should have many checkpoints.
+      // Keep this low so that even short runs take many checkpoints.
       checkpointRecords: 8,
     },
     raft: {
@@ -80,12 +80,14 @@ function drawRacks(random: RandomStream, chunkServerCount: number): number[] {
   return Array.from({ length: chunkServerCount }, () => random.int(0, rackCount - 1));
 }
 
+function drawWeights(random: RandomStream): OperationWeights {
+  if (random.chance(300_000)) return { ...DEFAULT_WEIGHTS, append: 12 };
+  if (random.chance(300_000)) return { ...DEFAULT_WEIGHTS, write: 8, delete: 0 };
+  return DEFAULT_WEIGHTS;
+}
+
 function drawWorkload(random: RandomStream, client: number, chunkBytes: number): RandomWorkload {
-  const weights: OperationWeights = random.chance(300_000)
-    ? { ...DEFAULT_WEIGHTS, append: 12 }
-    : random.chance(300_000)
-      ? { ...DEFAULT_WEIGHTS, write: 8, delete: 0 }
-      : DEFAULT_WEIGHTS;
+  const weights = drawWeights(random);
   const pauseMaxMicros = random.pick([40, 120, 300]) * MILLISECOND;
   return {
     kind: 'random',
@@ -107,7 +109,7 @@ function drawWorkload(random: RandomStream, client: number, chunkBytes: number):
   };
 }
 
-/** Without CheckQuorum, an isolated leader goes on for as long as the partition lasts. Leases need CheckQuorum. */
+/** Draws the read mode. Lease reads require CheckQuorum, because an isolated leader never steps down without it. */
 function drawReadMode(random: RandomStream): Pick<RaftOptions, 'readMode' | 'checkQuorum'> {
   return random.chance(500_000)
     ? { readMode: 'lease', checkQuorum: true }

@@ -1,14 +1,14 @@
-/** Runs in which clients delete and restore files at about the time when they expire. */
+/** Runs in which clients delete and restore files just as they are about to expire. */
 import { MILLISECOND, SECOND, type Fault, type RandomStream } from '@barksim/authoring';
 import type { Plan } from '@barksim/authoring/protocols';
 import { changeWorkloads, clusterOptions, type BarkfsSettings } from '../settings.ts';
 import { DEFAULT_WEIGHTS } from '../workload/workload.ts';
 import { QUIET_FROM_MICROS } from './draw-settings.ts';
 
-/** Probability of such a run, in parts per million. */
+/** Probability that a run stresses file expiry, in parts per million. */
 export const EXPIRY_PRESSURE_PPM = 60_000;
 
-/** Changes a drawn plan. The disks of the masters stall often, so that several changes wait for one commit. */
+/** Adapts a plan to stress file expiry. The masters' disks stall often, so several changes queue up for one commit. */
 export function withExpiryPressure(random: RandomStream, plan: Plan<BarkfsSettings>): Plan<BarkfsSettings> {
   const settings = changeWorkloads(plan.settings, {
     weights: { ...DEFAULT_WEIGHTS, delete: 24, undelete: 16, create: 4 },

@@ -1,6 +1,6 @@
 /**
- * Runs in which faults follow each other on one chunk server, so that each meets the recovery from the one before.
- * Faults that are drawn independently rarely do.
+ * Runs that hit one chunk server with a series of faults, each striking while it recovers from the previous one.
+ * Independently drawn faults rarely line up this way.
  */
 import { MILLISECOND, SECOND, type Fault, type Micros, type NodeId, type RandomStream } from '@barksim/authoring';
 import { drawSeries, findFaultDefinition, type Plan } from '@barksim/authoring/protocols';
@@ -8,7 +8,7 @@ import { REPLICA_FILE_PREFIX } from '@barksim/barkfs-nodes/barkfs';
 import { changeWorkloads, clusterOptions, type BarkfsSettings } from '../settings.ts';
 import { QUIET_FROM_MICROS } from './draw-settings.ts';
 
-/** Probability of such a run, in parts per million. */
+/** Probability that a run has fault chains, in parts per million. */
 export const CHAIN_PPM = 200_000;
 
 interface Target {
@@ -19,7 +19,7 @@ interface Target {
 
 type DrawLink = (target: Target, window: { readonly at: Micros; readonly until: Micros }) => Fault;
 
-/** The first fault of three leaves work unfinished. It lasts until the second one. */
+/** Choices for a chain's first fault, which leaves work unfinished. It lasts until the second or third fault. */
 const OBSTACLES: readonly DrawLink[] = [
   ({ server }, window) => ({ kind: 'sync-hangs', nodes: [server], ...window }),
   ({ server }, window) => ({ kind: 'stalled-disk', nodes: [server], ...window }),
@@ -28,7 +28,7 @@ const OBSTACLES: readonly DrawLink[] = [
   ({ server, masters }, window) => ({ kind: 'one-way-partition', from: [server], to: masters, ...window }),
 ];
 
-/** The third fault of three interrupts the recovery from the second one. */
+/** Choices for a chain's third fault, which interrupts recovery from the second. */
 const INTERRUPTIONS: readonly DrawLink[] = [
   ({ server }, window) => ({ kind: 'crash', nodes: [server], ...window }),
   ({ server, random }, window) => ({
@@ -41,10 +41,10 @@ const INTERRUPTIONS: readonly DrawLink[] = [
   }),
 ];
 
-/** Changes a drawn plan. Drops its outages and faults of disks, which would use up the damage that is allowed. */
+/** Adds fault chains to a plan. Drops its outages and disk faults, which would use up the damage budget. */
 export function withFaultChains(random: RandomStream, plan: Plan<BarkfsSettings>): Plan<BarkfsSettings> {
   const busy = changeWorkloads(plan.settings, { pauseMaxMicros: 40 * MILLISECOND });
-  // The server soon finds its corrupt replicas.
+  // Scrub often so that the server finds corrupt replicas quickly.
   const settings = { ...busy, options: { ...busy.options, scrubMicros: 100 * MILLISECOND } };
   const { masters, chunkServers } = clusterOptions(settings);
   const drawChains = random.pick([drawThreeFaults, drawLateMessages]);
@@ -55,7 +55,7 @@ export function withFaultChains(random: RandomStream, plan: Plan<BarkfsSettings>
   return { settings, faults: faults.sort((left, right) => left.at - right.at) };
 }
 
-/** Repeats an obstacle, a restart that keeps the page cache, and a power loss during the recovery. */
+/** Repeats a chain of three faults: an obstacle, a restart that keeps the page cache, and a power loss in recovery. */
 function drawThreeFaults(target: Target): Fault[] {
   const { random, server } = target;
   const obstacles = [random.pick(OBSTACLES), random.pick(OBSTACLES)];
@@ -77,8 +77,8 @@ function drawThreeFaults(target: Target): Fault[] {
 }
 
 /**
- * Corrupts one replica after the other, and delivers the messages between the server and the masters again, after about
- * the time of a repair. The server stays registered, so its session does not protect it.
+ * Corrupts replicas one by one, and replays messages between the server and the masters after roughly the time that a
+ * repair takes. The server stays registered, so the session check doesn't filter out the replayed messages.
  */
 function drawLateMessages({ random, server, masters }: Target): Fault[] {
   const afterMicros = random.pick([200, 500, 1_000]) * MILLISECOND;

@@ -1,6 +1,6 @@
 /**
  * Runs in which leases change hands. In other runs, most leases end because a file is truncated, copied or deleted, and
- * the next lease of a chunk usually goes to the same primary.
+ * a chunk's next lease usually goes to the same primary.
  */
 import type { BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
 import { MILLISECOND, SECOND, type Fault, type Micros, type RandomStream } from '@barksim/authoring';
@@ -9,10 +9,10 @@ import { changeWorkloads, clusterOptions, type BarkfsSettings } from '../setting
 import type { RandomWorkload } from '../workload/workload.ts';
 import { QUIET_FROM_MICROS } from './draw-settings.ts';
 
-/** Probability of such a run, in parts per million. */
+/** Probability that a run stresses leases, in parts per million. */
 export const LEASE_PRESSURE_PPM = 200_000;
 
-/** Probability that such a run keeps a fault that is not of links or clocks. */
+/** Probability of keeping each of the plan's original faults. Link and clock faults are always kept. */
 const KEPT_PPM = 150_000;
 
 const BUSY_FILES: Partial<RandomWorkload> = {
@@ -24,7 +24,7 @@ const BUSY_FILES: Partial<RandomWorkload> = {
   pauseMaxMicros: 100 * MILLISECOND,
 };
 
-/** Clients ask for another primary before the master declares the old one dead, which would fence its chunks. */
+/** Timeouts that make clients ask for a new primary before the master declares the old one dead and fences it off. */
 const TIMEOUTS: Partial<BarkfsOptions> = {
   mutationTimeoutMicros: 100 * MILLISECOND,
   requestTimeoutMicros: 150 * MILLISECOND,
@@ -32,7 +32,7 @@ const TIMEOUTS: Partial<BarkfsOptions> = {
   serverTimeoutMicros: 1_500 * MILLISECOND,
 };
 
-/** Changes a drawn plan. Drops most of its outages and faults of disks, during which there would be no leases. */
+/** Adapts a plan to stress leases. Drops most outages and disk faults, because they keep leases from being granted. */
 export function withLeasePressure(random: RandomStream, plan: Plan<BarkfsSettings>): Plan<BarkfsSettings> {
   const settings = withBusyLeases(random, plan.settings);
   const kept = plan.faults.filter(
@@ -46,7 +46,7 @@ export function withLeasePressure(random: RandomStream, plan: Plan<BarkfsSetting
   return { settings, faults: faults.sort((left, right) => left.at - right.at) };
 }
 
-/** Clients keep writing to the same files. Leases are short, and a chunk has enough replicas without its primary. */
+/** Sets up constant writes to the same files, short leases, and enough replicas to continue without the primary. */
 function withBusyLeases(random: RandomStream, settings: BarkfsSettings): BarkfsSettings {
   const leaseMicros = random.pick([300, 500]) * MILLISECOND;
   return {
@@ -55,7 +55,7 @@ function withBusyLeases(random: RandomStream, settings: BarkfsSettings): BarkfsS
   };
 }
 
-/** Takes one primary after the other away, for longer than its lease lasts. */
+/** Takes out each successive primary for longer than its lease. */
 function drawPrimaryFaults(random: RandomStream, options: BarkfsOptions): Fault[] {
   const faults: Fault[] = [];
   for (let at = random.int(SECOND / 2, SECOND); at < QUIET_FROM_MICROS - SECOND;) {
@@ -74,7 +74,7 @@ function drawPrimaryFault(
   return random.pick<Fault>([
     // Clients and secondaries still reach the primary.
     { kind: 'partition', groups: [['primary'], masters], ...window },
-    // The master extends the lease, but the primary does not learn it.
+    // The master extends the lease, but the primary never finds out.
     { kind: 'one-way-partition', from: masters, to: ['primary'], ...window },
     { kind: 'pause', nodes: ['primary'], ...window },
     { kind: 'kill', nodes: ['primary'], ...window },

@@ -1,6 +1,6 @@
 /**
- * Runs in which bits flip in all replicas of a chunk. Usually each block stays intact on some replica, and sometimes
- * one is lost. The other runs always leave a good replica.
+ * Runs in which bits flip in every replica of a chunk. Each block usually stays intact on some replica, but sometimes a
+ * block is lost. All other runs leave at least one good replica.
  */
 import { MILLISECOND, SECOND, type Fault, type RandomStream } from '@barksim/authoring';
 import { findFaultDefinition, type Plan } from '@barksim/authoring/protocols';
@@ -9,7 +9,7 @@ import { changeWorkloads, clusterOptions, type BarkfsSettings } from '../setting
 import { DEFAULT_WEIGHTS } from '../workload/workload.ts';
 import { QUIET_FROM_MICROS } from './draw-settings.ts';
 
-/** Probability of such a run, in parts per million. */
+/** Probability that a run corrupts every replica of a chunk, in parts per million. */
 export const SCATTERED_ROT_PPM = 120_000;
 
 export const SCATTERED_ROT_COVERAGE: readonly string[] = [
@@ -20,11 +20,12 @@ export const SCATTERED_ROT_COVERAGE: readonly string[] = [
 ];
 
 /**
- * The workload removes no chunks. Faults can so name the first ones, and a lost one still explains errors at the end.
+ * The highest chunk handle to corrupt. This workload never removes chunks, so faults can target the first few by
+ * handle, and a lost chunk is still there to explain errors at the end of the run.
  */
 const LAST_HANDLE = 8;
 
-/** Changes a drawn plan. Drops its other faults of disks, which would destroy whole replicas. */
+/** Adds scattered bit rot to a plan. Drops its other disk faults, which would destroy entire replicas. */
 export function withScatteredRot(random: RandomStream, plan: Plan<BarkfsSettings>): Plan<BarkfsSettings> {
   const reading = changeWorkloads(plan.settings, {
     weights: { ...DEFAULT_WEIGHTS, read: 16, delete: 0, rename: 0, truncate: 0, snapshot: random.pick([0, 0, 1]) },
@@ -38,7 +39,7 @@ export function withScatteredRot(random: RandomStream, plan: Plan<BarkfsSettings
   for (let count = random.int(2, 5); count > 0; count -= 1) {
     const filePrefix = `${REPLICA_FILE_PREFIX}${random.int(1, LAST_HANDLE)}/`;
     const from = random.int(2 * SECOND, QUIET_FROM_MICROS - SECOND);
-    // With the longer time, the repair of one replica is in progress when the next one is hit.
+    // With the longer window, one replica is being repaired when the next is hit.
     const until = from + random.pick([1, 300]) * MILLISECOND;
     const nodes = random.pick([chunkServers, [...chunkServers, ...chunkServers]]);
     faults.push(...nodes.map((node): Fault => ({ kind: 'bit-rot', node, filePrefix, at: random.int(from, until) })));

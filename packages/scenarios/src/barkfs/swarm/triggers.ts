@@ -1,4 +1,4 @@
-/** Runs in which faults fire on what happens to chunks, and to the Raft of the masters. */
+/** Runs in which faults are triggered by chunk events or by the masters' Raft events. */
 import type { RandomStream } from '@barksim/authoring';
 import { drawTriggers, type Plan, type TriggerOptions } from '@barksim/authoring/protocols';
 import { raftMoments } from '@barksim/authoring/raft';
@@ -9,7 +9,7 @@ function sends(type: BarkfsMessage['type']): string {
   return `sends:${type}`;
 }
 
-/** Each step in the life of a chunk ends with a message. */
+/** The messages that can fire a trigger. Each one marks a step in a chunk's life cycle. */
 const MOMENTS: Pick<TriggerOptions, 'moments' | 'progress'> = {
   moments: [
     { when: sends('register'), does: 'asks', weight: 3 },
@@ -27,12 +27,12 @@ const MOMENTS: Pick<TriggerOptions, 'moments' | 'progress'> = {
   progress: [sends('mutation-reply'), sends('chunk-found')],
 };
 
-/** Changes a drawn plan. Half of the runs lose their other faults, which often spoil what triggers set up. */
+/** Adds triggers to a plan. Half of the runs drop their other faults, which often interfere with the triggers. */
 export function withTriggers(random: RandomStream, { settings, faults }: Plan<BarkfsSettings>): Plan<BarkfsSettings> {
   const { masters, chunkServers, serverTimeoutMicros } = clusterOptions(settings);
   const timeoutMicros = serverTimeoutMicros >> 1;
-  const ofChunks = { nodes: [...masters, ...chunkServers], ...MOMENTS, timeoutMicros };
-  const ofMasters = { nodes: masters, ...raftMoments, timeoutMicros };
-  const triggers = drawTriggers(random, masters.length > 1 && random.chance(250_000) ? ofMasters : ofChunks);
+  const chunkTriggers = { nodes: [...masters, ...chunkServers], ...MOMENTS, timeoutMicros };
+  const raftTriggers = { nodes: masters, ...raftMoments, timeoutMicros };
+  const triggers = drawTriggers(random, masters.length > 1 && random.chance(250_000) ? raftTriggers : chunkTriggers);
   return { settings, faults: random.chance(500_000) ? faults : [], triggers };
 }

@@ -1,4 +1,4 @@
-/** A client of BarkFS: a workload on the client library. It records the history. */
+/** A BarkFS client that runs a workload through the client library and records the history. */
 import {
   BARKFS_MESSAGE_TYPES,
   FILE_CLIENT_TIMER_TYPES,
@@ -24,10 +24,10 @@ export interface WorkloadOptions {
 export interface WorkloadState {
   readonly options: WorkloadOptions;
   files: FileClientState;
-  /** Operations in progress, and their ids in the history. */
+  /** Maps each operation in progress to its id in the history. */
   recorded: Map<number, OperationId>;
   progress: WorkloadProgress;
-  /** Position in the script, or in the last operations of a random workload. */
+  /** The current position in the script, or in a random workload's `lastOperations`. */
   step: number;
   operator: OperatorProgress;
 }
@@ -98,7 +98,7 @@ export function makeFileClientProgram(rules?: FileClientRules): FileClientProgra
         options,
         files: library.createState(options.barkfs, host),
         recorded: new Map(),
-        // Record numbers start at the clock, so that records are unique across restarts.
+        // Record numbers start from the current time so that they stay unique across restarts.
         progress: { records: host.clock.monotonic() },
         step: 0,
         operator: { task: 0, next: null },
@@ -116,7 +116,7 @@ export function makeFileClientProgram(rules?: FileClientRules): FileClientProgra
 
 const NEXT: WorkloadTimer = { type: 'next-operation' };
 
-/** Records the outcomes, and schedules the next operations. */
+/** Records the outcomes and schedules the next operations. */
 function record(state: WorkloadState, ended: readonly EndedOperation[], host: WorkloadHost): void {
   const { workload } = state.options;
   for (const operation of ended) {

@@ -1,4 +1,4 @@
-/** The workload of an operator: the steps that the commands of `barkfs` take, one task after the other. */
+/** An operator's workload. It runs one task at a time, using the same steps as the `barkfs` commands. */
 import {
   hiddenPath,
   type ClientOperation,
@@ -16,10 +16,10 @@ export type OperatorTask =
   | { readonly do: 'fsck'; readonly server: NodeId }
   | { readonly do: 'purge' | 'backup' };
 
-/** Times are on the client's monotonic clock. After a restart, the operator repeats all tasks. */
+/** A schedule of operator tasks, timed by the client's monotonic clock. After a restart, all tasks run again. */
 export interface OperatorWorkload {
   readonly kind: 'operator';
-  /** A task starts at its time, or after the one before it. */
+  /** Each task starts at `atMicros` or when the previous task finishes, whichever is later. */
   readonly tasks: readonly (OperatorTask & { readonly atMicros: Micros })[];
   /** No task starts after this time. */
   readonly lastStartMicros: Micros;
@@ -29,7 +29,7 @@ export interface OperatorWorkload {
 
 export interface OperatorProgress {
   task: number;
-  /** The next operation of the task, or null if the task has not started. */
+  /** The current task's next operation, or null if the task hasn't started. */
   next: ClientOperation | null;
 }
 
@@ -37,13 +37,14 @@ type OperatorHost = Pick<Host, 'clock' | 'probe'>;
 
 export const OPERATOR_PAUSE_MICROS = 100 * MILLISECOND;
 
-/** Returns the next operation, how long to wait, or undefined at the end. */
+/** Returns the next operation, a delay to wait first, or undefined if the operator is done. */
 export function nextOperatorStep(
   { tasks, lastStartMicros, stopAtMicros }: OperatorWorkload,
   progress: OperatorProgress,
   { clock }: OperatorHost,
 ): ClientOperation | Micros | undefined {
-  const [task, now] = [tasks[progress.task], clock.monotonic()];
+  const task = tasks[progress.task];
+  const now = clock.monotonic();
   if (task === undefined || now > (progress.next === null ? lastStartMicros : stopAtMicros)) return undefined;
   if (now < task.atMicros) return task.atMicros - now;
   progress.next ??= firstOperationOf(task);
@@ -65,7 +66,7 @@ function firstOperationOf(task: OperatorTask): ClientOperation {
   }
 }
 
-/** Repeats an operation that has timed out. Gives the task up after another error. */
+/** Advances the current task. A timed-out operation is retried, and any other error abandons the task. */
 export function onOperatorOutcome(
   { tasks }: OperatorWorkload,
   progress: OperatorProgress,
@@ -79,7 +80,7 @@ export function onOperatorOutcome(
   progress.task += 1;
 }
 
-/** Returns null if the task is done. */
+/** Returns the task's next operation, or null if the task is done. */
 function operationAfter(operation: ClientOperation, result: unknown): ClientOperation | null {
   if (operation.f === 'drain') return (result as DrainResult).replicasLeft === 0 ? null : operation;
   if (operation.f === 'verify') {

@@ -1,9 +1,9 @@
-/** Test data that shows who has written it. */
+/** Generates test data that identifies its writer. */
 import { encodeRecord, type Bytes } from '@barksim/barkfs-nodes/barkfs';
 import { payloadText } from '@barksim/authoring/protocols';
 
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
-/** A header without its id and length. */
+/** The size of a record header, excluding the id and length fields. */
 const FIXED_HEADER_BYTES = encodeRecord('x', '').length - 2;
 
 /** Returns a record of `length` bytes, or longer if its header does not fit. Its id starts with `maker.number`. */

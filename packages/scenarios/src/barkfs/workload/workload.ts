@@ -1,4 +1,4 @@
-/** Workloads of file clients: a script, or random operations on a few shared paths. */
+/** File client workloads: either a script or random operations on a few shared paths. */
 import type { Attributes, BarkfsOptions, ClientOperation, FileOperation } from '@barksim/barkfs-nodes/barkfs';
 import type { Micros, RandomStream } from '@barksim/authoring';
 import type { OperatorWorkload } from './operator.ts';
@@ -23,7 +23,7 @@ export const OPERATION_KINDS = [
 
 type OperationKind = (typeof OPERATION_KINDS)[number];
 
-/** Relative frequencies. Default: 0. */
+/** The relative frequency of each operation. Omitted operations never run. */
 export type OperationWeights = Readonly<Partial<Record<OperationKind, number>>>;
 
 export const DEFAULT_WEIGHTS: OperationWeights = {
@@ -79,13 +79,13 @@ export interface ScriptedWorkload {
 export type Workload = RandomWorkload | ScriptedWorkload | OperatorWorkload;
 
 export interface WorkloadProgress {
-  /** Number of the last record. */
+  /** The number assigned to the most recent record. */
   records: number;
 }
 
-/** Probability that a rename, snapshot or stat is of a directory, in parts per million. */
+/** Probability that a rename, snapshot or stat targets a directory, in parts per million. */
 const DIRECTORY_PPM = 200_000;
-/** Probability of each option of an operation. */
+/** Probability of setting each optional argument, in parts per million. */
 const OPTION_PPM = 250_000;
 
 export function drawOperation(
@@ -158,9 +158,7 @@ function drawAttributes(random: RandomStream): Attributes {
   return { [random.pick(['a', 'b'])]: random.pick(['', String(random.int(1, 999))]) };
 }
 
-/**
- * Draws the size of the range for offsets. Small ranges are frequent, because a write that skips a chunk is refused.
- */
+/** Draws an upper bound for offsets. This favors low offsets, because a write that skips a chunk is rejected. */
 function drawSpan(workload: RandomWorkload, options: BarkfsOptions, random: RandomStream): number {
   return random.int(1, workload.writeSpanChunks) * options.chunkBytes;
 }

@@ -6,7 +6,7 @@ import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 export const chainBugs: readonly PlantedBarkfsBug[] = [
   barkfsBug({
     id: 'CH1',
-    summary: 'a late order to delete a corrupt replica deletes the copy that has repaired it',
+    summary: 'a delayed order to delete a corrupt replica deletes its repaired replacement',
     source: 'a textbook mutation of GFS §5.2',
     expectedProperties: [LIVE_CHUNKS_KEPT],
     needs: ['bit-rot', 'a replay after the repair'],
@@ -16,7 +16,7 @@ export const chainBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'CH2',
-    summary: 'a restarted chunk server takes the log that it has read for durable, and changes its files',
+    summary: 'a restarted chunk server assumes that the log it read is durable and updates its files',
     source: 'a variant of S2',
     expectedProperties: [REPLICAS_STAY_INTACT, DURABILITY, REDUNDANCY],
     needs: ['a slow sync', 'restart', 'power loss'],

@@ -1,11 +1,11 @@
-/** Changes to masters that no rule can express. */
+/** A master wrapper for bugs that can't be expressed by replacing a rule. */
 import type { LiveServer, MasterProgram, ServerOrder, ServerReport } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
 import { wrapHost } from '@barksim/authoring/protocols';
 
 export type MasterHost = Parameters<MasterProgram['onTimer']>[2];
 
-/** Returns a master that does not wait for the reply to some orders, but handles the one that `replyTo` returns. */
+/** Wraps a master so that it acts on the fake reply from `replyTo` instead of waiting for the chunk server. */
 export function assumeSuccess(
   master: MasterProgram,
   replyTo: (order: ServerOrder, server: LiveServer) => ServerReport | undefined,

@@ -12,11 +12,11 @@ import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 export const clientBugs: readonly PlantedBarkfsBug[] = [
   barkfsBug({
     id: 'C1',
-    summary: 'a client takes the late reply to an earlier read for the reply to the current one',
+    summary: 'a client mistakes a late reply to an earlier read for the current reply',
     source: 'NODE-6412 (MongoDB driver)',
     expectedProperties: [READ_CONTENTS, READ_FRESHNESS],
     needs: ['delay or duplication'],
-    // Ignores the request number of read replies.
+    // Ignores the request number in read replies.
     wrapFileClient: (client) => ({
       ...client,
       onMessage(state, message, from, host) {
@@ -29,7 +29,7 @@ export const clientBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'C2',
-    summary: 'a restarted client numbers its requests from 1 again, and gets the replies to earlier ones',
+    summary: 'a restarted client reuses request numbers and gets replies meant for earlier requests',
     source: 'RadioHead #19',
     expectedProperties: [USABLE_AGAIN, NAMESPACE_LINEARIZABLE, APPLIED_ONCE],
     needs: ['crash'],
@@ -44,12 +44,12 @@ export const clientBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'C4',
-    summary: 'after a rename, a client reads or writes chunks of two files as if they were one',
+    summary: 'after a rename, a client reads or writes chunks from two files as if they were one',
     source: 'found in BarkFS itself',
     // A client that uses the chunks of a file that is gone may never finish its operation.
     expectedProperties: [READ_CONTENTS, WRITE_WHOLE, USABLE_AGAIN],
     needs: [],
-    // Gives every file the same id, so that the client does not see that the path names another file.
+    // Gives every file the same id, so the client can't tell that the path now refers to a different file.
     wrapFileClient: (client) => ({
       ...client,
       onMessage(state, message, from, host) {

@@ -25,7 +25,7 @@ export const garbageBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'G2',
-    summary: 'the master forgets a replica when it orders its deletion, although the order may be lost',
+    summary: 'the master forgets a replica as soon as it orders its deletion, even though the order may be lost',
     source: 'a textbook mutation of GFS §4.4',
     expectedProperties: [GARBAGE_DELETED],
     needs: ['loss or crash'],
@@ -53,7 +53,7 @@ export const garbageBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'G4',
-    summary: 'a file that is restored and deleted again while its expiry is being committed is removed at once',
+    summary: 'a file that is restored and deleted again while its expiry is being committed is removed immediately',
     source: 'an earlier version of BarkFS',
     expectedProperties: [METADATA_FOLLOWS_LOG],
     needs: ['a slow commit'],
@@ -65,7 +65,7 @@ export const garbageBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'B17',
-    summary: 'the order to delete a stale replica names a version that the chunk server rejects',
+    summary: 'the order to delete a stale replica carries a version that the chunk server rejects',
     source: 'HDFS-16664',
     expectedProperties: [GARBAGE_DELETED, COMES_TO_REST],
     needs: ['crash or partition'],

@@ -14,9 +14,10 @@ import { strictReadBugs } from './strict-reads.ts';
 import { versionBugs } from './versions.ts';
 
 /**
- * Every known BarkFS bug. Some bugs of similar systems need what BarkFS does not have: blame for corrupt data in a chain
- * (HDFS-3875), leases on paths (HDFS-6825), masters that join again (CubeFS #2021), and compaction (SeaweedFS #3924).
- * A chunk that is added during a deletion (HDFS-6527) does no harm, because a deleted file is only hidden at first.
+ * Every known BarkFS bug. Some bugs from similar systems are left out because they depend on features that BarkFS
+ * lacks: blaming a pipeline node for corrupt data (HDFS-3875), leases on paths (HDFS-6825), rejoining masters
+ * (CubeFS #2021), and compaction (SeaweedFS #3924). Adding a chunk during a deletion (HDFS-6527) is harmless here,
+ * because a deleted file is only hidden at first.
  */
 export const barkfsZoo: readonly PlantedBarkfsBug[] = [
   ...replicaBugs,

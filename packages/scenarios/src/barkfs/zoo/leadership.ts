@@ -20,7 +20,7 @@ import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 export const leadershipBugs: readonly PlantedBarkfsBug[] = [
   barkfsBug({
     id: 'B43',
-    summary: 'a new master grants a lease while one of the previous master is still valid',
+    summary: 'a new leader grants a lease while one granted by the previous leader is still valid',
     source: 'GFS §3.1',
     expectedProperties: [UNIQUE_PRIMARY],
     needs: ['crash or partition'],
@@ -28,7 +28,7 @@ export const leadershipBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'L1',
-    summary: 'a master answers queries although another one has replaced it',
+    summary: 'a deposed leader keeps answering queries',
     source: 'etcd #741',
     expectedProperties: [
       NAMESPACE_LINEARIZABLE,
@@ -43,8 +43,8 @@ export const leadershipBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'L2',
-    summary: 'a master that leads again uses the leases and locations of its last leadership',
-    source: 'a textbook mutation: volatile state that outlives a leadership',
+    summary: 'a re-elected master reuses leases and locations from its previous term',
+    source: 'a textbook mutation: volatile state that outlives a term',
     expectedProperties: [
       UNIQUE_PRIMARY,
       NO_STALE_PARTICIPATION,
@@ -53,7 +53,7 @@ export const leadershipBugs: readonly PlantedBarkfsBug[] = [
       USABLE_AGAIN,
       CORE_CONVERGES,
       COMES_TO_REST,
-      // It may have rounds for chunks that no longer exist.
+      // The master may resume rounds for chunks that no longer exist.
       'node/no-exception',
     ],
     needs: ['partition or delay'],
@@ -65,7 +65,7 @@ export const leadershipBugs: readonly PlantedBarkfsBug[] = [
         if (before !== null && state.leading === null) state.lastLeading = before;
         if (before !== null || state.leading === null) return;
         state.leading = state.lastLeading ?? state.leading;
-        // A state has no object in two places.
+        // A node's state must not contain the same object twice.
         delete state.lastLeading;
       };
       return {

@@ -1,4 +1,4 @@
-/** Known bugs in how leases are granted, extended and taken back. */
+/** Known bugs in how leases are granted, extended and revoked. */
 import { NO_SERVER } from '@barksim/barkfs-nodes/barkfs';
 import {
   CORE_CONVERGES,
@@ -13,7 +13,7 @@ import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 export const leaseBugs: readonly PlantedBarkfsBug[] = [
   barkfsBug({
     id: 'P1',
-    summary: 'a new primary gets the lease once any replica has the new version, even if the old primary has not',
+    summary: "a new primary gets the lease once any replica has the new version, even if the old primary doesn't",
     source: 'a textbook mutation of GFS §3.1',
     expectedProperties: [UNIQUE_PRIMARY],
     needs: ['crash or partition'],
@@ -23,7 +23,7 @@ export const leaseBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'P2',
-    summary: 'the master takes back the lease of a silent primary without waiting until it expires',
+    summary: "the master revokes an unresponsive primary's lease without waiting for it to expire",
     source: 'a textbook mutation of GFS §3.1',
     expectedProperties: [UNIQUE_PRIMARY],
     needs: ['partition'],
@@ -40,7 +40,7 @@ export const leaseBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'P3',
-    summary: 'the previous primary gets the lease again, although it was left out of the round',
+    summary: 'the previous primary gets the lease again even though it was left out of the round',
     source: 'a textbook mutation of GFS §3.1',
     expectedProperties: [NO_STALE_PARTICIPATION, USABLE_AGAIN, CORE_CONVERGES],
     needs: ['crash or partition'],
@@ -50,7 +50,7 @@ export const leaseBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'P4',
-    summary: 'a chunk with a single replica gets a lease, so that acknowledged writes have no copy',
+    summary: 'a chunk with a single replica gets a lease, so acknowledged writes are not replicated',
     source: 'HDFS: dfs.namenode.replication.min = 1',
     expectedProperties: [DURABILITY, REDUNDANCY],
     needs: ['crash or partition'],

@@ -30,10 +30,10 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
     id: 'C3',
     summary: 'the master applies a namespace change again when the client retries it',
     source: 'HDFS-4942',
-    // A repeated truncate or rename puts another file in the place of the one that was written.
+    // A repeated truncate or rename replaces the file that was just written.
     expectedProperties: [NAMESPACE_LINEARIZABLE, MASTERS_AGREE, METADATA_FOLLOWS_LOG, WRITE_WHOLE],
     needs: ['loss or duplication'],
-    // Has no retry cache: forgets the changes of a client when the next request arrives.
+    // Simulates a missing retry cache by dropping a client's stored replies whenever a request arrives.
     wrapMaster: (master) => ({
       ...master,
       onMessage(state, message, from, host) {
@@ -70,7 +70,7 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'B05',
-    summary: 'a restarted master applies operations again that its checkpoint already contains',
+    summary: 'a restarted master reapplies operations that are already in its checkpoint',
     source: 'HADOOP-1978',
     expectedProperties: ['raft/index-order', MASTERS_AGREE, METADATA_FOLLOWS_LOG],
     needs: ['snapshots', 'crash'],
@@ -85,7 +85,7 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'K1',
-    summary: 'checkpoints do not contain the replies to clients, and a retry is applied again',
+    summary: 'checkpoints omit the stored client replies, so a retry is applied twice',
     source: 'a variant of HDFS-4942',
     expectedProperties: [MASTERS_AGREE, METADATA_FOLLOWS_LOG, NAMESPACE_LINEARIZABLE],
     needs: ['snapshots', 'crash or partition'],
@@ -99,7 +99,7 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'K2',
-    summary: 'after it restores a checkpoint, a master gives new chunks the handles of removed ones',
+    summary: 'after restoring a checkpoint, a master reuses the handles of removed chunks',
     source: 'a textbook mutation of GFS §2.6.1',
     expectedProperties: [MASTERS_AGREE, METADATA_FOLLOWS_LOG, LIVE_CHUNKS_KEPT, REPLICAS_EQUAL, GARBAGE_DELETED],
     needs: ['snapshots', 'crash or partition'],
@@ -113,9 +113,9 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'K3',
-    summary: 'each master removes expired files by its own clock, without a log entry',
+    summary: 'each master removes expired files based on its own clock, without a log entry',
     source: 'HDFS-17137, HDFS-17722',
-    // The log may change a chunk that the master has already removed, which throws.
+    // The master throws if a log entry changes a chunk that it already removed.
     expectedProperties: [
       MASTERS_AGREE,
       METADATA_FOLLOWS_LOG,
@@ -136,7 +136,7 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'K4',
-    summary: 'a directory that is not empty can be deleted',
+    summary: 'a non-empty directory can be deleted',
     source: 'a textbook mutation of the error table',
     expectedProperties: [NAMESPACE_LINEARIZABLE, MASTERS_AGREE, METADATA_FOLLOWS_LOG, WRITE_WHOLE, READ_CONTENTS],
     needs: [],
@@ -150,7 +150,7 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'K5',
-    summary: 'renaming a directory leaves the files in it behind',
+    summary: 'renaming a directory leaves its files behind',
     source: 'a textbook mutation of GFS §4.1',
     expectedProperties: [NAMESPACE_LINEARIZABLE, MASTERS_AGREE, METADATA_FOLLOWS_LOG, WRITE_WHOLE, READ_CONTENTS],
     needs: [],
@@ -172,7 +172,7 @@ function withoutDurability(host: MasterHost): MasterHost {
   });
 }
 
-/** Applies a change without the entries inside its directory, and puts them back unchanged. */
+/** Applies a change as if the directory at `path` were empty, then restores its entries. */
 function applyToDirectoryOnly(
   machine: MetadataMachine,
   metadata: MasterMetadata,

@@ -1,4 +1,4 @@
-/** Known bugs in where replicas are placed, and in how they move. */
+/** Known bugs in how replicas are placed and moved. */
 import { override } from '../../override.ts';
 import { CLONE_LIMITS, DRAINED, NO_FALSE_DEATH, PLACEMENT } from '../properties/property-names.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
@@ -30,7 +30,7 @@ export const placementBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'O1',
-    summary: 'the master places replicas without regard to racks and draining servers',
+    summary: 'the master ignores racks and draining servers when placing replicas',
     source: 'a textbook mutation of GFS §4.2',
     expectedProperties: [PLACEMENT, DRAINED],
     needs: [],
@@ -38,7 +38,7 @@ export const placementBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'O2',
-    summary: 'clones use all the bandwidth that they can get',
+    summary: 'clones ignore the bandwidth limit',
     source: 'a textbook mutation of GFS §4.3',
     expectedProperties: [CLONE_LIMITS],
     needs: ['crash or partition'],
@@ -49,7 +49,7 @@ export const placementBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'O3',
-    summary: 'a chunk server counts as dead after two missing heartbeats',
+    summary: 'a chunk server is declared dead after only two missed heartbeats',
     source: 'a textbook mutation of GFS §2.6.2',
     expectedProperties: [NO_FALSE_DEATH],
     needs: ['loss or delay'],

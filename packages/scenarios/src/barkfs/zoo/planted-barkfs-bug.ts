@@ -1,4 +1,4 @@
-/** A known bug of GFS-like systems: the correct programs with one rule replaced, or with one program wrapped. */
+/** Defines a known bug from GFS-like systems by replacing one rule or wrapping one program. */
 import type { AnyProgram, PlantedBug } from '@barksim/authoring/protocols';
 import { makeBarkfsPrograms, type ProgramChanges } from '../programs.ts';
 
@@ -6,7 +6,7 @@ export interface PlantedBarkfsBug extends PlantedBug, ProgramChanges {
   programs(): { readonly m: AnyProgram; readonly cs: AnyProgram; readonly c: AnyProgram };
 }
 
-/** Fills in the names of the replaced rules, and the programs. */
+/** Completes a bug definition by deriving its `replaces` and `programs` fields. */
 export function barkfsBug(bug: Omit<PlantedBarkfsBug, 'replaces' | 'programs'>): PlantedBarkfsBug {
   const rules = { ...bug.masterRules, ...bug.chunkServerRules, ...bug.fileClientRules, ...bug.raftRules };
   return {

@@ -26,7 +26,7 @@ export const replicaBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'B25',
-    summary: 'the master counts stale replicas, and deletes a good one as excess',
+    summary: 'the master counts stale replicas and deletes a good one as surplus',
     source: 'HDDS-7788',
     expectedProperties: [LIVE_CHUNKS_KEPT],
     needs: ['crash or partition'],
@@ -49,23 +49,23 @@ export const replicaBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'B39',
-    summary: 'a chunk is cloned while its primary writes, and the clone misses the writes',
+    summary: 'a chunk is cloned while its primary is writing, so the clone misses writes',
     source: '3FS #403',
     expectedProperties: [REPLICAS_EQUAL, DURABILITY, REDUNDANCY, APPEND, REPLICATION_RESTORED],
     needs: ['crash or partition'],
     masterRules: {
-      // Clones a version under which the primary may still write (against docs/internals/barkfs.md, Re-replication).
+      // Clones a version that the primary can still write to (see docs/internals/barkfs.md, Re-replication).
       mustFenceBeforeClone: () => false,
     },
   }),
   barkfsBug({
     id: 'B47',
-    summary: 'a secondary appends records at its own end instead of the offset the primary chose',
+    summary: 'a secondary appends records at the end of its replica instead of at the offset the primary chose',
     source: 'GFS §3.3',
     expectedProperties: [REPLICA_ORDER, REDUNDANCY],
     needs: ['loss'],
     chunkServerRules: {
-      // Shows once the secondary has missed an append, so that its replica is shorter.
+      // This only matters after the secondary misses an append, which leaves its replica shorter.
       secondaryOffset: (replica, mutation) => (mutation.kind === 'append' ? replica.length : mutation.offset),
     },
   }),

@@ -1,4 +1,4 @@
-/** Known bugs in how the master follows chunk servers, and replaces lost replicas. */
+/** Known bugs in how the master tracks chunk servers and replaces lost replicas. */
 import type { ReplicaReport } from '@barksim/barkfs-nodes/barkfs';
 import { wrapHost } from '@barksim/authoring/protocols';
 import {
@@ -20,15 +20,15 @@ import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 export const replicationBugs: readonly PlantedBarkfsBug[] = [
   barkfsBug({
     id: 'D1',
-    summary: 'a chunk that misses one replica counts as fully replicated',
-    source: 'a textbook mutation of GFS §4.3: a count off by one',
+    summary: 'a chunk that is one replica short counts as fully replicated',
+    source: 'a textbook mutation of GFS §4.3: off-by-one count',
     expectedProperties: [REPLICATION_RESTORED],
     needs: ['crash or partition'],
     masterRules: { missingReplicas: (current, { replicationGoal }) => Math.max(0, replicationGoal - 1 - current) },
   }),
   barkfsBug({
     id: 'D2',
-    summary: 'the master never removes silent chunk servers, and counts their replicas',
+    summary: 'the master never removes unresponsive chunk servers and keeps counting their replicas',
     source: 'HDDS-9353',
     expectedProperties: [REPLICATION_RESTORED, USABLE_AGAIN, CORE_CONVERGES, COMES_TO_REST],
     needs: ['crash'],
@@ -36,7 +36,7 @@ export const replicationBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'D3',
-    summary: 'a clone that fails keeps its slot, until the master starts no clones any more',
+    summary: 'failed clones never free their slots, so the master eventually stops cloning',
     source: 'HDFS-5465, HDFS-5479',
     expectedProperties: [REPLICATION_RESTORED, USABLE_AGAIN, CORE_CONVERGES, DRAINED, PLACEMENT, COMES_TO_REST],
     needs: ['crash or loss'],
@@ -64,11 +64,11 @@ export const replicationBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'D5',
-    summary: 'a registration adds to the known replicas of a server instead of replacing them',
+    summary: "a registration adds to a server's known replicas instead of replacing them",
     source: 'a textbook mutation of GFS §2.6.2',
     expectedProperties: [REPLICATION_RESTORED, USABLE_AGAIN, CORE_CONVERGES],
     needs: ['disk'],
-    // Shows when the server has lost its disk.
+    // This only matters after the server loses its disk.
     wrapMaster: (master) => ({
       ...master,
       onMessage(state, message, from, host) {
@@ -86,7 +86,7 @@ export const replicationBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'D7',
-    summary: 'the master replies to heartbeats of chunk servers that it does not know, and they never register again',
+    summary: 'the master acknowledges heartbeats from unknown chunk servers, so they never re-register',
     source: 'a variant of HDFS-7009',
     expectedProperties: [OLD_MESSAGES_IGNORED, SERVERS_REGISTERED, CORE_CONVERGES, REPLICATION_RESTORED, USABLE_AGAIN],
     needs: ['partition or pause'],

@@ -36,7 +36,7 @@ export const snapshotBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'B27',
-    summary: 'checkpoints do not contain reference counts, and a chunk is removed while another file has it',
+    summary: 'checkpoints omit reference counts, so a chunk is removed while another file still uses it',
     source: 'a variant of HDDS-8129',
     expectedProperties: [REFERENCES_COUNTED, MASTERS_AGREE, METADATA_FOLLOWS_LOG, 'node/no-exception'],
     needs: ['crash or partition'],
@@ -48,7 +48,7 @@ export const snapshotBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'B35',
-    summary: 'a chunk server deletes a shared chunk once it has copied it',
+    summary: 'a chunk server deletes a shared chunk after copying it',
     source: 'a variant of JuiceFS #6000',
     expectedProperties: [LIVE_CHUNKS_KEPT],
     needs: [],
@@ -64,7 +64,7 @@ export const snapshotBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'W1',
-    summary: 'a primary keeps its lease when it adopts the version of a fence',
+    summary: 'a primary keeps its lease after adopting a fence version',
     source: 'a textbook mutation of GFS §3.4',
     expectedProperties: [SNAPSHOT_ISOLATION, UNIQUE_PRIMARY, REPLICA_ORDER, USABLE_AGAIN],
     needs: [],

@@ -1,4 +1,4 @@
-/** Known bugs in how chunk servers store replicas, and in how they recover them. */
+/** Known bugs in how chunk servers store and recover replicas. */
 import { isCorrupt, REPLICA_LOG, type ChunkServerHost } from '@barksim/barkfs-nodes/barkfs';
 import { withWrappedHost } from '@barksim/authoring/protocols';
 import type { ChunkServerProgram } from '../programs.ts';
@@ -85,7 +85,7 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'B01',
-    summary: 'a late order sets the version of a replica back',
+    summary: "a delayed order rolls back a replica's version",
     source: 'HDFS-7065',
     expectedProperties: [VERSION_MONOTONIC],
     needs: ['delay or duplication'],
@@ -119,7 +119,7 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'B29',
-    summary: 'a chunk server creates a missing replica again when a client asks for it, empty',
+    summary: 'a chunk server recreates a missing replica as an empty one when a client reads it',
     source: 'HDDS-1843',
     expectedProperties: [REPLICAS_EQUAL, DURABILITY, REDUNDANCY, READ_CONTENTS, APPEND],
     needs: ['disk'],
@@ -143,7 +143,7 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'B07',
-    summary: 'a chunk server shortens its log before it writes the checkpoint',
+    summary: 'a chunk server compacts its log before writing the checkpoint',
     source: 'a variant of HDFS-6820',
     expectedProperties: [DURABILITY, REDUNDANCY, REPLICAS_EQUAL, REPLICAS_STAY_INTACT, APPEND, NO_STALE_PARTICIPATION],
     needs: ['crash'],
@@ -164,7 +164,7 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'S8',
-    summary: 'one corrupt block makes a chunk server give up its whole replica',
+    summary: 'a chunk server abandons an entire replica because of one corrupt block',
     source: 'an earlier version of BarkFS',
     expectedProperties: [INTACT_BLOCKS_READ, REPLICATION_RESTORED],
     needs: ['bit-rot in all replicas'],
@@ -172,7 +172,7 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'S9',
-    summary: 'a client retries the read of a lost block until its time is over',
+    summary: 'a client keeps trying to read a lost block until it times out',
     source: 'an earlier version of BarkFS',
     expectedProperties: [LOST_READS_FAIL],
     needs: ['bit-rot in all replicas'],

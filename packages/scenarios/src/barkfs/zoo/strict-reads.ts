@@ -1,4 +1,4 @@
-/** Known bugs that make strict reads stale, or let them return data that disappears again. */
+/** Known bugs that let strict reads return stale data, or data that later disappears. */
 import {
   APPEND,
   DURABILITY,
@@ -12,7 +12,7 @@ import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 export const strictReadBugs: readonly PlantedBarkfsBug[] = [
   barkfsBug({
     id: 'W3',
-    summary: 'a strict read uses the cached location of an earlier operation',
+    summary: 'a strict read uses a location cached by an earlier operation',
     source: 'a textbook mutation of GFS §2.7.1',
     expectedProperties: [READ_CONTENTS, WRITE_WHOLE],
     needs: [],
@@ -20,7 +20,7 @@ export const strictReadBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'W4',
-    summary: 'replicas that differ by a failed write all stay current in strict mode',
+    summary: 'in strict mode, replicas that diverged after a failed write all stay current',
     source: 'a textbook mutation of GFS §2.7.1',
     expectedProperties: [REPLICAS_EQUAL],
     needs: ['loss'],

@@ -1,4 +1,4 @@
-/** Known bugs in how the master raises versions, and recognizes stale replicas. */
+/** Known bugs in how the master raises versions and detects stale replicas. */
 import { isCorrupt } from '@barksim/barkfs-nodes/barkfs';
 import {
   APPEND,
@@ -25,7 +25,7 @@ import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 export const versionBugs: readonly PlantedBarkfsBug[] = [
   barkfsBug({
     id: 'V1',
-    summary: 'after an abandoned round, the master proposes the same version again, and is refused forever',
+    summary: 'after an abandoned round, the master keeps proposing the same version, which is always rejected',
     source: 'HDFS-1231',
     expectedProperties: [USABLE_AGAIN, REPLICATION_RESTORED, CORE_CONVERGES, DRAINED, PLACEMENT],
     needs: ['crash or partition'],
@@ -33,7 +33,7 @@ export const versionBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'V2',
-    summary: 'a version becomes current when most replicas have adopted it, and the others miss writes',
+    summary: 'a version becomes current once a majority of replicas adopt it, so the rest miss writes',
     source: 'HDFS-1225',
     expectedProperties: [REPLICAS_EQUAL, DURABILITY, REDUNDANCY, NO_STALE_PARTICIPATION, APPEND],
     needs: ['crash or partition'],
@@ -57,7 +57,7 @@ export const versionBugs: readonly PlantedBarkfsBug[] = [
   barkfsBug({
     id: 'V4',
     summary: 'the master treats replicas that missed one version as current',
-    source: 'a textbook mutation of GFS §4.5: a version off by one',
+    source: 'a textbook mutation of GFS §4.5: off-by-one version',
     expectedProperties: [
       NO_STALE_PARTICIPATION,
       REPLICAS_EQUAL,
@@ -74,7 +74,7 @@ export const versionBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'V5',
-    summary: 'the master counts corrupt replicas as good ones, and does not replace them',
+    summary: 'the master counts corrupt replicas as good and never replaces them',
     source: 'a textbook mutation of GFS §5.2',
     expectedProperties: [REPLICATION_RESTORED, USABLE_AGAIN, CORE_CONVERGES, REPORTS_TRUE, INTACT_BLOCKS_READ],
     needs: ['disk'],
@@ -82,7 +82,7 @@ export const versionBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'V6',
-    summary: 'a secondary applies writes of an earlier version, from a primary that was replaced',
+    summary: 'a secondary applies writes with an old version from a deposed primary',
     source: 'a textbook mutation of GFS §3.1: no fencing token',
     expectedProperties: [REPLICA_ORDER, REPLICAS_EQUAL, APPEND, INTEGRITY, DURABILITY, REDUNDANCY],
     needs: ['partition or delay'],
@@ -92,16 +92,15 @@ export const versionBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'B49',
-    summary: 'the master believes a higher version that a chunk server reports, although its round was abandoned',
+    summary: 'the master trusts a higher version reported by a chunk server even though its round was abandoned',
     source: 'GFS §4.5',
     expectedProperties: [READ_FRESHNESS, LIVE_CHUNKS_KEPT, MASTERS_AGREE, METADATA_FOLLOWS_LOG, NO_STALE_PARTICIPATION],
     needs: ['crash or partition'],
     wrapMaster: (master) => ({
       ...master,
       onMessage(state, message, from, host) {
-        for (const { handle, version } of message.type === 'register' && state.leading !== null
-          ? message.replicas
-          : []) {
+        const reported = message.type === 'register' && state.leading !== null ? message.replicas : [];
+        for (const { handle, version } of reported) {
           const chunk = state.machine.chunks.get(handle);
           if (chunk !== undefined && chunk.version > 0) chunk.version = Math.max(chunk.version, version);
         }
@@ -111,7 +110,7 @@ export const versionBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'V7',
-    summary: 'a fence of a single replica makes all others useless, so that one lost disk loses the chunk',
+    summary: 'a fence that reaches one replica invalidates all the others, so one disk failure loses the chunk',
     source: 'an earlier version of BarkFS',
     expectedProperties: [DURABILITY, REDUNDANCY],
     needs: ['crash or partition'],

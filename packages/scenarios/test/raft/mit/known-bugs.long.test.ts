@@ -1,4 +1,4 @@
-/** Runs the lab tests with the known bugs that they list. */
+/** Runs each lab test against the known bugs that it should catch. */
 import { runSeed } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { mitScenarios } from './labs/index.ts';
@@ -10,7 +10,7 @@ const CASES = mitScenarios.flatMap((scenario) =>
   scenario.bugs.map((bug) => [scenario.name, bug.id, scenario, bug] as const),
 );
 
-it.each(CASES)('%s finds %s with an expected property', (_name, id, scenario, bug) => {
+it.each(CASES)('%s catches %s through one of the expected properties', (_name, id, scenario, bug) => {
   for (let seed = 0; seed < MAX_SEEDS; seed += 1) {
     const [violation] = runSeed(scenario, `lab ${seed}`, { bug: id }).violations;
     if (violation === undefined) continue;

@@ -1,7 +1,7 @@
 /**
- * The mutations of one chunk, as observed at the primary. They are ordered by version and serial number. For each byte,
- * the ledger shows which values are allowed: that of the last acknowledged mutation, or of a later one that was not
- * acknowledged.
+ * Records a chunk's mutations as observed at the primary, ordered by version and serial number. The ledger determines
+ * which values each byte may have: the value from the last acknowledged mutation, or from any unacknowledged mutation
+ * after it.
  *
  * All mutations are kept, because a stale replica may return any of them.
  */
@@ -27,25 +27,25 @@ export interface LedgerMutation {
   readonly appliedIn: number;
   /** Whether the primary has acknowledged it, or a strict read has returned it. */
   acknowledged: boolean;
-  /** When this first happened, or 0. */
+  /** When `acknowledged` became true, or 0 if it is still false. */
   acknowledgedAtMicros: Micros;
 }
 
 export interface ChunkLedger {
   readonly handle: ChunkHandle;
-  /** The files that have had the chunk, and when a copy replaced it. Infinity if none has. */
+  /** Maps each file that has used the chunk to the time it switched to a copy, or to Infinity if it hasn't. */
   files: Map<FileId, Micros>;
-  /** The position of the chunk in these files. */
+  /** The chunk's index within its files. */
   index: number;
   /** Sorted by `order`. */
   mutations: LedgerMutation[];
-  /** The result of the acknowledged mutations. Nearly all data equals it, and needs no other check. */
+  /** The chunk's contents after all acknowledged mutations. Most data matches this, which allows a fast path. */
   acknowledgedData: Bytes;
   /** When the current version was granted. */
   grantedAtMicros: Micros;
-  /** The servers whose replicas have the settled version or a later one, from a round or by cloning. */
+  /** The servers that received the settled version or a later one, through a version round or a clone. */
   members: NodeId[];
-  /** Members whose disk has lost the replica since. */
+  /** Members that later lost their replica to a disk fault. */
   damaged: NodeId[];
   /** Whether a primary has appended over an acknowledged record. `acknowledgedData` may then lack that record. */
   hasOverwrittenRecord: boolean;
@@ -65,7 +65,7 @@ export function newLedger(handle: ChunkHandle): ChunkLedger {
   };
 }
 
-/** Returns the ledger of a copy: zeros up to its minimum length, and the part of each mutation that is copied. */
+/** Builds the ledger for a copied chunk from the copied part of each mutation, zero-padded to `minLength`. */
 export function copyLedger(
   handle: ChunkHandle,
   source: ChunkLedger,
@@ -93,7 +93,7 @@ export function copyLedger(
   return ledger;
 }
 
-/** Larger than any serial number. */
+/** Combines a version and a serial number into one sort key. Must be larger than any serial number. */
 const SERIALS_PER_VERSION = 1_000_000;
 
 /** Orders mutations by version, then by serial number. */
@@ -106,18 +106,18 @@ export function findMutation(ledger: ChunkLedger, order: number): LedgerMutation
   return mutation?.order === order ? mutation : undefined;
 }
 
-/** Returns the byte that a mutation has written at a position of the chunk, if any. */
+/** Returns the byte that a mutation wrote at `position` in the chunk, if any. */
 export function byteOf({ data, offset }: LedgerMutation, position: number): string | undefined {
   return position >= offset && position < offset + data.length ? data[position - offset] : undefined;
 }
 
-/** Names the acknowledged mutation that wrote a byte, as the evidence of a violation. */
+/** Finds the event that applied the last acknowledged write to a byte, to cite as evidence in a violation. */
 export function evidenceOf(ledger: ChunkLedger, position: number): { readonly evidence?: number } {
   const mutation = ledger.mutations.findLast((other) => other.acknowledged && byteOf(other, position) !== undefined);
   return mutation === undefined || mutation.appliedIn === 0 ? {} : { evidence: mutation.appliedIn };
 }
 
-/** Inserts the mutation in order. It may come from an old primary, and precede others. */
+/** Inserts a mutation in sorted order. It isn't always the newest, because it may come from an old primary. */
 export function addMutation(
   ledger: ChunkLedger,
   { version, serial, kind, offset }: AppliedMutation,
@@ -137,7 +137,7 @@ export function addMutation(
   });
 }
 
-/** Adds the part of a mutation in the block of `position`, right after the mutation, and returns it. */
+/** Adds and returns a separate entry for the part of a mutation that falls in the block containing `position`. */
 export function addBlockOf(
   ledger: ChunkLedger,
   mutation: LedgerMutation,
@@ -147,7 +147,7 @@ export function addBlockOf(
   const blockStart = position - (position % checksumBlockBytes);
   const offset = Math.max(mutation.offset, blockStart);
   const data = mutation.data.slice(offset - mutation.offset, blockStart + checksumBlockBytes - mutation.offset);
-  // No serial number has this order, so `findMutation` still finds the whole mutation.
+  // A fractional order can't collide with a serial number, so `findMutation` still finds the original mutation.
   const part = { ...mutation, order: mutation.order + 0.5, offset, data };
   ledger.mutations.splice(ledger.mutations.indexOf(mutation) + 1, 0, part);
   return part;
@@ -161,12 +161,12 @@ export function acknowledge(ledger: ChunkLedger, mutation: LedgerMutation, nowMi
   }
 }
 
-/** Whether a current replica may have this byte: that of the last acknowledged mutation, or of a later one. */
+/** Whether a current replica may hold this byte, meaning it comes from the last acknowledged mutation or later. */
 export function mayShow(ledger: ChunkLedger, position: number, byte: string | undefined): boolean {
   return isFreshEnough(ledger, position, byte, isAcknowledged);
 }
 
-/** Returns an acknowledged write or record with a byte that no copy has. Only a later write may replace a byte. */
+/** Finds an acknowledged byte that is missing from every copy and wasn't overwritten by a later write. */
 export function findLostMutation(
   { mutations }: ChunkLedger,
   copies: readonly ArrayLike<string | undefined>[],

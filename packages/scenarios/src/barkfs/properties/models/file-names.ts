@@ -1,4 +1,4 @@
-/** Tracks which file each path named, and when. Clients may use cached locations of files that had the path before. */
+/** Tracks which file each path referred to over time, because a client's cache may still point to an earlier file. */
 import type { BarkfsOptions, FileId, MasterMetadata } from '@barksim/barkfs-nodes/barkfs';
 import type { Micros } from '@barksim/authoring';
 import type { OperationRecord } from '@barksim/authoring/protocols';
@@ -7,7 +7,7 @@ import { isHidden } from './namespace-model.ts';
 export interface FileName {
   readonly path: string;
   readonly fileId: FileId;
-  /** Null while the path names the file. */
+  /** When the path stopped referring to this file, or null if it still does. */
   untilMicros: Micros | null;
 }
 
@@ -27,25 +27,25 @@ export function updateFileNames(names: FileName[], { namespace }: MasterMetadata
   }
 }
 
-/** Maximum age of the locations that clients use. Their clocks may be slow. */
+/** Returns the maximum age of a cached location, allowing for slow client clocks. */
 function maxLocationAgeMicros({ consistency, cacheTimeoutMicros, maxDriftPpm }: BarkfsOptions): Micros {
   if (consistency === 'strict') return 0;
   return Math.ceil(cacheTimeoutMicros * (1 + (2 * maxDriftPpm) / 1_000_000));
 }
 
-/** Removes the names that no cached location can contain. Only valid while no operation is in progress. */
+/** Drops names that are too old to be in any client's cache. Call this only while no operation is in progress. */
 export function dropExpiredNames(names: readonly FileName[], options: BarkfsOptions, nowMicros: Micros): FileName[] {
   return names.filter(
     ({ untilMicros }) => untilMicros === null || untilMicros >= nowMicros - maxLocationAgeMicros(options),
   );
 }
 
-/** Returns the earliest time at which the client can have requested the locations that the operation uses. */
+/** Returns the earliest time at which the client could have looked up the locations used by this operation. */
 export function oldestLocationMicros(record: OperationRecord, options: BarkfsOptions): Micros {
   return record.invokedAtMicros - maxLocationAgeMicros(options);
 }
 
-/** Returns the files that the path can have named for this operation. */
+/** Returns the files that this operation's path could have referred to. */
 export function possibleFiles(names: readonly FileName[], record: OperationRecord, options: BarkfsOptions): FileName[] {
   const since = oldestLocationMicros(record, options);
   return names.filter(

@@ -13,8 +13,8 @@ import { countFlips, mayHideBlocks } from './excuses.ts';
 import { readDurableReplica, readReplica } from './replica-view.ts';
 
 /**
- * Returns the corrupt blocks of each replica on these servers that has all acknowledged writes. A replica that a fence
- * has made stale still counts if it was written with the same data as a current one.
+ * Lists the corrupt blocks in each replica on `servers`, skipping replicas that may have missed acknowledged writes. A
+ * replica that only missed a fence still counts if its checksums match a current replica's.
  */
 export function inspectReplicas(
   view: WorldView,
@@ -30,7 +30,7 @@ export function inspectReplicas(
   return replicas.flatMap(({ server, stored, contents }) => {
     if (stored.version < settledVersion && !fenced.some((other) => other.contents === contents)) return [];
     const found = blockChecksums(stored.data, options.checksumBlockBytes);
-    // A server does not use a block again that it has found corrupt. One flipped bit only excuses one block.
+    // A server stops using blocks that it marked as corrupt, but each flipped bit can only account for one block.
     const marked = (view.stateOf(server) as ChunkServerState).replicas.get(handle)?.corruptBlocks ?? [];
     const isExcused =
       marked.length === 0 || marked.length <= countFlips(view, server, stored.file) || mayHideBlocks(view, server);

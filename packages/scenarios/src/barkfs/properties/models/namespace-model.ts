@@ -1,7 +1,7 @@
 /**
- * Sequential model of the namespace, for the linearizability checker. It contains the visible entries and the errors of
- * `Errno`. Deleted files expire by the master's clock, so operations on hidden paths are only checked for their effect
- * on visible ones.
+ * A sequential model of the namespace for the linearizability checker. It covers visible entries and `Errno` errors.
+ * Because deleted files expire according to the master's clock, operations on hidden paths are only checked for their
+ * effect on visible paths.
  */
 import {
   HIDDEN_DIRECTORY,
@@ -17,14 +17,14 @@ import { IMPOSSIBLE, isPending, type Operation, type Specification } from '@bark
 
 interface VisibleEntry {
   readonly kind: 'file' | 'directory';
-  /** Null for a restored file, because the model does not know deleted files. */
+  /** The entry's attributes, or null (unknown) for a restored file, because the model doesn't track deleted files. */
   readonly attributes?: Attributes | null;
 }
 
-/** Without the root. */
+/** All visible entries except the root, by path. */
 export type VisibleEntries = Readonly<Record<string, VisibleEntry>>;
 
-/** The fields of all operations. */
+/** The combined arguments of all operation types. */
 interface Arguments {
   readonly path: string;
   readonly to: string;
@@ -37,9 +37,9 @@ interface Arguments {
 const DONE = 'done';
 
 /**
- * The value of an operation is a `FileOperation`, and its result is a text. Two functions are not requests to the
- * master: `resolve` is a read, write or append that failed because of its path, and `compare` compares all entries with
- * those of the master, which are its value.
+ * The namespace specification. Each operation's value is a `FileOperation`, and its result is a string. Two functions
+ * aren't real requests: `resolve` stands for a read, write or append that failed with a path error, and `compare`
+ * checks the model against the master's entries, which are passed as its value.
  */
 export const namespaceModel: Specification<VisibleEntries> = {
   name: 'namespace',
@@ -98,7 +98,7 @@ export const namespaceModel: Specification<VisibleEntries> = {
   describeState: describeEntries,
 };
 
-/** Returns the result of a request as the model compares it. */
+/** Converts a result to the string form that the model uses. */
 export function answerText(result: NamespaceResult): string {
   if ('errno' in result) return result.errno;
   if ('names' in result) return result.names.join(' ');
@@ -108,7 +108,7 @@ export function answerText(result: NamespaceResult): string {
 
 const NAMESPACE_ERRORS: readonly Errno[] = ['EINVAL', 'ENOENT', 'ENOTDIR', 'EEXIST', 'ENOTEMPTY', 'EISDIR', 'E2BIG'];
 
-/** Whether the master has refused the operation because of its arguments. */
+/** Whether the error means that the master rejected the operation's arguments. */
 export function isNamespaceError(errno: Errno): boolean {
   return NAMESPACE_ERRORS.includes(errno);
 }
@@ -255,10 +255,11 @@ function list(entries: VisibleEntries, directory: string): string {
   return names.sort().join(' ');
 }
 
-/** Returns the error for a path that does not name a file, or undefined. */
+/** Returns the error for a path that doesn't refer to a file, or undefined if it does. */
 function resolve(entries: VisibleEntries, path: string): Errno | undefined {
   const kind = kindAt(entries, path);
-  return kind === 'file' ? undefined : kind === undefined ? missing(path) : 'EISDIR';
+  if (kind === undefined) return missing(path);
+  return kind === 'file' ? undefined : 'EISDIR';
 }
 
 function missing(path: string): Errno {

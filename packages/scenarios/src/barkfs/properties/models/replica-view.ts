@@ -1,7 +1,4 @@
-/**
- * Reads replicas from the disks of chunk servers, as a server would recover them: from the log, the cell and the file
- * of each replica.
- */
+/** Reads replicas from a chunk server's disk the way recovery does: from the log plus each replica's cell and file. */
 import {
   applyRecord,
   blockChecksums,
@@ -26,7 +23,7 @@ export interface ReplicaWithData extends StoredReplica {
 
 type DiskView = Pick<DurableView, 'readCell' | 'logFirstIndex' | 'logLastIndex' | 'getRecord' | 'readPayload'>;
 
-/** Returns the description of a replica. Includes changes that are not durable yet. */
+/** Returns a replica's metadata, including changes that aren't durable yet. */
 export function findReplica(view: WorldView, server: NodeId, handle: ChunkHandle): StoredReplica | undefined {
   return recover(cacheOf(view.diskOf(server)), handle).replica;
 }
@@ -38,14 +35,14 @@ export function readReplica(view: WorldView, server: NodeId, handle: ChunkHandle
   return withData(cacheOf(view.diskOf(server)), handle, firstMissing);
 }
 
-/** Returns the data of the mutation that a server has just logged. */
+/** Returns the data from the mutation that a server just logged. */
 export function lastLoggedData(view: WorldView, server: NodeId): Bytes {
   const log = view.diskOf(server).log<ReplicaRecord>(REPLICA_LOG);
   const record = log.get(log.lastIndex);
   return record.type === 'mutated' ? payloadText(record.data) : '';
 }
 
-/** Returns undefined if a checksum does not match. */
+/** Like `readReplica`, but returns undefined if a checksum doesn't match. */
 export function readIntactReplica(
   view: WorldView,
   server: NodeId,
@@ -69,7 +66,7 @@ export function isIntact({ data, checksums }: ReplicaWithData, options: BarkfsOp
   return blocksAreIntact(data, checksums, options.checksumBlockBytes);
 }
 
-/** Returns the bytes of a replica, with undefined for those of corrupt blocks. */
+/** Returns a replica's bytes, with undefined in place of each byte in a corrupt block. */
 export function intactBytes({ data, checksums }: ReplicaWithData, options: BarkfsOptions): (string | undefined)[] {
   const blockBytes = options.checksumBlockBytes;
   const areIntact = blockChecksums(data, blockBytes).map((checksum, block) => checksum === checksums[block]);
@@ -90,7 +87,7 @@ type Mutation = Extract<ReplicaRecord, { type: 'mutated' }>;
 
 interface Recovered {
   readonly replica: StoredReplica | undefined;
-  /** The mutations in the log, which may be missing in the file, and their indexes. */
+  /** The logged mutations and their log indexes. They may not have reached the file yet. */
   readonly mutations: readonly (readonly [index: number, mutation: Mutation])[];
 }
 
@@ -101,7 +98,7 @@ function recover(disk: DiskView, handle: ChunkHandle): Recovered {
   const lastIndex = disk.logLastIndex(REPLICA_LOG);
   for (let index = disk.logFirstIndex(REPLICA_LOG); index <= lastIndex; index += 1) {
     const record: ReplicaRecord | undefined = disk.getRecord(REPLICA_LOG, index);
-    // A server drops an incomplete record, and all later ones.
+    // A server discards an incomplete record and everything after it.
     if (record === undefined) break;
     if (handleOf(record) !== handle) continue;
     if (record.type === 'mutated') mutations.push([index, record]);
@@ -110,7 +107,7 @@ function recover(disk: DiskView, handle: ChunkHandle): Recovered {
   return { replica, mutations };
 }
 
-/** The file has all mutations before the log record `firstMissing`. */
+/** Recovers a replica and its data, assuming that the file already has every mutation before index `firstMissing`. */
 function withData(disk: DiskView, handle: ChunkHandle, firstMissing: number): ReplicaWithData | undefined {
   const { replica, mutations } = recover(disk, handle);
   if (replica === undefined) return undefined;
