@@ -1,7 +1,7 @@
 /**
- * Replaces the random numbers of a node. A handler that draws some runs again and again, until every outcome of `chance`
- * and `pick` was tried, and every choice between two integers. Other integers are as low as possible: most of them are
- * delays, and the search tries every order of events in any case.
+ * Stands in for a node's random stream. The handler is rerun until it has seen every outcome of `chance`, `pick` and
+ * two-valued `int` calls. Wider `int` ranges always return their minimum, because they are mostly delays and the search
+ * tries every event order anyway.
  */
 import type { RandomStream } from '@barksim/sim-core';
 
@@ -9,20 +9,20 @@ export class Choices implements RandomStream {
   #taken: number[] = [];
   #counts: number[] = [];
   #drawn = 0;
-  /** Number of combinations so far, with the current one. */
+  /** Number of combinations tried so far, including the current one. */
   combinations = 1;
 
   next(): number {
     return 0;
   }
 
-  /** Draws the same numbers again. */
+  /** Rewinds the stream so that it returns the same values again. */
   repeat(): this {
     this.#drawn = 0;
     return this;
   }
 
-  /** Prepares the next combination. Returns false if all were tried. */
+  /** Moves to the next combination. Returns false if there are none left. */
   advance(): boolean {
     this.#drawn = 0;
     this.combinations += 1;

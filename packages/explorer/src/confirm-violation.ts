@@ -1,4 +1,4 @@
-/** Turns a path of the search into an ordinary run, in which each message and timer comes at a time of its own. */
+/** Turns a search path into an ordinary run by scheduling each message and timer at a distinct time. */
 import {
   MILLISECOND,
   runSeed,
@@ -13,12 +13,12 @@ import {
 import { timerEvent, type Effect } from './node-states.ts';
 import type { FoundViolation } from './search.ts';
 
-/** Time between two events of the path. Syncs take less. */
+/** Time between consecutive events on the path. It is long enough for a sync to finish. */
 const STEP_MICROS: Micros = 10 * MILLISECOND;
 const CRASH_MICROS: Micros = MILLISECOND;
 /** Programs may draw random numbers, so not every seed follows the path. */
 const MAX_SEEDS = 20_000;
-/** The run of a stuck state has its full duration. */
+/** Fewer seeds are tried for a stuck state, because each run has to last the scenario's full duration. */
 const MAX_STUCK_SEEDS = 300;
 
 /** Returns an ordinary run that violates the same property, or undefined if there is none. */
@@ -48,9 +48,9 @@ function timeOf(step: number): Micros {
 
 /** A message or timer that the path has not handled yet. */
 interface Pending {
-  /** Its name for interventions, such as `n1>n2 vote #2`. */
+  /** The name that interventions use to refer to it, such as `n1>n2 vote #2`. */
   readonly on: string;
-  /** The node and the event. */
+  /** Identifies the node and the event (see `keyOf`). */
   readonly key: string;
   readonly isTimer: boolean;
 }
@@ -79,14 +79,14 @@ class PathSchedule {
       const { effects, effectsBeforeCrash, hasCrashed } = outcome;
       for (const effect of effects.slice(0, effectsBeforeCrash)) this.#add(node, effect);
       if (hasCrashed) {
-        // After the handler, but before its writes are durable.
+        // Crash after the handler has run, but before its writes are durable.
         const at = timeOf(step) + 1;
         this.#faults.push({ kind: 'crash', nodes: [node], at, until: at + CRASH_MICROS });
       }
       for (const effect of effects.slice(effectsBeforeCrash)) this.#add(node, effect);
     }
     for (const [place, { on, isTimer }] of this.#pending.entries()) {
-      // Of a stuck run, the rest follows after the path. Other runs end before the rest.
+      // A stuck run handles the remaining events after the path. Any other run ends before they are due.
       const isLeft = isTimer ? isStuck : !losesMessages;
       if (isLeft) this.#interventions.push({ on, action: 'at', atMicros: timeOf(path.length) + 1 + place });
       else this.#interventions.push({ on, action: isTimer ? 'never' : 'drop' });
@@ -114,7 +114,7 @@ class PathSchedule {
     this.#pending.push({ on: this.#next(`${name} timer ${effect.type}`), key, isTimer: true });
   }
 
-  /** Adds the occurrence to the name. */
+  /** Appends the next occurrence number to a name. */
   #next(name: string): string {
     const count = (this.#counts.get(name) ?? 0) + 1;
     this.#counts.set(name, count);

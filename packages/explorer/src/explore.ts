@@ -4,11 +4,11 @@ import { confirmViolation } from './confirm-violation.ts';
 import { DEFAULT_BOUNDS, Search, type FoundViolation, type SearchProgress, type SearchResult } from './search.ts';
 
 export interface ExplorationOptions {
-  /** Id of a known bug to plant. */
+  /** The id of a known bug to turn on. */
   readonly bug?: string;
-  /** Default: the bounds of the scenario. */
+  /** Overrides the scenario's bounds. */
   readonly bounds?: Partial<ExploreBounds>;
-  /** False: ignores `explore.symmetric` of the scenario. Default: true. */
+  /** Set to false to ignore the scenario's `explore.symmetric` option. Default: true. */
   readonly symmetry?: boolean;
   /** Ends the search after this many states. Default: 10 million, which take about 1 GB of memory. */
   readonly maxStates?: number;
@@ -16,13 +16,13 @@ export interface ExplorationOptions {
 
 export interface Exploration extends SearchResult {
   readonly bounds: ExploreBounds;
-  /** Whether states count once if they differ only in the order of interchangeable nodes. */
+  /** Whether states that differ only in the order of interchangeable nodes were counted as one. */
   readonly isSymmetric: boolean;
-  /** Whether handlers were allowed to depend on clocks, which stand still. */
+  /** Whether handlers were allowed to depend on their clocks, which are frozen during the search. */
   readonly stopsClocks: boolean;
   /**
-   * An ordinary run with the violation. Undefined if there is none, or if the violation depends on what a search leaves
-   * out, such as clocks that stand still.
+   * An ordinary run that reproduces the violation. Undefined if no violation was found, or if it only occurs under the
+   * search's simplifications, such as frozen clocks.
    */
   readonly report: RunReport | undefined;
 }
@@ -30,7 +30,7 @@ export interface Exploration extends SearchResult {
 const DEFAULT_MAX_STATES = 10_000_000;
 
 /**
- * Searches all states of a scenario within bounds. Stops at the first violation.
+ * Visits every state that a scenario can reach within its bounds, and stops at the first violation.
  *
  * @example
  * import { explore } from 'barksim';
@@ -46,14 +46,14 @@ export function explore(scenario: Scenario, options: ExplorationOptions = {}): E
   }
 }
 
-/** Like `explore`, but pauses now and then. */
+/** Like `explore`, but yields its progress periodically. */
 export function* exploreInSteps(
   scenario: Scenario,
   { bug, bounds: given, symmetry = true, maxStates = DEFAULT_MAX_STATES }: ExplorationOptions = {},
 ): Generator<SearchProgress, Exploration> {
   const scope = scenario.exploreScope?.();
   if (scope === undefined)
-    throw new ContractError(`${scenario.name} has no small cluster: expected a scenario from defineScenario`);
+    throw new ContractError(`${scenario.name} cannot be explored: expected a scenario created with defineScenario`);
   const bounds = { ...DEFAULT_BOUNDS, ...scope.bounds, ...given };
   const symmetric = symmetry ? (scope.symmetric ?? []) : [];
   const confirm = (violation: FoundViolation) => confirmViolation(scenario, scope, violation, bug);

@@ -1,4 +1,4 @@
-/** The histories of client operations that a search has found. Many states share a history. */
+/** Interns the client histories that a search encounters, since many states share the same history. */
 import type { NodeId, OperationRecord } from '@barksim/sim-core';
 import type { HistoryStep } from './node-run.ts';
 import { encode } from './plain-data.ts';
@@ -6,7 +6,7 @@ import { encode } from './plain-data.ts';
 export class Histories {
   readonly #histories: (readonly OperationRecord[])[] = [[]];
   readonly #numbers = new Map<string, number>([['[]', 0]]);
-  /** By history, and by the steps that continue it. Each outcome of a node has its own list of steps. */
+  /** Caches `continue`, by history and then by step list. Each outcome has its own list, so identity works as a key. */
   readonly #continued: Map<readonly HistoryStep[], number>[] = [new Map()];
   /** All operations end at this virtual time, because the search has no clock. */
   readonly #atMicros: number;
@@ -15,7 +15,7 @@ export class Histories {
     this.#atMicros = atMicros;
   }
 
-  /** Returns the number of the history that continues another one. History 0 is empty. */
+  /** Appends `steps` to a history and returns the resulting history's number. History 0 is the empty history. */
   continue(history: number, client: NodeId, steps: readonly HistoryStep[]): number {
     const continued = this.#continued[history]!;
     let next = continued.get(steps);
@@ -67,8 +67,8 @@ export class Histories {
 }
 
 /**
- * Numbers the invocations and returns again, so that equivalent histories become equal. Two invocations without a return
- * between them can be swapped, and so can two returns: no operation ends before another one starts because of that.
+ * Renumbers invocations and returns so that equivalent histories compare equal. Adjacent invocations can be swapped,
+ * and so can adjacent returns, because that doesn't change which operations overlap.
  */
 function inCanonicalOrder(records: readonly OperationRecord[]): readonly OperationRecord[] {
   const steps = records

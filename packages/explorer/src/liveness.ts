@@ -1,18 +1,18 @@
 /**
- * Decides whether a state can still reach one in which the properties of the end hold. The runs from there have no faults,
- * and any number of timers and operations. One such run is enough, so this search is depth first.
+ * Decides whether the end-of-run properties can still be satisfied from a given state, with no further faults and
+ * unlimited timers and operations. The search is depth-first, because one successful run is enough.
  */
 import type { NodeStates } from './node-states.ts';
 import type { PropertyChecker } from './property-checker.ts';
 import { StateSpace, type StateSpaceOptions } from './state-space.ts';
 import { StateTable } from './state-table.ts';
 
-/** `stuck`: no run reaches the end. `undecided`: no run was found, but there are more. */
-export type Prospect = 'live' | 'stuck' | 'undecided';
+/** `stuck` means that no run satisfies the properties. `undecided` means that the search hit a limit first. */
+export type LivenessVerdict = 'live' | 'stuck' | 'undecided';
 
-/** Maximum number of states that are tried from one state. */
+/** Maximum number of states to visit from one starting state. */
 const MAX_TRIED = 2_000;
-/** After this number of undecided searches, all unknown states are undecided. */
+/** After this many undecided searches, any state not known to be live is reported as undecided without a search. */
 const MAX_UNDECIDED = 10;
 
 interface Reached {
@@ -39,17 +39,17 @@ export class Liveness {
     this.#maxStates = maxStates;
   }
 
-  /** The counts of `start` are 0. */
-  prospectOf(start: Int32Array): Prospect {
+  /** Classifies `start`, whose timer, crash and duplicate counts must have been cleared. */
+  classify(start: Int32Array): LivenessVerdict {
     if (this.#live.find(start) >= 0) return 'live';
-    if (this.#undecidedCount >= MAX_UNDECIDED || this.#live.count >= this.#maxStates || this.#nodes.isFull)
-      return 'undecided';
-    const prospect = this.#search(start);
-    if (prospect === 'undecided') this.#undecidedCount += 1;
-    return prospect;
+    const isFull = this.#live.count >= this.#maxStates || this.#nodes.isFull;
+    if (isFull || this.#undecidedCount >= MAX_UNDECIDED) return 'undecided';
+    const verdict = this.#search(start);
+    if (verdict === 'undecided') this.#undecidedCount += 1;
+    return verdict;
   }
 
-  #search(start: Int32Array): Prospect {
+  #search(start: Int32Array): LivenessVerdict {
     const { cutCount } = this.#space;
     const tried = new Set<string>();
     const stack: Reached[] = [{ state: start, from: undefined }];

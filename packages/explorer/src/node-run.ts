@@ -1,4 +1,4 @@
-/** Executes one event of one node, and records what the node does. Clocks stand still, because order is all that matters. */
+/** Runs a single event on a node and records its effects. Clocks are frozen, because only event order matters. */
 import {
   ContractError,
   type Host,
@@ -26,12 +26,12 @@ export interface NodeSnapshot {
   readonly invokedCount: number;
 }
 
-/** The node sent a message, or set or reset a timer. */
+/** A message that the node sent, or a timer that it set or reset. */
 export type NodeEffect =
   | { readonly to: NodeId; readonly message: Typed }
   | { readonly id: TimerId; readonly type: string };
 
-/** A client invoked an operation, or ended one. */
+/** The start or end of a client operation. */
 export type HistoryStep =
   | { readonly kind: 'invoke'; readonly id: OperationId; readonly operation: unknown }
   | {
@@ -47,7 +47,7 @@ export interface StepViolation {
   readonly seen: string;
 }
 
-/** Timers of one type have ids of their own. A program that still holds the id of an old timer rarely affects another. */
+/** Each timer type has its own id range, so a stale id is unlikely to refer to an unrelated timer. */
 const TIMERS_PER_TYPE = 1_000;
 
 export class NodeRun implements Host {
@@ -64,11 +64,11 @@ export class NodeRun implements Host {
   finding: StepViolation | undefined;
   nowMicros: Micros = 0;
   hasReadClock = false;
-  /** Messages to the node itself, which arrive at once. */
+  /** Messages that the node sent to itself. They bypass the network. */
   readonly #own: Typed[] = [];
   readonly #awaitingSync: (() => void)[] = [];
 
-  /** Without a snapshot, the node is new. */
+  /** Restores the node from `snapshot`, or creates it with a freshly formatted disk. */
   constructor(id: NodeId, spec: NodeSpec, nodeCount: number, random: RandomStream, snapshot?: NodeSnapshot) {
     this.id = id;
     this.random = random;
@@ -104,7 +104,7 @@ export class NodeRun implements Host {
     this.#attempt(() => this.#spec.program.onTimer(this.#state, timer, this));
   }
 
-  /** Delivers what the node has sent to itself. Returns whether a sync has to end before anything else happens. */
+  /** Delivers the node's messages to itself. Returns whether a sync must complete before the next event. */
   settle(): boolean {
     while (this.#own.length > 0 && this.finding === undefined) this.handleMessage(this.id, this.#own.shift()!);
     return this.disk.isSyncing && this.finding === undefined;
@@ -115,7 +115,7 @@ export class NodeRun implements Host {
     for (const release of this.#awaitingSync.splice(0)) release();
   }
 
-  /** The node loses its state, its timers and its unsynced writes, and boots again. */
+  /** Discards the node's state, timers and unsynced writes, then reboots it. */
   crash(): void {
     this.disk.losePower();
     this.#timers.clear();
@@ -153,7 +153,7 @@ export class NodeRun implements Host {
   }
 
   #whenDurable(action: () => void): void {
-    // A notification never runs inside the handler that asked for it.
+    // Always defer the action, so that it never runs inside the handler that requested it.
     this.#awaitingSync.push(action);
     this.disk.isSyncing = true;
   }
@@ -179,7 +179,7 @@ export class NodeRun implements Host {
   }
 
   exit(code: number): never {
-    throw new ContractError(`${this.#spec.name} exits with status ${code}: an exhaustive search does not support this`);
+    throw new ContractError(`${this.#spec.name} exited with status ${code}, which exhaustive search does not support`);
   }
 
   readonly clock: NodeClock = { wall: () => this.#readClock(), monotonic: () => this.#readClock() };

@@ -1,6 +1,6 @@
 /**
- * The states of single nodes, and what each event does to them. A small cluster reaches few of them, in millions of
- * combinations. So each handler runs once per state of its node, and the search only handles the numbers of states.
+ * Memoizes the states of individual nodes and the transitions between them. A small cluster has few node states but
+ * millions of combinations of them, so each transition is computed once and the search works with state numbers.
  */
 import {
   ContractError,
@@ -20,7 +20,7 @@ import { encode } from './plain-data.ts';
 /** The state of a node before it has booted. */
 export const UNBOOTED = 0;
 
-/** Events are messages (their numbers, from 0), timers (`timerEvent`), and these two. */
+/** An event is encoded as a message number (0 or greater), a `timerEvent`, or one of these two constants. */
 export const BOOT = -1;
 export const CRASH = -2;
 
@@ -32,7 +32,7 @@ function timerOf(event: number): TimerId {
   return -10 - event;
 }
 
-/** An effect of a node on the network, or on its timers. The names of interventions count them in the same order. */
+/** A node's effect on the network or its own timers. Interventions number these effects in the same order. */
 export type Effect =
   | { readonly kind: 'send'; readonly message: number }
   /** A timer was set or reset. */
@@ -42,11 +42,11 @@ export type Effect =
 export interface StepOutcome {
   /** The next state of the node. */
   readonly next: number;
-  /** Numbers of the messages that it sent. */
+  /** The ids of the messages that the node sent. */
   readonly sent: readonly number[];
   readonly historySteps: readonly HistoryStep[];
   readonly finding: StepViolation | undefined;
-  /** Whether the node crashed: in a crash event, or after another event, before its writes were durable. */
+  /** Whether the node crashed, either in a crash event or while the event's writes were still unsynced. */
   readonly hasCrashed: boolean;
   readonly effects: readonly Effect[];
   /** Number of effects before the crash. */
@@ -67,15 +67,15 @@ export interface NodeEvent {
   readonly event: number;
 }
 
-/** Gets each event once, after its handler ran. */
+/** Called once for each combination of node state and event, after the handler has run. */
 type OnHandled = (handled: NodeEvent, outcomes: readonly StepOutcome[]) => void;
 
-/** A handler that reads a clock also runs at this time. It is not a round number, in case a program takes remainders. */
+/** A handler that reads a clock is rerun at this time. The value isn't round, in case the program uses a modulus. */
 const LATER_MICROS: Micros = 100_003 * SECOND + 7_919;
-/** A handler with more combinations of random choices is refused. */
+/** Maximum number of combinations of random choices in one handler. */
 const MAX_COMBINATIONS = 4_096;
 
-/** Limits the memory for states and outcomes, by rough estimates of their sizes. */
+/** Memory limit for states and outcomes. Usage is estimated from the two constants below. */
 const MAX_BYTES = 1e9;
 const BYTES_PER_OBJECT = 500;
 const BYTES_PER_CHARACTER = 4;
@@ -88,7 +88,7 @@ export class NodeStates {
   readonly #scope: ExploreScope;
   readonly #onHandled: OnHandled;
   #bytes = 0;
-  /** By number of the state. */
+  /** This array and the next three are indexed by state number. */
   readonly #texts: string[] = [''];
   readonly #timers: (readonly TimerId[])[] = [[]];
   readonly #snapshots: (NodeSnapshot | undefined)[] = [undefined];
@@ -111,12 +111,12 @@ export class NodeStates {
     return this.#timers[state]!;
   }
 
-  /** Returns the node in this state, for properties. Do not change it. */
+  /** Returns the snapshot for a state. It is shared, so callers must not modify it. */
   snapshotOf(state: number): NodeSnapshot {
     return (this.#snapshots[state] ??= parseTaggedJson(this.#texts[state]!) as NodeSnapshot);
   }
 
-  /** Returns the ways in which the node can handle the event. Of an unbooted node, `state` does not tell which it is. */
+  /** Returns every possible outcome of an event. All unbooted nodes share one state, so boots are cached by node. */
   outcomesOf(node: NodeId, state: number, event: number): readonly StepOutcome[] {
     const known = this.#outcomes[state]!;
     const key = state === UNBOOTED ? node : event;
@@ -129,7 +129,7 @@ export class NodeStates {
     return outcomes;
   }
 
-  /** Such as `server1 handles vote from server2`. */
+  /** Describes an event, for example as `server1 handles vote from server2`. */
   describe({ node, state, event }: NodeEvent): string {
     const { name } = this.#nodes[node]!;
     if (event === BOOT || event === CRASH) return `${name} starts`;
@@ -150,10 +150,11 @@ export class NodeStates {
     do {
       if (choices.combinations > MAX_COMBINATIONS)
         throw new ContractError(
-          `when ${this.describe(handled)}, it has too many random choices: expected at most ${MAX_COMBINATIONS} combinations`,
+          `when ${this.describe(handled)}, it makes too many random choices: ` +
+            `expected at most ${MAX_COMBINATIONS} combinations`,
         );
       const run = this.#execute(handled, choices);
-      // The first sync ends, or the node crashes before.
+      // Also cover the case where the node crashes before its first sync completes.
       if (run.settle() && !run.disk.isClean) {
         const crashed = this.#execute(handled, choices.repeat());
         crashed.settle();
@@ -163,14 +164,14 @@ export class NodeStates {
         add(crashed, true, before);
       }
       endAllSyncs(run);
-      if (run.hasReadClock) this.#refuseTime(handled, run, choices);
+      if (run.hasReadClock) this.#assertTimeIndependent(handled, run, choices);
       add(run, handled.event === CRASH, 0);
     } while (choices.advance());
     return [...outcomes.values()];
   }
 
-  /** Throws ContractError if a handler does something else at a later time. Nodes may note the time at which they start. */
-  #refuseTime(handled: NodeEvent, run: NodeRun, choices: Choices): void {
+  /** Throws ContractError if the handler behaves differently at a later time. A node may still record its boot time. */
+  #assertTimeIndependent(handled: NodeEvent, run: NodeRun, choices: Choices): void {
     if (this.#scope.stopsClocks === true || handled.event === BOOT || handled.event === CRASH) return;
     const later = this.#execute(handled, choices.repeat(), LATER_MICROS);
     endAllSyncs(later);
@@ -178,8 +179,8 @@ export class NodeStates {
       encode([this.#relevantPart(id, snapshot), effects, historySteps, finding?.property]);
     if (resultOf(later) === resultOf(run)) return;
     throw new ContractError(
-      `when ${this.describe(handled)}, the result depends on its clock, so that states never repeat: expected timers ` +
-        'instead of clocks; leave times out with `explore.relevant`, or set `explore.stopClocks` to search only runs in which no time passes',
+      `when ${this.describe(handled)}, the result depends on its clock, so states never repeat. Use timers instead, ` +
+        'exclude timestamps with `explore.relevant`, or set `explore.stopClocks` to search with frozen clocks',
     );
   }
 

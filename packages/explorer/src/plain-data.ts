@@ -1,6 +1,6 @@
 /**
- * Converts plain data to text that `parseTaggedJson` reads. Equal data gives equal text. The order of keys counts,
- * because programs see it.
+ * Serializes plain data into a string that `parseTaggedJson` can read. Equal data produces equal strings. Key order is
+ * significant, because programs can observe it.
  */
 import { checkPlainData, containerOf, toTaggedJson } from '@barksim/sim-core';
 
@@ -11,7 +11,7 @@ export function encode(value: unknown): string {
   return JSON.stringify(toTaggedJson(value));
 }
 
-/** Whether the value needs no tags. Most do not, and this is faster than a copy. */
+/** Whether the value can be serialized without tags. Most values can, and checking is faster than copying. */
 function isJson(value: unknown): boolean {
   if (typeof value === 'number') return Number.isFinite(value) && !Object.is(value, -0);
   if (typeof value !== 'object' || value === null)

@@ -1,4 +1,4 @@
-/** Checks the properties of a scenario in the states of a search. */
+/** Checks a scenario's properties against the states that a search visits. */
 import {
   ContractError,
   type Deadline,
@@ -22,7 +22,7 @@ import type { StateSpaceOptions } from './state-space.ts';
 import { StateTable } from './state-table.ts';
 import { notSymmetric, type Permutation } from './symmetry.ts';
 
-/** Gets only states in which all nodes have booted. */
+/** Only call its methods with states in which every node has booted. */
 export class PropertyChecker {
   readonly #view: SearchView;
   readonly #scope: ExploreScope;
@@ -46,20 +46,20 @@ export class PropertyChecker {
     });
     this.#firstMemory = encode(this.#observer?.save());
     this.#deadlines = spec.deadlines ?? [];
-    // The states of the nodes, the history, and the node that handled the event.
+    // A key consists of the node states, the history, and the node that handled the event.
     this.#checked = new StateTable(spec.nodes.length + 2);
     this.#key = new Int32Array(spec.nodes.length + 2);
   }
 
-  /** Throws ContractError if a check has remembered anything. It would mix up states of different runs. */
-  refuseMemory(): void {
+  /** Throws ContractError if a check keeps its own state, since that would mix up data from different runs. */
+  assertStateless(): void {
     if (encode(this.#observer?.save()) === this.#firstMemory) return;
     throw new ContractError(
-      'a property remembers earlier states: expected checks that look only at the current state of the nodes, and at the history',
+      'a property remembers earlier states: checks may only look at the current node states and the history',
     );
   }
 
-  /** Returns a violation in this state. `node` handled the last event. */
+  /** Returns the violation in this state, if any. `node` is the node that handled the last event. */
   check(state: Int32Array, node: NodeId): StepViolation | undefined {
     const observer = this.#observer;
     if (observer === undefined) return undefined;
@@ -82,7 +82,7 @@ export class PropertyChecker {
     return finding;
   }
 
-  /** Returns a property that must hold at the end of a run, and does not hold in this state. */
+  /** Returns the first end-of-run property that this state violates, if any. */
   checkEnd(state: Int32Array): StepViolation | undefined {
     return this.#checkWithImages(state, () => {
       for (const { property, check } of this.#deadlines) {
@@ -103,7 +103,7 @@ export class PropertyChecker {
     );
   }
 
-  /** Checks a state. If it passes, its mirror images must pass too, because the search leaves them out. */
+  /** Checks a state. If it passes, its mirror images must pass too, because the search skips them. */
   #checkWithImages(
     state: Int32Array,
     check: (nodes?: readonly NodeId[]) => StepViolation | undefined,
@@ -114,7 +114,7 @@ export class PropertyChecker {
     for (const permutation of this.#permutations) {
       this.#showImage(state, permutation);
       const property = check(permutation.nodes)?.property;
-      if (property !== undefined) throw notSymmetric(`'${property}' depends on the ids of nodes`);
+      if (property !== undefined) throw notSymmetric(`'${property}' depends on node ids`);
     }
     return undefined;
   }
@@ -126,7 +126,7 @@ export class PropertyChecker {
   }
 }
 
-/** Shows a state of the search as if it were a run. */
+/** Presents a search state to checks as if it belonged to an ordinary run. */
 class SearchView implements WorldView {
   readonly nodeCount: number;
   readonly nowMicros: Micros;
@@ -170,7 +170,7 @@ class SearchView implements WorldView {
   }
 }
 
-/** Shows the current history. Observers keep this object. */
+/** A live view of the current state's history, because observers hold on to this object. */
 class SearchHistory implements History {
   readonly #read: () => readonly OperationRecord[];
 

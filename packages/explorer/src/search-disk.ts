@@ -1,4 +1,4 @@
-/** The disk of a node during a search, as plain data. */
+/** A node's disk during a search, stored as plain data. */
 import { ContractError, type Cell, type Disk, type DurableView, type File, type Log } from '@barksim/sim-core';
 
 export interface DiskData {
@@ -14,7 +14,7 @@ interface LogData {
 export class SearchDisk implements Disk {
   /** The contents as the program reads them. */
   data: DiskData;
-  /** The contents after a power loss. */
+  /** The contents that would survive a power loss. */
   durable: DiskData;
   isClean: boolean;
   /** Whether the program has asked for a sync. */
@@ -31,7 +31,7 @@ export class SearchDisk implements Disk {
     this.isSyncing ||= !this.isClean;
   }
 
-  /** Does nothing, because a power loss keeps all writes of a sync or none. */
+  /** Does nothing, because syncs are atomic in this model. */
   barrier(): void {}
 
   losePower(): void {
@@ -72,7 +72,7 @@ export class SearchDisk implements Disk {
   }
 
   file(name: string): File {
-    throw new ContractError(`a node uses the file ${name}: expected only logs and cells in an exhaustive search`);
+    throw new ContractError(`a node uses the file ${name}, but exhaustive search only supports logs and cells`);
   }
 
   fileNames(): readonly string[] {
@@ -138,13 +138,13 @@ class SearchLog implements Log<unknown> {
   }
 }
 
-/** Records and cells are immutable, so that only the lists are copied. */
+/** Copies only the containers, since records and cell values are immutable. */
 function copyOf({ logs, cells }: DiskData): DiskData {
   const copies = Object.entries(logs).map(([name, log]) => [name, { ...log, records: [...log.records] }]);
   return { logs: Object.fromEntries(copies), cells: { ...cells } };
 }
 
-/** Durable data as properties see it. */
+/** Returns the read-only view of durable data that checks use. */
 export function durableView({ logs, cells }: DiskData): DurableView {
   return {
     readCell: (name) => cells[name],

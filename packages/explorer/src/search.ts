@@ -1,6 +1,6 @@
 /**
- * Searches all runs of a small cluster, breadth first: every order of messages and timers, with crashes and losses. The
- * first violation is therefore one with the fewest events.
+ * A breadth-first search over every ordering of messages, timers, crashes and losses in a small cluster. The first
+ * violation it finds therefore has the shortest possible path.
  */
 import type { NodeId, Scenario, ExploreBounds, ExploreScope } from '@barksim/sim-core';
 import { Histories } from './histories.ts';
@@ -14,10 +14,10 @@ import { Symmetry, type Permutation } from './symmetry.ts';
 
 export const DEFAULT_BOUNDS: ExploreBounds = { messages: 10, timers: 3, crashes: 0, duplicates: 0, operations: 3 };
 
-/** An event of a path, and what the node did. */
+/** One event on a path, along with its outcome. */
 export interface PathStep {
   readonly node: NodeId;
-  /** As in `node-states.ts`. */
+  /** The event, encoded as described in `node-states.ts`. */
   readonly event: number;
   readonly outcome: StepOutcome;
   /** Whether the message arrives again later. */
@@ -25,9 +25,9 @@ export interface PathStep {
 }
 
 export interface FoundViolation extends StepViolation {
-  /** The events that lead to it. */
+  /** The events that lead to the violation. */
   readonly path: readonly PathStep[];
-  /** By number. */
+  /** All known messages, indexed by message number. */
   readonly messages: readonly KnownMessage[];
   /** Whether the property must hold at the end, and no continuation of the path can satisfy it. */
   readonly isStuck: boolean;
@@ -35,19 +35,21 @@ export interface FoundViolation extends StepViolation {
 
 export interface SearchProgress {
   readonly states: number;
-  /** Number of states whose events were all tried. */
+  /** Number of states that have been fully expanded. */
   readonly searched: number;
-  /** Number of events from the start to the states that are being searched. */
+  /** The current search depth, in events from the initial state. */
   readonly depth: number;
 }
 
 export interface SearchResult extends SearchProgress {
-  /** `complete`: all runs within the bounds were searched. `limit`: there is no room for more states. */
+  /**
+   * Why the search ended. `complete` means it covered every run within the bounds, and `limit` that it ran out of room.
+   */
   readonly end: 'complete' | 'limit' | 'violation';
   readonly violation: FoundViolation | undefined;
   /**
-   * Number of states from which no run to the properties of the end was found, although there may be one. Undefined if the
-   * scenario has no such properties, or if the search ended before it checked them.
+   * Number of states for which the search couldn't decide whether the end-of-run properties can still be satisfied.
+   * Undefined if the scenario has no such properties, or if the search ended before checking them.
    */
   readonly undecidedStates: number | undefined;
   /** Whether some runs continue beyond the bounds. */
@@ -56,10 +58,10 @@ export interface SearchResult extends SearchProgress {
   readonly hasOperations: boolean;
 }
 
-/** States between two reports of progress. */
+/** Number of states to expand between progress reports. */
 const REPORT_EVERY = 20_000;
 
-/** Returns whether an ordinary run shows a violation that the search only suspects. */
+/** Returns whether an ordinary run reproduces a suspected violation. */
 type Confirm = (suspected: FoundViolation) => boolean;
 
 export class Search {
@@ -69,7 +71,7 @@ export class Search {
   readonly #states: StateTable;
   readonly #permutations: readonly Permutation[];
   readonly #image: Int32Array;
-  /** The state from which each state was reached first. */
+  /** For each state, the state from which it was first reached. */
   #parents = new Int32Array(1 << 12);
   #searched = 0;
   #depth = 0;
@@ -88,7 +90,7 @@ export class Search {
     this.#image = this.#space.createStart();
   }
 
-  /** Pauses now and then. */
+  /** Runs the search, yielding its progress periodically. */
   *run(maxStates: number, confirm: Confirm): Generator<SearchProgress, SearchResult> {
     const states = this.#states;
     const space = this.#space;
@@ -118,7 +120,7 @@ export class Search {
   }
 
   #takeProgress(): SearchProgress {
-    this.#checker.refuseMemory();
+    this.#checker.assertStateless();
     return { states: this.#states.count, searched: this.#searched, depth: this.#depth };
   }
 
@@ -134,7 +136,7 @@ export class Search {
     };
   }
 
-  /** Adds the state after an event of `node`. Returns a violation if there is one. */
+  /** Adds the state that results from an event on `node`, and returns its violation, if any. */
   #addNext(node: NodeId): StepViolation | undefined {
     const states = this.#states;
     const { next } = this.#space;
@@ -146,7 +148,7 @@ export class Search {
     return hasBooted ? this.#checker.check(next, node) : undefined;
   }
 
-  /** Whether the state is known, with its nodes in any order. */
+  /** Whether this state or any of its mirror images has already been visited. */
   #hasImageOf(state: Int32Array): boolean {
     if (this.#states.find(state) >= 0) return true;
     for (const permutation of this.#permutations) {
@@ -171,7 +173,7 @@ export class Search {
     return steps.reverse();
   }
 
-  /** Finds the first state from which no run reaches a state where the properties of the end hold. */
+  /** Finds the first state from which the end-of-run properties can no longer be satisfied. */
   *#findStuckState(maxStates: number, confirm: Confirm): Generator<SearchProgress, FoundViolation | undefined> {
     const { spec, scope, nodes } = this.#options;
     if ((spec.deadlines ?? []).length === 0) return undefined;
@@ -186,15 +188,15 @@ export class Search {
       space.clearCounts(state);
       // In the worst case, all messages in flight are lost.
       if (scope.losesMessages) space.clearMessages(state);
-      const prospect = liveness.prospectOf(state);
-      if (prospect === 'live') continue;
-      if (prospect === 'undecided') undecided += 1;
-      // Ordinary runs are slow, so they only continue the first undecided state.
-      const finding = prospect === 'stuck' || undecided === 1 ? this.#checker.checkEnd(state) : undefined;
+      const verdict = liveness.classify(state);
+      if (verdict === 'live') continue;
+      if (verdict === 'undecided') undecided += 1;
+      // Ordinary runs are slow, so only try to confirm the first undecided state.
+      const finding = verdict === 'stuck' || undecided === 1 ? this.#checker.checkEnd(state) : undefined;
       if (finding === undefined) continue;
       const path = this.#pathTo(number);
       const violation = { ...finding, path, messages: nodes.messages, isStuck: true };
-      if (prospect === 'stuck' || confirm(violation)) return violation;
+      if (verdict === 'stuck' || confirm(violation)) return violation;
     }
     this.#undecidedStates = undecided;
     return undefined;

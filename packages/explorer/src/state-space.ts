@@ -1,22 +1,22 @@
 /**
- * The states of a cluster, and the events that lead from one to the next. A state is a row of integers: the state of each
- * node, the history, the counts of events, and the messages in flight. The rest of the row is -1.
+ * Cluster states and the transitions between them. A state is a row of integers holding each node's state, the history,
+ * the event counts and the messages in flight, padded with -1.
  */
 import type { NodeId, ExploreBounds, ExploreScope, WorldSpec } from '@barksim/sim-core';
 import type { Histories } from './histories.ts';
 import { BOOT, CRASH, timerEvent, UNBOOTED, type NodeStates, type StepOutcome } from './node-states.ts';
 import type { Permutation } from './symmetry.ts';
 
-/** Number of timers, crashes and duplicates so far, in one integer. */
+/** The crash, duplicate and timer counts are packed into one integer. These are the increments for each. */
 const ONE_CRASH = 1;
 const ONE_DUPLICATE = 1 << 8;
 const ONE_TIMER = 1 << 16;
 const MAX_COUNT = 0xff;
 
-/** Small enough for the cache of the processor. */
+/** Size of the ignored-message cache, chosen to fit in the CPU cache. */
 const IGNORED_SIZE = 1 << 16;
 
-/** Gets an event. The state after it is in `next`. */
+/** Called for each event. The resulting state is in `StateSpace.next`. */
 export type Visit = (event: number, node: NodeId, outcome: StepOutcome, isDuplicated: boolean) => void;
 
 export interface StateSpaceOptions {
@@ -30,10 +30,10 @@ export interface StateSpaceOptions {
 
 export class StateSpace {
   readonly width: number;
-  /** The state that `expand` continues. */
+  /** The state that `expand` starts from. */
   readonly current: Int32Array;
   readonly next: Int32Array;
-  /** Number of times that an event was left out, or a message was lost, because of the bounds. */
+  /** Number of times the bounds forced the search to skip an event or drop a message. */
   cutCount = 0;
   readonly #scope: ExploreScope;
   readonly #bounds: ExploreBounds;
@@ -43,16 +43,19 @@ export class StateSpace {
   readonly #countsAt: number;
   readonly #messagesAt: number;
   readonly #isFifo: boolean;
-  /** Whether a message that its node would ignore stays in flight. Without losses, that could hide a stuck state. */
+  /**
+   * Whether a message stays in flight if its receiver would ignore it. On lossless links, this could hide a stuck
+   * state.
+   */
   readonly #keepsIgnored: boolean;
-  /** Pairs of a node's state and a message that it ignores, by their hash. Most messages in flight are outdated. */
+  /** Caches pairs of a node state and a message it ignores. This pays off because most in-flight messages are stale. */
   readonly #ignored = new Int32Array(IGNORED_SIZE);
-  /** Reused, because every event needs such a list. Only its start is valid. */
+  /** Scratch list that is reused for every event. `#collectInFlight` returns its valid length. */
   readonly #inFlight: number[] = [];
-  /** The messages from the first position until before the second leave the network in the current event. */
+  /** The half-open range of messages that the current event removes from the network. */
   #takenFrom = 0;
   #takenUntil = 0;
-  /** `next` is -1 from this position on. */
+  /** The position at which the padding in `next` starts. */
   #nextEnd = 0;
 
   constructor({ spec, scope, bounds, nodes, histories }: StateSpaceOptions) {
@@ -87,7 +90,7 @@ export class StateSpace {
     state.fill(-1, this.#messagesAt);
   }
 
-  /** Writes the state in which the nodes have changed places. */
+  /** Applies a node permutation to `state` and writes the result to `into`. */
   permute(state: Int32Array, { nodes, states, messages }: Permutation, into: Int32Array): void {
     for (let node = 0; node < this.#nodeCount; node += 1) into[nodes[node]!] = states[state[node]!]!;
     for (let at = this.#nodeCount; at < this.width; at += 1) into[at] = state[at]!;
@@ -119,7 +122,7 @@ export class StateSpace {
       const message = current[at]!;
       const before = at > this.#messagesAt ? current[at - 1]! : -1;
       if (message === before) continue;
-      // On a FIFO link, a message arrives next only if those before it are lost.
+      // On a FIFO link, a message can only arrive next if all the messages ahead of it are lost.
       const isBehind = this.#isFifo && before >= 0 && this.#linkOf(message) === this.#linkOf(before);
       if (!isBehind) this.#takenFrom = at;
       else if (!this.#scope.losesMessages) continue;
@@ -148,7 +151,7 @@ export class StateSpace {
     return from * this.#nodeCount + to;
   }
 
-  /** `added` is what the event adds to the counts. */
+  /** Visits each outcome of an event. `added` is the event's increment to the packed counts. */
   #handle(node: NodeId, event: number, added: number, visit: Visit): void {
     const { current, next } = this;
     const { crashes, operations, messages } = this.#bounds;
@@ -184,7 +187,7 @@ export class StateSpace {
     }
   }
 
-  /** Fills `#inFlight` with the messages after the current event, and returns their number. */
+  /** Fills `#inFlight` with the messages in flight after the current event, and returns their count. */
   #collectInFlight(sent: readonly number[]): number {
     const { current } = this;
     const inFlight = this.#inFlight;
@@ -203,7 +206,7 @@ export class StateSpace {
     this.#nextEnd = end;
   }
 
-  /** Keeps a list sorted, so that equal sets of messages are equal states. With FIFO links, keeps the order of a link. */
+  /** Inserts a message in sorted order, so that equal message sets give equal states. FIFO links keep their order. */
   #insert(list: number[] | Int32Array, start: number, end: number, message: number): void {
     let at = end;
     for (; at > start && this.#isAfter(list[at - 1]!, message); at -= 1) list[at] = list[at - 1]!;
@@ -215,14 +218,14 @@ export class StateSpace {
   }
 }
 
-/** The node would ignore the message later too, or handle it then. So the message may as well stay in flight. */
+/** Whether an outcome changes nothing, in which case the message may as well stay in flight. */
 function hasNoEffect({ next, sent, historySteps, finding }: StepOutcome, state: number): boolean {
   return next === state && sent.length === 0 && historySteps.length === 0 && finding === undefined;
 }
 
 /**
- * Loses messages until there are few enough, in every possible way. Other losses need no events: a lost message has the
- * same effect as one that never arrives.
+ * Yields every way of dropping messages until at most `most` remain. Other losses don't need to be modeled, because a
+ * lost message is indistinguishable from one that is never delivered.
  */
 function* withLosses(inFlight: readonly number[], most: number, firstLost = 0): Generator<readonly number[]> {
   if (inFlight.length <= most) yield inFlight;

@@ -1,6 +1,6 @@
 /**
- * The states that a search has found, each as a row of integers. Rows are compared completely, so that no two states are
- * ever confused. After its first -1, a row has only -1.
+ * The set of visited states, each stored as a row of integers and padded with -1. Rows are compared in full, so a hash
+ * collision can never merge two states.
  */
 const PAGE_BITS = 12;
 const PAGE_ROWS = 1 << PAGE_BITS;
@@ -8,11 +8,11 @@ const PAGE_ROWS = 1 << PAGE_BITS;
 export class StateTable {
   readonly width: number;
   count = 0;
-  /** Rows are in pages, so that the table grows without copying them. */
+  /** Rows are stored in pages, so the table can grow without copying them. */
   readonly #pages: Int32Array[] = [];
   /**
-   * A hash table with open addressing. A slot is two integers: the number of a state plus 1, or 0, and its hash. The hash
-   * saves most reads of other rows, which are cache misses.
+   * An open-addressing hash table. Each slot holds two integers: the state number plus 1 (0 if empty), and the state's
+   * hash. Comparing hashes first avoids most row reads, which tend to miss the CPU cache.
    */
   #slots = new Int32Array(PAGE_ROWS * 4);
 
@@ -25,7 +25,7 @@ export class StateTable {
     return this.#slots[this.#slotOf(state, hashOf(state))]! - 1;
   }
 
-  /** Adds a state. Returns false if it was there before. */
+  /** Adds a state. Returns false if it was already present. */
   add(state: Int32Array): boolean {
     const hash = hashOf(state);
     const slot = this.#slotOf(state, hash);
@@ -40,7 +40,7 @@ export class StateTable {
     return true;
   }
 
-  /** Copies a state. */
+  /** Copies the state with the given number to `into`. */
   read(number: number, into: Int32Array): void {
     const page = this.#pages[number >> PAGE_BITS]!;
     const first = this.#offsetOf(number);

@@ -1,26 +1,26 @@
 /**
- * Finds the states and messages that correspond to each other when interchangeable nodes change places.
+ * Works out which states and messages correspond to each other when interchangeable nodes are swapped.
  *
- * Node ids are plain numbers, so they cannot be recognized in data. Instead, each event of a node is also executed as its
- * mirror image: by the other node, in the corresponding state. The results then correspond too. If this leads to a
- * contradiction, the nodes are not interchangeable.
+ * Node ids are plain numbers, so we can't recognize them in data. Instead, every event is also run as its mirror image,
+ * on the other node in the corresponding state, and the results are matched up. If they can't be matched consistently,
+ * the nodes aren't interchangeable.
  */
 import { ContractError, type NodeId } from '@barksim/sim-core';
 import { UNBOOTED, type NodeEvent, type NodeStates, type StepOutcome } from './node-states.ts';
 import { encode } from './plain-data.ts';
 
-/** One way in which the nodes change places. Each list has the mirror images, by the number of the original. */
+/** A permutation of the nodes. Each array maps an original's number to the number of its mirror image. */
 export interface Permutation {
   readonly nodes: readonly NodeId[];
   readonly states: number[];
   readonly messages: number[];
 }
 
-/** Each new state is compared in all permutations. These are those of five nodes. */
+/** Every new state is looked up under every permutation, so their number is capped at 5! = 120. */
 const MAX_PERMUTATIONS = 120;
 
 export class Symmetry {
-  /** All but the one that changes nothing. */
+  /** Every permutation except the identity. */
   readonly permutations: readonly Permutation[];
   readonly #nodes: NodeStates;
 
@@ -31,13 +31,13 @@ export class Symmetry {
       .map((order) => ({ nodes: order, states: [UNBOOTED], messages: [] }));
   }
 
-  /** Learns the mirror images of the outcomes of an event. Throws ContractError if there are none. */
+  /** Records the mirror image of each of an event's outcomes. Throws ContractError if they don't match up. */
   mirror(handled: NodeEvent, outcomes: readonly StepOutcome[]): void {
     const { node, state, event } = handled;
     for (const permutation of this.permutations) {
       const { nodes, states, messages } = permutation;
       const image = { node: nodes[node]!, state: states[state]!, event: event < 0 ? event : messages[event]! };
-      // A new image is mirrored in turn, so that the images of all images are known.
+      // Computing the image's outcomes mirrors them too, so the mapping also covers images of images.
       const left = [...this.#nodes.outcomesOf(image.node, image.state, image.event)];
       const isMirrored = outcomes.every((outcome) => {
         const shape = this.#shapeOf(outcome, nodes);
@@ -45,13 +45,13 @@ export class Symmetry {
         return place >= 0 && this.#match(permutation, outcome, left.splice(place, 1)[0]!);
       });
       if (!isMirrored || left.length > 0)
-        throw notSymmetric(`when ${this.#nodes.describe(handled)}, the result depends on the ids of nodes`);
+        throw notSymmetric(`when ${this.#nodes.describe(handled)}, the result depends on node ids`);
       if (image.node !== node && outcomes.some(({ historySteps }) => historySteps.length > 0))
         throw notSymmetric(`when ${this.#nodes.describe(handled)}, it records an operation under its own id`);
     }
   }
 
-  /** Returns what an outcome and its mirror image must have in common. */
+  /** Returns a signature that must be the same for an outcome and its mirror image. */
   #shapeOf(outcome: StepOutcome, nodes?: readonly NodeId[]): string {
     const { next, historySteps, finding, hasCrashed } = outcome;
     const sent = this.#byReceiver(outcome, nodes).map(({ to, type }) => [to, type]);
@@ -67,7 +67,7 @@ export class Symmetry {
       .sort((left, right) => left.to - right.to);
   }
 
-  /** Notes that two outcomes correspond. Returns false if a state or a message has another image already. */
+  /** Records that two outcomes correspond. Returns false if a state or message already has a different image. */
   #match({ nodes, states, messages }: Permutation, outcome: StepOutcome, image: StepOutcome): boolean {
     const images = this.#byReceiver(image).map(({ number }) => number);
     return (
@@ -81,7 +81,7 @@ export function notSymmetric(reason: string): ContractError {
   return new ContractError(`${reason}: expected interchangeable nodes; remove their group from \`explore.symmetric\``);
 }
 
-/** Returns all orders of the nodes in which each group keeps its places. The first one changes nothing. */
+/** Returns every node order that only swaps nodes within their groups, starting with the identity. */
 function listOrders(groups: readonly (readonly NodeId[])[], nodeCount: number): NodeId[][] {
   let orders = [Array.from({ length: nodeCount }, (_, node) => node)];
   for (const group of groups) {
@@ -91,7 +91,7 @@ function listOrders(groups: readonly (readonly NodeId[])[], nodeCount: number): 
       );
       if (orders.length > MAX_PERMUTATIONS)
         throw new ContractError(
-          `the nodes of \`explore.symmetric\` have too many orders: expected at most ${MAX_PERMUTATIONS}, as five nodes have`,
+          `\`explore.symmetric\` covers too many nodes: the limit is ${MAX_PERMUTATIONS} permutations (a group of five)`,
         );
     }
   }

@@ -5,7 +5,7 @@ import { explore } from '../src/index.ts';
 
 type Vote = { readonly type: 'vote' } | { readonly type: 'grant'; readonly to: NodeId };
 
-/** Two of three nodes elect a leader. A voter may forget its vote in a crash. */
+/** Elects a leader with two out of three votes. With `send`, a crash can make a voter forget its vote. */
 const voter = (send: 'send' | 'sendWhenDurable') =>
   program({
     start(node: Node<Vote>) {
@@ -46,24 +46,24 @@ const electionWith = (symmetric: 'voter'[]) =>
   });
 const election = electionWith([]);
 
-it('searches all runs of a correct protocol, and always finds the same number of states', () => {
+it('completes on a correct protocol, with a deterministic state count', () => {
   const { end, states, violation } = explore(election);
   expect({ end, violation }).toEqual({ end: 'complete', violation: undefined });
   expect(states).toBeGreaterThan(500);
   expect(explore(election).states).toBe(states);
 });
 
-it('finds a bug that needs a crash before a write is durable, with the fewest events', () => {
+it('finds the shortest path to a bug that needs a crash before a sync', () => {
   const bug = 'votes-before-saving';
   const { violation, report } = explore(election, { bug });
   expect(violation).toMatchObject({ property: 'there is one leader', isStuck: false });
-  // Three nodes boot. Two of them get the vote of the third one, which crashes in between.
+  // Three nodes boot. One votes for both of the others, crashing in between.
   expect(violation!.path).toHaveLength(10);
   expect(report).toMatchObject({ bug, violations: [{ property: 'there is one leader' }] });
   expect(explore(election, { bug, bounds: { crashes: 0 } }).end).toBe('complete');
 });
 
-it('says when it has stopped at the limit', () => {
+it('reports when it stops at the state limit', () => {
   expect(explore(election, { maxStates: 100 })).toMatchObject({ end: 'limit', violation: undefined });
 });
 
@@ -99,11 +99,11 @@ describe('liveness', () => {
     bugs: { 'asks-once': { asker: asker(false) }, 'asks-once-and-counts': { asker: asker(false, true) } },
   });
 
-  it('holds if each state can reach the end, with more timers than the bounds allow', () => {
+  it('holds if every state can reach the goal, even if that takes more timers than the bounds allow', () => {
     expect(explore(scenario, { bounds: { timers: 1 } })).toMatchObject({ end: 'complete', undecidedStates: 0 });
   });
 
-  it.each(['asks-once', 'asks-once-and-counts'])('%s is stuck after a loss, although its timers go on', (bug) => {
+  it.each(['asks-once', 'asks-once-and-counts'])('%s is stuck after a loss, although its timers still fire', (bug) => {
     const { violation, report } = explore(scenario, { bug });
     expect(violation).toMatchObject({ property: 'all are done', seen: 'somebody waits', isStuck: true });
     // Two nodes boot, and one asks.
@@ -111,7 +111,7 @@ describe('liveness', () => {
     expect(report?.violations).toMatchObject([{ property: 'all are done' }]);
   });
 
-  it('is checked only once in each state on the way to the end', () => {
+  it('is checked only once per state on the way to the goal', () => {
     const counter = program({
       start(node) {
         node.after('10ms', 'count');
@@ -142,7 +142,7 @@ describe('liveness', () => {
     expect(checked).toEqual([0, 1, 2, 3, 4]);
   });
 
-  it('is undecided if the way to the end needs more messages than the bounds allow', () => {
+  it('is undecided if reaching the goal takes more messages than the bounds allow', () => {
     const { end, undecidedStates } = explore(scenario, { bounds: { messages: 0, timers: 0, crashes: 0 } });
     expect({ end, undecidedStates }).toEqual({ end: 'complete', undecidedStates: 1 });
   });
@@ -170,13 +170,13 @@ describe('liveness', () => {
 describe('symmetry', () => {
   const symmetric = electionWith(['voter']);
 
-  it('leaves about one of six states of three nodes', () => {
+  it('cuts the state count about sixfold with three nodes', () => {
     const ratio = explore(symmetric, { symmetry: false }).states / explore(symmetric).states;
     expect(ratio).toBeGreaterThan(5);
     expect(ratio).toBeLessThanOrEqual(6);
   });
 
-  it('finds a bug with as few events, and an ordinary run confirms it', () => {
+  it('finds an equally short path to a bug, which an ordinary run confirms', () => {
     const { violation, report } = explore(symmetric, { bug: 'votes-before-saving' });
     expect(violation!.path).toHaveLength(10);
     expect(report?.violations).toMatchObject([{ property: 'there is one leader' }]);
@@ -210,12 +210,12 @@ describe('symmetry', () => {
 
   it('refuses a handler that compares ids', () => {
     expect(() => explore(greeting((from, node) => from < node.id))).toThrow(
-      /when node\d handles hello from node\d, the result depends on the ids of nodes/,
+      /when node\d handles hello from node\d, the result depends on node ids/,
     );
   });
 
   it('refuses a property that tells the nodes apart', () => {
-    expect(() => explore(greeting(() => true, 2))).toThrow("'friends are allowed' depends on the ids of nodes");
+    expect(() => explore(greeting(() => true, 2))).toThrow("'friends are allowed' depends on node ids");
   });
 });
 
@@ -241,7 +241,7 @@ it('refuses a handler with more random choices than it can try', () => {
   );
 });
 
-it('keeps the order of messages on a link only if the network does, and loses none', () => {
+it('preserves message order only on lossless FIFO links', () => {
   const node = program({
     start(node: Node<{ type: 'number'; value: number }>) {
       if (node.name === 'node1') for (const value of [1, 2]) node.sendToPeers({ type: 'number', value });

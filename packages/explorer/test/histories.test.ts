@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { Histories } from '../src/histories.ts';
 import type { HistoryStep } from '../src/node-run.ts';
 
-/** In `steps`, `1(` starts the operation of client 1, `1)` completes it, and `1?` gives it up. */
+/** Returns a history's number. In `steps`, `1(` starts client 1's operation, `1)` completes it and `1?` abandons it. */
 function numberOf(histories: Histories, steps: string): number {
   return steps.split(' ').reduce((history, [client, sign]) => {
     const id = Number(client);
@@ -26,7 +26,7 @@ it.each([
   expect(numberOf(histories, one) === numberOf(histories, other)).toBe(isSame);
 });
 
-it('concurrent calls are ordered by their clients, and only a known outcome has a return', () => {
+it('orders concurrent calls by client, and records a return only for known outcomes', () => {
   const histories = new Histories(50);
   expect(histories.operationsOf(numberOf(histories, '3( 2( 3) 2? 1('))).toMatchObject([
     { client: 2, outcome: 'unknown', invokedOrder: 1, returnedOrder: 0 },

@@ -6,11 +6,11 @@ it.each([
   [{ a: [1, null, 'x'], b: { c: undefined } }],
   [new Map<unknown, unknown>([[1, new Set(['a', -0])]])],
   [[NaN, Infinity, -Infinity, 1.5, true]],
-])('%o survives', (value) => {
+])('%o survives a round trip', (value) => {
   expect(parseTaggedJson(encode(value))).toEqual(value);
 });
 
-it('tells values apart that JSON confuses', () => {
+it('distinguishes values that JSON conflates', () => {
   const texts = [undefined, null, NaN, 'NaN', 0, -0, [], {}, new Map(), new Set()].map(encode);
   expect(new Set(texts).size).toBe(texts.length);
 });

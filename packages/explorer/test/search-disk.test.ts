@@ -25,7 +25,7 @@ it.each<[string, string, (log: Log<string>) => unknown]>([
   expect(contentsOf(disk.log('log'))).toBe('3:ab');
 });
 
-it('an index outside of the log is an error', () => {
+it('rejects an index outside the log', () => {
   const log = newDisk().log('log');
   for (const index of [2, 5]) expect(() => log.get(index)).toThrow('expected 3 to 4');
   expect(() => log.truncateFrom(2)).toThrow('it starts at 3');

@@ -6,7 +6,7 @@ it('finds exactly the states that were added', () => {
   const table = new StateTable(3);
   const added = new Map<string, number>();
   for (let number = 0; number < 10_000; number += 1) {
-    // Many repeat.
+    // Many of these states are duplicates.
     const state = Int32Array.of(number % 97, (number * 31) % 89, (number >> 3) % 7);
     const isNew = !added.has(state.join());
     assert.equal(table.add(state), isNew);

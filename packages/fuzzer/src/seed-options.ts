@@ -1,8 +1,8 @@
 /** The options that all runs of a campaign share. */
 import type { RunOptions } from '@barksim/sim-core';
 
-/** Run options of a campaign. Failure files contain them. */
+/** A campaign's run options, which are also saved in its failure files. */
 export type SeedOptions = Pick<RunOptions, 'untilMicros' | 'bug' | 'strict' | 'liveness' | 'onlyHarm'>;
 
-/** The shrinker and the search for harm may draw a plan from each seed below this number. */
+/** The shrinker and the harm search only draw plans from seeds below this number. */
 export const SEEDS = 1_000;

@@ -24,8 +24,8 @@ export function applyChange(
 }
 
 /**
- * Replaces the node ids in the faults. Nodes are matched by name. If a group such as `n1`, `n2`, `n3` has become smaller,
- * the nodes that faults name take the place of the others, and faults on nodes without a place are removed.
+ * Updates the node ids in a plan, matching nodes by name. If a group such as `n1`, `n2`, `n3` has shrunk, the nodes
+ * targeted by faults get the remaining slots first. Faults on nodes that don't get a slot are removed.
  */
 export function renumberNodes(plan: Plan, before: readonly string[], after: readonly string[]): Plan {
   if (before.join() === after.join()) return plan;
@@ -61,7 +61,7 @@ function matchNodes(
   return ids;
 }
 
-/** The name without its number. */
+/** Returns a node's group, which is its name without the trailing number. */
 export function groupOf(name: string): string {
   return name.replace(/\d+$/, '');
 }
@@ -70,7 +70,7 @@ function idsIn(group: string, names: readonly string[]): NodeId[] {
   return [...names.keys()].filter((id) => groupOf(names[id] as string) === group);
 }
 
-/** Returns undefined if none of the nodes in one of its fields has a place. */
+/** Updates a fault's node ids. Returns undefined if that would leave one of its target fields empty. */
 function renumber(fault: Fault, ids: ReadonlyMap<NodeId, NodeId>): Fault | undefined {
   const changed: Record<string, unknown> = { ...fault };
   for (const { name, type } of fieldsOf(fault)) {
@@ -82,7 +82,7 @@ function renumber(fault: Fault, ids: ReadonlyMap<NodeId, NodeId>): Fault | undef
   return changed as unknown as Fault;
 }
 
-/** Replaces ids in nested lists. Returns undefined if none is left, or if one of a pair is missing. */
+/** Replaces the ids in nested lists. Returns undefined if no ids remain or a pair loses a member. */
 function replaceIds(value: unknown, ids: ReadonlyMap<NodeId, NodeId>, isPair: boolean): unknown {
   if (typeof value === 'number') return ids.get(value);
   if (!Array.isArray(value)) return value;

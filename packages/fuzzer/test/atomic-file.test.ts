@@ -7,7 +7,7 @@ import { writeAtomically } from '../src/failure/atomic-file.ts';
 const folder = temporaryFolder('atomic-');
 const at = (name: string): string => path.join(folder, name);
 
-it('replaces a link, and neither changes nor creates its target', () => {
+it('replaces a symlink without changing or creating its target', () => {
   fs.writeFileSync(at('notes'), 'mine');
   for (const target of ['notes', 'missing']) {
     fs.symlinkSync(target, at(`to-${target}`));

@@ -19,7 +19,7 @@ it.each([
   }
 });
 
-it('remarks with one title add up, and keep their first seed', () => {
+it('merges remarks with the same title and keeps the first seed', () => {
   const remark = (title: string, seed: string, seeds: number): CountedRemark => ({
     kind: 'warning',
     title,
@@ -32,7 +32,7 @@ it('remarks with one title add up, and keep their first seed', () => {
   expect(sum.totals().remarks).toEqual([remark('a', '11', 1), remark('b', '9', 5)]);
 });
 
-it('a seed is a mismatch if its second run differs, or its run through Immer if it gets one', () => {
+it("reports a mismatch if a seed's rerun or its Immer run differs", () => {
   const differing = ['1 direct', '2 immer', '3 immer'];
   const run = (seed: string, handlers: string) =>
     ({ fingerprint: differing.includes(`${seed} ${handlers}`) ? 'other' : 'same' }) as RunReport;

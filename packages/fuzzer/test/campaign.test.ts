@@ -24,13 +24,13 @@ function workers(count: number): CampaignOptions['workers'] {
   return { count, catalogUrl: CATALOG };
 }
 
-/** Omits the wall-clock time, which differs between equal campaigns. */
+/** Omits the wall-clock time, which varies between otherwise identical campaigns. */
 function withoutTime(result: CampaignResult): Omit<CampaignResult, 'wallMillis'> {
   const { wallMillis: _wallMillis, ...rest } = result;
   return rest;
 }
 
-/** Each run has different clocks, because the scenario counts its runs. */
+/** Returns a scenario whose clock drift depends on how many times it has run. */
 function nondeterministicRing(): Scenario {
   let runs = 0;
   return {
@@ -44,7 +44,7 @@ function nondeterministicRing(): Scenario {
   };
 }
 
-/** Its nodes call `Date.now` when they boot. */
+/** Returns a scenario whose nodes call `Date.now` at boot. */
 function clockReader(): Scenario {
   return {
     ...tokenRing,
@@ -72,7 +72,7 @@ describe('a campaign', () => {
     expect(Object.keys(result.coverage)).toEqual(expect.arrayContaining(['fault/loss', 'ring/resent', 'network/lost']));
   });
 
-  it('counts for each kind of fault in how many runs it was drawn, fired and had an effect', async () => {
+  it('counts the runs in which each fault kind was drawn, fired and had an effect', async () => {
     const { faults, coverage } = await runCampaign({
       scenario: tokenRing,
       seeds: firstSeeds(100),
@@ -89,7 +89,7 @@ describe('a campaign', () => {
     expect(mattered).toBeGreaterThan(0);
   });
 
-  it('finds a planted bug; a failing seed also fails on its own', async () => {
+  it('finds a known bug, with a seed that also fails on its own', async () => {
     const result = await runCampaign({ scenario: tokenRing, seeds: firstSeeds(100), run: { bug: 'D1' } });
     expect(result.failures.length).toBeGreaterThan(10);
     expect(result.failures.every((failure) => failure.property === 'ring/one-holder')).toBe(true);
@@ -140,7 +140,7 @@ describe('a campaign', () => {
     for (const { seed } of result.failures) expect(BigInt(seed) - first).toBeLessThan(40n);
   });
 
-  it('ends when its time budget is used up, after a complete seed', async () => {
+  it('finishes the current seed and stops when its time budget runs out', async () => {
     let millis = 0;
     vi.spyOn(performance, 'now').mockImplementation(() => (millis += 10));
     const result = await runCampaign({ scenario: tokenRing, seeds: firstSeeds(undefined), timeBudgetMillis: 150 });
@@ -164,7 +164,7 @@ describe('a campaign', () => {
     expect(result.failures.length).toBeGreaterThan(0);
   });
 
-  it('can be interrupted during a seed that does not end', SLOW, async () => {
+  it('can be interrupted while a seed hangs', SLOW, async () => {
     const result = await runCampaign({
       scenario: endless,
       seeds: firstSeeds(10),
@@ -174,7 +174,7 @@ describe('a campaign', () => {
     expect(result).toMatchObject({ endedBy: 'interrupted', seedsRun: 0 });
   });
 
-  it('reports a seed that does not end with its call stack, and counts the seeds before it', SLOW, async () => {
+  it('reports a hanging seed with its call stack, and counts the seeds before it', SLOW, async () => {
     const result = await runCampaign({
       scenario: sometimesEndless,
       seeds: firstSeeds(10),
@@ -190,12 +190,15 @@ describe('a campaign', () => {
       failures: before.failures.map(({ seed }) => ({ seed })),
       broken: { seed: '4' },
     });
-    expect(result.broken!.message).toMatch(
-      /^no result after 1\.5 s of processor time; a handler may be in an infinite loop\. It is in spin \(.*token-ring\.mjs:\d+\), called by draw \(.*token-ring\.mjs:\d+\), called by learnAndDraw \(.*build-world\.ts:\d+\)/,
-    );
+    expect(result.broken!.message.split(/\. It is in |, called by /).slice(0, 4)).toEqual([
+      'no result after 1.5 s of processor time; a handler may be in an infinite loop',
+      expect.stringMatching(/^spin \(.*token-ring\.mjs:\d+\)$/),
+      expect.stringMatching(/^draw \(.*token-ring\.mjs:\d+\)$/),
+      expect.stringMatching(/^learnAndDraw \(.*build-world\.ts:\d+\)$/),
+    ]);
   });
 
-  it('runs at most `examinedPerTitle` failing seeds per property again', async () => {
+  it('reruns at most `examinedPerTitle` failing seeds per property', async () => {
     const result = await runCampaign({
       scenario: tokenRing,
       seeds: firstSeeds(60),
@@ -208,7 +211,7 @@ describe('a campaign', () => {
     );
   });
 
-  it('runs only the first seed of a finding again if runs are costly, and keeps the other failures', async () => {
+  it("reruns only a finding's first seed if runs are costly, but keeps the other failures", async () => {
     const { failures } = await runCampaign({ scenario: costly, seeds: firstSeeds(60), run: { bug: 'D1' } });
     const [first, ...others] = failures.map(({ failure }) => failure!);
     expect(first!.lastEvents).not.toEqual([]);
@@ -219,7 +222,7 @@ describe('a campaign', () => {
     }
   });
 
-  it('stops at a seed that cannot run, and names it', async () => {
+  it('stops at a seed that cannot run and reports it', async () => {
     const broken: Scenario = {
       ...tokenRing,
       draw(streams) {
@@ -270,7 +273,7 @@ describe('a campaign', () => {
   });
 
   it('with `strict`, runs every seed twice, and finds nondeterminism without a violation', async () => {
-    // A plan leaves out the first run, which would end the campaign.
+    // Passing a plan skips the fault-free run, which would end the campaign.
     const plan = tokenRing.draw(new SeededStreams('0'));
     const result = await runCampaign({
       scenario: nondeterministicRing(),
@@ -313,8 +316,8 @@ describe('a campaign', () => {
   });
 });
 
-describe('the sample of a campaign', () => {
-  it('has only the third of the first seeds of processes, or the last one of a shorter campaign', () => {
+describe("a campaign's strict sample", () => {
+  it('starts with the third seed for processes, or the last seed in a shorter campaign', () => {
     const firstOf = (count: number): string[] =>
       ['no-faults', ...seedsAt(firstSeeds(count), 0, count)].filter((seed) =>
         isAmongFirst(costly, firstSeeds(count), seed),
@@ -322,14 +325,14 @@ describe('the sample of a campaign', () => {
     expect([firstOf(10), firstOf(2)]).toEqual([['2'], ['1']]);
   });
 
-  it('has more whole runs of processes, with each mix of faults', () => {
+  it('includes more full runs for processes, covering every fault mix', () => {
     const whole = seedsAt(firstSeeds(1_000), 0, 1_000).filter(
       (seed) => sampledEventsOf(costly, seed, false) === Infinity,
     );
     expect([0, 1, 2].map((mix) => whole.filter((seed) => Number(seed) % 3 === mix).length)).toEqual([5, 6, 5]);
   });
 
-  it('has its first three seeds and every 5,000th, in one piece and in shards', () => {
+  it('includes the first three seeds and every 5,000th, with or without shards', () => {
     const all = { first: 4_480n, count: 600 };
     const sampleOf = (seeds: SeedSequence): number[] =>
       seedsAt(seeds, 0, seeds.count!)
@@ -340,14 +343,14 @@ describe('the sample of a campaign', () => {
     expect(shards.toSorted((left, right) => left - right)).toEqual(sampleOf(all));
   });
 
-  it('changes neither the fingerprint nor the totals nor the failures', async () => {
+  it("doesn't affect the fingerprint, totals or failures", async () => {
     const options = { scenario: tokenRing, seeds: firstSeeds(20), run: { bug: 'D1' } };
     expect(withoutTime(await runCampaign(options))).toEqual(
       withoutTime(await runCampaign({ ...options, checksSample: false })),
     );
   });
 
-  it('does not fail a check at the end by cutting a run short', SLOW, async () => {
+  it("doesn't fail an end-of-run check by cutting a run short", SLOW, async () => {
     const scenario: Scenario = {
       ...tokenRing,
       durationMicros: 60 * SECOND,
@@ -366,14 +369,14 @@ describe('the sample of a campaign', () => {
     expect(result.failures).toEqual([]);
   });
 
-  it('shows nondeterminism in seeds that pass, and ends a campaign that bails', async () => {
+  it('detects nondeterminism in passing seeds, and stops a campaign with `bail`', async () => {
     const result = await runCampaign({ scenario: nondeterministicRing(), seeds: firstSeeds(20), bail: true });
     expect(result).toMatchObject({ seedsRun: 1, endedBy: 'first-run', failures: [] });
     expect(verdictOf(result)).toBe('nondeterministic');
   });
 });
 
-it("a campaign's workers shrink its failure in the same steps as this thread, even if they break", SLOW, async () => {
+it('shrinking takes the same steps with and without workers, even if the workers fail', SLOW, async () => {
   const runner = new PoolRunner(workers(2)!);
   onTestFinished(() => runner.close());
   const { failures } = await runCampaign({

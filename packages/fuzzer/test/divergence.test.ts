@@ -37,10 +37,11 @@ describe('differencesBetween', () => {
 
 describe('the event trails of two runs', () => {
   const deterministic = findScenario('leak/a received message changed');
-  const counting = findScenario('leak/a counter of a module');
+  const counting = findScenario('leak/a module-level counter');
 
-  it('are equal if the runs are, and have the fingerprint of a strict run', () => {
-    const [first, second] = [recordTrail(deterministic, '1', {}), recordTrail(deterministic, '1', {})];
+  it('match for identical runs, and have the same fingerprint as a strict run', () => {
+    const first = recordTrail(deterministic, '1', {});
+    const second = recordTrail(deterministic, '1', {});
     expect(firstDifference(first, second)).toBeUndefined();
     expect(first.fingerprint).toBe(runSeed(deterministic, '1', { strict: true }).fingerprint);
     expect(first.hashes.length).toBe(runSeed(deterministic, '1', { strict: true }).events + 1);
@@ -48,7 +49,8 @@ describe('the event trails of two runs', () => {
 
   it('show the first event that differs, and its cause', () => {
     const window = { from: 0, to: 100 };
-    const [first, second] = [recordTrail(counting, '1', {}, window), recordTrail(counting, '1', {}, window)];
+    const first = recordTrail(counting, '1', {}, window);
+    const second = recordTrail(counting, '1', {}, window);
     const at = firstDifference(first, second) as number;
     const divergence = compareTrails(first, second, at, {
       seed: '1',

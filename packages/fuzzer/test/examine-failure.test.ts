@@ -3,7 +3,7 @@ import { defineScenario, eventually, program } from '@barksim/authoring';
 import { examineFailure, firstRunOf } from '../src/index.ts';
 import { expect, it } from 'vitest';
 
-/** Its check never holds. Only the time of one early event depends on `delayMicros`. */
+/** Returns a scenario whose check never passes. `delayMicros` only affects the timing of one early event. */
 function stuck(delayMicros: () => number): Scenario {
   const poller = program({
     start(node) {
@@ -23,13 +23,13 @@ function examine(scenario: Scenario): ReturnType<typeof examineFailure> {
   return examineFailure(scenario, '1', {}, first);
 }
 
-it('a repetition without the overtime notices a difference before the violation', () => {
+it('a rerun that skips overtime still detects a difference before the violation', () => {
   let runs = 0;
   expect(examine(stuck(() => 1)).divergence).toBeUndefined();
   expect(examine(stuck(() => (runs += 1))).divergence).toBeDefined();
 });
 
-it('a run with `endsAtFocus` ends at the finding in focus, and not at an earlier one', () => {
+it('a run with `endsAtFocus` stops at the focused finding rather than an earlier one', () => {
   const base = stuck(() => 1);
   const findingAt = (subject: string, atMicros: number): NodeSpec => ({
     name: subject,

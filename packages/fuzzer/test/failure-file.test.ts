@@ -36,7 +36,7 @@ beforeEach(() => {
 
 afterEach(() => fs.rmSync(directory, { recursive: true }));
 
-/** Returns a valid value for the field of a fault. */
+/** Returns a valid value for a fault field. */
 function sample({ type, choices, min, max }: FaultField): unknown {
   const samples: Partial<Record<FaultField['type'], unknown>> = {
     target: 'leader',
@@ -66,7 +66,7 @@ function errorFor(content: string): string {
   throw new Error('the file was read');
 }
 
-/** Returns the content of a valid file after a change. */
+/** Returns the contents of a valid failure file with `change` applied. */
 function edited(change: (content: any) => void): string {
   const content = JSON.parse(fs.readFileSync(writeFailureFile(directory, failure), 'utf8'));
   change(content);
@@ -90,7 +90,7 @@ describe('a failure file', () => {
     expect(content.lastEvents.at(-1).kind).toBe('violation');
   });
 
-  it('of version 1 can still be read', () => {
+  it('can still be read in the version 1 format', () => {
     const file = path.join(directory, 'old.json');
     fs.writeFileSync(
       file,
@@ -99,7 +99,7 @@ describe('a failure file', () => {
     expect(readFailureFile(file)).toEqual(failure);
   });
 
-  it('contains the interventions of the run', () => {
+  it("contains the run's interventions", () => {
     const interventions = [{ on: 'n1>n2 token #1', action: 'drop' }] as const;
     const changed = { ...failure, plan: { ...failure.plan, interventions } };
     expect(readFailureFile(writeFailureFile(directory, changed))).toEqual(changed);
@@ -107,14 +107,14 @@ describe('a failure file', () => {
     expect(errorFor(misspelled)).toContain('plan.interventions[0].on is "n1>n2"; expected a name such as');
   });
 
-  it('is named after its run, without characters that are not allowed in file names', () => {
+  it('is named after its run, with unsafe characters replaced', () => {
     expect(failureFileName(failure)).toBe('test-token-ring.seed-0.bug-D1.json');
     const odd = [failureFileName({ ...failure, seed: '../ü' }), failureFileName({ ...failure, seed: '../ö' })];
     expect(odd[0]).toMatch(/^test-token-ring\.seed-\.\.__\.bug-D1\.[0-9a-f]{8}\.json$/);
     expect(odd[0]).not.toBe(odd[1]);
   });
 
-  it('replaces an earlier file of the same run', () => {
+  it('overwrites an earlier file for the same run', () => {
     writeFailureFile(directory, failure);
     writeFailureFile(directory, failure);
     expect(fs.readdirSync(directory)).toEqual(['test-token-ring.seed-0.bug-D1.json']);
@@ -146,12 +146,12 @@ describe('readFailureFile rejects', () => {
 
   const foreign: [string, string, RegExp][] = [
     ['an empty file', '', /^FILE is not a failure file: it is empty$/],
-    ['a text', 'seed 8812', /^FILE is not a failure file: it is not JSON \(/],
+    ['plain text', 'seed 8812', /^FILE is not a failure file: it is not JSON \(/],
     ['a list', '[]', /expected an object with "format": "barksim-failure"$/],
     ['null', 'null', /expected an object with "format"/],
     ["another tool's file", '{"format":"jepsen"}', /its format is "jepsen"; expected "barksim-failure"$/],
-    ['a file without version', '{"format":"barksim-failure"}', /is broken: version is missing; expected an integer/],
-    ['a version in words', '{"format":"barksim-failure","version":"one"}', /version is "one"; expected an integer/],
+    ['a file without a version', '{"format":"barksim-failure"}', /is broken: version is missing; expected an integer/],
+    ['a non-numeric version', '{"format":"barksim-failure","version":"one"}', /version is "one"; expected an integer/],
     [
       'a newer version',
       '{"format":"barksim-failure","version":3}',
@@ -170,7 +170,7 @@ describe('readFailureFile rejects', () => {
   });
 });
 
-describe('the error for an invalid field names the field', () => {
+describe('a validation error identifies the field', () => {
   const fields = [
     'scenario',
     'seed',
@@ -248,7 +248,7 @@ describe('faults in a failure file', () => {
   }
 
   const definitions = FAULT_DEFINITIONS.map((definition) => [definition.kind, definition] as const);
-  it.each(definitions)('of kind %s are unchanged after reading', (_kind, definition) => {
+  it.each(definitions)('of kind %s survive a round trip', (_kind, definition) => {
     const fault = makeFault(definition) as Fault;
     const file = writeFailureFile(directory, { ...failure, plan: { settings: {}, faults: [fault] } });
     expect(readFailureFile(file).plan.faults).toEqual([fault]);
@@ -272,7 +272,7 @@ describe('faults in a failure file', () => {
       'plan.faults[0].until is 5; expected at least 10 (its "at")',
     ],
     [
-      'a probability above 100 %',
+      'a probability above 100%',
       { kind: 'loss', at: 1, ppm: 1_000_001 },
       'plan.faults[0].ppm is 1000001; expected an integer from 0 to 1000000',
     ],
@@ -294,7 +294,7 @@ describe('faults in a failure file', () => {
   });
 });
 
-describe('the parts of a plan that only the scenario knows', () => {
+describe('scenario-specific parts of a plan', () => {
   const check = (change: (plan: any) => void, scenario: Scenario = tokenRing): void => {
     const file = path.join(directory, 'given.json');
     fs.writeFileSync(
@@ -311,7 +311,7 @@ describe('the parts of a plan that only the scenario knows', () => {
   const extended = { ...tokenRing, extension };
   const meteor = { kind: 'meteor', at: 1, nodes: [0] };
 
-  it('are refused if the scenario has no such field or kind of fault', () => {
+  it('are rejected if the scenario has no such field or fault kind', () => {
     expect(() => check((plan) => (plan.orbit = 1))).toThrow(
       /^plan\.orbit is not a known field; expected one of settings, /,
     );
@@ -320,7 +320,7 @@ describe('the parts of a plan that only the scenario knows', () => {
     );
   });
 
-  it('are checked by its extension', () => {
+  it("are validated by the scenario's extension", () => {
     check((plan) => Object.assign(plan, { orbit: 1, faults: [meteor] }), extended);
     expect(() => check((plan) => (plan.orbit = 'low'), extended)).toThrow('plan.orbit is "low"; expected an integer');
     expect(() => check((plan) => (plan.faults = [{ ...meteor, nodes: 0 }]), extended)).toThrow(

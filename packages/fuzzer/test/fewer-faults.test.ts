@@ -10,11 +10,12 @@ const fault = (kind: 'crash' | 'pause' | 'kill', at: number, nodes = [0]): Fault
   until: at + 1,
 });
 
-/** Runs a stage, in which a plan fails if `fails` says so. */
+/** Runs a stage, using `fails` to decide which plans fail. */
 function shrink(stage: (run: FailingRun) => Stage, faults: Fault[], fails: (faults: readonly Fault[]) => boolean) {
   const start = { seed: '0', plan: { settings: null, faults }, events: 100 } as unknown as FailingRun;
   const steps = stage(start);
-  let [step, runs] = [steps.next(), 0];
+  let step = steps.next();
+  let runs = 0;
   for (; step.done !== true; runs += 1) {
     const plan = step.value.plan!;
     step = steps.next(fails(plan.faults) ? { ...start, plan } : undefined);
@@ -24,14 +25,14 @@ function shrink(stage: (run: FailingRun) => Stage, faults: Fault[], fails: (faul
 
 const MIXED = [fault('crash', 1), fault('pause', 2), fault('crash', 3), fault('kill', 4), fault('crash', 5)];
 
-it('one run removes all kinds but the most frequent one, if the failure needs no other', () => {
+it('needs only one run if the most common fault kind is enough', () => {
   expect(shrink(removeKinds, MIXED, (faults) => faults.includes(MIXED[2]!))).toEqual({
     faults: [MIXED[0], MIXED[2], MIXED[4]],
     runs: 1,
   });
 });
 
-it('a rare kind stays if the failure needs it', () => {
+it('keeps a rare fault kind if the failure needs it', () => {
   expect(shrink(removeKinds, MIXED, (faults) => faults.includes(MIXED[1]!)).faults).toEqual([MIXED[1]]);
 });
 

@@ -7,7 +7,7 @@ import { runBatch } from '../src/seeds/run-batch.ts';
 import { firstSeeds } from '../src/seeds/seed-sequence.ts';
 import { tokenRing } from './support/token-ring.mjs';
 
-/** The ring with one more check, after its first millisecond. */
+/** Returns the token ring with an extra check that is due after one millisecond. */
 function withDeadline(deadline: { check(): string | undefined; applies?(): boolean }): Scenario {
   return {
     ...tokenRing,
@@ -19,12 +19,12 @@ function withDeadline(deadline: { check(): string | undefined; applies?(): boole
 }
 
 describe('the run without faults', () => {
-  it('does not count in a campaign that it lets go on', async () => {
+  it("isn't counted if the campaign continues", async () => {
     const result = await runCampaign({ scenario: withDeadline({ check: () => undefined }), seeds: firstSeeds(3) });
     expect(result).toMatchObject({ seedsRun: 3, endedBy: 'seeds', tested: { checks: { 'ring/late': 3 } } });
   });
 
-  it('ends the campaign with its violation, whose plan has no faults', async () => {
+  it('ends the campaign if it fails, and reports a plan without faults', async () => {
     const result = await runCampaign({ scenario: withDeadline({ check: () => 'wrong' }), seeds: firstSeeds(3) });
     expect(result).toMatchObject({ endedBy: 'first-run', failures: [{ seed: NO_FAULTS }] });
     expect(result.failures[0]!.failure!.plan.faults).toEqual([]);
@@ -70,7 +70,7 @@ describe('a scenario that learns from a profiling run', () => {
     return { scenario: { ...tokenRing, learning }, countProfilingRuns: () => count };
   }
 
-  it('repeats it once in a campaign', async () => {
+  it('repeats the profiling run once per campaign', async () => {
     const { scenario, countProfilingRuns } = profiling(() => 50_000);
     expect(verdictOf(await runCampaign({ scenario, seeds: firstSeeds(5) }))).toBe('pass');
     expect(countProfilingRuns()).toBe(2);
@@ -84,8 +84,9 @@ describe('a scenario that learns from a profiling run', () => {
     ]);
   });
 
-  it('gives its profile to other threads, which then draw without a profiling run', () => {
-    const [first, other] = [profiling(() => 50_000), profiling(() => 50_000)];
+  it('shares its profile so that other threads can skip profiling', () => {
+    const first = profiling(() => 50_000);
+    const other = profiling(() => 50_000);
     const task = { seeds: ['1'], options: {}, bail: false };
     const { profile } = runBatch(first.scenario, task);
     runBatch(other.scenario, { ...task, profile: structuredClone(profile) });

@@ -23,6 +23,7 @@ function strictRun(leak: string, handlers: 'direct' | 'immer' = 'direct'): strin
 }
 
 const TICK = String.raw`in onTimer of n1 \(leaky\), on 'Tick', event \d+ at 0\.\d+s`;
+const HANDED = "handed it to its host in event 1, in 'Value'";
 
 /** Forbidden calls, and the replacement that the error suggests. */
 const CALLS: Record<string, [call: string, instead: string]> = {
@@ -55,19 +56,23 @@ const CALLS: Record<string, [call: string, instead: string]> = {
   fetch: ['fetch', 'node.send()'],
 };
 
-/** Other violations of the node contract, and the error. */
+/** Other node contract violations, and the error that each one produces. */
 const CONTRACT_ERRORS: Record<string, RegExp> = {
   'async handler':
     /^ContractError: a handler of n1 \(leaky\) returned \[object Promise\]: expected nothing.*on 'Tick', event 1/,
   'async helper that nobody waits for': new RegExp(
     `^ContractError: a handler created a promise: expected it to finish before it returns.*${TICK}.*leaky-catalog`,
   ),
-  'a message changed after it was sent':
-    /^TypeError: Cannot add property 1.*\(n1 \(leaky\) changed value of what it handed to its host: n1 handed it to its host in event 1, in 'Value'; expected it to change a copy\)$/,
-  'a received message changed':
-    /\(n\d \(leaky\) changed value of the message or timer that it handled: n\d handed it to its host in event 1, in 'Value'/,
-  'a message that a state shares':
-    /\(n1 \(leaky\) changed .*list of state: n1 handed it to its host in event 1, in 'Value'; expected it to change a copy\)$/,
+  'a message changed after it was sent': new RegExp(
+    String.raw`^TypeError: Cannot add property 1.*\(n1 \(leaky\) changed value of what it handed to its host: ` +
+      String.raw`n1 ${HANDED}; expected it to change a copy\)$`,
+  ),
+  'a received message changed': new RegExp(
+    String.raw`\(n\d \(leaky\) changed value of the message or timer that it handled: n\d ${HANDED}`,
+  ),
+  'a message that a state shares': new RegExp(
+    String.raw`\(n1 \(leaky\) changed .*list of state: n1 ${HANDED}; expected it to change a copy\)$`,
+  ),
   'a state that two nodes share':
     /\(n1 \(leaky\) changed shared.list of state: state.shared of n2 is the same object as state.shared of n1; /,
   'options that two nodes share':
@@ -92,13 +97,14 @@ describe('a strict run detects', () => {
 
   it('a state that two runs share', () => {
     expect(strictRun('a state that two runs share')).toBe('nothing');
-    expect(strictRun('a state that two runs share')).toMatch(
-      /\(n1 \(leaky\) changed runs of state: state.runs of n1 is the same object as one in the state of n1 in an earlier run: a module or closure holds on to it; /,
+    expect(strictRun('a state that two runs share')).toContain(
+      '(n1 (leaky) changed runs of state: state.runs of n1 is the same object as one in the state of n1 in an ' +
+        'earlier run: a module or closure holds on to it; ',
     );
   });
 });
 
-it('a campaign names a default that its nodes share, and reports a run that fails again', async () => {
+it('a campaign reports a default object shared between nodes as a reproducible failure', async () => {
   const DEFAULTS = { list: [] as number[] };
   const appender = program({
     start(node) {
@@ -115,7 +121,7 @@ it('a campaign names a default that its nodes share, and reports a run that fail
   ]);
 });
 
-it('a replay reproduces the change of an object that only a second run freezes', () => {
+it('a replay reproduces a mutation of an object that is only frozen on the second run', () => {
   function load(): Scenario {
     const list: number[] = [];
     const appender = program({
@@ -132,24 +138,24 @@ it('a replay reproduces the change of an object that only a second run freezes',
 
 /** Nondeterminism that only a second run reveals: what the run depends on, and the first difference. */
 const DEPENDENCES: Record<string, [dependsOn: string, summary: RegExp, path: string]> = {
-  'a counter of a module': [
+  'a module-level counter': [
     'earlier runs',
     /n1 \(leaky\) handled the same timer in the same state with a different result$/,
     '[0].data.value',
   ],
-  'a memo of a module': ['earlier runs', /n1 \(leaky\) handled the same timer in the same state/, '[0].data.value'],
+  'a module-level cache': ['earlier runs', /n1 \(leaky\) handled the same timer in the same state/, '[0].data.value'],
   'the order of a collection that a module keeps': [
     'earlier runs',
     /n1 \(leaky\) handled the same timer in the same state/,
     '[0].data.value[0]',
   ],
   'the time at which a module was loaded': [
-    'the moment',
+    'when it runs',
     /n1 \(leaky\) handled the same timer in the same state/,
     '[0].data.value',
   ],
   'the time zone in which a module was loaded': [
-    'the surroundings',
+    'the environment',
     /n1 \(leaky\) handled the same timer in the same state/,
     '[0].data.value',
   ],
@@ -178,15 +184,18 @@ it.each(CAPTURED_CALLS)('strict campaigns detect a reference to %s that a module
     options: { strict: true },
     bail: false,
   };
-  const program = `const { default: run } = await import('${worker}'); process.stdout.write(JSON.stringify(await run({ ...${JSON.stringify(task)}, begun: new Int32Array(3), phase: new Int32Array(3) }).catch(String)));`;
-  // In a child process, because traps are permanent, and must be set before the catalog is imported.
+  const program = `
+    const { default: run } = await import('${worker}');
+    const task = { ...${JSON.stringify(task)}, watchdog: new Int32Array(3), phase: new Int32Array(3) };
+    process.stdout.write(JSON.stringify(await run(task).catch(String)));`;
+  // Use a child process, because traps are permanent and must be set before the catalog is imported.
   const output = execFileSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' });
   expect(output).toContain(`${call} was called during a run. Instead, use `);
   expect(output).toContain(CALLS[call]![1]);
   expect(output).toMatch(new RegExp(`${TICK}, at leaky-catalog.mjs:\\d+\\)`));
 });
 
-it('these tests cover all scenarios of the catalog', () => {
+it('these tests cover every scenario in the catalog', () => {
   const found = [
     ...Object.keys(CALLS),
     ...CAPTURED_CALLS.map((call) => `captured ${call}`),
@@ -197,7 +206,7 @@ it('these tests cover all scenarios of the catalog', () => {
   expect([...LEAKS].sort()).toEqual(found.sort());
 });
 
-/** Each call has its own default, as a new process would. */
+/** Returns a scenario whose nodes share a default after restarting. Each call starts fresh, like a new process. */
 function sharingAfterRestart(): Scenario {
   const EMPTY = { votes: [] as string[] };
   const voter = program({
@@ -225,9 +234,15 @@ it.each([[[100_000]], [[100_000, 300_000]]])(
   },
 );
 
-it('a campaign names the line of an observer that changes a message, which only a strict run shows', async () => {
+it('a campaign reports the line where an observer mutates a message in a strict run', async () => {
   const message = { type: 'm', list: [2, 1] };
-  const sender = program({ start: (node) => (node.sendToPeers(message), {}), on: { m() {} } });
+  const sender = program({
+    start(node) {
+      node.sendToPeers(message);
+      return {};
+    },
+    on: { m() {} },
+  });
   const checks = [
     observer(() => ({ afterEvent() {}, save() {}, load() {}, onSend: (_from, _to, { list }) => list.sort() })),
   ];

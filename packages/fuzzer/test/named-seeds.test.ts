@@ -36,7 +36,7 @@ function withNamedSeeds(base: Scenario): Scenario {
 const scenario = withNamedSeeds(tokenRing);
 const deadlines = [{ property: 'sum', atMicros: 0, expected: '', check: () => 'it is violated' }];
 
-it('named seeds are part of the fingerprint, and not of the number of seeds, their coverage or their checks', async () => {
+it('named seeds affect the fingerprint, but not the seed count, coverage or check counts', async () => {
   const sum = new RunSum();
   for (const seed of ['again-0', 'again-1', 'again-2', '7']) sum.addRun(runSeed(scenario, seed));
   const seeds = { first: 7n, count: 1 };
@@ -56,7 +56,7 @@ it.each([
   ['with a time budget', { timeBudgetMillis: 1e9 }, ['again-0', 'again-1', 'again-2', 'again-3', '0', '1'], 0],
   ['in shard 1 of 2', { seeds: seedsOfShard(firstSeeds(2), { number: 1, count: 2 }) }, ['again-0', 'again-1', '0'], 1],
   ['in shard 2 of 2', { seeds: seedsOfShard(firstSeeds(2), { number: 2, count: 2 }) }, ['1', 'again-2'], 0],
-])('each group takes its turn %s', async (_when, options, expected, deferred) => {
+])('runs the groups in the right order %s', async (_when, options, expected, deferred) => {
   const order: string[] = [];
   let hasPassedFirstRun = false;
   const broken = withNamedSeeds({

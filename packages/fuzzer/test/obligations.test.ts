@@ -21,22 +21,22 @@ const only = (gap: string | null): unknown[] => (gap === null ? [] : [expect.str
 
 it.each<[Partial<DeclaredFaults>, string[], string[], string | null]>([
   [{}, [], [], null],
-  [{}, ['crash'], [], 'No fault has started (crash)'],
+  [{}, ['crash'], [], 'No fault started (crash)'],
   [{ isDrawn: true }, [], [], 'No seed had a fault'],
   [{ isDrawn: true }, ['crash', 'loss'], ['fault/loss'], 'No fault had any effect (crash, loss)'],
   [{ isDrawn: true }, ['crash', 'loss'], ['effect/loss'], null],
   [{ kinds: ['loss'] }, ['crash'], [], "No seed had the fault 'loss'"],
-  [{ kinds: ['loss'] }, ['loss'], [], "No fault 'loss' has started"],
-  [{ kinds: ['loss'] }, ['loss'], ['fault/loss'], "No fault 'loss' had an effect"],
+  [{ kinds: ['loss'] }, ['loss'], [], "No 'loss' fault started"],
+  [{ kinds: ['loss'] }, ['loss'], ['fault/loss'], "No 'loss' fault had an effect"],
   [{ kinds: ['loss'] }, ['loss'], ['effect/loss'], null],
   [{ written: [CRASH] }, ['crash'], [], 'never started'],
-  [{ written: [CRASH] }, ['crash'], ['faults[0]/idle'], 'Give it a time at which its nodes are at work'],
+  [{ written: [CRASH] }, ['crash'], ['faults[0]/idle'], 'Schedule it for a time when its nodes are busy'],
   [{ written: [CALL] }, [], ['faults[0]/idle'], "did not make the call 'GET /'"],
   [{ written: [CRASH] }, ['crash'], ['faults[0]/idle', 'faults[0]/effective'], null],
   [{ roles: ['leader'] }, [], [], null],
   [{ roles: ['leader'] }, [], ['unplayed-role/leader'], "No node had the role 'leader'"],
   [{ roles: ['leader'] }, [], ['unplayed-role/leader', 'role/leader'], null],
-  [{ roles: ['leader'], isDrawn: true }, ['loss'], ['effect/loss'], "No fault has targeted the role 'leader'"],
+  [{ roles: ['leader'], isDrawn: true }, ['loss'], ['effect/loss'], "No fault targeted the role 'leader'"],
 ])('the faults %j, with %j drawn and %j covered, leave the gap: %s', (declared, drawn, covered, gap) => {
   const coverage = Object.fromEntries(covered.map((name) => [name, 1]));
   expect(
@@ -45,9 +45,9 @@ it.each<[Partial<DeclaredFaults>, string[], string[], string | null]>([
 });
 
 it.each<[NodeActivity['operations'], string | null]>([
-  [{}, 'have not started any operation'],
-  [{ get: { failed: 2 }, put: { unknown: 3 } }, 'succeeds (unknown: 3, failed: 2)'],
-  [{ get: { ok: 1 }, put: { unknown: 3 } }, "No operation 'put' gets a result"],
+  [{}, 'did not start any operations'],
+  [{ get: { failed: 2 }, put: { unknown: 3 } }, 'succeeded (unknown: 3, failed: 2)'],
+  [{ get: { ok: 1 }, put: { unknown: 3 } }, "No 'put' operation returned a result"],
   [{ get: { ok: 1 }, cas: { failed: 1 } }, null],
 ])('the operations %j leave the gap: %s', (operations, gap) => {
   const nodes = { client: { client1: { boots: 1, operations, requests: {} } } };
@@ -57,7 +57,7 @@ it.each<[NodeActivity['operations'], string | null]>([
 it.each([
   [{ checks: { sum: 1 } }, null],
   [{ checks: { sum: 0 }, skipped: { sum: 1 } }, null],
-  [{ checks: { sum: 0 } }, 'no node has recorded an operation'],
+  [{ checks: { sum: 0 } }, 'no node recorded an operation'],
   [{ checks: { 'trigger on sends:vote': 0 } }, 'The trigger on sends:vote never fired'],
 ])('the counts %j leave the gap: %s', (counts, gap) => {
   expect(gapsIn(checkObligations({ ...NOTHING_TESTED, ...counts }))).toEqual(only(gap));
@@ -66,7 +66,7 @@ it.each([
 it.each([
   [{ 'trigger on a': 1 }, 'has no check'],
   [{ 'trigger on a': 1, sum: 1 }, null],
-])('a scenario that lists no check, but has run %j, has the gap: %s', (checks, gap) => {
+])('a scenario with no listed checks that ran %j leaves the gap: %s', (checks, gap) => {
   expect(gapsIn([someCheck({ hasChecks: false } as Scenario, { ...NOTHING_TESTED, checks })])).toEqual(only(gap));
 });
 

@@ -12,7 +12,7 @@ beforeAll(() => {
 
 const fixed: Scenario = { ...tokenRing, build: (plan) => tokenRing.build(plan) };
 
-/** Reports another property. */
+/** Returns the token ring with its property renamed. */
 function renamed(property: string): Scenario {
   return {
     ...tokenRing,
@@ -26,7 +26,7 @@ function renamed(property: string): Scenario {
 }
 
 describe('a replay', () => {
-  it('is unchecked if the scenario has disabled the rule, for all nodes or for the group of the violation', () => {
+  it("is unchecked if the rule is now disabled, globally or for the violating node's group", () => {
     const ofRule = { ...failure, isCheckListed: false, violation: { ...failure.violation, property: 'checks/run' } };
     const [group] = Object.keys(runSeed(fixed, '0').tested.nodes);
     const outcomes = (['checks/run', `checks/run:${group}`, 'checks/run:other'] as const).map(
@@ -35,19 +35,19 @@ describe('a replay', () => {
     expect(outcomes).toEqual(['unchecked', 'unchecked', 'gone']);
   });
 
-  it('is the saved run', () => {
+  it('matches the saved run', () => {
     const replay = replayFailure(tokenRing, failure);
     expect(replay).toMatchObject({ outcome: 'reproduced', isSameRun: true, divergence: undefined });
     expect(replay.report.violations).toEqual([failure.violation]);
     expect(replay.report.lastEvents.at(-1)!.kind).toBe('violation');
   });
 
-  it('uses the plan of the failure, even if the seed would draw another one now', () => {
+  it('uses the saved plan, even if the seed would now draw a different one', () => {
     const redrawn: Scenario = { ...tokenRing, draw: () => ({ settings: { size: 3 }, faults: [] }) };
     expect(replayFailure(redrawn, failure).isSameRun).toBe(true);
   });
 
-  it('is nondeterministic if only its first run differs, which tries the server recordings', () => {
+  it('is nondeterministic if only the run that tests the server recordings differs', () => {
     let builds = 0;
     const cold: Scenario = {
       ...tokenRing,
@@ -104,18 +104,18 @@ describe('the runs after a change', () => {
       ({ seed, options }) => runSeed(scenario, seed, options).violations[0]?.property,
     );
 
-  it('show a bug that the saved seed does not show any more', () => {
+  it('reproduce a bug that the saved seed no longer hits', () => {
     let hidden = failure;
     for (let seed = 1; replayFailure(tokenRing, hidden).outcome !== 'gone'; seed += 1)
       hidden = { ...failure, seed: String(seed) };
     expect(violatedBy(tokenRing, hidden)).toContain('ring/one-holder');
   });
 
-  it('show nothing after a fix', () => {
+  it('all pass after a fix', () => {
     expect(new Set(violatedBy(fixed, failure))).toEqual(new Set([undefined]));
   });
 
-  it('last as long as usual, although a shrunk run ends with its violation', () => {
+  it('have the normal duration, even though a shrunk run stops at its violation', () => {
     const short = {
       ...failure,
       options: { ...failure.options, untilMicros: 1 },
@@ -130,7 +130,7 @@ describe('the runs after a change', () => {
 });
 
 describe('a divergence', () => {
-  it.each([2, 7])('has the last common events and the first different one, if one of %d runs differs', (period) => {
+  it.each([2, 7])('includes the last shared events and the first difference if 1 in %d runs differs', (period) => {
     let run = 0;
     const leaky: Scenario = {
       ...tokenRing,
@@ -153,7 +153,7 @@ describe('a divergence', () => {
     expect(hashes).toEqual(recordTrail(tokenRing, '0', {}).hashes.slice(0, 6));
   });
 
-  it('says so if all traced runs are equal', () => {
+  it('reports when all traced runs match', () => {
     expect(findDivergence(tokenRing, '0', {}).summary).toMatch(/16 traced runs matched/);
   });
 });

@@ -4,7 +4,7 @@ import { failureOf, runSeed, STATE_MACHINE, type Scenario } from '@barksim/sim-c
 import { describe, expect, it } from 'vitest';
 import { workingDirectory, writeProject } from '../../../testing/test-kit.ts';
 import { writeFailureFile } from '../src/failure/failure-file.ts';
-import { refuseForeignText } from '../src/failure/foreign-text.ts';
+import { rejectUntrustedStrings } from '../src/failure/untrusted-strings.ts';
 import { findSavedFailures, findUnshrunkFailures, groupSavedFailures } from '../src/failure/saved-failures.ts';
 import { tokenRing } from './support/token-ring.mjs';
 
@@ -19,7 +19,7 @@ function save(name: string, scenario: string, bug: string | null = null): string
   return file;
 }
 
-it('shrunk failures run again, except those of planted bugs, and an unreadable file is not overlooked', () => {
+it('finds shrunk failures and unreadable files, but skips failures caused by known bugs', () => {
   const directory = workingDirectory();
   save('a.json', 'shop');
   save('planted.small.json', 'shop', 'D1');
@@ -42,7 +42,7 @@ describe('the settings in a failure file', () => {
       build: () =>
         ({ nodes: [{ program: {} }, { program: { nodeKind: { ...STATE_MACHINE, isUnconfined } } }] }) as never,
     };
-    refuseForeignText(scenario, { ...failure, plan: { settings, faults: [] } });
+    rejectUntrustedStrings(scenario, { ...failure, plan: { settings, faults: [] } });
   }
 
   it.each([{ size: 99 }, { size: null }, { levels: ['simple', 'strict'] }])('may be %j', (settings) => {
@@ -54,7 +54,7 @@ describe('the settings in a failure file', () => {
     [{ size: 'strict' }, 'settings.size = "strict"'],
     [{ 'drop table': 1 }, 'settings["drop table"]'],
   ])('may be %j only without a real server', (settings, text) => {
-    expect(() => load(settings)).toThrow(`the scenario does not draw ${text},`);
+    expect(() => load(settings)).toThrow(`the scenario never generates ${text},`);
     expect(() => load(settings, false)).not.toThrow();
   });
 });

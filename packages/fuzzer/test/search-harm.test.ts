@@ -38,12 +38,12 @@ it.each<[object, boolean]>([
   expect(mayLeadToHarm({ ...harmful, build: () => spec as never }, { ...failure, violation })).toBe(expected);
 });
 
-it('there is no search if the scenario names no harm, or if the run has checked only harm', () => {
+it('skips the search if the scenario declares no harm or the run only checked for harm', () => {
   expect(mayLeadToHarm(tokenRing, failure)).toBe(false);
   expect(mayLeadToHarm(harmful, { ...failure, plan: { ...failure.plan, onlyHarm: true } })).toBe(false);
 });
 
-/** Counts its boots. */
+/** A program that counts how many times it has booted. */
 const replica = program({
   start(node) {
     node.after('20ms', 'tick');
@@ -55,7 +55,7 @@ const replica = program({
   timers: { tick: (_state, node) => void node.after('20ms', 'tick') },
 });
 
-/** A seed restarts one node once, which breaks the rule. Harm takes several restarts. */
+/** Returns a scenario where every seed breaks the rule by restarting a node once. Harm requires several restarts. */
 function restarting(
   on: ('n' | 'spare')[] = ['n'],
   limits: object = { atMost: { impaired: 3 } },
@@ -80,7 +80,7 @@ it('the search first continues the failing run', async () => {
   expect(await searchHarm(harmful, failure)).toMatchObject({ runs: 1, failure: { fingerprint: failure.fingerprint } });
 });
 
-it('branches reach harm that no seed has, with only the kinds of faults that the scenario draws', async () => {
+it("branches find harm that no seed does, using only the scenario's fault kinds", async () => {
   const found = (await searchHarm(restarting(), broken)).failure!;
   expect(new Set(found.plan.faults.map(({ kind }) => kind))).toEqual(new Set(['crash']));
   expect(found.plan).not.toHaveProperty('rounds');
@@ -91,13 +91,13 @@ it('branches reach harm that no seed has, with only the kinds of faults that the
 it.each([
   ['n', ['few restarts']],
   ['spare', []],
-] as const)('a campaign for harm branches from its seeds; with faults on %s, it finds %j', async (group, expected) => {
+] as const)('an `onlyHarm` campaign branches from its seeds: faults on %s find %j', async (group, expected) => {
   const result = await runCampaign({ scenario: restarting([group]), seeds: firstSeeds(1), run: { onlyHarm: true } });
   expect(result.failures.map((each) => each.failure?.violation.property)).toEqual(expected);
   expect(result.nondeterministic).toEqual([]);
 });
 
-it("there are no branches if the scenario draws its own faults, and doesn't say what it survives", async () => {
+it("doesn't branch if the scenario draws its own faults without declaring limits", async () => {
   const result = await runCampaign({ scenario: restarting(['n'], {}), seeds: firstSeeds(1), run: { onlyHarm: true } });
   expect(result.failures).toEqual([]);
 });
@@ -107,7 +107,7 @@ it('harm in the shrunk run is filed under the seed that broke the rule', async (
   expect(failureFileName(search.failure!)).toContain('seed-77.');
 });
 
-it('no branch runs past the given end', async () => {
+it('no branch runs past `untilMicros`', async () => {
   let latestMicros = 0;
   const clock = always('clock', (_nodes, { view }) => {
     latestMicros = Math.max(latestMicros, view.nowMicros);
@@ -118,7 +118,7 @@ it('no branch runs past the given end', async () => {
   expect(latestMicros).toBeLessThanOrEqual(run.untilMicros);
 });
 
-it('a search without harm returns a run that fails in another way', async () => {
+it('a search that finds no harm falls back to another kind of failure', async () => {
   const fragile = program({
     start: (node) => ({ timers: [node.after('1ms', 'tick'), node.after('2ms', 'fail')] }),
     timers: { tick() {}, fail: () => expect.fail('broken') },
@@ -129,7 +129,7 @@ it('a search without harm returns a run that fails in another way', async () => 
   expect(search.failure?.violation.property).toBe(NO_EXCEPTION);
 });
 
-it('a check that relies on the number of nodes shows no harm', async () => {
+it("doesn't report false harm from a check that relies on the node count", async () => {
   const scenario = defineScenario({
     name: 'five',
     duration: '500ms',
@@ -153,7 +153,7 @@ it('a check that crashes in a branch leaves its seed undecided', async () => {
   expect(undecided).toMatchObject([{ seed: '0', reasons: [expect.stringContaining('in a branch')] }]);
 });
 
-it('a run can be stepped through although a check crashes in the event that breaks a rule', () => {
+it('a run can be stepped through even if a check crashes in the event that breaks a rule', () => {
   const typo = always({ name: 'typo', harm: 'loss' }, ({ n }) => n[0].state.no.field);
   const scenario = defineScenario({
     name: 'both',
@@ -164,7 +164,7 @@ it('a run can be stepped through although a check crashes in the event that brea
   expect(new Timeline(scenario, '0', { plan }).worldAt(1).firstViolation?.property).toBe('rule');
 });
 
-/** Only the dice of seed 0, or nearly the same ones, break the rule. Harm also needs a different last die. */
+/** The rule only breaks if the first 11 rolls match seed 0's. Harm also requires the last roll to differ. */
 const dice: Scenario = defineScenario({
   name: 'dice',
   duration: '200ms',
@@ -184,7 +184,7 @@ const dice: Scenario = defineScenario({
   },
 });
 
-it('mutants reach harm that needs slightly different settings, and get no other kinds of faults', async () => {
+it('mutants find harm that needs slightly different settings, without adding fault kinds', async () => {
   const kinds = new Set<string>();
   const build: Scenario['build'] = (plan, bug) => {
     for (const { kind } of plan.faults) kinds.add(kind);
@@ -196,13 +196,13 @@ it('mutants reach harm that needs slightly different settings, and get no other 
   expect([...kinds]).toEqual(['crash']);
 });
 
-it('an interrupted search says so', async () => {
+it('a search reports that it was interrupted', async () => {
   const interruption = new AbortController();
   const options = { signal: interruption.signal, onProgress: () => interruption.abort() };
   expect(await searchHarm(restarting(), broken, options)).toEqual({ runs: 1, problem: 'It was interrupted.' });
 });
 
-it('a search ends at a run that throws', async () => {
+it('a search stops when a run throws', async () => {
   const search = await searchHarm({ ...harmful, build: () => tokenRing.build(failure.plan, 'D9') }, failure);
-  expect(search).toEqual({ runs: 0, problem: expect.stringMatching(/could not go on .*no bug D9/) });
+  expect(search).toEqual({ runs: 0, problem: expect.stringMatching(/could not continue .*no bug D9/) });
 });

@@ -1,6 +1,6 @@
 import type { Tinypool } from 'tinypool';
 import { afterAll, expect, it, vi } from 'vitest';
-import type { SeedsBegun } from '../src/seeds/seed-watch.ts';
+import type { Watchdog } from '../src/seeds/seed-watch.ts';
 
 const seed = { end: (_result: string): void => undefined };
 
@@ -24,10 +24,10 @@ afterAll(() => {
   vi.resetModules();
 });
 
-it('a slow seed is not terminated if it ends while its call stack is read', async () => {
+it("a slow seed isn't terminated if it finishes while its call stack is being read", async () => {
   const pool = {
-    run({ begun }: { begun: SeedsBegun }) {
-      reportSeedStart(begun, 0);
+    run({ watchdog }: { watchdog: Watchdog }) {
+      reportSeedStart(watchdog, 0);
       return new Promise<string>((resolve) => (seed.end = resolve));
     },
   };
@@ -40,8 +40,8 @@ it('a slow seed is not terminated if it ends while its call stack is read', asyn
 
 it('a thread that runs out of memory is reported with the position of its seed', async () => {
   const pool = {
-    run({ begun }: { begun: SeedsBegun }) {
-      reportSeedStart(begun, 2);
+    run({ watchdog }: { watchdog: Watchdog }) {
+      reportSeedStart(watchdog, 2);
       return Promise.reject(Object.assign(new Error('terminated'), { code: 'ERR_WORKER_OUT_OF_MEMORY' }));
     },
   };

@@ -32,7 +32,7 @@ interface Part {
   readonly into?: string;
 }
 
-/** Runs one shard, and writes its result and failures. Returns the file of the result. */
+/** Runs one shard and writes its result and failures. Returns the shard file's name. */
 async function runShard({ number, count, ...rest }: Part): Promise<string> {
   const { seeds = firstSeeds(20), options = PLANTED, scenario = tokenRing, into = '.' } = rest;
   const out = path.join(directory, into);
@@ -46,7 +46,7 @@ async function runShard({ number, count, ...rest }: Part): Promise<string> {
 const merge = (...folders: string[]): ReturnType<typeof mergeShards> =>
   mergeShards(new Map(folders.flatMap((folder) => [...readShardFiles(path.join(directory, folder))])));
 
-it('the seeds of all shards are the seeds of the campaign', () => {
+it("the shards together cover exactly the campaign's seeds", () => {
   const seeds = { first: 2n ** 64n, count: 11 };
   const shards = [1, 2, 3, 4].map((number) => seedsOfShard(seeds, { number, count: 4 }));
   expect(shards.map(({ count }) => count)).toEqual([3, 3, 3, 2]);
@@ -55,7 +55,7 @@ it('the seeds of all shards are the seeds of the campaign', () => {
 });
 
 describe('merged shards', () => {
-  it('equal the campaign in one piece', SLOW, async () => {
+  it('match the unsharded campaign', SLOW, async () => {
     const seeds = firstSeeds(150);
     for (const number of [3, 1, 4, 2]) await runShard({ number, count: 4, seeds, into: `job-${number}` });
     const merged = merge('job-1', 'job-2', 'job-3', 'job-4');
@@ -65,12 +65,12 @@ describe('merged shards', () => {
     expect([...merged.files.keys()].toSorted()).toEqual(whole.failures.map(keyOfFailure).toSorted());
   });
 
-  it('may be in one directory', async () => {
+  it('can share a directory', async () => {
     for (const number of [1, 2]) await runShard({ number, count: 2 });
     expect(merge('.').result.seedsRun).toBe(20);
   });
 
-  it('keep one copy of the gap of their first run', async () => {
+  it('report a gap in the fault-free run only once', async () => {
     const gap = { rule: 'writes/succeed' as never, text: 'No write has succeeded.', isIsolated: true };
     const obligations = { ofFirstRun: [() => [{ ...gap, missing: gap.text }]], ofCampaign: () => [] };
     const extension = { rules: [], faultKinds: [], planFields: {}, obligations };
@@ -93,7 +93,7 @@ describe('shards are not merged if', () => {
     expect(() => merge('.')).toThrow('missing shards 1/3, 3/3: add their directories');
   });
 
-  it('one is there twice', async () => {
+  it('one appears twice', async () => {
     await runShard({ number: 1, count: 2, into: 'old' });
     await runShard({ number: 1, count: 2, into: 'new' });
     expect(() => merge('old', 'new')).toThrow(/old.*\.shard and .*new.*\.shard are both shard 1/);
@@ -102,7 +102,7 @@ describe('shards are not merged if', () => {
   it.each<[string, Partial<Part>, RegExp]>([
     ['seeds', { seeds: firstSeeds(30) }, /their seeds are "0\.\.19" and "0\.\.29"/],
     ['options', { options: { bug: 'D1', untilMicros: 400_000 } }, /their options are \{"bug":"D1"\} and/],
-    ['number of shards', { count: 3 }, /their numbers of shards are 2 and 3/],
+    ['shard counts', { count: 3 }, /their shard counts are 2 and 3/],
     ['code', { scenario: { ...tokenRing, draw: () => ({ settings: { size: 3 }, faults: [] }) } }, /their code differs/],
   ])('they have different %s', async (_what, other, message) => {
     await runShard({ number: 1, count: 2, into: 'one' });
@@ -110,14 +110,14 @@ describe('shards are not merged if', () => {
     expect(() => merge('one', 'two')).toThrow(message);
   });
 
-  it('a file is broken', async () => {
+  it('a file is invalid', async () => {
     const file = path.join(directory, await runShard({ number: 1, count: 1 }));
     const content = JSON.parse(fs.readFileSync(file, 'utf8'));
     fs.writeFileSync(file, JSON.stringify({ ...content, result: { ...content.result, coverage: { elections: -1 } } }));
     expect(() => merge('.')).toThrow('is broken: result.coverage.elections is -1; expected an integer >= 0');
   });
 
-  it('the directory has none', () => {
+  it('the directory is missing or empty', () => {
     expect(() => merge('absent')).toThrow(
       /^cannot read .*absent: no such file or directory; expected the --out directory/,
     );

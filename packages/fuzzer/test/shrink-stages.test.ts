@@ -1,4 +1,4 @@
-/** The stages of the shrinker. A function decides which candidates fail, so nothing is simulated. */
+/** Tests the shrinker's stages without simulating anything. A predicate decides which candidates fail. */
 import {
   SECOND,
   STATE_MACHINE,
@@ -11,7 +11,7 @@ import {
   type Trigger,
 } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { leaveSchedule, removeInputs, shortenPauses } from '../src/shrink/captured-runs.ts';
+import { dropSchedule, removeInputs, shortenPauses } from '../src/shrink/captured-runs.ts';
 import { startEarlier } from '../src/shrink/earlier-times.ts';
 import {
   sizeOf,
@@ -21,7 +21,7 @@ import {
   type StartStage,
 } from '../src/shrink/failing-run.ts';
 import { targetByTime, endAfterEffects, removeUnused } from '../src/shrink/fault-effects.ts';
-import { overlapWork, removeSortsOfWork, removeWork } from '../src/shrink/less-work.ts';
+import { overlapWork, removeWorkKinds, removeWork } from '../src/shrink/less-work.ts';
 import { replaceFaultsByChance, replaceFaultsByOne } from '../src/shrink/other-causes.ts';
 import { trySimilarPlans } from '../src/shrink/other-seeds.ts';
 import { removeTriggers, shrinkTriggers } from '../src/shrink/simpler-triggers.ts';
@@ -75,7 +75,7 @@ function shrink(stage: StartStage, start: FailingRun, fails: Fails, context: Par
   return { ...step.value, tried };
 }
 
-/** The settings are the times of the work. */
+/** A fake workload that stores its items' start times in the plan's settings. */
 const work: PlannedWork = {
   node: 'test',
   itemsOf: ({ settings }) => settings.map((atMicros: number) => ({ atMicros })),
@@ -94,14 +94,14 @@ it.each([
   endAfterEffects,
   startEarlier,
   removeWork,
-  removeSortsOfWork,
+  removeWorkKinds,
   overlapWork,
-  leaveSchedule,
+  dropSchedule,
   removeInputs,
   shortenPauses,
   removeTriggers,
   replaceFaultsByOne,
-])('%o takes no run if it has nothing to change', (stage) => {
+])('%o yields no candidates if it has nothing to change', (stage) => {
   expect(shrink(stage, runWith({ faults: [pause(5)] }), always).tried).toEqual([]);
 });
 
@@ -130,7 +130,7 @@ describe('the effects of faults', () => {
   it.each([
     [9 * SECOND, SECOND + 320],
     [500, 500],
-  ])('let a fault that lasts until %i end at %i', (before, until) => {
+  ])('turn an end time of %i into %i', (before, until) => {
     const affectedCalls = [100, 300].map((atMicros) => ({ position: 0, atMicros }));
     const start = runWith({ faults: [onCall('a', { until: before, durationMicros: 20 })] }, { affectedCalls });
     expect(shrink(endAfterEffects, start, always).plan.faults).toMatchObject([{ until }]);
@@ -142,7 +142,7 @@ describe('planned work', () => {
 
   it.each<[string, StartStage, Fails, Partial<Plan>]>([
     ['after the violation is removed', removeUnused, always, { settings: [500, 600, 700, 1_000] }],
-    ['loses whole sorts', removeSortsOfWork, always, { settings: [600, 700, 1_000, 1_100] }],
+    ['can be removed one kind at a time', removeWorkKinds, always, { settings: [600, 700, 1_000, 1_100] }],
     ['may overlap instead of having faults', overlapWork, always, { settings: Array(5).fill(500), faults: [] }],
     [
       'keeps only what the failure needs',
@@ -154,7 +154,7 @@ describe('planned work', () => {
     expect(shrink(stage, start, fails, { work }).plan).toEqual({ ...start.plan, ...change });
   });
 
-  it('moves with the faults to the start of the run as found, or halfway there', () => {
+  it("moves with the faults to the original run's start, or halfway there", () => {
     const context = { work, found: runWith({ faults: [pause(100)] }) };
     expect(shrink(startEarlier, start, never, context).tried).toMatchObject([
       { plan: { settings: [100, 200, 300, 600, 700], faults: [pause(150)] }, maxEvents: 101 },
@@ -167,8 +167,8 @@ describe('a captured run', () => {
   const inputsAt = (...times: number[]) =>
     times.map((atMicros) => ({ atMicros })) as NonNullable<Plan['inputs']>[number][];
 
-  it('leaves its schedule for the first seed that fails too', () => {
-    const { seed, plan, tried } = shrink(leaveSchedule, runWith({ schedule: [] }), (_plan, seed) => seed === '3');
+  it('drops its schedule in favor of the first seed that also fails', () => {
+    const { seed, plan, tried } = shrink(dropSchedule, runWith({ schedule: [] }), (_plan, seed) => seed === '3');
     expect([seed, plan.schedule, tried.length]).toEqual(['3', undefined, 4]);
   });
 
@@ -185,14 +185,14 @@ describe('a captured run', () => {
   });
 });
 
-describe('faults that fail only together', () => {
+describe('faults that only cause a failure together', () => {
   it('are removed one by one if another seed has the same timing', () => {
     const start = runWith({ faults: [pause(1), pause(2), pause(3)] });
     const fails: Fails = ({ faults }, seed) => seed === '2' && faults.some(({ at }) => at === 2);
     expect(shrink(replaceFaultsByChance, start, fails)).toMatchObject({ seed: '2', plan: { faults: [pause(2)] } });
   });
 
-  it('are replaced by one drawn fault, on the call that was hit last if possible', () => {
+  it('are replaced with one drawn fault, preferably on the most recently hit call', () => {
     const start = runWith(
       { faults: [onCall('a'), onCall('b')] },
       { affectedCalls: [{ position: 0 }, { position: 1 }] },
@@ -222,7 +222,7 @@ describe('a failure that needs one of four triggers', () => {
     expect(shrink(removeTriggers, start, fails).plan.drawn).toEqual({ faults: [], triggers: [triggers[1]] });
   });
 
-  it('gets a simpler trigger and simpler settings, until a pass has gained nothing', () => {
+  it('has its trigger and settings simplified until a pass makes no progress', () => {
     const scenario = {
       build: () => ({ nodes: [{ name: 'n1' }] }),
       simplifications: [(plan: Plan) => ({ ...plan, settings: 'simple' })],
@@ -251,7 +251,7 @@ describe('the strategy for processes', () => {
   const found = runWith({ settings: [5, 6], faults: [pause(1, [0, 1]), pause(2)] });
   const strategy = chooseStrategy(scenario as unknown as Scenario, found.plan);
 
-  it('ends with the one fault and the one piece of work that are needed', () => {
+  it('keeps only the fault and the work item that the failure needs', () => {
     const fails: Fails = ({ settings, faults }) => settings.includes(5) && faults.some(({ at }) => at === 2);
     let smallest = found;
     for (const round of strategy.rounds) {

@@ -43,7 +43,7 @@ const chatty: NodeProgram<{ heard: number; size: number }, Tick, Tick, { size: n
 
 type Check = (view: WorldView) => boolean;
 
-/** Violates a property as soon as its check returns true. */
+/** Returns a scenario that violates a property as soon as the property's predicate returns true. */
 function scenarioOf(
   plan: Plan,
   properties: Readonly<Record<string, Check>>,
@@ -92,7 +92,7 @@ function crash(node: number, at: number, until: number): Fault {
   return { kind: 'crash', nodes: [node], at, until };
 }
 
-/** Twenty crashes. Only those of n2 and n5 overlap. */
+/** Twenty staggered crashes, only one of which hits n5. */
 const TWENTY_CRASHES: readonly Fault[] = Array.from({ length: 20 }, (_, position) =>
   position === 13 ? crash(4, 65_500, 70_000) : crash(position % 4, 5_000 * position, 5_000 * position + 4_000),
 );
@@ -110,7 +110,7 @@ describe('the shrinker', () => {
     ]);
   });
 
-  it('finds a run that violates the same property, although others fail earlier without the faults', async () => {
+  it('sticks to the same property, even if others fail earlier without the faults', async () => {
     const scenario = scenarioOf(
       { settings: { size: 2 }, faults: [crash(0, 10_000, 90_000), crash(1, 50_000, 60_000)] },
       { 'second-down': (view) => isDown(view, 1), 'long-run': (view) => view.nowMicros > 20_000 && view.isUp(0) },
@@ -122,7 +122,7 @@ describe('the shrinker', () => {
     expect(replayFailure(scenario, shrunk)).toMatchObject({ outcome: 'reproduced', isSameRun: true });
   });
 
-  it('loses the messages that the failure does not need, but never has more faults than before', async () => {
+  it('drops unneeded messages, but never ends up with more faults than before', async () => {
     const heard = (view: WorldView): boolean => (view.stateOf(0) as { heard: number }).heard >= 30;
     const shrinkWith = async (faults: readonly Fault[]): Promise<Failure> => {
       const scenario = scenarioOf({ settings: { size: 4 }, faults }, { 'heard-thirty': heard });
@@ -135,7 +135,7 @@ describe('the shrinker', () => {
     expect(countFaults((await shrinkWith([crash(1, 100, 200)])).plan)).toBe(1);
   });
 
-  it('returns the best run so far when its budget ends', async () => {
+  it('returns the best run so far when its budget runs out', async () => {
     const faults = TWENTY_CRASHES.with(12, crash(1, 60_000, 68_000));
     const scenario = scenarioOf({ settings: { size: 5 }, faults }, { 'two-down': (view) => isDown(view, 1, 4) });
     const { plan, foundIn } = (await shrinkFailure(scenario, find(scenario), { maxEvents: 12_000 }))!;
@@ -143,15 +143,15 @@ describe('the shrinker', () => {
     expect(plan.faults.length).toBeLessThan(faults.length);
   });
 
-  it.for([200_000, 1_200_000])('adds only a few interventions, also with a budget of %i', SLOW, async (maxEvents) => {
-    // Each of the many links that it could silence saves events.
+  it.for([200_000, 1_200_000])('adds only a few interventions, even with a budget of %i', SLOW, async (maxEvents) => {
+    // There are many links, and silencing any of them would save events.
     const faults = Array.from({ length: 20 }, (_, position) => crash(1, 100 + 10 * position, 105 + 10 * position));
     const scenario = scenarioOf({ settings: { size: 16 }, faults }, { late: (view) => view.nowMicros >= 20_000 });
     const { plan } = (await shrinkFailure(scenario, find(scenario), { maxEvents }))!;
     expect(plan.interventions?.length ?? 0).toBeLessThanOrEqual(6);
   });
 
-  it('loses no messages if the scenario never does', async () => {
+  it("doesn't drop messages if the scenario never does", async () => {
     const heard = (view: WorldView): boolean => (view.stateOf(0) as { heard: number }).heard >= 3;
     const plan = { settings: { size: 4 }, faults: [crash(1, 100, 200)] };
     const scenario = scenarioOf(plan, { 'heard-three': heard }, { losesMessages: false });
@@ -159,7 +159,7 @@ describe('the shrinker', () => {
     expect(shrunk.plan.interventions).toBeUndefined();
   });
 
-  it('adds no fault to a failure that has none, although one would save events', async () => {
+  it("doesn't add a fault to a fault-free failure, even if that would save events", async () => {
     const heard = (view: WorldView): boolean => (view.stateOf(0) as { heard: number }).heard >= 3;
     const otherSeeds = { settings: { size: 4 }, faults: [crash(1, 100, 100_000)] };
     const scenario = scenarioOf(otherSeeds, { 'heard-three': heard });
@@ -170,7 +170,7 @@ describe('the shrinker', () => {
     }
   });
 
-  it('keeps a fault without which the run would be longer than the one that was found', async () => {
+  it('keeps a fault if removing it would make the run longer than the original', async () => {
     const plan = { settings: { size: 4 }, faults: [crash(1, 48_000, 60_000)] };
     const scenario = scenarioOf(plan, { late: (view) => view.nowMicros >= 50_000 }, { losesMessages: false });
     const failure = find(scenario);
@@ -210,7 +210,7 @@ describe('the shrinker', () => {
     expect(shrunk.simulatedMicros).toBe(atTheEnd.durationMicros);
   });
 
-  it('gives the same result again, and stops when its events are spent', async () => {
+  it('is deterministic, and stops when its event budget runs out', async () => {
     const scenario = scenarioOf({ settings: { size: 5 }, faults: TWENTY_CRASHES }, { down: (view) => isDown(view, 4) });
     const failure = find(scenario);
     const progress: ShrinkProgress[] = [];
@@ -226,7 +226,7 @@ describe('the shrinker', () => {
     expect(await shrinkFailure(scenarioOf(plan, {}), failure)).toBeUndefined();
   });
 
-  it('does not take an error of the harness for a fix', async () => {
+  it("doesn't mistake an internal error for a fix", async () => {
     const plan = { settings: { size: 2 }, faults: [] };
     const failure = find(scenarioOf(plan, { never: () => true }));
     const broken = scenarioOf(plan, { never: () => expect.unreachable('the server is missing') });

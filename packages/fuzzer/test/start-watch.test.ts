@@ -6,7 +6,7 @@ const MINUTE_MILLIS = 60_000;
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** Starts a task that stays in one phase. Returns a function that tells its error, if it has one. */
+/** Starts a task that is stuck in one phase. Returns a getter for its error message. */
 function stayIn(phase: Phase, watch = new StartWatch(MINUTE_MILLIS)): () => string | undefined {
   let message: string | undefined;
   watch
@@ -16,23 +16,23 @@ function stayIn(phase: Phase, watch = new StartWatch(MINUTE_MILLIS)): () => stri
 }
 
 it.each([
-  ['queued', /^no worker thread has started after 60 s/],
-  ['loading', /^a worker thread has not loaded the scenario after 60 s/],
-  ['preparing', /^a worker thread has not prepared the servers of the scenario after 1200 s/],
-] as const)('a task that stays %s ends with an error that names this phase', async (phase, message) => {
+  ['queued', /^no worker thread started within 60 s/],
+  ['loading', /^a worker thread did not load the scenario within 60 s/],
+  ['preparing', /^a worker thread did not prepare the scenario's servers within 1200 s/],
+] as const)('a task stuck in the %s phase fails with a matching error', async (phase, message) => {
   const errorOf = stayIn(phase);
   await vi.advanceTimersByTimeAsync(30 * MINUTE_MILLIS);
   expect(errorOf()).toMatch(message);
 });
 
-it('a task may wait for a thread as long as another task runs', async () => {
+it('a task can stay queued for as long as another task is running', async () => {
   const watch = new StartWatch(MINUTE_MILLIS);
   const errors = [stayIn('running', watch), stayIn('queued', watch)];
   await vi.advanceTimersByTimeAsync(30 * MINUTE_MILLIS);
   expect(errors.map((errorOf) => errorOf())).toEqual([undefined, undefined]);
 });
 
-it('a short limit for seeds leaves time for the start', async () => {
+it('a short seed time limit still leaves time for startup', async () => {
   const errorOf = stayIn('loading', new StartWatch(100));
   await vi.advanceTimersByTimeAsync(20_000);
   expect(errorOf()).toBeUndefined();

@@ -1,4 +1,4 @@
-/** Code that never returns. A test that leaves an async scope open aborts Node.js. */
+/** Tests for code that never returns. If one of them leaves an async scope open, Node.js aborts. */
 import { AsyncResource } from 'node:async_hooks';
 import { spawn } from 'node:child_process';
 import { callFromEventLoop, failureOf, runSeed } from '@barksim/sim-core';
@@ -8,13 +8,13 @@ import { runStoppable } from '../src/seeds/stoppable.ts';
 import { shrinkFailure } from '../src/shrink/shrink-failure.ts';
 import { endless, tokenRing } from './support/token-ring.mjs';
 
-it('terminates code that blocks inside an async scope, and Node.js goes on', async () => {
+it('terminates code that blocks inside an async scope without crashing Node.js', async () => {
   const block = (): unknown => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
   const ended = await callFromEventLoop(() => runStoppable(() => new AsyncResource('a').runInAsyncScope(block), 100));
   expect(ended).toEqual({ end: 'terminated', message: expect.stringContaining('a handler may be blocked') });
 });
 
-it('does not take a failure for gone if its run does not end while shrinking', async () => {
+it("doesn't treat a failure as fixed if its run hangs during shrinking", async () => {
   const reports = Array.from({ length: 4 }, (_, seed) => runSeed(tokenRing, String(seed), { bug: 'D1' }));
   const failure = failureOf(
     tokenRing,
@@ -23,14 +23,11 @@ it('does not take a failure for gone if its run does not end while shrinking', a
   await expect(shrinkFailure(endless, failure, { seedLimitMillis: 100 })).rejects.toThrow('infinite loop');
 });
 
-it.runIf(process.platform === 'linux')(
-  'counts the processes that a thread has started, and their children',
-  async () => {
-    const thread = findSystemThread();
-    const outside = (): number => processorMillisOf(thread) - process.cpuUsage().user / 1_000;
-    const before = outside();
-    const child = spawn('/bin/sh', ['-c', '(while :; do :; done) & wait'], { detached: true });
-    onTestFinished(() => void process.kill(-child.pid!, 'SIGKILL'));
-    await vi.waitFor(() => expect(outside() - before).toBeGreaterThan(300), { timeout: 60_000, interval: 200 });
-  },
-);
+it.runIf(process.platform === 'linux')("counts the CPU time of a thread's child and grandchild processes", async () => {
+  const thread = findSystemThread();
+  const outside = (): number => processorMillisOf(thread) - process.cpuUsage().user / 1_000;
+  const before = outside();
+  const child = spawn('/bin/sh', ['-c', '(while :; do :; done) & wait'], { detached: true });
+  onTestFinished(() => void process.kill(-child.pid!, 'SIGKILL'));
+  await vi.waitFor(() => expect(outside() - before).toBeGreaterThan(300), { timeout: 60_000, interval: 200 });
+});

@@ -1,4 +1,4 @@
-/** The time limit of a run, on clocks that the tests move. */
+/** Tests the per-run time limit with fake clocks. */
 import { runSeed } from '@barksim/sim-core';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type * as stoppable from '../src/seeds/stoppable.ts';
@@ -27,7 +27,7 @@ afterEach(() => {
 
 const usual = runSeed(tokenRing, '0');
 
-/** Runs the seed, whose events together take these multiples of the limit. */
+/** Runs a seed, advancing each clock by the given multiple of the limit over the course of the run. */
 function runTaking({ wall, processor }: typeof clocks): string {
   let last = 0;
   const peek = ({ i }: { i: number }): void => {
@@ -51,13 +51,13 @@ it('gives the usual result on a machine that is twenty times slower', () => {
   expect(ended).toEqual({ end: 'done', result: usual.fingerprint });
 });
 
-it('stops a run that takes time without using the processor', () => {
+it('stops a run that stalls without using the CPU', () => {
   expect(runStoppable(() => runTaking({ wall: 100, processor: 0 }), LIMIT_MILLIS)).toMatchObject({
-    message: expect.stringContaining('without use of the processor'),
+    message: expect.stringContaining('with the processor idle'),
   });
 });
 
-it('has no result even if the caller of the run catches the error', () => {
+it("reports a timeout even if the run's caller catches the error", () => {
   const work = (): void => expect(() => runTaking({ wall: 2, processor: 2 })).toThrow('no result');
   expect(runStoppable(work, LIMIT_MILLIS).end).toBe('stopped');
 });

@@ -59,7 +59,7 @@ describe('a failure with a real server', () => {
     ['settings.order[]["; copy"]', failureWith({ order: [{ '; copy': 1 }] })],
     ['inputs[].node', failureWith({}, { inputs: [{ node: 'db', atMicros: 0, timer: { type: 'copy' } }] })],
   ])('must not have %s', (text, failure) => {
-    expect(() => adaptFailure(scenario, failure)).toThrow(`the scenario does not draw ${text},`);
+    expect(() => adaptFailure(scenario, failure)).toThrow(`the scenario never generates ${text},`);
   });
 
   it('is refused for Redis too, but not for the load balancer, which is simulated', () => {

@@ -36,5 +36,5 @@ async function execute<Result>(run: LimitedRun, work: () => Result): Promise<Res
   trace?.discard();
   if (ended.end === 'stopped') throw new SeedTimeoutError(ended.message);
   const placed = await describeEndlessRun(run, catalogUrl, limitMillis);
-  throw new SeedTimeoutError(placed ?? `${ended.message}. If it is only slow, raise --seed-time`);
+  throw new SeedTimeoutError(placed ?? `${ended.message}. If it is just slow, raise --seed-time`);
 }

@@ -164,10 +164,10 @@ describe('a failure file', () => {
     expect(content).not.toMatch(/"serverRecordings"|0cc175b9c0f1/);
   });
 
-  it('with a text that the scenario does not draw is refused by every command, and by a test', async () => {
+  it('with a text that the scenario never generates is refused by every command, and by a test', async () => {
     const [, small] = await failuresOf('race');
     edit(small, (text) => text.replace(/"settings": ?null/, '"settings": "copy"'));
-    const message = 'the scenario does not draw settings = "copy"';
+    const message = 'the scenario never generates settings = "copy"';
     for (const command of ['replay', 'view', 'debug', 'shrink'])
       expect(statusWithOnly(message, await barksim([command, small]))).toBe(2);
     await expect(assertHoldsInProject('race', { seeds: 1 })).rejects.toThrow(message);

@@ -1,9 +1,9 @@
 /**
- * Searches onward from a run that has broken a rule. In all runs, rules report without stopping them. The search keeps
- * the runs that break rules, and branches from them: a branch has the same faults up to some time, and rounds after it.
- * A branch repeats the run from its start, so this works for processes too.
+ * Searches for harm, starting from a run that broke a rule. Broken rules are recorded but don't stop a run. The search
+ * keeps each one as a lead and branches from it: a branch has the same faults up to some point, followed by new rounds
+ * of faults. Branches are replayed from the start, so this also works for processes.
  *
- * The runs depend only on the first one and the scenario.
+ * The search is deterministic, given the scenario and the first run.
  */
 import {
   findFaultDefinition,
@@ -24,25 +24,25 @@ import { SEEDS } from '../seed-options.ts';
 import { applyChange, groupOf } from '../simpler-plan.ts';
 import { LeadArchive, type Lead } from './lead-archive.ts';
 import { drawFromRecipe, type PlanRecipe } from './plan-recipe.ts';
-import { difficultyOf, NARROW, WIDE, type Sort, type Stage } from './stages.ts';
+import { difficultyOf, NARROW, WIDE, type RunKind, type Stage } from './stages.ts';
 
-/** Runs a plan for the search, and adds options such as the bug. */
+/** Runs a plan on behalf of the search. The implementation adds its own options, such as the known bug. */
 export type RunForHarm = (seed: string, options: Pick<RunOptions, 'plan' | 'untilMicros' | 'maxEvents'>) => RunReport;
 
-/** A mutant replaces one of these shares of its parent's random choices. */
+/** Possible mutation rates: the fraction of a parent plan's random choices that a mutant replaces. */
 const MUTATION_PPMS = [20_000, 50_000, 50_000, 150_000];
-/** The search draws one of these numbers of mutants, and runs the one with the easiest cluster. */
+/** Possible numbers of mutants to generate in one step. Only the mutant with the easiest cluster is run. */
 const MUTANT_COUNTS = [1, 3, 8];
-/** A busy run has no more faults than a quiet one, so most newly drawn plans are cut short too. */
+/** Event limit for most newly drawn plans. A busy run costs more than a quiet one but doesn't have more faults. */
 const DRAWN_EVENTS = 2_500;
-/** A mutant ends this many events after the point at which its parent has broken the rule. */
+/** A mutant runs for this many events past the point where its parent broke the rule. */
 const MUTANT_EVENTS = 1_000;
-/** Earlier faults outlast the start of a branch by this time, in which a round starts its own. */
+/** How long earlier faults last into a branch, which gives the first round time to start its own. */
 const HANDOVER_MICROS = 21;
 
 /**
- * The length of the narrow stage. Its runs keep the first one's seed, if the search has any leads. Later ones try others
- * too, because a seed also fixes the clients' operations, which may never show the harm.
+ * Number of runs in the narrow stage. If the search has leads, these runs reuse the first run's seed. Later runs try
+ * other seeds too, because the seed also determines the client operations, and those may never expose the harm.
  */
 export const RUNS_WITH_SAME_SEED = 100;
 
@@ -54,25 +54,25 @@ interface Attempt extends Lead {
 export class BranchingSearch {
   runs = 0;
   events = 0;
-  /** The first run that has failed without harm, for example by an exception or by a client's assertion. */
+  /** The first run that failed without causing harm, for example with an exception or a failed client assertion. */
   otherFailure: RunReport | undefined;
-  /** The reasons of the first run that had no verdict, for example because a check has crashed. */
+  /** Why the first inconclusive run had no verdict, for example because a check crashed. */
   inconclusive: readonly string[] = [];
   readonly #scenario: Scenario;
   readonly #seed: string;
   readonly #run: RunForHarm;
   readonly #random: RandomStream;
   readonly #archive: LeadArchive;
-  readonly #spent: Record<Sort, number>;
-  /** A broken rule may start a storm of messages, which must not use up the search's budget. */
+  readonly #spent: Record<RunKind, number>;
+  /** Event limit per run, so that a message storm caused by a broken rule can't use up the whole budget. */
   readonly #maxEvents: number;
-  /** Whether some harm is a missed deadline, which a run that is cut short would never reach. */
+  /** Whether the scenario has deadlines. If so, runs aren't cut short, since they would never reach them. */
   readonly #hasDeadlines: boolean;
   /** The kinds of faults that the scenario has drawn so far. */
   readonly #drawnKinds = new Set<string>();
   #lastDrawn: number;
 
-  /** `first` is a run with `onlyHarm`. Another `name` gives another search from the same run. */
+  /** `first` must have run with `onlyHarm`. Pass a different `name` to get a different search from the same run. */
   constructor(scenario: Scenario, first: RunReport, run: RunForHarm, name = '') {
     this.#scenario = scenario;
     this.#seed = first.seed;
@@ -86,7 +86,10 @@ export class BranchingSearch {
     this.#addDrawn(first, { seed: first.seed, onlyHarm: false, mutations: [] });
   }
 
-  /** False if the first run has broken no rule, or if the scenario allows no rounds. Only new seeds are left then. */
+  /**
+   * Whether there is anything to branch from. False if the first run broke no rules or the scenario doesn't allow
+   * rounds, in which case the search can only try new seeds.
+   */
   get hasLeads(): boolean {
     return !this.#archive.isEmpty;
   }
@@ -99,39 +102,39 @@ export class BranchingSearch {
     return this.hasLeads && this.#stage === NARROW;
   }
 
-  /** Tries one more plan. Returns the replay of its run if that does harm. Throws what `run` throws. */
+  /** Tries one more plan, and returns a full replay if it causes harm. Errors from `run` propagate. */
   step(): RunReport | undefined {
-    const sort = this.#chooseSort();
-    const report = this.#runSort(sort);
+    const runKind = this.#chooseKind();
+    const report = this.#runKind(runKind);
     this.runs += 1;
     this.events += report.events;
-    this.#spent[sort] += report.events;
+    this.#spent[runKind] += report.events;
     const isFirstFailure = report.verdict === 'violation' && this.otherFailure === undefined;
-    const isFirstDoubt = report.verdict === 'inconclusive' && this.inconclusive.length === 0;
-    if (!hasHarm(report) && !isFirstFailure && !isFirstDoubt) return undefined;
-    // The checks at the end may have failed only because the run was cut short.
+    const isFirstInconclusive = report.verdict === 'inconclusive' && this.inconclusive.length === 0;
+    if (!hasHarm(report) && !isFirstFailure && !isFirstInconclusive) return undefined;
+    // Replay in full, since the end-of-run checks may have failed only because the run was cut short.
     const replay = this.#run(report.seed, { plan: report.plan });
     if (hasHarm(replay)) return replay;
     if (replay.verdict === 'violation') this.otherFailure ??= replay;
-    else if (isFirstDoubt) this.inconclusive = replay.inconclusive;
+    else if (isFirstInconclusive) this.inconclusive = replay.inconclusive;
     return undefined;
   }
 
-  /** Returns the sort that is furthest behind its share. */
-  #chooseSort(): Sort {
+  /** Returns the kind of run that has used the least of its share of the events. */
+  #chooseKind(): RunKind {
     if (!this.hasLeads) return 'draw';
     const { shares } = this.#stage;
-    const usedShare = (sort: Sort): number => this.#spent[sort] / shares[sort]!;
-    return (Object.keys(shares) as Sort[]).sort((left, right) => usedShare(left) - usedShare(right))[0]!;
+    const usedShare = (runKind: RunKind): number => this.#spent[runKind] / shares[runKind]!;
+    return (Object.keys(shares) as RunKind[]).sort((left, right) => usedShare(left) - usedShare(right))[0]!;
   }
 
-  #runSort(sort: Sort): RunReport {
-    if (sort === 'draw') return this.#draw();
+  #runKind(runKind: RunKind): RunReport {
+    if (runKind === 'draw') return this.#draw();
     const lead = this.#archive.choose();
-    return sort === 'mutant' ? this.#mutate(lead) : this.#follow(lead, sort);
+    return runKind === 'mutant' ? this.#mutate(lead) : this.#follow(lead, runKind);
   }
 
-  /** Triggers find some harm that rounds miss, and some harm needs other settings. */
+  /** Runs a newly drawn plan. Its triggers or settings may expose harm that rounds would miss. */
   #draw(): RunReport {
     this.#lastDrawn = (this.#lastDrawn + 1) % SEEDS;
     const seed = String(this.#lastDrawn);
@@ -182,16 +185,16 @@ export class BranchingSearch {
     return this.#scenario.declaredFaults?.written.length ?? 0;
   }
 
-  #follow(chosen: Lead, sort: Sort): RunReport {
+  #follow(chosen: Lead, runKind: RunKind): RunReport {
     const random = this.#random;
     const drawn = { ...chosen, repeats: this.#drawRepeats(chosen) };
-    const lead = sort === 'restart' ? this.#simplify(drawn) : drawn;
+    const lead = runKind === 'restart' ? this.#simplify(drawn) : drawn;
     const { faultsEndMicros: _end, ...usual } = lead.plan;
     const hasWorkload = this.#scenario.extension?.work !== undefined;
     const scope = this.#scenario.roundScopeOf!(hasWorkload ? lead.plan : usual)!;
     const rounds: Rounds = {
       ...scope,
-      ...(sort === 'restart' ? this.#drawRestart(scope) : this.#drawBranch(lead, scope)),
+      ...(runKind === 'restart' ? this.#drawRestart(scope) : this.#drawBranch(lead, scope)),
       style: lead.rounds !== undefined && random.chance(400_000) ? lead.rounds.style : random.next() >>> 0,
       variant: this.runs,
       repeats: lead.repeats,
@@ -200,12 +203,12 @@ export class BranchingSearch {
     const faults = [...written, ...cutFaults(lead.plan.faults.slice(written.length), rounds, random.chance(200_000))];
     if (this.#stage === WIDE) faults.push(...this.#drawStaleMessages(rounds));
     const outlasts = (fault: Fault): boolean => (endOf(fault) ?? fault.at) > rounds.untilMicros;
-    // Clients read their writes back when the faults end, so the sooner the better.
+    // Clients read back their writes once the faults end, so end them as early as possible.
     const endsEarly = !hasWorkload && !faults.some(outlasts);
     const plan = { ...lead.plan, faults, rounds, ...(endsEarly && { faultsEndMicros: rounds.untilMicros }) };
     const untilMicros = rounds.untilMicros + this.#stage.quietTimeouts * scope.timeoutMicros;
-    const maxEvents = (sort === 'branch' ? lead.eventIndex : 0) + random.pick(this.#stage.branchEvents);
-    const seed = sort === 'branch' || this.#keepsSeed ? lead.seed : this.#drawSeed();
+    const maxEvents = (runKind === 'branch' ? lead.eventIndex : 0) + random.pick(this.#stage.branchEvents);
+    const seed = runKind === 'branch' || this.#keepsSeed ? lead.seed : this.#drawSeed();
     const report = this.#run(seed, {
       plan,
       maxEvents: this.#maxEvents,
@@ -216,7 +219,7 @@ export class BranchingSearch {
     return report;
   }
 
-  /** Starts at the broken rule, or shortly before. Many branches have few rounds, and then only let the harm show. */
+  /** Draws rounds that start at or shortly before the broken rule. Many are brief, and just let the harm surface. */
   #drawBranch({ atMicros, node }: Lead, scope: RoundScope): Partial<Rounds> {
     const random = this.#random;
     const { nodes, timeoutMicros } = scope;
@@ -253,7 +256,9 @@ export class BranchingSearch {
     return faults.filter(({ kind }) => this.#drawnKinds.has(kind));
   }
 
-  /** Returns up to two of the scenario's faults. The first one is likely to have helped break the rule. */
+  /**
+   * Picks up to two of the scenario's faults to repeat. The first is biased toward faults that helped break the rule.
+   */
   #drawRepeats({ ownFaults, rounds, atMicros, node }: Lead): readonly Fault[] {
     const random = this.#random;
     if (rounds?.repeats !== undefined && random.chance(600_000)) return rounds.repeats as Fault[];
@@ -264,19 +269,19 @@ export class BranchingSearch {
     return [random.pick([...lasting, ...onNode, random.pick(ownFaults)]), random.pick(ownFaults)];
   }
 
-  /** Applies some of the shrinker's simplifications, above all those that remove nodes. */
+  /** Applies a random subset of the scenario's simplifications, favoring the ones that remove nodes. */
   #simplify(lead: Attempt): Attempt {
     const random = this.#random;
     if (this.#writtenCount > 0 || random.chance(300_000)) return lead;
     const otherPpm = random.pick([0, 100_000, 300_000]);
-    // The scenario may not survive two kinds of damage in a smaller cluster.
+    // Keep only one fault, since a smaller cluster may not tolerate two kinds of damage.
     let plan: Plan = { ...lead.plan, faults: lead.repeats.slice(0, 1) };
     let size = this.#sizeOf(plan);
     for (const change of (this.#scenario.simplifications ?? []).filter(() => random.chance(600_000))) {
       const simpler = applyChange(this.#scenario, { plan, atMicros: 0 }, change);
       if (simpler === undefined) continue;
       const next = this.#sizeOf(simpler);
-      // Harm needs clients, and two majorities that differ.
+      // Harm requires clients, and enough servers to form two different majorities.
       if (next.groups < size.groups || next.servers < Math.min(3, size.servers)) continue;
       if (next.nodes === size.nodes && !random.chance(otherPpm)) continue;
       // A program or check may rely on the declared number of nodes, so only the scenario's settings may change it.
@@ -294,7 +299,7 @@ export class BranchingSearch {
   }
 }
 
-/** Returns the options of one run of a search. It ends no later than the user has asked. */
+/** Merges a branch's run options with the user's, making sure that it ends no later than the user asked. */
 export function branchOptions(given: RunOptions, branch: RunOptions): RunOptions {
   const untilMicros = Math.min(given.untilMicros ?? Infinity, branch.untilMicros ?? Infinity);
   return { ...given, ...branch, ...(untilMicros < Infinity && { untilMicros }) };
@@ -308,19 +313,19 @@ function endOf(fault: Fault): Micros | undefined {
   return 'until' in fault ? fault.until : undefined;
 }
 
-/** Settings may depend on the clocks' faults, as a lease does on their drift, so there must be no further ones. */
+/** Whether rounds may repeat this fault. Clock faults are excluded, because settings such as leases depend on them. */
 function isRepeatable(fault: Fault, { kinds }: RoundScope): boolean {
   const definition = findFaultDefinition(fault.kind);
   if (definition === undefined || definition.needsItsEnd === true || kinds.includes(fault.kind)) return false;
   return definition.family !== 'clocks' && definition.family !== 'partitions';
 }
 
-/** Returns the faults that start before the rounds. They end at the first round, or with `mayLast` at the last one. */
+/** Returns the faults that start before the rounds, cut off when the rounds begin (or end, if `mayLast` is set). */
 function cutFaults(faults: readonly Fault[], { fromMicros, untilMicros }: Rounds, mayLast: boolean): Fault[] {
   return faults.flatMap((fault) => {
     const { family, needsItsEnd = false } = findFaultDefinition(fault.kind) ?? {};
     if (fault.at > fromMicros) return [];
-    // A deploy spreads its steps over its duration, but a fault at a call only waits for that call.
+    // A deploy spreads its steps over its duration, so it can't be shortened. A call fault can.
     const isGradual = needsItsEnd && fault.kind !== 'call-fault';
     const until = mayLast || family === 'clocks' || needsItsEnd ? untilMicros : fromMicros + HANDOVER_MICROS;
     if (isGradual || (endOf(fault) ?? 0) <= until) return fault;

@@ -1,4 +1,4 @@
-/** Remembers where runs have broken rules, and chooses where to branch next, as in Go-Explore (Ecoffet et al.). */
+/** Records where runs broke rules and chooses where to branch next, as in Go-Explore (Ecoffet et al.). */
 import {
   SECOND,
   type BrokenRule,
@@ -11,37 +11,37 @@ import {
 } from '@barksim/sim-core';
 import type { PlanRecipe } from './plan-recipe.ts';
 
-/** Where a run comes from. */
+/** Describes how a run was derived. */
 export interface Origin {
   /** The run's last rounds, if it had any. */
   readonly rounds: Rounds | undefined;
-  /** The faults that the scenario itself has drawn for these settings, as far as rounds can repeat them. */
+  /** The faults that the scenario drew for these settings and that rounds can repeat. */
   readonly ownFaults: readonly Fault[];
   readonly serverCount: number;
-  /** Shared by all runs that descend from one drawn plan. Its settings may rule out harm, so the search moves on. */
+  /** Shared by all runs derived from one plan. Counting its tries steers the search away from fruitless settings. */
   readonly family: { readonly recipe: PlanRecipe; tries: number };
 }
 
-/** A broken rule, and the run that has led to it. */
+/** A broken rule, along with the run that broke it. */
 export interface Lead extends BrokenRule, Origin {
   readonly seed: string;
-  /** Has only faults with times. */
+  /** The run's plan, with triggers and rounds resolved to timed faults. */
   readonly plan: Plan;
   readonly eventsPerSecond: number;
   tries: number;
 }
 
 interface RuleLeads {
-  /** Grows with each run that breaks the rule, and with each branch from it. */
+  /** Number of runs that broke the rule, plus the number of times one of its leads was chosen. */
   uses: number;
   readonly leads: Lead[];
 }
 
 export interface ArchivePolicy {
   readonly leadsPerRule: number;
-  /** The number of a rule's leads that may belong to one family. */
+  /** Maximum number of leads per rule from a single family. */
   readonly leadsPerFamily: number;
-  /** The archive prefers cheap leads. Each branch repeats the events before its lead. */
+  /** Estimates the cost of following a lead, including replaying the events before it. Cheap leads are preferred. */
   readonly costOf: (lead: Lead) => number;
 }
 
@@ -61,7 +61,7 @@ export class LeadArchive {
     return this.#rules.size === 0;
   }
 
-  /** Keeps the first break of each rule after `afterMicros`, and one at random. */
+  /** Adds up to two leads for each rule broken after `afterMicros`: the first occurrence and a random one. */
   add(report: RunReport, origin: Origin, afterMicros: Micros): void {
     const { drawn: _drawn, liveness: _liveness, ...plan } = report.plan;
     const eventsPerSecond = (report.events * SECOND) / (report.simulatedMicros + 1);
@@ -84,7 +84,7 @@ export class LeadArchive {
     if (rival === undefined || costOf(lead) < costOf(rival)) leads[position] = lead;
   }
 
-  /** Prefers a rule that few runs have broken, because it is likely to be closer to harm, and then a cheap lead. */
+  /** Picks a lead. Favors rarely broken rules, which are likely to be closer to harm, and then cheap leads. */
   choose(): Lead {
     const rule = this.#pickCheap([...this.#rules.values()], ({ uses }) => uses);
     const lead = this.#pickCheap(rule.leads, this.#currentPolicy().costOf);
@@ -94,7 +94,7 @@ export class LeadArchive {
     return lead;
   }
 
-  /** An item's probability is inversely proportional to its cost. */
+  /** Picks an item with a probability inversely proportional to its cost. */
   #pickCheap<Item>(items: readonly Item[], cost: (item: Item) => number): Item {
     const total = items.reduce((sum, item) => sum + 1 / cost(item), 0);
     let left = (total * this.#random.int(0, 999_999)) / 1_000_000;
@@ -102,7 +102,7 @@ export class LeadArchive {
   }
 }
 
-/** A rule that several nodes have broken lately is a step further, and counts as another rule. */
+/** Groups breaks by rule. Back-to-back breaks on different nodes are closer to harm, so they get their own group. */
 function groupBreaks(breaks: readonly BrokenRule[], afterMicros: Micros): Map<string, BrokenRule[]> {
   const groups = new Map<string, BrokenRule[]>();
   const latest = new Map<string, BrokenRule>();

@@ -1,6 +1,6 @@
 /**
- * Draws plans that resemble an earlier one. As in Zest (Padhye et al., ISSTA 2019), a mutation changes the random choices
- * behind a plan, and not the plan itself. So each mutant is a plan that the scenario could have drawn.
+ * Draws plans that resemble an earlier one. As in Zest (Padhye et al., ISSTA 2019), we mutate the random choices behind
+ * a plan rather than the plan itself, so every mutant is a plan that the scenario could have drawn.
  */
 import {
   SeededStreams,
@@ -24,7 +24,7 @@ export interface PlanRecipe extends DrawPurpose {
   readonly mutations: readonly Mutation[];
 }
 
-/** The plan checks only harm, whatever it was drawn for. */
+/** Draws the recipe's plan. The result always checks only for harm, regardless of the recipe's `onlyHarm`. */
 export function drawFromRecipe(scenario: Scenario, { seed, mutations, onlyHarm }: PlanRecipe): Plan {
   return withGuards(() => {
     scenario.learning?.learn(true);

@@ -1,25 +1,27 @@
-/** The settings of the search's two stages. docs/internals/architecture.md has the measurements behind them. */
+/** Tuning for the two search stages. See docs/internals/architecture.md for the measurements behind it. */
 import type { ArchivePolicy } from './lead-archive.ts';
 
-/** A run is a branch, starts over with a lead's settings, has a newly drawn plan, or has a mutant of a lead's plan. */
-export type Sort = 'branch' | 'restart' | 'draw' | 'mutant';
+/** A run can branch from a lead, restart with a lead's settings, draw a new plan, or mutate a lead's plan. */
+export type RunKind = 'branch' | 'restart' | 'draw' | 'mutant';
 
 export interface Stage extends ArchivePolicy {
-  /** How the events are shared. */
-  readonly shares: Partial<Record<Sort, number>>;
-  /** Possible limits, in timeouts, on how long before its lead a branch starts. */
+  /** The fraction of all events to spend on each kind of run. */
+  readonly shares: Partial<Record<RunKind, number>>;
+  /** Possible limits on how far before its lead a branch starts, in multiples of the scenario's timeout. */
   readonly backTimeouts: readonly number[];
   readonly timeoutsPerRound: number;
-  /** After its faults, a branch goes on for this many timeouts, so that the cluster recovers and clients read. */
+  /**
+   * Number of timeouts that a branch keeps running after its faults, so the cluster can recover and clients can read.
+   */
   readonly quietTimeouts: number;
-  /** Most branches end sooner, after one of these numbers of events. Harm to the servers' data shows early. */
+  /** Possible event limits for a branch. Most branches hit theirs, but damage to server data tends to show up early. */
   readonly branchEvents: readonly number[];
 }
 
 /** Building a world takes about as long as this many events. */
 const SETUP_EVENTS = 600;
 
-/** The search starts with cheap leads in small clusters, where most harm shows soonest. */
+/** The first stage favors cheap leads in small clusters, where harm usually shows up soonest. */
 export const NARROW: Stage = {
   shares: { branch: 0.35, restart: 0.25, draw: 0.4 },
   backTimeouts: [0, 0, 0, 0.1, 1, 4],
@@ -35,8 +37,8 @@ export const NARROW: Stage = {
 };
 
 /**
- * If those leads do no harm, their settings probably rule it out, for example because no client reads. So the search
- * tries many families briefly, including those with busy clients and larger clusters.
+ * The second stage briefly tries many families, including ones with busy clients and larger clusters. If the first
+ * stage found no harm, its settings probably ruled it out, for example because no client reads.
  */
 export const WIDE: Stage = {
   shares: { branch: 0.35, restart: 0.13, draw: 0.1, mutant: 0.42 },
@@ -50,7 +52,9 @@ export const WIDE: Stage = {
     (1_500 + eventIndex) * difficultyOf(serverCount) * (3 + tries) * (10 + family.tries) ** 2,
 };
 
-/** A larger cluster needs more faults for harm. One with fewer than three servers has no two majorities that differ. */
+/**
+ * Rates how hard a cluster is to harm. Large ones take more faults, and below three servers there is only one majority.
+ */
 export function difficultyOf(serverCount: number): number {
   return serverCount < 3 ? 12 : serverCount;
 }

@@ -5,10 +5,7 @@ const MAX_SEEDS = 1_000;
 export class BatchSize {
   current = 1;
 
-  /**
-   * Updates the size after a batch. It grows by a factor of at most four, because the first seeds of a process are
-   * slow.
-   */
+  /** Updates the size after a batch. It at most quadruples, because early timings are unreliable. */
   learn(seeds: number, wallMillis: number): void {
     if (seeds === 0) return;
     const fitting = Math.floor((TARGET_MILLIS * seeds) / Math.max(wallMillis, 0.01));

@@ -1,4 +1,4 @@
-/** Finds what none of the seeds of a campaign has tested. */
+/** Finds a campaign's gaps: things that the scenario declares but no seed tested. */
 import type { Obligation, Scenario } from '@barksim/sim-core';
 import { checkObligations, completeRuns, exposedValues, someCheck } from '../obligations/checks.ts';
 import { faultObligations } from '../obligations/faults.ts';
@@ -6,7 +6,7 @@ import { findUnmet, gapOf } from '../obligations/gaps.ts';
 import { operationObligations } from '../obligations/operations.ts';
 import { verdictOf, type CampaignResult } from './campaign-result.ts';
 
-/** Adds the gaps of a whole campaign. One shard may well miss a check that another one reaches. */
+/** Adds the gaps to a result. Call it on a whole campaign, since one shard may miss a check that another reaches. */
 export function withCampaignGaps(scenario: Scenario, result: CampaignResult): CampaignResult {
   const hasRunAll = ['pass', 'inconclusive'].includes(verdictOf(result));
   return hasRunAll ? { ...result, gaps: findUnmet(scenario, listObligations(scenario, result)).map(gapOf) } : result;

@@ -1,4 +1,4 @@
-/** Adds up the results of the batches of a campaign. */
+/** A campaign's result and verdict, accumulated from its batches. */
 import { NO_FAULTS, type Failure, type Gap, type Severity } from '@barksim/sim-core';
 import type { BrokenSeed } from '../seeds/broken-seed.ts';
 import type { UndecidedSeed } from '../seeds/run-batch.ts';
@@ -6,22 +6,22 @@ import { RunSum, type RunTotals } from '../seeds/run-totals.ts';
 import type { NondeterministicSeed } from '../verify/verifier.ts';
 
 /**
- * Why a campaign ended. `first-run`: the run without faults has ended it. Sorted: if the shards of a campaign
- * ended for different reasons, the last one counts.
+ * The reasons a campaign can end. `first-run` means that it stopped after the fault-free run. If shards end for
+ * different reasons, the reason listed last wins.
  */
 export const CAMPAIGN_ENDS = ['seeds', 'time', 'bail', 'first-run', 'interrupted', 'broken'] as const;
 export type CampaignEnd = (typeof CAMPAIGN_ENDS)[number];
 
-/** A violation of a seed. A seed may have several. */
+/** A violation found by a seed. One seed can have several. */
 export interface CampaignFailure {
   readonly seed: string;
   readonly property: string;
-  /** The same for all seeds with this finding. For a check of the scenario, it is the property. */
+  /** Identifies the finding across seeds. For the scenario's own checks, this is the property name. */
   readonly title: string;
-  /** Orders the findings of built-in rules. Missing for a check of the scenario, which counts as wrong data. */
+  /** Used to rank findings from built-in rules. Absent for the scenario's own checks, which rank as wrong data. */
   readonly severity?: Severity;
   readonly eventIndex: number;
-  /** Undefined if the seed was not run again, because its title has occurred too often (`examinedPerTitle`). */
+  /** The details needed for a replay. Undefined if `examinedPerTitle` was exceeded or the seed passed when rerun. */
   readonly failure: Failure | undefined;
 }
 
@@ -35,12 +35,12 @@ export interface CampaignResult extends RunTotals {
   readonly nondeterministic: readonly NondeterministicSeed[];
   /** Number of seeds that also ran through Immer and in another process. 0 without `verify`. */
   readonly verifiedSeeds: number;
-  /** The reasons why too little was tested. If a seed has failed, only those of the run without faults. */
+  /** The things that went untested. If a seed failed, this only includes gaps from the fault-free run. */
   readonly gaps: readonly Gap[];
   readonly wallMillis: number;
 }
 
-/** The meaning of the result of a campaign. `incomplete`: it has gaps, but further seeds may close each of them. */
+/** A campaign's overall outcome. `incomplete` means that some things went untested, but more seeds might cover them. */
 export type CampaignVerdict =
   | 'interrupted'
   | 'nondeterministic'
@@ -53,8 +53,8 @@ export type CampaignVerdict =
   | 'pass';
 
 /**
- * Returns the verdict that the command line and the test runners report. Nondeterminism comes before errors and
- * violations, because it may have caused them.
+ * Returns the verdict that the CLI and test runners report. Nondeterminism takes precedence over errors and violations,
+ * because it may have caused them.
  *
  * @example
  * import { firstSeeds, runCampaign, verdictOf } from 'barksim';
@@ -73,12 +73,12 @@ export function verdictOf(result: CampaignResult): CampaignVerdict {
   return result.undecided.length > 0 ? 'inconclusive' : 'pass';
 }
 
-/** Returns the key of a failure in maps of files. */
+/** Returns the map key under which a failure's file is stored. */
 export function keyOfFailure({ seed, title }: Pick<CampaignFailure, 'seed' | 'title'>): string {
   return JSON.stringify([seed, title]);
 }
 
-/** Returns the number of seeds that have a violation. The run without faults is not one of the seeds of a campaign. */
+/** Counts the seeds that have a violation, excluding the fault-free run. */
 export function countFailedSeeds(failures: readonly Pick<CampaignFailure, 'seed'>[]): number {
   return new Set(failures.map(({ seed }) => seed).filter((seed) => seed !== NO_FAULTS)).size;
 }

@@ -1,6 +1,6 @@
 /**
- * Adds up the shards of a campaign. The result is the same as that of the campaign in one piece. Only the limit of
- * failures that run again (`examinedPerTitle`) applies to each shard.
+ * Merges a campaign's shards. The result matches an unsharded campaign, except that `examinedPerTitle` applies to each
+ * shard separately.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { NO_FAULTS } from '@barksim/sim-core';
@@ -9,7 +9,7 @@ import { bySeed } from '../seeds/seed-sequence.ts';
 import { CAMPAIGN_ENDS, CampaignTotals, type CampaignFailure, type CampaignResult } from './campaign-result.ts';
 import type { ShardResult } from './shard-file.ts';
 
-/** Expects the shards by file. Throws InputFileError unless these are all shards of one campaign. */
+/** Merges shards, keyed by file name. Throws InputFileError unless they make up exactly one complete campaign. */
 export function mergeShards(shards: ReadonlyMap<string, ShardResult>): Omit<ShardResult, 'shard'> {
   const all = [...shards.values()];
   const [first] = all;
@@ -35,11 +35,12 @@ function checkSameCampaign(shards: ReadonlyMap<string, ShardResult>): void {
     check('their scenarios are', first.campaign.scenario, campaign.scenario);
     check('their seeds are', first.campaign.seeds, campaign.seeds);
     check('their options are', first.campaign.options, campaign.options);
-    check('their values of --coverage are', first.result.codeCoverage !== undefined, result.codeCoverage !== undefined);
-    check('their numbers of shards are', first.shard.count, shard.count);
-    const [one, other] = [first.campaign.firstFingerprint, campaign.firstFingerprint];
+    check('their --coverage settings are', first.result.codeCoverage !== undefined, result.codeCoverage !== undefined);
+    check('their shard counts are', first.shard.count, shard.count);
+    const one = first.campaign.firstFingerprint;
+    const other = campaign.firstFingerprint;
     if (one !== null && other !== null)
-      check('their code differs, or is nondeterministic. The fingerprints of the first seed are', one, other);
+      check("their code differs or is nondeterministic. The first seed's fingerprints are", one, other);
   }
 }
 
@@ -56,7 +57,7 @@ function checkComplete(shards: ReadonlyMap<string, ShardResult>, total: number):
   throw new InputFileError(`missing shards ${names}: add their directories, or run them again`);
 }
 
-/** The wall-clock time is that of the slowest shard. */
+/** Sums the shards' results, taking the wall-clock time from the slowest shard. */
 function mergeResults(shards: readonly CampaignResult[]): CampaignResult {
   // All shards have the same first run.
   const stopped = shards.find(({ endedBy }) => endedBy === 'first-run');
@@ -77,14 +78,14 @@ function mergeResults(shards: readonly CampaignResult[]): CampaignResult {
   return totals.result(shards[0]!.scenario, endedBy, Math.max(...shards.map(({ wallMillis }) => wallMillis)));
 }
 
-/** Each shard's first failure of a title has a story, unless it was shrunk. Keeps the first one of all. */
+/** Keeps only the first story for each title, since every shard may have produced its own. */
 function withFirstStories(failures: readonly CampaignFailure[]): CampaignFailure[] {
-  const told = new Set<string>();
+  const titlesWithStory = new Set<string>();
   return failures.map((found) => {
     const { failure, title } = found;
     if (failure?.story === undefined) return found;
-    if (!told.has(title)) {
-      told.add(title);
+    if (!titlesWithStory.has(title)) {
+      titlesWithStory.add(title);
       return found;
     }
     const { story: _story, ...rest } = failure;

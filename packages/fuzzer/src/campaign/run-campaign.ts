@@ -1,13 +1,13 @@
 /**
- * Runs a scenario with many seeds, without a trace. A failing seed runs again to record its last events. A
- * sample of the seeds also runs twice in strict mode. Both detect nondeterminism. `verify` checks more.
+ * Runs a scenario with many seeds, with tracing off. A failing seed is rerun to record its last events, and a sample of
+ * seeds runs twice in strict mode. Both detect nondeterminism, and `verify` adds more thorough checks.
  *
- * The seed `no-faults` runs first. It counts only if it ends the campaign, with a violation or a gap. The findings of
- * built-in rules do not end it, if the run has gone on after them. Neither do isolated gaps.
- * The numbered seeds follow, with named seeds before and after them (`NamedGroup`).
+ * The `no-faults` seed runs first, and counts toward the totals only if a violation or gap in it ends the campaign.
+ * Isolated gaps don't end the campaign, nor do built-in rule findings that let the run finish. The numbered seeds come
+ * next, with named seeds before and after them (see `NamedGroup`).
  *
- * The result depends only on the seeds, not on the number or speed of the workers: batches are added up in seed order.
- * A time budget or an interruption changes only which seeds run.
+ * Batches are accumulated in seed order, so the result doesn't depend on the number or speed of the workers. A time
+ * budget or an interruption only affects which seeds run.
  */
 import { performance } from 'node:perf_hooks';
 import {
@@ -54,35 +54,35 @@ const DEFAULT_EXAMINED_PER_TITLE = 200;
 export interface CampaignOptions {
   readonly scenario: Scenario;
   readonly seeds: SeedSequence;
-  /** The seeds with names that run before `seeds`. By default, the scenario chooses them and their order. */
+  /** Named seeds to run before `seeds`. By default, the scenario decides which ones run and when. */
   readonly namedSeeds?: readonly string[] | undefined;
-  /** Whether these seeds are only a part of the campaign. The merged result then decides what was not tested. */
+  /** Whether this is one shard of a larger campaign. If so, the check for untested parts is left until the merge. */
   readonly isShard?: boolean;
-  /** With a plan, every seed runs its settings and faults. */
+  /** Options for every run. If they include a plan, all seeds use that plan's settings and faults. */
   readonly run?: BatchTask['options'];
   /**
-   * Starts no new seeds after this wall-clock time. All named seeds then come first, and none is deferred. The first
-   * named group and the first numbered seed always run.
+   * Wall-clock time after which no new seeds are started. With a time budget, all named seeds run first and none are
+   * deferred. The first group of named seeds and the first numbered seed always run.
    */
   readonly timeBudgetMillis?: number;
   /**
-   * Stop at the first seed that fails, or whose runs differ. A string is the only property or title that counts as a
-   * failure.
+   * Stops at the first failing or nondeterministic seed. Pass a property name or finding title to keep going past other
+   * failures.
    */
   readonly bail?: boolean | string;
   /** Counts the lines and error handlers that processes reach. */
   readonly codeCoverage?: boolean;
-  /** Without workers, seeds run in this thread. */
+  /** Runs seeds in worker threads. By default, they run in the current thread. */
   readonly workers?: WorkerOptions;
-  /** Runs the batches instead of `workers`, so that its threads outlive the campaign. The caller closes it. */
+  /** A runner to use instead of `workers`, so that its threads can outlive the campaign. The caller must close it. */
   readonly runner?: BatchRunner;
-  /** Processor time for one run in this thread. Default: none. Workers have a limit of their own. */
+  /** CPU time limit for each run in the current thread. Default: none. Workers have their own limit. */
   readonly seedLimitMillis?: number;
   /** Whether a sample of the seeds also runs twice in strict mode. Default: true. Benchmarks turn it off. */
   readonly checksSample?: boolean;
-  /** Runs every seed several times, and diagnoses mismatches. Needs `strict` in `run`. */
+  /** Runs every seed several times and diagnoses any differences. Requires `run.strict`. */
   readonly verify?: VerifyOptions;
-  /** Maximum number of failing seeds per title that keep their failure. Further ones are only listed. Default: 200. */
+  /** Maximum number of failing seeds per finding to keep details for. The rest are only listed. Default: 200. */
   readonly examinedPerTitle?: number;
   /**
    * If a seed cannot run, return the result with the reason in `broken`. By default, `runCampaign` throws, because an
@@ -91,9 +91,9 @@ export interface CampaignOptions {
   readonly returnsBroken?: boolean;
   /** Stops the campaign early. The result contains the failures so far. */
   readonly signal?: AbortSignal;
-  /** Called for each gap of the run without faults, if the campaign goes on. */
+  /** Called for each gap in the fault-free run, unless that run ends the campaign. */
   readonly onGap?: (gap: Gap) => void;
-  /** Called for each violation, in seed order, before its seed runs again. */
+  /** Called for each violation, in seed order, before the seed is rerun. */
   readonly onViolation?: (violation: ViolatingSeed) => void;
   /** Called for each failure, in seed order. The failure has no story yet. */
   readonly onFailure?: (failure: CampaignFailure) => void;
@@ -105,7 +105,7 @@ export interface CampaignProgress {
   readonly stage: 'listing' | 'named' | 'numbered';
   /** Wall-clock time since the start of the stage. 0 before the first seed. */
   readonly stageMillis: number;
-  /** Counts only the named seeds of this stage, as does `namedCount`. */
+  /** Number of named seeds that have run in the current stage, out of `namedCount`. */
   readonly namedRun: number;
   readonly namedCount: number;
   readonly seedsRun: number;
@@ -114,8 +114,9 @@ export interface CampaignProgress {
 }
 
 /**
- * Runs a scenario with many seeds: at least one, unless it is interrupted. Throws if a seed cannot run, or if a worker
- * fails. The failures have no stories. `describeTrace` formats the last lines of a run that hangs.
+ * Runs a scenario with many seeds. At least one seed runs unless the campaign is interrupted. Throws if a seed can't
+ * run or a worker fails. The returned failures don't have stories. If a run hangs, `describeTrace` is used to format
+ * the end of its trace.
  */
 export async function runCampaign(options: CampaignOptions, describeTrace?: DescribeTrace): Promise<CampaignResult> {
   checkSeeds(options.seeds);
@@ -134,11 +135,11 @@ class Campaign {
   readonly #totals = new CampaignTotals();
   readonly #batchSize = new BatchSize();
   readonly #startedAt = performance.now();
-  /** Finished batches that wait for an earlier one, by position. */
+  /** Finished batches that are waiting for an earlier batch, keyed by position. */
   readonly #waiting = new Map<number, BatchResult>();
   readonly #isCanceled = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
   readonly #examined = new Map<string, number>();
-  /** Undefined once a batch has repeated it. */
+  /** The campaign's first run, kept until a batch has repeated it for comparison. */
   #coldRun: ColdRun | undefined;
   /** The groups of named seeds that have not started. */
   readonly #namedGroups: Record<NamedGroup['turn'], NamedGroup['seeds'][]> = { before: [], after: [], deferred: [] };
@@ -153,7 +154,7 @@ class Campaign {
   #nextBatch = 0;
   #nextToAdd = 0;
   #endedBy: CampaignEnd | undefined = undefined;
-  /** After an interruption, the caller's runner may finish a batch too late. */
+  /** Set when the campaign is over, because a caller-owned runner may still deliver batches after an interruption. */
   #isOver = false;
 
   constructor(options: CampaignOptions, describeTrace: DescribeTrace | undefined) {
@@ -182,13 +183,13 @@ class Campaign {
     return this.#totals.result(this.#options.scenario.name, this.#endedBy ?? 'seeds', this.#wallMillis());
   }
 
-  /** The other lanes wait for it, because it gives the profile, and shows how much memory a thread takes. */
+  /** Runs before any lane starts, because it produces the profile and reveals how much memory a thread needs. */
   async #runFirstBatch(): Promise<void> {
     const { scenario, run: { bug, plan, untilMicros } = {} } = this.#options;
-    // A planted bug is meant to break the system, and a plan has its own faults.
+    // Skip the fault-free run with a known bug, which is meant to fail, or with a plan, which has its own faults.
     if (bug === undefined && plan === undefined) await this.#runWithoutFaults();
     else if (hasCostlyRuns(scenario)) await this.#runNextBatch();
-    // Named seeds have plans of their own, so options that change a run leave them out.
+    // Named seeds bring their own plans, so skip them if the options would change the run.
     if (this.#endedBy === undefined && (bug ?? plan ?? untilMicros) === undefined) await this.#listNamed();
     if (this.#endedBy === undefined && hasCostlyRuns(scenario) && this.#stage !== 'named') this.#enter('numbered');
   }
@@ -222,9 +223,9 @@ class Campaign {
     if (batch === undefined) return;
     this.#coldRun = batch.coldRun;
     const { failing, remarks, gaps, nondeterministic, broken } = batch;
-    const mayGoOn = failing.every(({ hasGoneOn }) => hasGoneOn) && !bails(this.#options.bail, batch);
+    const mayContinue = failing.every(({ ranToEnd }) => ranToEnd) && !bails(this.#options.bail, batch);
     const isTestable = gaps.every(({ isIsolated }) => isIsolated);
-    if (mayGoOn && isTestable && nondeterministic.length === 0 && broken === undefined) {
+    if (mayContinue && isTestable && nondeterministic.length === 0 && broken === undefined) {
       this.#totals.gaps.push(...gaps);
       for (const gap of gaps) this.#options.onGap?.(gap);
       for (const remark of remarks) this.#totals.addRemark({ ...remark, seeds: 0 });
@@ -234,14 +235,14 @@ class Campaign {
     this.#endedBy = broken === undefined ? 'first-run' : 'broken';
   }
 
-  /** Runs one batch after the other. Several lanes run concurrently. */
+  /** Runs batches one after another. Several such lanes run concurrently. */
   async #lane(lane: number): Promise<void> {
     while (lane < this.#runner.concurrency && (await this.#runNextBatch())) {
       // One batch per iteration.
     }
   }
 
-  /** Returns false if the campaign has ended. */
+  /** Runs the next batch. Returns false if there is nothing left to run. */
   async #runNextBatch(): Promise<boolean> {
     const isLate = this.#wallMillis() >= (this.#options.timeBudgetMillis ?? Infinity);
     if (this.#options.signal?.aborted === true) this.#endedBy ??= 'interrupted';
@@ -249,7 +250,7 @@ class Campaign {
     const left = (this.#options.seeds.count ?? Infinity) - this.#nextSeed;
     const groups = this.#namedGroups[left > 0 ? 'before' : 'after'];
     if (this.#endedBy !== undefined || left + groups.length === 0) return false;
-    // That batch ends the campaign as soon as the earlier ones are done.
+    // A waiting batch that bails will end the campaign as soon as the earlier batches finish.
     if ([...this.#waiting.values()].some((batch) => bails(this.#options.bail, batch))) return false;
     const named = this.#nextNamed > 0 && isLate ? undefined : groups.shift();
     const seeds = named ?? seedsAt(this.#options.seeds, this.#nextSeed, Math.min(this.#batchSize.current, left));
@@ -265,7 +266,7 @@ class Campaign {
     return true;
   }
 
-  /** Returns undefined if the campaign has ended in the meantime. */
+  /** Runs the given seeds. Returns undefined if the campaign ended while they were running. */
   async #runBatch(
     seeds: readonly string[],
     more?: Pick<BatchTask, 'throughImmer' | 'listsNamed'>,
@@ -325,12 +326,12 @@ class Campaign {
   }
 
   #add(batch: BatchResult): void {
-    // Ignore later seeds than the one that ended the campaign.
+    // Ignore any seeds after the one that ended the campaign.
     if (this.#endedBy === 'bail' || this.#endedBy === 'broken') return;
     if (bails(this.#options.bail, batch)) this.#isCanceled[0] = 1;
     this.#totals.add(batch);
     this.#namedRun += batch.namedRun;
-    // Failing seeds run again, which may take long.
+    // Report progress first, because rerunning failing seeds can take a while.
     if (batch.failing.length > 0) this.#reportProgress(batch.failing);
     for (const [seed, fingerprint] of batch.verified) this.#verified.set(seed, fingerprint);
     if (batch.warmRun?.mismatch !== undefined) this.#addColdMismatch(batch.warmRun.mismatch);
@@ -367,14 +368,14 @@ class Campaign {
     const key = JSON.stringify([title, isNamedSeed(seed)]);
     const examined = this.#examined.get(key) ?? 0;
     const limit = this.#options.examinedPerTitle ?? DEFAULT_EXAMINED_PER_TITLE;
-    // After an interruption, there is little time left.
+    // After an interruption, save time by rerunning only the first seed of each finding.
     if (examined >= limit || (examined > 0 && this.#options.signal?.aborted === true)) {
       this.#report({ ...found, failure: undefined });
       return;
     }
     this.#examined.set(key, examined + 1);
     const { scenario, run = {} } = this.#options;
-    // Reports show only the first seed of a finding, and `replay` records the last events of the others.
+    // Reports only show a finding's first seed. For the other seeds, `replay` can record the last events later.
     if (examined > 0 && hasCostlyRuns(scenario)) return this.#report({ ...found, failure: failing.failure });
     const options = failing.isStrict ? { ...run, strict: true } : run;
     const { failure, divergence } = examineFailure(scenario, seed, options, failing);
@@ -386,12 +387,12 @@ class Campaign {
     if (this.#hasMismatch(seed)) return;
     const { scenario, run = {} } = this.#options;
     const diagnosed = this.#verifier?.explain(seed, isInChildProcess);
-    // Traced runs are slow, so they end where the compared runs did.
+    // Tracing is slow, so stop at the same event as the runs that were compared.
     const compared = run.strict === true ? run : { ...run, maxEvents: sampledEventsOf(scenario, seed, true) };
     this.#totals.nondeterministic.push(diagnosed ?? { seed, divergence: findDivergence(scenario, seed, compared) });
   }
 
-  /** Further runs would all be warm, so they cannot show the divergence. */
+  /** Records a mismatch between the cold and warm runs. It has no details, because any rerun would be warm. */
   #addColdMismatch(summary: string): void {
     if (this.#hasMismatch(NO_FAULTS)) return;
     const runs = { seed: NO_FAULTS, between: ['a cold run', 'a warm run'], nodeNames: [] } as const;

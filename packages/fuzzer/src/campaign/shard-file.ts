@@ -1,4 +1,4 @@
-/** Reads and writes the result of a shard. The failure files of the shard are in the same directory. */
+/** Reads and writes a shard's result. The shard's failure files are stored in the same directory. */
 import fs from 'node:fs';
 import path from 'node:path';
 import {
@@ -39,24 +39,24 @@ export interface ShardResult {
   readonly campaign: CampaignIdentity;
   readonly workers: number;
   readonly result: CampaignResult;
-  /** Failure files by `keyOfFailure`. */
+  /** Failure file paths, keyed by `keyOfFailure`. */
   readonly files: ReadonlyMap<string, string>;
 }
 
-/** Equal for all shards of a campaign. */
+/** The values that all of a campaign's shards must agree on. */
 export interface CampaignIdentity {
   readonly scenario: string;
   /** The seeds of all shards, such as `0..999`, or `0..` without a limit. */
   readonly seeds: string;
   readonly options: SeedOptions;
-  /** Fingerprint of the first seed. Often differs if the code of two shards differs. Null if the seed did not end. */
+  /** The first seed's fingerprint, used to detect shards that ran different code. Null if the seed didn't finish. */
   readonly firstFingerprint: string | null;
 }
 
-/** Time limit for the first seed. If it takes longer, the code of the shards is not compared. */
+/** Time limit for the first seed. If it is exceeded, the shards' fingerprints aren't compared. */
 const MAX_SEED_MILLIS = 10_000;
 
-/** `seeds` are those of all shards. Runs the first one. */
+/** Computes a campaign's identity by running its first seed. `seeds` must cover the whole campaign, not one shard. */
 export function identifyCampaign(scenario: Scenario, seeds: SeedSequence, options: SeedOptions): CampaignIdentity {
   const first = String(seeds.first);
   const last = seeds.count === undefined ? '' : seedsAt(seeds, seeds.count - 1, 1)[0];
@@ -141,16 +141,16 @@ const shardFile = fields({
 const FORMAT: FileFormat = {
   name: 'barksim-shard',
   version: 1,
-  description: 'the result of a shard',
+  description: 'a shard result',
   schema: shardFile,
 };
 
-/** Not `.json`, so that nobody takes it for a failure file. */
+/** Shard files don't end in `.json`, so that they aren't mistaken for failure files. */
 const EXTENSION = '.shard';
 
 /**
- * Writes the file atomically and returns its path. The failures are not stored again, only the names of their files.
- * The name of the file depends on the campaign, so that a second campaign does not replace the results of the first.
+ * Writes a shard file atomically and returns its path. Failures are referenced by file name rather than embedded. The
+ * shard file's name includes a hash of the campaign, so different campaigns don't overwrite each other.
  */
 export function writeShardFile(directory: string, { shard, campaign, workers, result, files }: ShardResult): string {
   const { scenario, seeds, options } = campaign;
@@ -167,7 +167,7 @@ export function writeShardFile(directory: string, { shard, campaign, workers, re
   return file;
 }
 
-/** Returns the shards of a directory by file. Throws InputFileError if there are none, or if a file is invalid. */
+/** Reads the shards in a directory, keyed by path. Throws InputFileError if there are none or one is invalid. */
 export function readShardFiles(directory: string): Map<string, ShardResult> {
   const expected = 'expected the --out directory of `barksim fuzz --shard`';
   let names: string[];

@@ -1,4 +1,4 @@
-/** Compares the event trails of two runs of a seed, and describes the first event that differs. */
+/** Compares the event trails from two runs of the same seed and describes the first event that differs. */
 import { toPlainJson, type Cause, type EventTrail, type TrailEvent, type TraceLine } from '@barksim/sim-core';
 import { differencesBetween, type ValueDifference } from './differences.ts';
 
@@ -9,33 +9,33 @@ export interface EventDifference extends ValueDifference {
 }
 
 export interface Divergence {
-  /** One sentence. */
+  /** A one-sentence description of the divergence. */
   readonly summary: string;
-  /** How the runs differ, such as `a direct run` and `the same through Immer`. */
+  /** Labels for the two runs, such as `a direct run` and `the same run through Immer`. */
   readonly between: readonly [first: string, second: string];
   /** Index of the first event that differs. 0 is the start of the run. Undefined if the event could not be recorded. */
   readonly eventIndex: number | undefined;
-  /** The last events that are equal in both runs. */
+  /** The last few events before the runs diverged. */
   readonly common: readonly TraceLine[];
-  /** The event that differs, in either run. Undefined if the run had already ended. */
+  /** The diverging event as it happened in each run. Undefined if that run had already ended. */
   readonly first: TraceLine | undefined;
   readonly second: TraceLine | undefined;
-  /** The effects of this event. */
+  /** The diverging event's effects in each run. */
   readonly firstLines: readonly TraceLine[];
   readonly secondLines: readonly TraceLine[];
-  /** The node that handled this event, and the kind of its program. */
+  /** The node that handled the diverging event, and the kind of program it runs. */
   readonly node: { readonly name: string; readonly program: string } | undefined;
   /** The event that sent the message or set the timer. */
   readonly firstCause: Cause | undefined;
   readonly secondCause: Cause | undefined;
-  /** State of the node before this event, in the first run. */
+  /** The node's state in the first run, just before the diverging event. */
   readonly stateBefore: unknown;
   readonly differences: readonly EventDifference[];
-  /** Places in the code of processes that may make runs differ, each with its reason. */
+  /** Locations in process code that might be nondeterministic, each with an explanation. */
   readonly suspects: readonly string[];
   /** How the runs ended. */
   readonly endings: readonly [first: string, second: string];
-  /** Indexed by node. */
+  /** Node names, indexed by node id. */
   readonly nodeNames: readonly string[];
 }
 
@@ -84,7 +84,7 @@ export function compareTrails(first: EventTrail, second: EventTrail, at: number,
   };
 }
 
-/** A divergence without details, because the event was not recorded. */
+/** Creates a divergence with only a summary, for when the diverging event couldn't be recorded. */
 export function divergenceWithoutDetails(summary: string, runs: ComparedRuns): Divergence {
   return {
     summary,
@@ -117,7 +117,7 @@ function differencesOfEvents(left: TrailEvent, right: TrailEvent): EventDifferen
   const found = parts.flatMap(([part, first, second]) =>
     differencesBetween(first, second, MAX_DIFFERENCES).map((difference): EventDifference => ({ part, ...difference })),
   );
-  // The states of the streams do not show which random numbers were drawn.
+  // We can only report that the streams differ, since their state doesn't reveal which numbers were drawn.
   if (left.streams !== right.streams)
     found.push({ part: 'random streams', path: '', first: left.streams, second: right.streams });
   return found;

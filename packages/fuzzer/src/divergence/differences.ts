@@ -1,10 +1,10 @@
-/** Finds the differences between two values of plain data. */
+/** Computes a structural diff of two plain-data values. */
 import { toPlainJson } from '@barksim/sim-core';
 
 export interface ValueDifference {
-  /** For example `log[3].term` or `votes.get("n2")`. Empty for the value itself. */
+  /** The path to the difference, such as `log[3].term` or `votes.get("n2")`. Empty for the root. */
   readonly path: string;
-  /** Undefined if the value does not exist. */
+  /** The value on each side, or undefined if it is missing there. */
   readonly first: unknown;
   readonly second: unknown;
 }
@@ -39,7 +39,7 @@ function* compare(first: unknown, second: unknown, path: string): Generator<Valu
   }
 }
 
-/** The order of keys matters, because programs may iterate over them. Missing keys were reported already. */
+/** Reports keys that differ only in their order, which programs can observe by iterating. */
 function compareOrder(first: readonly unknown[], second: readonly unknown[], path: string): ValueDifference[] {
   const other = new Set(second);
   const hasSameKeys = first.length === second.length && first.every((key) => other.has(key));

@@ -18,7 +18,7 @@ import {
 
 export type DivergenceOptions = Pick<RunOptions, 'plan' | 'bug' | 'untilMicros' | 'maxEvents' | 'strict' | 'handlers'>;
 
-/** Two ways to run the seed. Each call records the events of the window in detail. */
+/** Two ways to run the same seed. Each records full details for the events in `window`. */
 export type TrailPair = readonly [
   first: (window?: EventWindow) => EventTrail,
   second: (window?: EventWindow) => EventTrail,
@@ -28,17 +28,19 @@ export type TrailPair = readonly [
 const COMMON_EVENTS = 5;
 /** Maximum number of attempts. Each pair of runs may diverge at a different event, or not at all. */
 const MAX_ATTEMPTS = 6;
-/** Number of pairs of runs that look for a mismatch which is known to exist, but may be rare. */
+/** How many pairs of runs to try when a mismatch is known to exist but may be rare. */
 const PAIRS_FOR_KNOWN_MISMATCH = 8;
 
 /**
- * Runs the seed in this thread. Always returns a divergence, because the caller has already seen different
- * fingerprints.
+ * Reruns the seed in this thread to find where it diverges. Always returns a divergence, even if the reruns match,
+ * because the caller has already seen different fingerprints.
  */
 export function findDivergence(scenario: Scenario, seed: string, options: DivergenceOptions): Divergence {
   const again = (window?: EventWindow): EventTrail => recordTrail(scenario, seed, options, window);
   const runs = comparedRuns(scenario, seed, options, ['one run', 'the other']);
-  const none = `seed ${seed} gave different fingerprints, but ${2 * PAIRS_FOR_KNOWN_MISMATCH} traced runs matched: the mismatch is rare, or only the first run leaves state behind`;
+  const none =
+    `seed ${seed} gave different fingerprints, but ${2 * PAIRS_FOR_KNOWN_MISMATCH} traced runs matched: ` +
+    'either the mismatch is rare, or only the first run leaves state behind';
   return divergenceOf([again, again], runs, PAIRS_FOR_KNOWN_MISMATCH) ?? divergenceWithoutDetails(none, runs);
 }
 
@@ -53,25 +55,26 @@ export function comparedRuns(
     const { plan } = new WorldSource(scenario, seed, options);
     nodeNames = nodeNamesOf(scenario, plan, options.bug);
   } catch {
-    // A world that cannot be built has no nodes.
+    // If the world can't be built, do without node names.
   }
   return { seed, between, nodeNames };
 }
 
-/** Returns undefined if `pairs` pairs of runs are equal. */
+/** Compares up to `pairs` pairs of runs and describes the first divergence. Returns undefined if they all match. */
 export function divergenceOf([first, second]: TrailPair, runs: ComparedRuns, pairs = 1): Divergence | undefined {
   let at: number | undefined;
   for (let pair = 0; pair < pairs && at === undefined; pair += 1) at = firstDifference(first(), second());
   if (at === undefined) return undefined;
   for (let attempt = 0; attempt < MAX_ATTEMPTS + pairs - 1; attempt += 1) {
     const window = windowAround(at);
-    const [left, right] = [first(window), second(window)];
+    const left = first(window);
+    const right = second(window);
     const next = firstDifference(left, right);
     if (next !== undefined && isWithin(window, next)) return compareTrails(left, right, next, runs);
     at = next ?? at;
   }
   return divergenceWithoutDetails(
-    `two runs of seed ${runs.seed} differ from about event ${at} on; the event changes from run to run, or most runs match`,
+    `two runs of seed ${runs.seed} diverge near event ${at}, but not consistently enough to show the details`,
     runs,
   );
 }

@@ -1,6 +1,6 @@
 /**
- * Adapts a saved failure to a scenario that has changed since, and binds its names. A fault or an intervention with an
- * outdated name would affect nothing, and the bug would seem to be fixed.
+ * Adapts a saved failure to the current version of its scenario and validates the names it uses. Otherwise, a fault or
+ * intervention with an outdated name would silently do nothing, and the bug would appear to be fixed.
  */
 import {
   checkArguments,
@@ -14,20 +14,20 @@ import {
 } from '@barksim/sim-core';
 import { WorldSource } from '@barksim/sim-core/internal';
 import { renumberNodes } from '../simpler-plan.ts';
-import { refuseForeignText } from './foreign-text.ts';
+import { rejectUntrustedStrings } from './untrusted-strings.ts';
 import { checkPlan } from './validate-failure.ts';
 
 /**
- * Returns the failure with the current node ids in its faults. Throws ScenarioError if its plan is not valid for the
- * scenario, has a name that the scenario lacks, or must not run.
+ * Returns the failure with up-to-date node ids in its faults. Throws ScenarioError if the plan is invalid for the
+ * scenario, uses an unknown name, or is unsafe to run.
  */
 export function adaptFailure(scenario: Scenario, failure: Failure): Failure {
   checkPlan(scenario, failure);
-  refuseForeignText(scenario, failure);
+  rejectUntrustedStrings(scenario, failure);
   const { plan, options } = failure;
   const nodeNames = nodeNamesOf(scenario, plan, options.bug ?? undefined);
   const adapted = { ...failure, nodeNames, plan: renumberNodes(plan, failure.nodeNames, nodeNames) };
-  // A world binds the other names of its plan.
+  // Building the world validates all the names that `bindNames` doesn't.
   const { codes } = new WorldSource(scenario, failure.seed, replayOptions(adapted)).create();
   checkArguments(
     () => undefined,

@@ -1,13 +1,13 @@
-/** Writes files atomically: first to a temporary file in the same directory, which is then renamed. */
+/** Writes files atomically, by writing a temporary file in the same directory and then renaming it. */
 import fs from 'node:fs';
 import path from 'node:path';
 
-/** These links stand for an open descriptor, which may be that of a regular file. */
+/** Matches paths that refer to an open file descriptor, which can look like regular files. */
 const DESCRIPTOR = /^\/dev\/(?:std(?:in|out|err)$|fd\/)|^\/proc\//;
 
 /**
- * Name of the temporary file. Undefined for a pipe or device, which must be written directly. A link to a file is
- * replaced like a file, so that its target stays as it is.
+ * Returns the temporary file's name, or undefined for a pipe or device, which must be written directly. A symlink to a
+ * file is itself replaced, leaving its target untouched.
  */
 export function temporaryName(target: string): string | undefined {
   if (DESCRIPTOR.test(path.resolve(target))) return undefined;

@@ -1,7 +1,4 @@
-/**
- * Reads and writes failure files, which store a failing run as JSON. Reading validates every field, because users edit
- * them.
- */
+/** Reads and writes failure files, which store a run as JSON. Users may edit them, so every field is validated. */
 import path from 'node:path';
 import { FAILURE_FORMAT, failureFileName, formatFailure, type Failure } from '@barksim/sim-core';
 import { FAILURE_FILE } from './validate-failure.ts';
@@ -9,16 +6,17 @@ import { readVersionedFile, writeWithDirectory, type FileFormat } from './versio
 
 const FORMAT: FileFormat = { ...FAILURE_FORMAT, description: 'a failure file', schema: FAILURE_FILE };
 
-/** Ending of the files that the shrinker writes. */
+/** File name suffix for shrunk failures. */
 export const SHRUNK_ENDING = '.small.json';
 
-/** Returns the path of the file that the shrinker writes beside the file of a failure. */
+/** Returns the path of a failure file's shrunk version, which is stored next to it. */
 export function shrunkFileOf(original: string): string {
   return original.replace(/(\.json)?$/, SHRUNK_ENDING);
 }
 
 /**
- * Writes the file atomically and returns its path. Creates the directory, and replaces an earlier file of the same run.
+ * Writes a failure file atomically and returns its path. Creates the directory if needed, and overwrites any earlier
+ * file for the same run.
  *
  * @example
  * import { readFailureFile, writeFailureFile } from 'barksim';
@@ -29,12 +27,11 @@ export function writeFailureFile(directory: string, failure: Failure): string {
   return writeFailureAs(path.join(directory, failureFileName(failure)), failure);
 }
 
-/** Writes a failure that the shrinker has made from another one beside the file of that one. Returns its path. */
+/** Writes a shrunk failure next to the original failure file and returns its path. */
 export function writeShrunkFailure(original: string, shrunk: Failure): string {
   return writeFailureAs(shrunkFileOf(original), shrunk);
 }
 
-/** Writes the file atomically. Replaces an existing one. Returns its path. */
 function writeFailureAs(file: string, failure: Failure): string {
   writeWithDirectory(file, formatFailure(failure));
   return file;

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { temporaryName } from './atomic-file.ts';
 
-/** Returns why `writeAtomically` could not write the file, or undefined if it could. Changes nothing. */
+/** Checks whether `writeAtomically` could write the file, without touching it. Returns the problem, if any. */
 export function findWriteProblem(file: string): string | undefined {
   try {
     const isReplaced = temporaryName(file) !== undefined;
@@ -26,7 +26,7 @@ const REASONS: Readonly<Record<string, string>> = {
   EISDIR: 'it is a directory',
 };
 
-/** Describes a file system error in words. */
+/** Returns a human-readable reason for a file system error. */
 export function describeFileError(error: unknown): string {
   const { code = '', message } = error as NodeJS.ErrnoException;
   return REASONS[code] ?? message;

@@ -1,11 +1,8 @@
-/** Replaces `fs.mkdirSync` with `recursive`, which may never return if a directory cannot be created. */
+/** A replacement for recursive `fs.mkdirSync`, which can hang if a directory can't be created. */
 import fs from 'node:fs';
 import path from 'node:path';
 
-/**
- * Creates a directory and its parents. Returns the new directories, outermost first. Throws the error of the file
- * system.
- */
+/** Creates a directory and any missing parents, and returns them outermost first. File system errors propagate. */
 export function makeDirectory(directory: string): string[] {
   const missing: string[] = [];
   for (let folder = path.resolve(directory); !fs.existsSync(folder); folder = path.dirname(folder))

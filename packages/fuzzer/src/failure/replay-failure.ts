@@ -1,4 +1,4 @@
-/** Replays a failure from its plan, and tells whether the bug is still there. */
+/** Replays a failure from its plan and reports whether the bug is still there. */
 import {
   failureOf,
   isRuleOn,
@@ -21,14 +21,14 @@ import type { Divergence } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
 
 export type ReplayOutcome =
-  /** The same property is violated, at the same event or another one. */
+  /** The same property is violated, though not necessarily at the same event. */
   | 'reproduced'
-  /** Another property is violated. */
+  /** A different property is violated. */
   | 'different'
   | 'gone'
-  /** No property is violated, but the saved one is not checked any more. */
+  /** Nothing is violated, but the property that originally failed is no longer checked. */
   | 'unchecked'
-  /** No property is violated, but a check could not be decided. */
+  /** Nothing is violated, but a check was inconclusive. */
   | 'inconclusive'
   /** Two replays differ. */
   | 'nondeterministic';
@@ -37,19 +37,19 @@ export type ReplayOutcome =
 export interface Replay {
   readonly outcome: ReplayOutcome;
   readonly report: RunReport;
-  /** The violation. Undefined if the failure is gone. */
+  /** The failure that the replay produced, if any. */
   readonly failure: Failure | undefined;
-  /** Whether the fingerprint is the saved one. If not, the code or the file has changed. */
+  /** Whether the fingerprint matches the saved one. If it doesn't, the code or the file has changed. */
   readonly isSameRun: boolean;
-  /** Whether the run started again without its server recordings, because it leaves them. */
+  /** Whether the run had to be restarted without its server recordings because it no longer matches them. */
   readonly hasDroppedRecordings: boolean;
   /** The difference between two replays. */
   readonly divergence: Divergence | undefined;
 }
 
 /**
- * Runs a saved failure again. It runs twice if it has server recordings, or if the run is not the saved one. Both runs
- * must then be equal. `tracing` gets the lines of one run.
+ * Replays a saved failure. If it has server recordings or no longer matches its fingerprint, it runs twice to check
+ * that it is deterministic. `tracing` applies to only one of the runs.
  */
 export function replayFailure(
   scenario: Scenario,
@@ -58,7 +58,7 @@ export function replayFailure(
 ): Replay {
   const replay = replayAndCompare(scenario, failure, tracing);
   if (replay.outcome !== 'nondeterministic' || !failure.options.strict) return replay;
-  // Strict runs freeze an object that outlives a run only when a second run meets it. Changing it then throws.
+  // Strict mode only freezes a long-lived object once a second run sees it, so the mutation may only throw now.
   const later = replayAndCompare(scenario, failure, {});
   return later.outcome === 'reproduced' && later.report.exception instanceof TypeError ? later : replay;
 }
@@ -69,7 +69,7 @@ function replayAndCompare(scenario: Scenario, failure: Failure, tracing: RunOpti
   const report = runWithLastEvents(scenario, usable, tracing, earlier);
   const found = failureOf(scenario, report);
   const isSameRun = report.fingerprint === failure.fingerprint;
-  // After a change of the code or of the file, the seed may pass by itself.
+  // If the code or the file has changed, the original seed may no longer fail.
   const replayed = found && { ...found, ...(isSameRun && originOf(failure)) };
   const replay = {
     report,
@@ -84,14 +84,15 @@ function replayAndCompare(scenario: Scenario, failure: Failure, tracing: RunOpti
 }
 
 /**
- * A wait for a failed check may be most of a run, so it runs only once, and without a trace. `earlier` may be that run.
+ * Runs the failure and records its last events. Overtime can make up most of a run, so it is executed only once,
+ * without tracing. The `earlier` run is reused if possible.
  */
 function runWithLastEvents(scenario: Scenario, failure: Failure, tracing: RunOptions, earlier?: RunReport): RunReport {
   const run = (more: RunOptions): RunReport => runSeed(scenario, failure.seed, { ...replayOptions(failure), ...more });
   const hasOvertime = failure.simulatedMicros > failure.options.untilMicros;
   if (!hasOvertime || tracing.trace !== undefined || tracing.peek !== undefined)
     return run({ ...tracing, lastEvents: LAST_EVENTS_KEPT });
-  // A run that has changed is repeated, to see whether it is deterministic.
+  // If the run has changed, repeat it so that the caller can check for nondeterminism.
   const report = earlier?.fingerprint === failure.fingerprint ? earlier : run({});
   const [violation] = report.violations;
   if (violation === undefined) return report;
@@ -103,15 +104,15 @@ function runWithLastEvents(scenario: Scenario, failure: Failure, tracing: RunOpt
 }
 
 /**
- * Returns the failure without its server recordings if the run leaves them. The installed servers may be of another
- * version, and could then not go on from there. Runs the failure if it has server recordings. Leaves other errors to
- * the next run. Renews a plan with a shared seed if its run has changed.
+ * Drops the failure's server recordings if the run no longer matches them, because the installed servers may be a
+ * different version and unable to take over midway. Finding out takes one run, and any other errors in it are left for
+ * the next run to report. Also regenerates a shared-seed plan whose run has changed.
  */
 export function withUsableRecordings(scenario: Scenario, failure: Failure): Failure {
   return makeUsable(scenario, failure).usable;
 }
 
-/** A plan with a shared seed has the results of other runs. They are outdated if its own run has changed. */
+/** Drops stale recordings and regenerates a stale shared-seed plan, which embeds results from other runs. */
 function makeUsable(scenario: Scenario, failure: Failure): ReturnType<typeof tryRecordings> {
   const tried = tryRecordings(scenario, failure);
   const { namedSeeds } = scenario.extension ?? {};
@@ -122,7 +123,9 @@ function makeUsable(scenario: Scenario, failure: Failure): ReturnType<typeof try
   return { usable: { ...failure, plan, options: { ...failure.options, untilMicros: usualEndMicros(scenario, plan) } } };
 }
 
-/** Also returns the report of the run with server recordings, if that has ended. */
+/**
+ * Tries the failure with its server recordings. Returns the report as `earlier` if they match, and drops them if not.
+ */
 function tryRecordings(scenario: Scenario, failure: Failure): { usable: Failure; earlier?: RunReport } {
   if (failure.plan.serverRecordings === undefined) return { usable: failure };
   try {
@@ -130,10 +133,8 @@ function tryRecordings(scenario: Scenario, failure: Failure): { usable: Failure;
     if (earlier.hasLeftRecordings !== true) return { usable: failure, earlier };
     return { usable: { ...failure, plan: withoutServerRecordings(failure.plan) } };
   } catch (error) {
-    return {
-      usable:
-        error instanceof StaleRecordingError ? { ...failure, plan: withoutServerRecordings(failure.plan) } : failure,
-    };
+    if (!(error instanceof StaleRecordingError)) return { usable: failure };
+    return { usable: { ...failure, plan: withoutServerRecordings(failure.plan) } };
   }
 }
 
@@ -162,13 +163,13 @@ function isStillChecked(scenario: Scenario, failure: Failure, report: RunReport)
     .some(({ seed, options }) => lists(runSeed(scenario, seed, options)));
 }
 
-/** A run that may show a saved failure. */
+/** A run that might reproduce a saved failure. */
 export interface ReplayRun {
   readonly seed: string;
   readonly options: RunOptions;
 }
 
-/** Returns the run that the shrinker started with. Undefined if the failure is not shrunk, or if no seed gives that run. */
+/** Returns the run from before shrinking. Undefined if the failure wasn't shrunk or no seed reproduces that run. */
 function runAsFound(failure: Failure): ReplayRun | undefined {
   if (failure.foundIn === undefined || failure.failingSeed === undefined) return undefined;
   const { plan: _plan, untilMicros: _until, ...others } = replayOptions(failure);
@@ -176,25 +177,27 @@ function runAsFound(failure: Failure): ReplayRun | undefined {
   return { seed, options: { ...others, ...options } };
 }
 
-/** Number of other seeds that run with the plan of a saved failure. */
+/** Number of additional seeds to try with a saved failure's plan. */
 export const OTHER_SEEDS = 20;
 
 /**
- * Returns the runs that may show the bug of a saved failure after the program has changed. They count only if they
- * violate the same property: the interventions of a shrunk failure may violate others, such as progress, in a longer run.
+ * Returns the runs that might still reproduce a saved failure after the program has changed:
  *
- * - the saved run, but until its usual end, because the violation may occur later now
- * - the seed that found the failure, if the failure was shrunk
- * - other seeds with the same plan, because messages may arrive at other times now
+ * - the saved run, extended to its normal length, because the violation may now happen later
+ * - the seed that originally failed, if the failure was shrunk
+ * - the same plan with other seeds, because message timing may have changed
+ *
+ * Only violations of the same property count, since a shrunk failure's interventions can break other properties, such
+ * as progress, in a longer run.
  */
 export function runsAfterChange(scenario: Scenario, failure: Failure): ReplayRun[] {
-  // Its replay has renewed such a plan, and other seeds give the same run.
+  // The replay already regenerated this plan, and other seeds would produce the same run.
   if (failure.plan.sharedSeed !== undefined) return [];
   const saved = replayOptions(failure);
   const untilMicros = Math.max(failure.options.untilMicros, usualEndMicros(scenario, failure.plan));
   const options = { ...saved, plan: withoutServerRecordings(failure.plan), untilMicros };
   const found = runAsFound(failure);
-  // Depends on the failure, so that the files of other seeds do not replace those of another failure.
+  // Derive the seeds from the fingerprint, so that different failures don't overwrite each other's files.
   const first = BigInt(`0x${failure.fingerprint.slice(0, 8)}`);
   return [
     { seed: failure.seed, options },

@@ -1,21 +1,18 @@
-/**
- * Saved failures: the shrunk failures in a directory. They run again before any new seeds, so that a fixed bug stays
- * fixed.
- */
+/** Finds the shrunk failures saved in a directory. They are replayed before new seeds, so fixed bugs stay fixed. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { readFailureFile, SHRUNK_ENDING, shrunkFileOf } from './failure-file.ts';
 import { InputFileError } from './versioned-file.ts';
 
 /**
- * Returns the files with a saved failure of the scenario, and those that cannot be read. Failures of planted bugs do
- * not count, because nobody fixes them.
+ * Returns the scenario's saved failure files, plus any unreadable ones. Failures caused by known bugs are excluded,
+ * because those bugs are deliberate.
  */
 export function findSavedFailures(directory: string, scenario: string): string[] {
   return shrunkFilesIn(directory).filter((file) => (scenarioOf(file) ?? scenario) === scenario);
 }
 
-/** Returns the files with a saved failure, by the name of their scenario. */
+/** Returns the saved failure files, grouped by scenario name. */
 export function groupSavedFailures(directory: string): Map<string, string[]> {
   const groups = new Map<string, string[]>();
   for (const file of shrunkFilesIn(directory)) {
@@ -26,8 +23,8 @@ export function groupSavedFailures(directory: string): Map<string, string[]> {
 }
 
 /**
- * Returns the files with a failure of the scenario that is not shrunk, and has no shrunk file beside it. These do not run
- * again: a campaign saves every failing seed, so one bug may have hundreds of them.
+ * Returns the scenario's failure files that don't have a shrunk version. These aren't replayed, because a campaign can
+ * save hundreds of them for a single bug.
  */
 export function findUnshrunkFailures(directory: string, scenario: string): string[] {
   return filesIn(directory).filter(
@@ -49,7 +46,7 @@ function filesIn(directory: string): string[] {
   return names.map((name) => path.join(directory, name));
 }
 
-/** Returns false for the failure of a planted bug, and undefined if the file cannot be read. */
+/** Returns the file's scenario name, false if it uses a known bug, or undefined if it can't be read. */
 function scenarioOf(file: string): string | false | undefined {
   try {
     const failure = readFailureFile(file);

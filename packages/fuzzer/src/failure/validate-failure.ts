@@ -1,7 +1,4 @@
-/**
- * Validates the fields of a failure file. Unknown fields are errors too: ignoring a misspelled field would change the
- * run.
- */
+/** The failure file schema. Unknown fields are errors, because ignoring a misspelled field would change the run. */
 import {
   faultKindsOf,
   findFaultDefinition,
@@ -58,7 +55,7 @@ const liveness = fields({
   core: orNull(core),
 });
 
-/** A world checks the fields of triggers, and of the faults that it gets. */
+/** Triggers and the faults they produce are validated later, by the engine. */
 const objects = listOf(fields({}, {}, anything));
 
 const rounds = fields(
@@ -93,13 +90,13 @@ const planFields = {
   serverRecordings: recordOf(text),
 };
 
-/** Only the scenario knows the kinds that its extension adds. */
+/** Accepts unknown fault kinds, which may come from the scenario's extension. `checkPlan` validates them later. */
 const anyFault = byValue((fault) => {
   const isAdded = typeof fault?.kind === 'string' && findFaultDefinition(fault.kind) === undefined;
   return isAdded ? fields({ at: count }, {}, anything) : faultSchema(faultKindsOf({}));
 });
 
-/** Reports put it into a command line. */
+/** The hash is validated strictly because reports include it in a shell command. */
 const commitHash = matching(/^[\da-f]{40,64}$/, 'a commit hash, 40 to 64 hexadecimal digits');
 
 export const FAILURE_FILE = fields(
@@ -130,7 +127,7 @@ export const FAILURE_FILE = fields(
   },
 );
 
-/** Throws ScenarioError if the plan of a failure has a field or a fault that is not valid for this scenario. */
+/** Throws ScenarioError if the failure's plan has a field or fault that isn't valid for this scenario. */
 export function checkPlan(scenario: Scenario, { plan }: Failure): void {
   const faults = listOf(faultSchema(faultKindsOf(scenario)));
   const schema = fields({ settings: anything, faults }, { ...planFields, ...scenario.extension?.planFields });

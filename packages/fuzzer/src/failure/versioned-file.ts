@@ -1,4 +1,4 @@
-/** Reads and writes the JSON files of barksim. Each contains the name and version of its format. */
+/** Reads and writes barksim's JSON files, which all carry a format name and version. */
 import fs from 'node:fs';
 import path from 'node:path';
 import type { FormatVersion } from '@barksim/sim-core';
@@ -8,17 +8,17 @@ import { describeFileError } from './file-errors.ts';
 import { makeDirectory } from './make-directory.ts';
 
 export interface FileFormat extends FormatVersion {
-  /** For error messages, such as "a failure file". */
+  /** How error messages refer to the format, such as "a failure file". */
   readonly description: string;
   readonly schema: s.Schema;
 }
 
-/** An input file is missing or invalid. The message is one line. */
+/** Thrown when an input file is missing or invalid. The message is a single line. */
 export class InputFileError extends Error {
   override readonly name = 'InputFileError';
 }
 
-/** Writes the file atomically. Creates its directory. */
+/** Writes a file atomically, creating its directory if needed. */
 export function writeWithDirectory(file: string, text: string): void {
   makeDirectory(path.dirname(file));
   writeAtomically(file, text);

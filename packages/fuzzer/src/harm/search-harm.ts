@@ -1,6 +1,6 @@
 /**
- * Looks for the harm behind a failure that has only broken a rule. The result depends only on the scenario and the
- * failure, unless the time limit ends the search.
+ * Tries to turn a broken rule into real harm. The result depends only on the scenario and the failure, unless the
+ * search hits its time limit.
  */
 import {
   callFromEventLoop,
@@ -22,9 +22,9 @@ import { readOwnTime, SEED_LIMIT_MILLIS, SeedTimeoutError } from '../seeds/time-
 import { asDrawn } from '../shrink/simpler-triggers.ts';
 
 export interface HarmSearchOptions {
-  /** Processor time for one run. Default: one minute. */
+  /** CPU time limit for each run. Default: one minute. */
   readonly seedLimitMillis?: number | undefined;
-  /** The shrunk failure. Its run is continued first, because harm in it needs little more shrinking. */
+  /** The shrunk failure. It is tried first, because any harm it leads to needs little further shrinking. */
   readonly shrunk?: Failure | undefined;
   readonly onProgress?: (progress: HarmProgress) => void;
   /** Ends the search early. */
@@ -36,24 +36,24 @@ export interface HarmProgress {
 }
 
 export interface HarmSearchResult {
-  /** The number of runs that have ended. */
+  /** Number of completed runs. */
   readonly runs: number;
   /**
-   * A run with harm, or else one that fails in another way, such as a workload's assertion. Undefined if there was
-   * neither, which does not mean that the rule is harmless.
+   * A run that causes harm or, failing that, a run that fails some other way, such as a workload assertion. Undefined
+   * if neither was found, which doesn't prove that breaking the rule is harmless.
    */
   readonly failure: Failure | undefined;
-  /** Why the search may have missed harm. For example, a run may not end after a broken rule. */
+  /** Why the search may have missed harm, for example because a run hung after breaking the rule. */
   readonly problem?: string;
 }
 
 const MAX_RUNS = 1_000;
-/** Processor time. State machines seldom need it all. */
+/** CPU time limit for the whole search. State machines rarely reach it. */
 const LIMIT_MILLIS = 20_000;
 
 /**
- * Whether a failure breaks a rule of a scenario that can tell harm. Missed deadlines, exceptions, built-in rules and
- * the assertions of clients are failures in themselves.
+ * Whether a failure is only a broken rule, in a scenario that also checks for harm. Missed deadlines, exceptions,
+ * built-in rule findings and failed client assertions are real failures already.
  */
 export function mayLeadToHarm(scenario: Scenario, { violation, plan, options, nodeNames }: Failure): boolean {
   const { property, harm, title, nodes } = violation;
@@ -80,14 +80,14 @@ export async function searchHarm(
     if (ended.end !== 'done') throw new SeedTimeoutError(ended.message);
     return ended.result;
   }
-  // Triggers and rounds go on after the broken rule too.
-  const goOn = ({ seed, plan }: Failure): Promise<RunReport> =>
+  // Restore the triggers and rounds, so that they keep firing after the rule is broken.
+  const continueRun = ({ seed, plan }: Failure): Promise<RunReport> =>
     callFromEventLoop(() => run(seed, { plan: withoutServerRecordings(asDrawn(plan) ?? plan) }));
   const stopAtMillis = readOwnTime() + LIMIT_MILLIS;
   let runs = 0;
   try {
-    const small = shrunk && (await goOn(shrunk));
-    const first = small !== undefined && hasHarm(small) ? small : await goOn(failure);
+    const small = shrunk && (await continueRun(shrunk));
+    const first = small !== undefined && hasHarm(small) ? small : await continueRun(failure);
     const search = await callFromEventLoop(() => new BranchingSearch(scenario, first, run));
     let found = hasHarm(first) ? first : undefined;
     for (runs = 1; found === undefined; runs += 1) {
@@ -97,9 +97,9 @@ export async function searchHarm(
       found = await callFromEventLoop(() => search.step());
     }
     found ??= [small, first].find((each) => each?.verdict === 'violation') ?? search.otherFailure;
-    const [doubt] = [...first.inconclusive, ...search.inconclusive];
+    const [reason] = [...first.inconclusive, ...search.inconclusive];
     if (found === undefined)
-      return { runs, failure: undefined, ...(doubt && { problem: `A run had no verdict: ${doubt}` }) };
+      return { runs, failure: undefined, ...(reason && { problem: `A run was inconclusive: ${reason}` }) };
     const traced = await callFromEventLoop(() => run(found.seed, { plan: found.plan, lastEvents: LAST_EVENTS_KEPT }));
     const replayed = failureOf(scenario, traced);
     if (replayed !== undefined && hasHarm(traced) === hasHarm(found))
@@ -109,7 +109,7 @@ export async function searchHarm(
     return {
       runs,
       failure: undefined,
-      problem: `A run could not go on after the broken rule: ${describeError(error)}`,
+      problem: `A run could not continue after breaking the rule: ${describeError(error)}`,
     };
   }
 }

@@ -1,4 +1,4 @@
-/** Variants of the run without faults, which show whether the checks judge anything. They count in no total. */
+/** Variants of the fault-free run that test whether the checks can fail at all. They are excluded from the totals. */
 import {
   coversTitle,
   MISSING_FIELD,
@@ -13,7 +13,7 @@ import {
 
 type RunAgain = Parameters<RunObligations>[1];
 
-/** Each field of a state that a condition reads exists. */
+/** Requires every state field that a condition reads to exist. */
 export function fieldsOfStates({ readsStates }: Scenario, { plan }: RunReport, runAgain: RunAgain): Obligation[] {
   if (readsStates !== true) return [];
   return Object.keys(runAgain({ plan: { ...plan, watchesFields: true } }).coverage)
@@ -21,28 +21,32 @@ export function fieldsOfStates({ readsStates }: Scenario, { plan }: RunReport, r
     .map((field) => ({
       rule: 'checks/fields-exist',
       subject: field,
-      missing: `A condition reads the field '${field}', which is never there. Correct its name, or give it a first value in start(). A node has the fields id, name, state, isUp, disk and clockMicros. The values of a process are in state.exposed.`,
+      missing:
+        `A condition reads the field '${field}', which never exists. Fix the name, or initialize it in start(). ` +
+        "A node has the fields id, name, state, isUp, disk and clockMicros. A process's values are in state.exposed.",
     }));
 }
 
-/** Returns the warnings of the scenario's extension. With `failOnWarnings` they are gaps, because no run has failed. */
+/** Warns about checks that can't fail. With `failOnWarnings`, these become gaps, as there is no failing run to show. */
 export function judgeBlindChecks(
   scenario: Scenario,
   report: RunReport,
   runAgain: RunAgain,
 ): { remarks: Remark[]; gaps: Gap[] } {
-  const [remarks, gaps]: [Remark[], Gap[]] = [[], []];
+  const remarks: Remark[] = [];
+  const gaps: Gap[] = [];
   try {
     for (const finding of scenario.extension?.findBlindChecks?.(scenario, report, runAgain) ?? []) {
-      const [title, { rule, seen }] = [titleOfFinding(finding), finding];
+      const title = titleOfFinding(finding);
+      const { rule, seen } = finding;
       const entry = Object.keys(scenario.accept ?? {}).find((each) => coversTitle(each, title));
       if (entry !== undefined) remarks.push({ kind: 'accepted', title: entry, seen });
       else if (scenario.failOnWarnings === true) gaps.push({ rule, text: `${seen}.` });
       else remarks.push({ kind: 'warning', title, seen });
     }
   } catch (error) {
-    // The scenario has not asked for these runs, and need not survive them.
-    const seen = `An extra run has ended with an error, so nothing shows that the checks can fail: ${String(error)}`;
+    // The scenario didn't ask for these runs, so an error in them is only a warning.
+    const seen = `Could not confirm that the checks can fail, because an extra run threw an error: ${String(error)}`;
     remarks.push({ kind: 'warning', title: 'the checks were not put to the test', seen });
   }
   return { remarks, gaps };

@@ -1,4 +1,4 @@
-/** Examines a run without faults. If the system does not work even then, runs with faults test nothing. */
+/** Examines the fault-free run. If the system doesn't work without faults, injecting them proves nothing. */
 import {
   isEmptyRun,
   NO_FAULTS,
@@ -15,13 +15,13 @@ import { fieldsOfStates } from './extra-runs.ts';
 import { findUnmet, gapOf } from './gaps.ts';
 import { anyOperationSucceeds } from './operations.ts';
 
-/** Number of lines of output for each node. */
+/** Number of output lines to show per node. */
 const OUTPUT_LINES = 5;
 
-/** Runs the same seed again, with these options in addition. */
+/** Reruns the same seed with additional options. */
 type RunAgain = Parameters<RunObligations>[1];
 
-/** Returns the reasons why this run, which has no violation, has tested too little. `run` runs another seed. */
+/** Returns the gaps in a single passing run. If the fault-free seed is needed, it is executed with `run`. */
 export function findRunGaps(
   scenario: Scenario,
   report: RunReport,
@@ -35,16 +35,16 @@ export function findRunGaps(
   const requests = scenario.extension?.obligations?.ofRunWithFaults?.(report) ?? [];
   const unmet = findUnmet(scenario, [...requests, anyOperationSucceeds(report.tested)]);
   if (unmet.length === 0) return [];
-  // With faults, a single run may well have no successful request.
+  // The faults may explain why no request succeeded, so judge by the fault-free run instead.
   const first = run(scenario, NO_FAULTS);
   if (first.verdict === 'violation')
     return unmet.map((each) => gapOf({ ...each, missing: `${each.missing} The seed ${NO_FAULTS} has a violation.` }));
   return findGapsWithoutFaults(scenario, first, (options) => runSeed(scenario, NO_FAULTS, options));
 }
 
-/** The run has neither faults nor a violation. A campaign goes on after one that is cut short. */
+/** Returns the gaps in a passing fault-free run. Being cut short doesn't count as a gap here. */
 export function findGapsWithoutFaults(scenario: Scenario, report: RunReport, runAgain: RunAgain): Gap[] {
-  // Later rules would only repeat the consequences of an earlier one.
+  // Stop at the first rule with gaps, since later rules would only report its consequences.
   const rules: readonly RunObligations[] = [
     ...(scenario.extension?.obligations?.ofFirstRun ?? []),
     ({ tested }) => [anyOperationSucceeds(tested)],
@@ -61,7 +61,7 @@ export function findGapsWithoutFaults(scenario: Scenario, report: RunReport, run
 function findEmptyRun({ tested }: RunReport): Obligation[] {
   if (!isEmptyRun(tested)) return [];
   const nodes = Object.values(tested.nodes).flatMap((members) => Object.keys(members));
-  const missing = 'Nothing happens: no node gets a message, and no timer fires. Add a client that uses the system.';
+  const missing = 'Nothing happened: no message arrived and no timer fired. Add a client that uses the system.';
   return [{ rule: 'run/has-events', nodes, missing }];
 }
 

@@ -1,4 +1,4 @@
-/** The one rule for all obligations: each is met, or waived by name, or a gap. */
+/** Turns obligations into gaps. A gap is an obligation that was neither met nor explicitly waived. */
 import { isRuleOn, type Gap, type Obligation, type Scenario } from '@barksim/sim-core';
 
 /** Returns the obligations that are neither met nor waived. */
@@ -8,7 +8,7 @@ export function findUnmet({ disabledRules }: Scenario, obligations: readonly Obl
   );
 }
 
-/** The obligation must be unmet. */
+/** Converts an unmet obligation to a gap. */
 export function gapOf({ rule, subject, missing, pending, isIsolated }: Obligation): Gap {
   return {
     rule,

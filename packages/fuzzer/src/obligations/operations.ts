@@ -1,4 +1,4 @@
-/** The obligations of the operations of clients. */
+/** Obligations that make sure client operations actually complete. */
 import {
   activityOfGroups,
   addCounts,
@@ -12,7 +12,7 @@ import {
 
 const rule = 'operations/succeed';
 
-/** Adds up the outcomes of all kinds of operations. */
+/** Sums the outcome counts across all operation kinds. */
 export function outcomesOfOperations({ operations }: NodeActivity): Counts {
   return Object.values(operations).reduce<Counts>(addCounts, {});
 }
@@ -21,26 +21,26 @@ function totalOf(tested: Tested): NodeActivity {
   return totalActivity(activityOfGroups(tested).map(([, activity]) => activity));
 }
 
-/** If there are operations, one succeeds. */
+/** Requires at least one operation to succeed, if there are any. */
 export function anyOperationSucceeds(tested: Tested): Obligation {
   const all = outcomesOfOperations(totalOf(tested));
   const isMet = Object.keys(all).length === 0 || all['ok'] !== undefined;
-  return { rule, missing: isMet ? undefined : `No operation of the history succeeds (${describeOutcomes(all)}).` };
+  return { rule, missing: isMet ? undefined : `No client operation succeeded (${describeOutcomes(all)}).` };
 }
 
-/** In a campaign, clients start operations, and each kind gets a result. */
+/** Requires a campaign's clients to start operations, and each kind of operation to return a result at least once. */
 export function operationObligations(tested: Tested, hasClients: boolean): Obligation[] {
   const kinds = Object.entries(totalOf(tested).operations);
-  if (kinds.length === 0) return hasClients ? [{ rule, missing: 'The clients have not started any operation.' }] : [];
+  if (kinds.length === 0) return hasClients ? [{ rule, missing: 'The clients did not start any operations.' }] : [];
   const any = anyOperationSucceeds(tested);
   if (any.missing !== undefined) return [any];
   return kinds.map(([kind, outcomes]) => {
-    const missing = `No operation '${kind}' gets a result (${describeOutcomes(outcomes)}).`;
+    const missing = `No '${kind}' operation returned a result (${describeOutcomes(outcomes)}).`;
     return {
       rule,
       subject: kind,
       missing: 'ok' in outcomes || 'failed' in outcomes ? undefined : missing,
-      pending: `a result of ${kind}`,
+      pending: `a result for ${kind}`,
     };
   });
 }

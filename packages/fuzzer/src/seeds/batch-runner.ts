@@ -16,20 +16,17 @@ export interface BatchRunner {
   run(task: BatchTask): Promise<BatchResult>;
 }
 
-/** The worker threads of a finished campaign. Those that have run seeds have loaded and optimized their code. */
+/** Worker threads left over from a campaign. Any that ran seeds are already warmed up. */
 export interface WorkerPool {
   readonly threadCount: number;
-  /** Calls a module's default export in one of the threads. Adds the field `catalogUrl` to the task. */
+  /** Calls a module's default export in one of the threads, passing it `task` with `catalogUrl` added. */
   call<Result>(program: URL, task: object): Promise<Result>;
 }
 
-/** Time for running batches to finish after an interruption. */
+/** How long running batches are given to finish after an interruption. */
 const GRACE_MILLIS = 1_000;
 
-/**
- * Runs as many lanes as the runner has room for. Returns false if they are still running one second after `signal` is
- * aborted.
- */
+/** Runs `runner.concurrency` lanes. Returns false if they are still running one second after `signal` aborts. */
 export async function runLanes(
   runner: BatchRunner,
   runLane: (lane: number) => Promise<void>,
@@ -55,7 +52,7 @@ export class InlineRunner implements BatchRunner {
   readonly #scenario: Scenario;
   readonly #run: RunInBatch | undefined;
 
-  /** `run` replaces `runSeed`, for example to limit its time. */
+  /** Pass `run` to replace `runSeed`, for example to add a time limit. */
   constructor(scenario: Scenario, run?: RunInBatch) {
     this.#run = run;
     this.#scenario = scenario;
@@ -71,17 +68,18 @@ export interface WorkerOptions {
   readonly count: number;
   /** URL of a module that exports `findScenario(name)`. Each worker imports it. */
   readonly catalogUrl: string;
-  /** Processor time for one run, with its real servers. Default: one minute. */
+  /** CPU time limit for each run, including its real servers. Default: one minute. */
   readonly seedLimitMillis?: number;
   /**
-   * If set, only as many threads go on after the first batch as fit into memory. Gets their number, if it is smaller.
+   * If set, the thread count is reduced after the first batch to fit the available memory. Called with the new count if
+   * it is lower than `count`.
    */
   readonly onFewerWorkers?: (count: number) => void;
 }
 
 /**
- * Runs batches in worker threads. A seed that exceeds its time limit counts as one that cannot run.
- * A thread that does not start rejects with StartError.
+ * Runs batches in worker threads. A seed that exceeds its time limit is reported as broken. If a thread fails to start,
+ * `run` rejects with StartError.
  */
 export class PoolRunner implements BatchRunner, WorkerPool {
   concurrency: number;
@@ -92,12 +90,12 @@ export class PoolRunner implements BatchRunner, WorkerPool {
   readonly #handlerMillis: number;
   readonly #starts: StartWatch;
   #closing: Promise<void> | undefined;
-  /** Undefined after the first batch. */
+  /** Reduces the concurrency to fit the available memory. Called once, after the first batch. */
   #limitWorkers: (() => void) | undefined;
 
   /**
-   * A queued batch keeps the threads busy while results are in transit. It is wasted if the campaign ends early.
-   * `maxHandlerMillis` terminates a single handler sooner than the limit of its run.
+   * `queuesBatch` queues one extra batch to keep the threads busy while results are in transit, though that work is
+   * wasted if the campaign ends early. `maxHandlerMillis` sets a tighter time limit for individual handlers.
    */
   constructor(workers: WorkerOptions, queuesBatch = true, maxHandlerMillis = Infinity) {
     this.concurrency = workers.count + Number(queuesBatch);
@@ -110,7 +108,7 @@ export class PoolRunner implements BatchRunner, WorkerPool {
     this.#limitWorkers = () => {
       const count = countFittingWorkers(process.memoryUsage.rss() - bytesBefore);
       if (workers.onFewerWorkers === undefined || count >= workers.count) return;
-      // A queued batch would start in a further thread.
+      // Don't queue an extra batch, because it would start on one of the idle threads.
       this.concurrency = count;
       workers.onFewerWorkers(count);
     };
@@ -126,7 +124,7 @@ export class PoolRunner implements BatchRunner, WorkerPool {
 
   async run(batch: BatchTask): Promise<BatchResult> {
     const limitMillis = this.#seedLimitMillis;
-    const task: Omit<WorkerTask, 'begun' | 'phase'> = { ...batch, catalogUrl: this.#catalogUrl, limitMillis };
+    const task: Omit<WorkerTask, 'watchdog' | 'phase'> = { ...batch, catalogUrl: this.#catalogUrl, limitMillis };
     try {
       const result = await this.#starts.watch((phase) =>
         runWatched<BatchResult>(this.#pool, { ...task, phase }, limitMillis, this.#handlerMillis),
@@ -136,7 +134,7 @@ export class PoolRunner implements BatchRunner, WorkerPool {
       return result;
     } catch (error) {
       if (!(error instanceof LostThreadError)) throw error;
-      // The results of the earlier seeds were lost with the thread.
+      // Rerun the earlier seeds, whose results were lost with the thread.
       const before = await this.run({ ...batch, seeds: batch.seeds.slice(0, error.position) });
       const { position, message, isTimedOut } = error;
       const broken: BrokenSeed = {
@@ -153,15 +151,15 @@ export class PoolRunner implements BatchRunner, WorkerPool {
     return this.#pool.run({ ...task, catalogUrl: this.#catalogUrl }, { filename: program.href });
   }
 
-  /** Stops running batches too. */
+  /** Terminates the threads, including any batches that are still running. */
   close(): Promise<void> {
     return (this.#closing ??= this.#pool.destroy());
   }
 }
 
 /**
- * Finds out where a run hangs: runs it again in a worker thread, whose call stack can be read. Returns undefined if it
- * does not hang there.
+ * Finds out where a run hangs by repeating it in a worker thread and reading that thread's call stack. Returns
+ * undefined if the hang doesn't reproduce.
  */
 export async function describeEndlessRun(
   { scenario, seed, options }: RunToLimit,

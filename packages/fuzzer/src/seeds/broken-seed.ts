@@ -1,18 +1,20 @@
-/** Turns the error that ends a seed into plain data, which a worker thread can send. */
+/** Converts the error that aborted a seed into plain data that a worker thread can send back. */
 import { ContractError, ScenarioError, type Scenario } from '@barksim/sim-core';
 import { findMistake } from '@barksim/sim-core/built-in-sources';
 import { describeCrash, isRefusedChange, OutsideError } from '@barksim/sim-core/internal';
 import { SeedTimeoutError } from './time-limit.ts';
 
-/** A seed that cannot run, because the harness or the scenario threw an error, or because the run did not end. */
+/**
+ * A seed that couldn't run, either because barksim or the scenario threw an error or because the run never finished.
+ */
 export interface BrokenSeed {
   readonly seed: string;
   readonly message: string;
-  /** The run exceeded its time limit or the heap. */
+  /** The run exceeded its time limit or ran out of memory. */
   readonly isEndless?: true;
   /** The run exceeded its time limit, so the seed is undecided. */
   readonly isTimedOut?: true;
-  /** The error may occur only in a strict run. */
+  /** Reproducing the error may require a strict run. */
   readonly needsStrict?: true;
   /** The scenario is invalid or throws, or a program breaks the node contract. */
   readonly isUsageError?: true;

@@ -1,7 +1,7 @@
-/** Compares the first run of a campaign with a later repetition. Only this shows state that a first run leaves behind. */
+/** Compares a campaign's first run with a later repeat. This is the only way to catch state left by the first run. */
 import type { RunReport, Scenario } from '@barksim/sim-core';
 
-/** The profiling run of a scenario, or its seed `no-faults` if it needs no profiling run. Plain data. */
+/** A plain-data summary of the scenario's profiling run, or of the `no-faults` seed if there is no profiling run. */
 export interface ColdRun extends Pick<RunReport, 'events' | 'fingerprint'> {
   readonly isProfilingRun: boolean;
 }
@@ -11,7 +11,7 @@ export function coldRunOf({ learning }: Scenario, withoutFaults: RunReport): Col
   return { events, fingerprint, isProfilingRun: learning?.profile !== undefined };
 }
 
-/** Repeats the run. Returns a sentence if it differs. */
+/** Repeats the cold run and describes the mismatch, if any. */
 export function findColdMismatch(
   { learning }: Scenario,
   cold: ColdRun,
@@ -20,5 +20,5 @@ export function findColdMismatch(
   const warm = cold.isProfilingRun ? learning!.runProfiling().profilingRun : runWithoutFaults();
   if (warm.fingerprint === cold.fingerprint) return undefined;
   const [first, later] = [cold, warm].map(({ events, fingerprint }) => `${events} events (${fingerprint})`);
-  return `a run without faults had ${first} as the first run of its thread, and ${later} later`;
+  return `the run without faults had ${first} the first time, but ${later} when it was repeated`;
 }

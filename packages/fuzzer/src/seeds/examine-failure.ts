@@ -15,20 +15,20 @@ import { findDivergence } from '../divergence/find-divergence.ts';
 import { hasCostlyRuns } from './seed-sequence.ts';
 
 /**
- * More events than this after the violation do not run again. A costly run repeats none, because a run that goes beyond
- * its violation needs a further one for its last events.
+ * A rerun skips the events after the violation if there are more than this many. Costly runs always skip them, because
+ * running past the violation means that recording the last events takes yet another run.
  */
 const MAX_REPEATED_OVERTIME = 10_000;
 
-/** What an examination needs from the first run. Plain data. It has `plan` unless the seed simply draws it. */
+/** The plain data that `examineFailure` needs from the first run. `plan` is omitted if it follows from the seed. */
 export interface FirstRun extends Pick<RunOptions, 'focus' | 'plan'> {
-  /** Without last events. */
+  /** The failure, without its last events. */
   readonly failure: Failure;
-  /** Only if the events after the violation do not run again. */
+  /** Set only if the rerun should skip the events after the violation. */
   readonly fingerprintAtViolation?: string | undefined;
 }
 
-/** `violation` is one of those of the report. */
+/** Extracts the data needed to examine `violation`, which must be one of the report's violations. */
 export function firstRunOf(
   scenario: Scenario,
   report: RunReport,
@@ -52,7 +52,7 @@ export interface Examination {
   readonly divergence: Divergence | undefined;
 }
 
-/** A second run that is cut short must miss the same check at the same event, with the same fingerprint. */
+/** Reruns a failing seed. A shortened rerun must fail the same check at the same event, with the same fingerprint. */
 export function examineFailure(scenario: Scenario, seed: string, options: RunOptions, first: FirstRun): Examination {
   const { failure, focus, plan } = first;
   const isLong = first.fingerprintAtViolation !== undefined;
@@ -66,7 +66,7 @@ export function examineFailure(scenario: Scenario, seed: string, options: RunOpt
   });
   if (isLong && report.events < failure.events && reaches(report, first))
     return { failure: { ...failure, lastEvents: report.lastEvents }, divergence: undefined };
-  // A plan that doesn't follow from the seed must not be named after it.
+  // If the plan doesn't follow from the seed, the failure must not claim that the seed reproduces it.
   const origin = plan !== undefined && failure.failingSeed === undefined ? { ...options, plan } : options;
   return {
     failure: failureOf(scenario, report, origin),

@@ -1,6 +1,4 @@
-/**
- * Reads the call stack of another thread through the inspector. This works even if the thread is in an infinite loop.
- */
+/** Reads another thread's call stack through the inspector, which works even if the thread is in an infinite loop. */
 import { readFileSync } from 'node:fs';
 import { Session, type Debugger, type NodeWorker } from 'node:inspector';
 import { SourceMap } from 'node:module';
@@ -13,14 +11,14 @@ const TIMEOUT_MILLIS = 10_000;
 interface DebuggerMessage {
   readonly method?: string;
   readonly params?: unknown;
-  /** Of a call of `Runtime.evaluate`. */
+  /** Set in replies to `Runtime.evaluate`. */
   readonly result?: { readonly result?: { readonly value?: ThreadReply } };
 }
 
 interface ThreadReply {
-  /** Where the calls are in the original files, if the thread has compiled these itself. */
+  /** The original source location of each call, for files that the thread compiled itself. */
   readonly originals?: readonly (string | null)[];
-  /** Such as `in onTimer of n2 (raft), on 'tick', event 14 at 0.000212s`. Undefined outside of handlers. */
+  /** The running handler, if any, such as `in onTimer of n2 (raft), on 'tick', event 14 at 0.000212s`. */
   readonly handler?: string | undefined;
 }
 
@@ -29,7 +27,7 @@ interface CallStack extends Pick<ThreadReply, 'handler'> {
   readonly calls: readonly string[];
 }
 
-/** Returns what the thread is executing. Uses the source map if there is one. */
+/** Returns the top `count` frames of a thread's stack, using source maps where available. */
 export async function innermostCalls(threadId: number, count: number): Promise<CallStack> {
   const session = new Session();
   session.connect();
@@ -49,7 +47,7 @@ type Script = Pick<Debugger.ScriptParsedEventDataType, 'url' | 'sourceMapURL'>;
 
 interface PausedFrames extends ThreadReply {
   readonly frames: readonly Debugger.CallFrame[];
-  /** By script id. */
+  /** The parsed scripts, keyed by script id. */
   readonly scripts: ReadonlyMap<string, Script>;
 }
 
@@ -60,7 +58,7 @@ function pausedFrames(session: Session, threadId: number): Promise<PausedFrames>
   return new Promise((resolve) => {
     const timeout = setTimeout(() => resolve({ frames, scripts }), TIMEOUT_MILLIS);
     session.on('NodeWorker.attachedToWorker', ({ params: { sessionId, workerInfo } }) => {
-      // The id of the protocol is a different one. Only the title contains the thread id.
+      // The inspector's worker id isn't the thread id, which only appears in the title.
       if (!workerInfo.title.startsWith(`[worker ${threadId}]`)) return;
       for (const method of ['Debugger.enable', 'Debugger.pause']) sendToThread(session, sessionId, method);
     });
@@ -91,7 +89,7 @@ function sendToThread(session: Session, sessionId: NodeWorker.SessionID, method:
   session.post('NodeWorker.sendMessageToWorker', { sessionId, message: JSON.stringify({ id: 1, method, params }) });
 }
 
-/** Line numbers of the protocol and of source maps start at 0. */
+/** Formats a location as `file:line`. Both the inspector and source maps use zero-based line numbers. */
 function placeOf(script: Script | undefined, { lineNumber, columnNumber = 0 }: Debugger.Location): string {
   const { url, sourceMapURL = '' } = script ?? { url: '' };
   if (!url.startsWith('file:')) return url === '' ? 'nowhere' : url;

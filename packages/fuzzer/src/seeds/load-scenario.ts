@@ -1,7 +1,4 @@
-/**
- * Imports the module of a catalog and finds a scenario. Worker threads and child processes get their scenario this
- * way.
- */
+/** Loads a scenario from a catalog module. Used by worker threads and child processes. */
 import type { Scenario } from '@barksim/sim-core';
 
 interface CatalogModule {

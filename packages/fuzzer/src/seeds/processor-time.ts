@@ -1,12 +1,12 @@
-/** Measures the processor time of one thread, with the processes that it has started, such as real servers. */
+/** Measures a thread's CPU time, including the child processes it started, such as real servers. */
 import fs from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 
-/** `/proc` counts in hundredths of a second on every Linux. */
+/** Linux always reports times in `/proc` in hundredths of a second. */
 const MILLIS_PER_TICK = 10;
 
-/** Returns the id that Linux has for this thread, or 0 on other systems. */
+/** Returns the current thread's Linux thread id, or 0 on other systems. */
 export function findSystemThread(): number {
   try {
     return Number(path.basename(fs.readlinkSync('/proc/thread-self')));
@@ -15,19 +15,19 @@ export function findSystemThread(): number {
   }
 }
 
-/** `thread` is a result of `findSystemThread`. For 0, returns the time of the whole process. */
+/** Returns the CPU time used by a thread from `findSystemThread`, or by the whole process if `thread` is 0. */
 export function processorMillisOf(thread: number): number {
   if (thread === 0) {
     const { user, system } = process.cpuUsage();
     return (user + system) / 1_000;
   }
   const task = `/proc/self/task/${thread}`;
-  // The other two counters belong to all threads.
+  // Skip `cutime` and `cstime`, which are shared by all threads.
   const [user = 0, system = 0] = readTicks(task);
   return (user + system + ticksOfChildren(task)) * MILLIS_PER_TICK;
 }
 
-/** Returns the factor by which other programs have slowed this thread down so far. It is 1 if the system does not tell. */
+/** Returns the factor by which other programs have slowed this thread down, or 1 if the system doesn't report it. */
 export function findSlowdown(): number {
   const [runningNanos = 0, queuedNanos = 0] = read('/proc/thread-self/schedstat').split(' ').map(Number);
   return runningNanos > 0 ? 1 + queuedNanos / runningNanos : 1;
@@ -45,7 +45,7 @@ function ticksOfChildren(task: string): number {
 /** Returns the fields `utime`, `stime`, `cutime` and `cstime` of proc_pid_stat(5). */
 function readTicks(folder: string): number[] {
   const stat = read(`${folder}/stat`);
-  // The name of the program, in parentheses, may contain anything.
+  // Skip past the parenthesized program name, which can contain any character.
   const fields = stat.slice(stat.lastIndexOf(')')).split(' ');
   return fields.slice(12, 16).map(Number);
 }
@@ -54,7 +54,7 @@ function read(file: string): string {
   try {
     return fs.readFileSync(file, 'latin1');
   } catch {
-    // The process has ended.
+    // The process has exited, or this system doesn't have `/proc`.
     return '';
   }
 }

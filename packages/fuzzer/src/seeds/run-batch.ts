@@ -1,6 +1,4 @@
-/**
- * Runs a batch of seeds without a trace, and adds up the results. The size of the batches does not change a campaign.
- */
+/** Runs a batch of seeds with tracing off and sums the results. Batch size never affects a campaign's result. */
 import { performance } from 'node:perf_hooks';
 import {
   NO_FAULTS,
@@ -31,40 +29,40 @@ import { hasCostlyRuns, sampledEventsOf } from './seed-sequence.ts';
 import { findMismatches } from './verify-batch.ts';
 
 /**
- * One of the first seeds gets no strict runs if it has more work than this, which takes about five seconds. Wall-clock
- * time would make a verdict depend on the machine.
+ * A campaign's first seeds skip their strict runs if they exceed this much work (about five seconds' worth). The limit
+ * isn't in wall-clock time, because that would make the verdict depend on the machine.
  */
 const MAX_FIRST_WORK = 12_000;
 
-/** With `onlyHarm`, a seed that has broken a rule gets this many further runs. */
+/** With `onlyHarm`, the maximum number of extra runs for a seed that broke a rule. */
 const BRANCHES_PER_SEED = { cheap: RUNS_WITH_SAME_SEED, costly: 25 };
 
-/** Plain data, because it is sent to worker threads. */
+/** A batch to run. It must be plain data, because it is sent to worker threads. */
 export interface BatchTask {
   readonly scenario: string;
   readonly seeds: readonly string[];
-  /** Lists the named seeds instead of running any. An error counts for the only seed of the task. */
+  /** Lists the named seeds instead of running anything. Errors are attributed to the task's single seed. */
   readonly listsNamed?: boolean;
   readonly options: SeedOptions & Pick<RunOptions, 'plan'>;
   /** See `CampaignOptions.bail`. */
   readonly bail: boolean | string;
-  /** Shared memory. Its only element becomes 1 once the campaign has ended, and the batch may then stop early. */
+  /** A shared-memory flag that is set to 1 when the campaign ends, so the batch can stop early. */
   readonly isCanceled?: Int32Array;
   readonly codeCoverage?: boolean;
-  /** Spares the thread a profiling run. */
+  /** The scenario's profile, if known, so that the thread can skip its own profiling run. */
   readonly profile?: Profile | undefined;
-  /** Runs a sample twice in strict mode, which does not count in the totals. */
+  /** If set, a sample of seeds runs twice in strict mode. These extra runs are excluded from the totals. */
   readonly sample?: {
     /** The seeds of this batch for which `isAmongFirst` holds. */
     readonly first: readonly string[];
-    /** Is repeated after the first seed of the sample. */
+    /** The campaign's first run, to be repeated after the first sampled seed. */
     readonly coldRun?: ColdRun | undefined;
   };
   /** Verifies the batch (`verify-batch.ts`), and runs these seeds through Immer. The options must be strict. */
   readonly throughImmer?: readonly string[];
 }
 
-/** One violation of a seed. */
+/** A violation, along with the seed that produced it. */
 export interface ViolatingSeed extends FirstRun {
   readonly seed: string;
   readonly property: string;
@@ -72,10 +70,10 @@ export interface ViolatingSeed extends FirstRun {
   readonly severity: Severity | undefined;
   readonly seen: string;
   readonly eventIndex: number;
-  /** Whether the violation is that of a strict run. */
+  /** Whether the violation occurred in a strict run. */
   readonly isStrict: boolean;
-  /** Whether it is the finding of a built-in rule, after which the run has gone on to its end. */
-  readonly hasGoneOn: boolean;
+  /** Whether this is a built-in rule finding that didn't stop the run from finishing. */
+  readonly ranToEnd: boolean;
 }
 
 export interface UndecidedSeed {
@@ -86,23 +84,23 @@ export interface UndecidedSeed {
 
 export interface BatchResult extends RunTotals {
   readonly namedRun: number;
-  /** Only with `listsNamed`. */
+  /** The named seeds, if the task set `listsNamed`. */
   readonly namedGroups?: NamedGroup[] | undefined;
-  /** Those of the seed `no-faults`. */
+  /** The gaps found in the `no-faults` seed. */
   readonly gaps: readonly Gap[];
   readonly failing: readonly ViolatingSeed[];
   readonly undecided: readonly UndecidedSeed[];
   /** Seeds whose two strict runs differ. */
   readonly nondeterministic: readonly string[];
-  /** The profile that the scenario has learned, unless the task had it. */
+  /** The scenario's profile, unless the task already included it. */
   readonly profile?: Profile | undefined;
-  /** Set if the batch has the seed `no-faults`. */
+  /** Set if the batch included the `no-faults` seed. */
   readonly coldRun?: ColdRun | undefined;
-  /** Set if the batch has repeated the cold run of its task. */
+  /** Set if the batch repeated the task's cold run. */
   readonly warmRun?: { readonly mismatch: string | undefined } | undefined;
-  /** The seeds of `throughImmer` that have run, with their fingerprints. */
+  /** The `throughImmer` seeds that ran, with their fingerprints. */
   readonly verified: readonly (readonly [seed: string, fingerprint: string])[];
-  /** The seed that ended the batch, and so the campaign. */
+  /** The seed that couldn't run, if any. It ends both the batch and the campaign. */
   readonly broken: BrokenSeed | undefined;
   readonly wallMillis: number;
 }
@@ -113,7 +111,7 @@ export type RunInBatch = (scenario: Scenario, seed: string, options: RunOptions,
 interface ThreadOptions {
   /** Applies the time limit to work that does not go through `run`. */
   readonly limit?: <Result>(position: number, work: () => Result) => Result;
-  /** Whether other threads get the profile from the result of the run without faults. */
+  /** Whether the fault-free run's result should include the profile, for other threads to use. */
   readonly sharesProfile?: boolean;
 }
 
@@ -125,7 +123,7 @@ export function runBatch(
   run: RunInBatch = runSeed,
   thread: ThreadOptions = {},
 ): BatchResult {
-  // A strict run sets these traps permanently. A seed must not depend on whether its thread has had one.
+  // Strict runs install these traps permanently. Install them up front, so results don't depend on earlier runs.
   if (task.sample !== undefined) trapModules();
   const { learning } = scenario;
   if (learning !== undefined) learning.profile ??= task.profile;
@@ -134,9 +132,9 @@ export function runBatch(
 
 interface BatchSeed {
   readonly seed: string;
-  /** Its position in the task. */
+  /** The seed's position in the task. */
   readonly position: number;
-  /** Only for a named seed. */
+  /** Set only for named seeds. */
   readonly plan?: Plan;
 }
 
@@ -149,7 +147,7 @@ class Batch {
   readonly #failing: ViolatingSeed[] = [];
   readonly #undecided: UndecidedSeed[] = [];
   readonly #nondeterministic: string[] = [];
-  /** Only if the batch is verified. */
+  /** The seeds that finished. Only tracked if the batch is being verified. */
   readonly #finished = new Map<string, BatchSeed & { readonly fingerprint: string }>();
   #broken: BrokenSeed | undefined;
   #coldRun: BatchResult['coldRun'];
@@ -218,7 +216,7 @@ class Batch {
     return this.#runInBatch(this.#scenario, seed, plan === undefined ? options : { ...options, plan }, position);
   }
 
-  /** `found` is the run that the search for a named seed has found. */
+  /** Runs a seed and records its results. For a named seed, `found` is the run that its search produced. */
   #add(each: BatchSeed, found: RunReport | undefined): void {
     const { seed, position } = each;
     const { options, throughImmer } = this.#task;
@@ -245,14 +243,14 @@ class Batch {
       if (branch !== undefined)
         return void this.#failing.push(...violationsOf(this.#scenario, branch, { plan: branch.plan }));
     } catch (error) {
-      reasons.push(`a branch could not go on after the broken rule: ${describeError(error)}`);
+      reasons.push(`a branch could not continue after breaking the rule: ${describeError(error)}`);
     }
     if (reasons.length > 0) this.#undecided.push({ seed, reasons });
   }
 
   /**
-   * Returns a branch that fails, preferably with harm, if the run has ignored a broken rule. Adds to `reasons` if a
-   * branch is inconclusive.
+   * If the run continued past a broken rule, searches for a failing branch, preferring one that causes harm. Appends to
+   * `reasons` if a branch is inconclusive.
    */
   #searchHarm({ seed, position }: BatchSeed, report: RunReport, reasons: string[]): RunReport | undefined {
     const { options } = this.#task;
@@ -279,7 +277,8 @@ class Batch {
   }
 
   #examineFirstRun(first: BatchSeed, { report, isMismatch }: RunsOfSeed): void {
-    const [scenario, { options }] = [this.#scenario, this.#task];
+    const scenario = this.#scenario;
+    const { options } = this.#task;
     const runAgain = (more: RunOptions): RunReport => this.#run(first, { ...options, ...more });
     if (!isMismatch) this.#gaps = findGapsWithoutFaults(scenario, report, runAgain);
     if (!isMismatch && this.#gaps.length === 0) {
@@ -287,8 +286,9 @@ class Batch {
       this.#gaps = gaps;
       for (const remark of remarks) this.#sum.addRemark({ ...remark, seed: report.seed, seeds: 1 });
     }
-    // This seed may not have needed the profile, and each worker would then learn it on its own.
-    if (this.#gaps.every(({ isIsolated }) => isIsolated) && this.#thread.sharesProfile && hasCostlyRuns(scenario))
+    // Build the profile now even if this seed didn't need it, or every worker would have to build its own.
+    const campaignContinues = this.#gaps.every(({ isIsolated }) => isIsolated);
+    if (campaignContinues && this.#thread.sharesProfile && hasCostlyRuns(scenario))
       this.#thread.limit(first.position, () => withGuards(() => scenario.learning?.learn()));
   }
 
@@ -313,20 +313,20 @@ function violationsOf(scenario: Scenario, report: RunReport, options: RunOptions
     seen: each.seen,
     eventIndex: each.eventIndex,
     isStrict: report.strict,
-    hasGoneOn: each.title !== undefined && report.simulatedMicros >= report.untilMicros,
+    ranToEnd: each.title !== undefined && report.simulatedMicros >= report.untilMicros,
     ...firstRunOf(scenario, report, options, each),
   }));
 }
 
 interface RunsOfSeed {
-  /** The run with the options of the campaign. */
+  /** The run that used the campaign's options. */
   readonly report: RunReport;
-  /** The strict run if it has a violation of its own, such as a change of a frozen message. Otherwise `report`. */
+  /** The strict run if it found an additional violation, such as a mutated message. Otherwise the same as `report`. */
   readonly judged: RunReport;
   readonly isMismatch: boolean;
 }
 
-/** Returns how many events of the seed run twice in strict mode. */
+/** Returns how many of the seed's events should run twice in strict mode. */
 function strictEventsOf(scenario: Scenario, seed: string, task: Task): number {
   const { options, sample, throughImmer } = task;
   if (throughImmer !== undefined) return 0;
@@ -340,11 +340,11 @@ function runChecked(
   options: RunOptions,
   strictEvents: number,
 ): RunsOfSeed {
-  // Strict runs of state machines come first, because some change a shared object only once.
+  // For state machines, run strict mode first, because a shared object may only be mutated once.
   const isPlainFirst = strictEvents === 0 || (options.strict !== true && hasCostlyRuns(scenario));
   const plain = isPlainFirst ? run(options) : undefined;
   const isTooSlow = plain !== undefined && strictEvents < Infinity && plain.events + plain.extraWork > MAX_FIRST_WORK;
-  // A failing seed runs again anyway.
+  // Failing seeds are rerun anyway, so they don't need strict runs.
   if (plain !== undefined && (strictEvents === 0 || isTooSlow || plain.verdict === 'violation'))
     return { report: plain, judged: plain, isMismatch: false };
   const strictOptions = { ...options, strict: true, maxEvents: strictEvents, checksEnd: strictEvents === Infinity };
@@ -354,7 +354,7 @@ function runChecked(
     return [run(strictOptions), run(strictOptions)];
   };
   const [strict, again] = options.strict === true ? runTwice() : deferFreezing(runTwice);
-  // The changed object stays frozen, so later runs would only repeat the error, without its explanation.
+  // The mutated object stays frozen, so later runs would repeat the error without explaining it.
   if (attempts > 1 && strict.verdict === 'violation') return { report: strict, judged: strict, isMismatch: false };
   const isMismatch = again.fingerprint !== strict.fingerprint;
   const report = options.strict === true ? strict : (plain ?? run(options));
@@ -365,7 +365,7 @@ function runChecked(
   return { report, judged: differs ? strict : report, isMismatch };
 }
 
-/** Whether these seeds end a campaign that has the option `bail`. */
+/** Whether these results should end the campaign, given its `bail` option. */
 export function bails(
   bail: BatchTask['bail'] = false,
   { failing, nondeterministic }: Pick<BatchResult, 'failing' | 'nondeterministic'>,

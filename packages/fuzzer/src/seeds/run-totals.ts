@@ -12,37 +12,37 @@ import { coverageOfWritten } from '../obligations/faults.ts';
 import { bySeed } from './seed-sequence.ts';
 
 export interface RunTotals {
-  /** Includes failing seeds, but not named ones, or one that cannot run. */
+  /** Number of seeds that ran, including failing ones. Named seeds and seeds that couldn't run are excluded. */
   readonly seedsRun: number;
   readonly events: number;
   readonly simulatedMicros: number;
   readonly coverage: Readonly<Record<string, number>>;
-  /** Undefined without the `codeCoverage` option. */
+  /** Code coverage for processes, if the `codeCoverage` option is set. */
   readonly codeCoverage: CodeCoverage | undefined;
   readonly faults: FaultTallies;
   readonly tested: Tested;
-  /** Warnings, and the findings that the scenario accepts. There is one for each title. */
+  /** Warnings and accepted findings, with one entry per title. */
   readonly remarks: readonly CountedRemark[];
   /** The sum of one hash per run, as 16 hexadecimal digits. */
   readonly fingerprint: string;
 }
 
 interface FaultTally {
-  /** Runs whose plan has a fault of this kind. */
+  /** Number of runs whose plan included this kind of fault. */
   readonly drawn: number;
-  /** Runs in which one started: a node had its role, the run lasted long enough, and the budget allowed it. */
+  /** Number of runs in which it started. That takes a matching node, a long enough run and room in the fault budget. */
   readonly fired: number;
-  /** Runs in which one had an effect. */
+  /** Number of runs in which it had an effect. */
   readonly mattered: number;
 }
 
-/** Keyed by the kind of fault. Shows which faults test nothing. */
+/** Run counts by fault kind. They reveal faults that never have an effect. */
 export type FaultTallies = Readonly<Record<string, FaultTally>>;
 
-/** A remark, with the first seed that has it. */
+/** A remark, along with the first seed that produced it. */
 export interface CountedRemark extends Remark {
   readonly seed: string;
-  /** Number of seeds that have it. */
+  /** Number of seeds that produced the remark. */
   readonly seeds: number;
 }
 
@@ -61,7 +61,7 @@ export class RunSum {
     if (hasCodeCoverage) this.#codeCoverage = new CountSum();
   }
 
-  /** A named seed's faults aren't drawn, so its coverage and checks must not hide what the drawn ones fail to reach. */
+  /** Adds a run. A named seed's coverage and checks are ignored, so that they can't mask what the random seeds miss. */
   addRun(report: RunReport, isNamed = false): void {
     const { seed, fingerprint, remarks, tested } = report;
     this.events += report.events;

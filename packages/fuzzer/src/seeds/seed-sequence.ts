@@ -1,25 +1,25 @@
-/** The seeds of a campaign are numbers with equal distances, stored as strings. */
+/** A campaign's seeds are evenly spaced integers, passed around as strings. */
 import { NO_FAULTS, nodeKindsOf, type Scenario } from '@barksim/sim-core';
 
 export interface SeedSequence {
-  /** A bigint, because seeds may be larger than `Number.MAX_SAFE_INTEGER`. */
+  /** The first seed. It is a bigint because seeds can exceed `Number.MAX_SAFE_INTEGER`. */
   readonly first: bigint;
-  /** Undefined if there is no limit. */
+  /** Number of seeds, or undefined for no limit. */
   readonly count: number | undefined;
-  /** Distance between two seeds. Default: 1. */
+  /** The difference between consecutive seeds. Default: 1. */
   readonly step?: number;
-  /** The first seed of the whole campaign, if these are the seeds of a shard. */
+  /** For a shard, the first seed of the whole campaign. */
   readonly firstOfAll?: bigint;
 }
 
-/** One of several parts of a campaign, which run on different machines. */
+/** One part of a campaign that is split across machines. */
 export interface Shard {
-  /** From 1 to `count`. */
+  /** The shard's number, from 1 to `count`. */
   readonly number: number;
   readonly count: number;
 }
 
-/** Returns every `count`th seed, so that all shards have the same share of the seeds even if their time is limited. */
+/** Returns a shard's seeds. Shards are interleaved, so the split also works when a time budget ends the campaign. */
 export function seedsOfShard({ first, count, step = 1 }: SeedSequence, shard: Shard): SeedSequence {
   const skipped = shard.number - 1;
   return {
@@ -30,25 +30,25 @@ export function seedsOfShard({ first, count, step = 1 }: SeedSequence, shard: Sh
   };
 }
 
-/** Number of seeds at the start of a campaign that are in its sample. */
+/** Number of seeds at the start of a campaign that are sampled for strict runs. */
 const FIRST_SAMPLED = 3;
-/** A strict run of state machines is slow. Whole ones would take the first seconds of every campaign. */
+/** Event limit for the first sampled seeds. Full strict runs would add seconds to the start of every campaign. */
 const FIRST_SAMPLED_EVENTS = 1_000;
 /**
- * Multiples of these numbers are in the sample too, as whole runs. Such a seed of Raft costs as much as sixty others.
- * A strict run of processes takes little longer than a plain one, so their step is smaller.
- * Neither number is a multiple of 3, so the sample has each mix of faults.
+ * Seeds that are multiples of these numbers are also sampled, and run in full. A sampled Raft seed costs as much as
+ * sixty normal ones, but strict mode adds little for processes, so those are sampled more often. Neither number is
+ * divisible by 3, so the sample covers all three fault mixes.
  */
 const SAMPLE_STEPS = { stateMachines: 5_000n, processes: 61n };
 
-/** Whether a run may take long, however few events it has. A process loads its modules in each run. */
+/** Whether even a short run can be slow, for example because a process reloads its modules every time. */
 export function hasCostlyRuns(scenario: Scenario): boolean {
   return nodeKindsOf(scenario).some(({ eventCost }) => eventCost > 1);
 }
 
 /**
- * Whether a seed is in the sample at the start of a campaign. All shards agree on this. With costly runs, that is only the
- * last of the first seeds, so that no check delays an early failure.
+ * Whether a seed is sampled at the start of a campaign. Every shard gives the same answer. If runs are costly, only the
+ * last of the initial seeds is sampled, so that strict runs don't delay an early failure.
  */
 export function isAmongFirst(scenario: Scenario, sequence: SeedSequence, seed: string): boolean {
   const { first, firstOfAll, count = FIRST_SAMPLED } = sequence;
@@ -59,7 +59,7 @@ export function isAmongFirst(scenario: Scenario, sequence: SeedSequence, seed: s
   return hasCostlyRuns(scenario) ? position === sampled - 1 : position < sampled;
 }
 
-/** Returns how many events of a seed also run twice in strict mode. It is 0 unless the seed is in the sample. */
+/** Returns how many of a seed's events should also run twice in strict mode, or 0 if the seed isn't sampled. */
 export function sampledEventsOf(scenario: Scenario, seed: string, isFirst: boolean): number {
   const step = hasCostlyRuns(scenario) ? SAMPLE_STEPS.processes : SAMPLE_STEPS.stateMachines;
   if (seed !== NO_FAULTS && seed !== '0' && !isNamedSeed(seed) && BigInt(seed) % step === 0n) return Infinity;
@@ -90,7 +90,7 @@ export function seedsAt(sequence: SeedSequence, start: number, length: number): 
   return Array.from({ length }, (_, offset) => String(first + BigInt(step) * BigInt(start + offset)));
 }
 
-/** See `NamedSeeds`. */
+/** Whether a seed has the form `name-number`. See `NamedSeeds`. */
 export function isNamedSeed(seed: string): boolean {
   return /^[a-z]+-\d+$/.test(seed);
 }
@@ -100,7 +100,7 @@ export function groupsOfShard<Group>(groups: readonly Group[], { first, firstOfA
   return groups.filter((_, at) => firstOfAll === undefined || at % step === Number(first - firstOfAll));
 }
 
-/** Named seeds come first, as in a campaign's result. */
+/** Compares seeds in the order used by campaign results: named seeds first, then by number. */
 export function bySeed({ seed: left }: { readonly seed: string }, { seed: right }: { readonly seed: string }): number {
   return Number(isNamedSeed(right)) - Number(isNamedSeed(left)) || left.localeCompare(right, 'en', { numeric: true });
 }

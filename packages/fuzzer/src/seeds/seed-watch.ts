@@ -1,42 +1,51 @@
 /**
- * Detects handlers that do not return. Runs are synchronous, so a worker thread cannot interrupt its own infinite loop. It
- * writes its progress to shared memory, and the main thread watches it.
+ * Detects handlers that never return. Runs are synchronous, so a worker can't interrupt its own infinite loop. Instead,
+ * it writes its progress to shared memory, which the main thread watches.
  */
 import { threadId } from 'node:worker_threads';
 import type { Tinypool } from 'tinypool';
 import { findSystemThread, processorMillisOf } from './processor-time.ts';
-import { describeStuckHandler, pauseOfReadings, SEED_LIMIT_MILLIS, TimeMeter, type Excess } from './time-limit.ts';
+import {
+  describeStuckHandler,
+  readingIntervalMillis,
+  SEED_LIMIT_MILLIS,
+  TimeMeter,
+  type TimeoutCause,
+} from './time-limit.ts';
 
-/** Number of calls in the error message. */
+/** Number of stack frames to show in the error message. */
 const SHOWN_CALLS = 5;
 
 /** Shared memory with the fields below. */
-export type SeedsBegun = Int32Array;
+export type Watchdog = Int32Array;
 
-/** The number of seeds started, two ids of the thread, and a count that grows while its runs go on. */
-const [SEEDS, THREAD, SYSTEM_THREAD, PROGRESS] = [0, 1, 2, 3];
+/** Field indexes: the number of seeds started, the Node.js and OS thread ids, and a heartbeat counter. */
+const SEEDS = 0;
+const THREAD = 1;
+const SYSTEM_THREAD = 2;
+const PROGRESS = 3;
 const SHARED_BYTES = 16;
 
 /** Called by the worker thread before each run. */
-export function reportSeedStart(begun: SeedsBegun, position: number): void {
-  if (Atomics.load(begun, SEEDS) === 0) Atomics.store(begun, SYSTEM_THREAD, findSystemThread());
-  Atomics.store(begun, THREAD, threadId);
-  Atomics.store(begun, SEEDS, position + 1);
-  reportProgress(begun);
+export function reportSeedStart(watchdog: Watchdog, position: number): void {
+  if (Atomics.load(watchdog, SEEDS) === 0) Atomics.store(watchdog, SYSTEM_THREAD, findSystemThread());
+  Atomics.store(watchdog, THREAD, threadId);
+  Atomics.store(watchdog, SEEDS, position + 1);
+  reportProgress(watchdog);
 }
 
 /** Called by the worker thread between events. */
-export function reportProgress(begun: SeedsBegun): void {
-  // Strict runs refuse `Atomics`. No other thread writes this field.
-  begun[PROGRESS]! += 1;
+export function reportProgress(watchdog: Watchdog): void {
+  // Strict mode forbids `Atomics`. A plain increment is safe, since no other thread writes this field.
+  watchdog[PROGRESS]! += 1;
 }
 
-/** A seed has ended its thread, and must not run again in the main thread. */
+/** Thrown when a seed takes down its worker thread. Such a seed must not be rerun on the main thread. */
 export class LostThreadError extends Error {
   override readonly name = 'LostThreadError';
   /** Position of the seed in its batch. */
   readonly position: number;
-  /** Otherwise it has exhausted the heap. */
+  /** True if the seed timed out, false if it ran out of memory. */
   readonly isTimedOut: boolean;
 
   constructor(position: number, message: string, isTimedOut: boolean) {
@@ -47,12 +56,12 @@ export class LostThreadError extends Error {
 }
 
 const FULL_HEAP =
-  'the heap is full; a process or a check may keep more and more data. ' +
-  'If the run needs this memory, raise --max-old-space-size of Node.js';
+  'the heap is full; a process or a check may be leaking memory. ' +
+  "If the run really needs this much, raise Node's --max-old-space-size";
 
 /**
- * Runs a task in the pool, with the shared memory as an additional field `begun`. If a handler takes `handlerMillis`,
- * terminates its thread. Throws LostThreadError then, and if a seed exhausts the heap.
+ * Runs a task in the pool, passing the shared memory in its `watchdog` field. Terminates the thread if a handler runs
+ * longer than `handlerMillis`. Throws LostThreadError if that happens, or if a seed runs out of memory.
  */
 export async function runWatched<Result>(
   pool: Tinypool,
@@ -60,55 +69,60 @@ export async function runWatched<Result>(
   limitMillis = SEED_LIMIT_MILLIS,
   handlerMillis = limitMillis,
 ): Promise<Result> {
-  const begun: SeedsBegun = new Int32Array(new SharedArrayBuffer(SHARED_BYTES));
+  const watchdog: Watchdog = new Int32Array(new SharedArrayBuffer(SHARED_BYTES));
   const termination = new AbortController();
-  const running = (pool.run({ ...task, begun }, { signal: termination.signal }) as Promise<Result>).catch((error) => {
-    const position = Atomics.load(begun, SEEDS) - 1;
-    const isOutOfMemory = (error as NodeJS.ErrnoException | undefined)?.code === 'ERR_WORKER_OUT_OF_MEMORY';
-    throw isOutOfMemory && position >= 0 ? new LostThreadError(position, FULL_HEAP, false) : error;
-  });
+  const running = (pool.run({ ...task, watchdog }, { signal: termination.signal }) as Promise<Result>).catch(
+    (error) => {
+      const position = Atomics.load(watchdog, SEEDS) - 1;
+      const isOutOfMemory = (error as NodeJS.ErrnoException | undefined)?.code === 'ERR_WORKER_OUT_OF_MEMORY';
+      throw isOutOfMemory && position >= 0 ? new LostThreadError(position, FULL_HEAP, false) : error;
+    },
+  );
   let hasEnded = false;
   void running.finally(() => (hasEnded = true)).catch(() => undefined);
   for (;;) {
-    const watch = startWatch(begun, handlerMillis);
+    const watch = startWatch(watchdog, handlerMillis);
     const stuck = await Promise.race([running.then(() => undefined), watch.stuck]).finally(() => watch.end());
     if (stuck === undefined) return await running;
-    const message = describeStuckHandler(stuck.excess, limitMillis) + (await describePlace(begun));
-    // The handler may have returned while its call stack was read.
-    if (hasEnded || Atomics.load(begun, PROGRESS) !== stuck.progress) continue;
+    const message = describeStuckHandler(stuck.cause, limitMillis) + (await describePlace(watchdog));
+    // The handler may have returned while we were reading its call stack.
+    if (hasEnded || Atomics.load(watchdog, PROGRESS) !== stuck.progress) continue;
     termination.abort();
-    throw new LostThreadError(Atomics.load(begun, SEEDS) - 1, message, true);
+    throw new LostThreadError(Atomics.load(watchdog, SEEDS) - 1, message, true);
   }
 }
 
-async function describePlace(begun: SeedsBegun): Promise<string> {
+async function describePlace(watchdog: Watchdog): Promise<string> {
   // Imported here, so that workers do not load the inspector.
   const { innermostCalls } = await import('./innermost-calls.ts');
-  const { calls, handler } = await innermostCalls(Atomics.load(begun, THREAD), SHOWN_CALLS);
+  const { calls, handler } = await innermostCalls(Atomics.load(watchdog, THREAD), SHOWN_CALLS);
   const where = calls.length === 0 ? '' : `. It is in ${calls.join(', called by ')}`;
   return where + (handler === undefined ? '' : `. The run is ${handler}`);
 }
 
 interface Watch {
-  /** Resolves if the thread has made no progress for the time of the limit. */
-  readonly stuck: Promise<{ readonly excess: Excess; readonly progress: number }>;
+  /** Resolves once the thread exceeds the time limit without making progress. */
+  readonly stuck: Promise<{ readonly cause: TimeoutCause; readonly progress: number }>;
   end(): void;
 }
 
-function startWatch(begun: SeedsBegun, limitMillis: number): Watch {
-  const pauseMillis = pauseOfReadings(limitMillis);
+function startWatch(watchdog: Watchdog, limitMillis: number): Watch {
+  const pauseMillis = readingIntervalMillis(limitMillis);
   let timer: NodeJS.Timeout | undefined;
   const stuck: Watch['stuck'] = new Promise((resolve) => {
     let last = 0;
     let meter: TimeMeter | undefined;
     timer = setInterval(() => {
-      const progress = Atomics.load(begun, PROGRESS);
+      const progress = Atomics.load(watchdog, PROGRESS);
       if (progress === 0) return;
-      const readMillis = processorMillisOf(Atomics.load(begun, SYSTEM_THREAD));
-      if (progress !== last) [last, meter] = [progress, new TimeMeter(limitMillis, readMillis)];
-      // Counts readings instead of reading a clock: this thread may have been blocked itself.
-      const excess = meter!.add(readMillis, pauseMillis);
-      if (excess !== undefined) resolve({ excess, progress });
+      const readMillis = processorMillisOf(Atomics.load(watchdog, SYSTEM_THREAD));
+      if (progress !== last) {
+        last = progress;
+        meter = new TimeMeter(limitMillis, readMillis);
+      }
+      // Count ticks instead of reading a clock, because this thread may itself have been blocked.
+      const cause = meter!.add(readMillis, pauseMillis);
+      if (cause !== undefined) resolve({ cause, progress });
     }, pauseMillis);
   });
   return { stuck, end: () => clearInterval(timer) };

@@ -1,31 +1,31 @@
-/** Detects worker threads that do not reach the first run of their task. `seed-watch.ts` watches them from there on. */
+/** Detects worker threads that get stuck before a task's first run. After that, `seed-watch.ts` takes over. */
 
-/** Least wall-clock time for a start. A short limit for seeds is no reason to doubt a busy machine. */
+/** Minimum wall-clock startup timeout, so that a short seed time limit doesn't fail startup on a busy machine. */
 const MIN_START_MILLIS = 30_000;
 const CHECK_MILLIS = 1_000;
 
-/** The phases of a task. `patience` is the limit of a phase, as a multiple of the time for a start. */
+/** The phases of a task. Each phase's time limit is the startup timeout multiplied by `timeoutFactor`. */
 const PHASES = {
-  queued: { patience: 1, problem: 'no worker thread has started' },
+  queued: { timeoutFactor: 1, problem: 'no worker thread started' },
   loading: {
-    patience: 1,
-    problem: 'a worker thread has not loaded the scenario',
-    advice: 'Look for a top-level await or a loop in its file, and in the files that it imports',
+    timeoutFactor: 1,
+    problem: 'a worker thread did not load the scenario',
+    advice: 'Look for a top-level await or an infinite loop in the scenario file and its imports',
   },
-  // Migrations may take long, and have limits of their own.
+  // Migrations can be slow, and have their own time limits.
   preparing: {
-    patience: 20,
-    problem: 'a worker thread has not prepared the servers of the scenario',
-    advice: 'Check that their migrations end',
+    timeoutFactor: 20,
+    problem: "a worker thread did not prepare the scenario's servers",
+    advice: 'Check that their migrations finish',
   },
-  running: { patience: Infinity, problem: '' },
+  running: { timeoutFactor: Infinity, problem: '' },
 } as const;
 
 export type Phase = keyof typeof PHASES;
 
 const NAMES = Object.keys(PHASES) as Phase[];
 
-/** Shared memory with the phase of one task. */
+/** Shared memory that holds a task's current phase. */
 export type SharedPhase = Int32Array;
 
 /** Called by the worker thread. A task never returns to an earlier phase. */
@@ -35,7 +35,7 @@ export function reportPhase(shared: SharedPhase, phase: Phase): void {
 
 const phaseOf = (shared: SharedPhase): Phase => NAMES[Atomics.load(shared, 0)]!;
 
-/** No seed has run, so there is no verdict. */
+/** Thrown when a worker doesn't start in time. No seed has run at that point, so there is no verdict. */
 export class StartError extends Error {
   constructor(message: string) {
     super(message);
@@ -54,20 +54,23 @@ export class StartWatch {
     this.#limitMillis = Math.max(MIN_START_MILLIS, seedLimitMillis);
   }
 
-  /** Calls `run`, whose task reports its phases. Rejects with StartError if a phase does not end. */
+  /**
+   * Calls `run` with shared memory for the task to report its phase in. Rejects with StartError if a phase times out.
+   */
   watch<Result>(run: (shared: SharedPhase) => Promise<Result>): Promise<Result> {
     const shared: SharedPhase = new Int32Array(new SharedArrayBuffer(4));
     this.#tasks.add(shared);
     let timer: NodeJS.Timeout | undefined;
     const stuck = new Promise<never>((_resolve, reject) => {
-      let [last, waitedMillis] = [phaseOf(shared), 0];
-      // Counts checks instead of reading a clock: this thread may have been blocked itself.
+      let last = phaseOf(shared);
+      let waitedMillis = 0;
+      // Count ticks instead of reading a clock, because this thread may itself have been blocked.
       timer = setInterval(() => {
         const phase = phaseOf(shared);
         const waitsForTurn = phase === 'queued' && [...this.#tasks].some((other) => phaseOf(other) !== 'queued');
         waitedMillis = phase === last && !waitsForTurn ? waitedMillis + CHECK_MILLIS : 0;
         last = phase;
-        if (waitedMillis >= PHASES[phase].patience * this.#limitMillis) reject(startError(phase, waitedMillis));
+        if (waitedMillis >= PHASES[phase].timeoutFactor * this.#limitMillis) reject(startError(phase, waitedMillis));
       }, CHECK_MILLIS);
     });
     return Promise.race([run(shared), stuck]).finally(() => {
@@ -79,6 +82,6 @@ export class StartWatch {
 
 function startError(phase: Phase, waitedMillis: number): StartError {
   const { problem, advice }: { problem: string; advice?: string } = PHASES[phase];
-  const sentences = [`${problem} after ${waitedMillis / 1_000} s`, advice, 'If it is only slow, raise --seed-time'];
+  const sentences = [`${problem} within ${waitedMillis / 1_000} s`, advice, 'If it is just slow, raise --seed-time'];
   return new StartError(sentences.filter(Boolean).join('. '));
 }

@@ -1,9 +1,9 @@
 /**
- * Limits the time of a run in this thread. The run stops between events (`time-limit.ts`). If a handler does not return, V8
- * terminates the execution, which also skips all `catch` and `finally` blocks.
+ * Enforces a time limit on a run in the current thread. Normally the run stops between events (see `time-limit.ts`). If
+ * a handler never returns, V8 terminates it, skipping all `catch` and `finally` blocks.
  *
- * V8 does so at a wall-clock time, which cannot be moved. If the machine gets busier, a run may get there with processor
- * time left. It then starts again with a later one, and gives the same result.
+ * V8's timeout is in wall-clock time and can't be extended, so on a busy machine a run may hit it with CPU time to
+ * spare. In that case we restart the run with a longer timeout, which doesn't change its result.
  */
 import { executionAsyncId } from 'node:async_hooks';
 import process from 'node:process';
@@ -18,13 +18,13 @@ export type Stoppable<Result> =
   | { readonly end: 'stopped'; readonly message: string }
   | { readonly end: 'terminated'; readonly message: string };
 
-/** The wall-clock time of a run, as a multiple of the time that its limit takes at the expected speed. */
+/** Safety factor applied when converting the CPU time limit to a wall-clock timeout. */
 const MARGIN = 1.5;
-/** A run that was slowed down even more may have been blocked. Its time then grows in steps. */
+/** Cap on the measured slowdown. A slower run may have been blocked, so beyond this the timeout only doubles. */
 const MAX_SLOWDOWN = 8;
-/** The last handler gets half of the limit on top of that, and at least this time. */
+/** The last handler gets a grace period of half the time limit, but no less than this. */
 const MIN_GRACE_MILLIS = 1_000;
-/** V8 takes no longer timeout. */
+/** The longest timeout that V8 accepts. */
 const MAX_TIMEOUT_MILLIS = 2 ** 32 - 1;
 
 const WORK = Symbol.for('barksim.work');
@@ -32,12 +32,13 @@ const CALL = new vm.Script("globalThis[Symbol.for('barksim.work')]()");
 const global = globalThis as Record<symbol, unknown>;
 const OUT_OF_WALL_TIME = new Error('the run must start again');
 
-/** Calls `work`, on a busy machine perhaps more than once. The time limit stops it. Throws what `work` throws. */
+/** Calls `work` with a CPU time limit. On a busy machine, it may be called more than once. Its errors propagate. */
 export function runStoppable<Result>(work: () => Result, limitMillis?: number): Stoppable<Result> {
   if (limitMillis === undefined) return { end: 'done', result: work() };
   for (let slowdown = findSlowdown(); ;) {
     const allowedMillis = slowdown * MARGIN * limitMillis;
-    const [limit, startMillis] = [new TimeLimit(limitMillis), wallMillis()];
+    const limit = new TimeLimit(limitMillis);
+    const startMillis = wallMillis();
     const checkWallTime = (): void => {
       if (wallMillis() - startMillis > allowedMillis) throw OUT_OF_WALL_TIME;
     };
@@ -45,8 +46,8 @@ export function runStoppable<Result>(work: () => Result, limitMillis?: number): 
     try {
       const done = callOrTerminate(() => limit.apply(work, checkWallTime), allowedMillis + graceMillis);
       if (done !== undefined) return done;
-      const excess = limit.read();
-      if (excess !== undefined) return { end: 'terminated', message: describeStuckHandler(excess, limitMillis) };
+      const cause = limit.read();
+      if (cause !== undefined) return { end: 'terminated', message: describeStuckHandler(cause, limitMillis) };
     } catch (error) {
       if (error instanceof SeedTimeoutError) return { end: 'stopped', message: error.message };
       if (error !== OUT_OF_WALL_TIME) throw error;
@@ -57,7 +58,7 @@ export function runStoppable<Result>(work: () => Result, limitMillis?: number): 
   }
 }
 
-/** Returns undefined if V8 has terminated `work`. */
+/** Calls `work` with a wall-clock timeout. Returns undefined if V8 terminated it. */
 function callOrTerminate<Result>(work: () => Result, timeoutMillis: number): Stoppable<Result> | undefined {
   let ended: { readonly result: Result } | { readonly error: unknown } | undefined;
   global[WORK] = (): void => {
@@ -71,7 +72,7 @@ function callOrTerminate<Result>(work: () => Result, timeoutMillis: number): Sto
   try {
     CALL.runInThisContext({ timeout: Math.min(Math.ceil(timeoutMillis), MAX_TIMEOUT_MILLIS) });
   } catch (error) {
-    // If the run has ended a loop of promise reactions in a process, V8 reports the whole script as terminated.
+    // If the run itself aborted an endless microtask loop in a process, V8 reports the whole script as terminated.
     if (ended === undefined && (error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
   } finally {
     delete global[WORK];
@@ -85,12 +86,12 @@ function callOrTerminate<Result>(work: () => Result, timeoutMillis: number): Sto
 }
 
 /**
- * Node.js aborts if a callback ends inside an async scope that it has entered. Assumes that Node's handler of uncaught
- * errors leaves all scopes, if the program handles the error. No public function does that.
+ * Unwinds the async scopes that a terminated run left open, which would otherwise make Node.js abort. There is no
+ * public API for this, so we rely on Node clearing all scopes after an uncaught exception is handled.
  */
 function leaveAsyncScopes(): void {
   const { emit } = process;
-  // The listeners of a test runner must not see this error.
+  // Hide this error from the test runner's listeners.
   Object.assign(process, { emit: () => true });
   try {
     Reflect.get(process, '_fatalException')(new Error('the run was terminated'), false);
@@ -102,10 +103,10 @@ function leaveAsyncScopes(): void {
 /** Time limit for the second run, which only has to reach the infinite loop again. */
 export const SECOND_RUN_MILLIS = 5_000;
 
-/** Number of trace lines to show of a run that hangs. */
+/** Number of trace lines to show when a run hangs. */
 const SHOWN_LINES = 12;
 
-/** Formats trace lines, each as a line of text. */
+/** Formats each trace line as a string. */
 export type DescribeTrace = (lines: readonly TraceLine[]) => string[];
 
 export interface RunToLimit {
@@ -114,18 +115,18 @@ export interface RunToLimit {
   readonly options: RunOptions;
 }
 
-/** Call this before the time limit of the run starts. A run with server recordings needs no installed server. */
+/** Prepares the real servers, unless the run uses server recordings. Call this before starting the time limit. */
 export function prepareRun({ scenario, options }: Omit<RunToLimit, 'seed'>): void {
   if (options.plan?.serverRecordings === undefined) scenario.prepare?.();
 }
 
-/** Calls `work`, which executes `run`. The time limit starts when the run is prepared. */
+/** Prepares `run`, then calls `work` to execute it. Preparation doesn't count toward the time limit. */
 export function runPrepared<Result>(run: RunToLimit, work: () => Result, limitMillis?: number): Stoppable<Result> {
   prepareRun(run);
   return runStoppable(work, limitMillis);
 }
 
-/** Calls `work`, which executes `run`. After the time limit, throws SeedTimeoutError. */
+/** Like `runPrepared`, but throws SeedTimeoutError if the time limit is exceeded. */
 export function callWithin<Result>(
   limitMillis: number,
   run: RunToLimit,
@@ -144,7 +145,7 @@ export function runSeedWithin(limitMillis: number, describeTrace?: DescribeTrace
     callWithin(limitMillis, { scenario, seed, options }, () => runSeed(scenario, seed, options), describeTrace);
 }
 
-/** Runs the seed again with a trace, and returns the last lines before it hangs. Undefined if it does not. */
+/** Reruns the seed with tracing and returns the last lines before the hang, or undefined if it doesn't hang. */
 function traceInfiniteLoop({ scenario, seed, options }: RunToLimit, limitMillis: number): TraceLine[] | undefined {
   const lines: TraceLine[] = [];
   const peek = (line: TraceLine): void => {
@@ -160,7 +161,7 @@ function traceInfiniteLoop({ scenario, seed, options }: RunToLimit, limitMillis:
 }
 
 function describeLastEvents(lines: readonly TraceLine[] | undefined, describeTrace?: DescribeTrace): string {
-  if (lines === undefined) return '. If it is only slow, raise `seedLimitMillis`';
+  if (lines === undefined) return '. If it is just slow, raise `seedLimitMillis`';
   if (lines.length === 0) return '. No node has booted';
   return describeTrace === undefined ? '' : ['. The last events:', ...describeTrace(lines)].join('\n');
 }

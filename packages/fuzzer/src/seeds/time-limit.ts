@@ -1,69 +1,70 @@
 /**
- * Stops a run between two events once it has used up its processor time. A handler that never returns needs force, which
- * `stoppable.ts` and `seed-watch.ts` add.
+ * Stops a run between events once it has used up its CPU time. Handlers that never return have to be terminated instead
+ * (see `stoppable.ts` and `seed-watch.ts`).
  */
 import { performance } from 'node:perf_hooks';
 import { formatMicros, type Heartbeat } from '@barksim/sim-core';
 import { areGuardsInstalled, limitRuns, withoutGuards } from '@barksim/sim-core/internal';
 import { findSlowdown, findSystemThread, processorMillisOf } from './processor-time.ts';
 
-/** The processor time for one run. Runs of the built-in scenarios take less than a second. */
+/** Default CPU time limit for a run. The built-in scenarios need less than a second. */
 export const SEED_LIMIT_MILLIS = 60_000;
 
-/** The processor time is read this often in the wall-clock time of one limit, but with this pause at least. */
+/** How often to sample CPU time: `perLimit` times over the length of the limit, but at least `minPauseMillis` apart. */
 const READINGS = { perLimit: 100, minPauseMillis: 25 };
-/** A thread that gets less than this share of its usual processor time is blocked. */
-const LEAST_SHARE = 1 / 50;
-/** A shorter standstill may be the fault of the machine. */
+/** A thread counts as blocked if it uses less than this fraction of the CPU time available to it. */
+const MIN_SHARE = 1 / 50;
+/** Stalls shorter than this are ignored, since the machine may be to blame. */
 const MIN_BLOCKED_MILLIS = 1_000;
-/** Checks that follow each other within this time become rarer. */
+/** If checks come closer together than this, the engine makes them less often. */
 const QUICK_MILLIS = 2;
-/** A reading is reused for this long. A run's first one may be older, by this share of its limit. */
+/** How long a CPU time reading is cached. A run's first reading may be older by `STALE_SHARE` of its limit. */
 const FRESH_MILLIS = 10;
 const STALE_SHARE = 1 / 200;
 
-/** Guards and realms replace the method of the object, and not that of its class. */
+/** Reads the real clock. Guards and realms patch `performance.now` on the instance, so this uses the prototype. */
 export const wallMillis: () => number = Object.getPrototypeOf(performance).now.bind(performance);
 
-/** A run has exceeded its time limit, so it has no verdict. */
+/** Thrown when a run exceeds its time limit, which leaves it without a verdict. */
 export class SeedTimeoutError extends Error {
   override readonly name = 'SeedTimeoutError';
-  /** The stack would only show the check of the limit. */
+  /** Omits the stack frames, which would only point at the time limit check. */
   override readonly stack = `${this.name}: ${this.message}`;
 }
 
-/** Why a run has no result: it has used up its processor time, or it does not use any. */
-export type Excess = 'busy' | 'blocked';
+/** Why a run timed out: `busy` if it used up its CPU time, or `blocked` if it stopped using the CPU. */
+export type TimeoutCause = 'busy' | 'blocked';
 
-export function describeStuckHandler(excess: Excess, limitMillis: number): string {
-  return `${describeExcess(excess, limitMillis)}; a handler may be ${excess === 'busy' ? 'in an infinite loop' : 'blocked'}`;
+export function describeStuckHandler(cause: TimeoutCause, limitMillis: number): string {
+  const state = cause === 'busy' ? 'in an infinite loop' : 'blocked';
+  return `${describeTimeout(cause, limitMillis)}; a handler may be ${state}`;
 }
 
-function describeExcess(excess: Excess, limitMillis: number): string {
+function describeTimeout(cause: TimeoutCause, limitMillis: number): string {
   const limit = `${limitMillis / 1_000} s`;
-  return excess === 'busy'
+  return cause === 'busy'
     ? `no result after ${limit} of processor time`
-    : `no result after ${limit} without use of the processor`;
+    : `no result after ${limit} with the processor idle`;
 }
 
-export function pauseOfReadings(limitMillis: number): number {
+export function readingIntervalMillis(limitMillis: number): number {
   return Math.max(READINGS.minPauseMillis, limitMillis / READINGS.perLimit);
 }
 
-/** A realm is slow to leave, and between two events it lets barksim read the real files anyway. */
+/** Calls `read` with the guards off. Leaving a realm is slow, and isn't needed to read real files between events. */
 function withRealFiles(read: () => number): number {
   return areGuardsInstalled() ? withoutGuards(read) : read();
 }
 
-/** Compares the processor time of a thread with a limit. */
+/** Tracks a thread's CPU time against a limit. */
 export class TimeMeter {
   readonly #limitMillis: number;
   readonly #startMillis: number;
   #usedMillis = 0;
-  /** The time since the thread last had its least share, as on an idle machine, and `usedMillis` before it. */
+  /** How long the thread has been idle, adjusted for machine load, and the value of `usedMillis` when it went idle. */
   #idle = { wallMillis: 0, usedMillis: 0 };
 
-  /** `startMillis` is the processor time so far. */
+  /** `startMillis` is the CPU time that the thread has already used. */
   constructor(limitMillis: number, startMillis: number) {
     this.#limitMillis = limitMillis;
     this.#startMillis = startMillis;
@@ -73,13 +74,14 @@ export class TimeMeter {
     return this.#usedMillis;
   }
 
-  /** Takes a reading of the processor time, `passedMillis` of wall-clock time after the one before. */
-  add(readMillis: number, passedMillis: number): Excess | undefined {
+  /** Records a CPU time reading. `passedMillis` is the wall-clock time since the previous one. */
+  add(readMillis: number, passedMillis: number): TimeoutCause | undefined {
     this.#usedMillis = Math.max(this.#usedMillis, readMillis - this.#startMillis);
     if (this.#usedMillis >= this.#limitMillis) return 'busy';
     this.#idle.wallMillis += passedMillis / withRealFiles(findSlowdown);
-    if (this.#usedMillis - this.#idle.usedMillis >= LEAST_SHARE * Math.max(this.#blockedMillis, this.#idle.wallMillis))
-      this.#idle = { wallMillis: 0, usedMillis: this.#usedMillis };
+    const minActiveMillis = MIN_SHARE * Math.max(this.#blockedMillis, this.#idle.wallMillis);
+    const isActive = this.#usedMillis - this.#idle.usedMillis >= minActiveMillis;
+    if (isActive) this.#idle = { wallMillis: 0, usedMillis: this.#usedMillis };
     return this.#idle.wallMillis >= this.#blockedMillis ? 'blocked' : undefined;
   }
 
@@ -91,7 +93,7 @@ export class TimeMeter {
 let thread: number | undefined;
 let last = { atMillis: -Infinity, readMillis: 0 };
 
-/** Returns the processor time of this thread and of its running servers, in milliseconds. */
+/** Returns the CPU time used by this thread and its running servers, in milliseconds. */
 export function readOwnTime(maxAgeMillis = FRESH_MILLIS): number {
   const atMillis = wallMillis();
   if (atMillis - last.atMillis >= maxAgeMillis)
@@ -99,7 +101,7 @@ export function readOwnTime(maxAgeMillis = FRESH_MILLIS): number {
   return last.readMillis;
 }
 
-/** The time limit of one run in this thread. It starts at once. */
+/** The time limit for one run in the current thread. The clock starts when the object is created. */
 export class TimeLimit {
   readonly #limitMillis: number;
   readonly #meter: TimeMeter;
@@ -111,21 +113,21 @@ export class TimeLimit {
     this.#meter = new TimeMeter(limitMillis, readOwnTime(FRESH_MILLIS + STALE_SHARE * limitMillis));
   }
 
-  /** The processor time up to the last reading. */
+  /** The CPU time used as of the last reading. */
   get usedMillis(): number {
     return this.#meter.usedMillis;
   }
 
-  /** Reads the processor time. At most `maxPassedMillis` of the wall-clock time since the last reading count. */
-  read(maxPassedMillis = Infinity): Excess | undefined {
+  /** Takes a CPU time reading. The wall-clock time since the previous reading is capped at `maxPassedMillis`. */
+  read(maxPassedMillis = Infinity): TimeoutCause | undefined {
     const passedMillis = wallMillis() - this.#readAtMillis;
     this.#readAtMillis += passedMillis;
     return this.#meter.add(readOwnTime(), Math.min(passedMillis, maxPassedMillis));
   }
 
   /**
-   * Calls `work`. Throws SeedTimeoutError if its runs exceed the limit. `onCheck` runs between events, and may stop them
-   * with an error of its own.
+   * Calls `work`, and throws SeedTimeoutError if its runs exceed the limit. `onCheck` is called between events and can
+   * stop a run by throwing.
    */
   apply<Result>(work: () => Result, onCheck: () => void): Result {
     let stop: { readonly error: unknown } | undefined;
@@ -153,18 +155,18 @@ export class TimeLimit {
     const nowMillis = wallMillis();
     const isQuick = nowMillis - this.#checkedAtMillis < QUICK_MILLIS;
     this.#checkedAtMillis = nowMillis;
-    const isDue = nowMillis - this.#readAtMillis >= pauseOfReadings(this.#limitMillis);
-    // A long gap may be a pause of the whole process, as after Ctrl-Z.
-    const excess = isDue ? this.read(this.#limitMillis / 2) : undefined;
-    if (excess !== undefined)
-      throw new SeedTimeoutError(`${describeExcess(excess, this.#limitMillis)}. ${describeStop(position())}`);
+    const isDue = nowMillis - this.#readAtMillis >= readingIntervalMillis(this.#limitMillis);
+    // Cap long gaps, since the whole process may have been suspended, for example with Ctrl-Z.
+    const cause = isDue ? this.read(this.#limitMillis / 2) : undefined;
+    if (cause !== undefined)
+      throw new SeedTimeoutError(`${describeTimeout(cause, this.#limitMillis)}. ${describeStop(position())}`);
     onCheck();
     return isQuick;
   }
 }
 
 function describeStop({ events, atMicros, awaited }: Heartbeat): string {
-  const waiting = awaited === undefined ? '' : `, while it waited for '${awaited}' to hold`;
+  const waiting = awaited === undefined ? '' : `, while waiting for '${awaited}' to hold`;
   const remedy = 'Give it more time with --seed-time, or with `seedLimitMillis` in a test';
   return `The run was stopped after event ${events}, at ${formatMicros(atMicros)} of virtual time${waiting}. ${remedy}`;
 }

@@ -1,6 +1,6 @@
 /**
- * Verifies a batch of seeds in one thread. Runs each seed again after the others, to detect state that a module keeps
- * between runs. Runs some seeds through Immer too, to detect objects that states share.
+ * Checks a batch of seeds for nondeterminism within one thread. Every seed is rerun after the others, to detect module
+ * state that survives between runs. Some also run through Immer, to detect objects shared between states.
  */
 import type { RunReport } from '@barksim/sim-core';
 
@@ -13,7 +13,7 @@ export function fingerprintOrError(run: () => RunReport): string {
   }
 }
 
-/** Returns the seeds whose later runs differ from the first ones, which have the given fingerprints. */
+/** Reruns the seeds and returns the ones that no longer match their fingerprints. */
 export function findMismatches(
   fingerprints: ReadonlyMap<string, string>,
   throughImmer: readonly string[],
@@ -21,7 +21,7 @@ export function findMismatches(
 ): string[] {
   const differs = (seed: string, handlers: 'direct' | 'immer'): boolean =>
     fingerprintOrError(() => run(seed, handlers)) !== fingerprints.get(seed);
-  // In reverse order, so that each seed follows different seeds than before.
+  // Run in reverse order, so that each seed has different predecessors than before.
   return [...fingerprints.keys()]
     .toReversed()
     .filter((seed) => differs(seed, 'direct') || (throughImmer.includes(seed) && differs(seed, 'immer')))

@@ -1,18 +1,18 @@
-/** Decides how many worker threads fit into memory. A thread that runs a large product may need gigabytes. */
+/** Decides how many worker threads fit in memory. A thread running a large application can need gigabytes. */
 import os from 'node:os';
 
-/** A heap grows over the first runs, until the garbage collector keeps up. */
+/** The factor by which a thread's heap is expected to grow after its first batch. */
 const GROWTH = 3;
-/** The rest is for real servers and other programs. */
+/** The fraction of memory that threads may use. The rest is left for real servers and other programs. */
 const USABLE_SHARE = 0.75;
 
-/** `firstBytes` is the memory that the first thread has taken for its first batch. Returns at least 1. */
+/** Returns how many workers fit (at least 1), given that the first batch used `firstBytes` of memory. */
 export function countFittingWorkers(firstBytes: number, totalBytes = totalMemory()): number {
-  // The main thread runs failing seeds again.
+  // Reserve one share for the main thread, which reruns failing seeds.
   return Math.max(1, Math.floor((USABLE_SHARE * totalBytes) / (GROWTH * Math.max(firstBytes, 1))) - 1);
 }
 
-/** A container may have less than its machine. */
+/** Returns the machine's memory in bytes, or the container's limit if that is lower. */
 function totalMemory(): number {
   return Math.min(os.totalmem(), process.constrainedMemory() || Infinity);
 }

@@ -3,7 +3,7 @@ import { Console } from 'node:console';
 import { callFromEventLoop, runSeed, setTraps } from '@barksim/sim-core';
 import { loadScenario } from './load-scenario.ts';
 import { runBatch, type BatchResult, type BatchTask, type RunInBatch } from './run-batch.ts';
-import { reportProgress, reportSeedStart, type SeedsBegun } from './seed-watch.ts';
+import { reportProgress, reportSeedStart, type Watchdog } from './seed-watch.ts';
 import { reportPhase, type SharedPhase } from './start-watch.ts';
 import { prepareRun } from './stoppable.ts';
 import { TimeLimit } from './time-limit.ts';
@@ -11,22 +11,22 @@ import { TimeLimit } from './time-limit.ts';
 export interface WorkerTask extends BatchTask {
   readonly catalogUrl: string;
   readonly limitMillis: number;
-  readonly begun: SeedsBegun;
+  readonly watchdog: Watchdog;
   readonly phase: SharedPhase;
 }
 
-// Scenarios may print, but standard output belongs to the report.
+// Send the scenario's logging to stderr, because stdout is reserved for the report.
 globalThis.console = new Console(process.stderr);
 
 export default async function runTask(task: WorkerTask): Promise<BatchResult> {
   reportPhase(task.phase, 'loading');
-  // Before the import, to catch modules that store a reference such as `const { now } = Date`.
+  // Set the traps before importing, to catch modules that capture a reference, as in `const { now } = Date`.
   if (task.options.strict === true) setTraps();
   const scenario = await loadScenario(task.catalogUrl, task.scenario);
   reportPhase(task.phase, 'preparing');
-  const onCheck = (): void => reportProgress(task.begun);
+  const onCheck = (): void => reportProgress(task.watchdog);
   const limit = <Result>(position: number, work: () => Result): Result => {
-    reportSeedStart(task.begun, position);
+    reportSeedStart(task.watchdog, position);
     return new TimeLimit(task.limitMillis).apply(work, onCheck);
   };
   const run: RunInBatch = (variant, seed, options, position) => {

@@ -1,4 +1,4 @@
-/** Runs the candidates of the shrinker, and decides which of them count. */
+/** Runs the shrinker's candidates and decides which ones still reproduce the failure. */
 import {
   allowsOvertime,
   failureOf,
@@ -31,21 +31,23 @@ import { SeedTimeoutError } from '../seeds/time-limit.ts';
 import type { Candidate, FailingRun } from './failing-run.ts';
 import { chooseStrategy, type Strategy } from './strategies.ts';
 
-/** Everything that a candidate's outcome depends on, besides the scenario. Plain data, for worker threads. */
+/**
+ * Everything other than the scenario that affects a candidate's outcome. It is plain data so that workers can use it.
+ */
 export interface CandidateSetup {
   /** The failure that is being shrunk. */
   readonly found: Pick<Failure, 'plan' | 'options' | 'violation'>;
   readonly options: RunOptions;
-  /** How long a run waits for the property to hold. Undefined: as long as usual. */
-  readonly patienceMicros: Micros | undefined;
-  /** The processor time for one run. */
+  /** Caps how long a run waits for the property to hold after its deadline. Undefined means no extra cap. */
+  readonly overtimeCapMicros: Micros | undefined;
+  /** CPU time limit for each run. */
   readonly limitMillis: number;
 }
 
 export interface Outcome {
-  /** Undefined if the run does not violate the property, or not within its maximum number of events. */
+  /** The failing run, or undefined if the candidate didn't violate the property within its event limit. */
   readonly failing: FailingRun | undefined;
-  /** The part of the budget that the run has used. */
+  /** The run's cost against the budget, in events. */
   readonly events: number;
 }
 
@@ -56,19 +58,19 @@ export class CandidateRunner {
   readonly #scenario: Scenario;
   readonly #failure: Failure;
   readonly #strategy: Strategy;
-  /** The first one applies. If there is none, the property has its full patience. */
-  readonly #patiencesMicros: Micros[];
-  /** The candidates that have not counted, as JSON. */
+  /** The remaining overtime caps, starting with the current one. Once the list is empty, runs wait the full time. */
+  readonly #overtimeCapsMicros: Micros[];
+  /** The rejected candidates, as JSON. */
   readonly #rejected = new Set<string>();
   readonly #traces = new WeakMap<FailingRun, readonly TraceLine[]>();
   readonly #limitMillis: number;
   #options: RunOptions;
 
-  /** `limitMillis` is the processor time for one run. */
+  /** `limitMillis` is the CPU time limit for each run. */
   constructor(scenario: Scenario, failure: Failure, strategy: Strategy, limitMillis: number) {
     this.#limitMillis = limitMillis;
     this.#strategy = strategy;
-    this.#patiencesMicros = [...strategy.patiencesMicros];
+    this.#overtimeCapsMicros = [...strategy.overtimeCapsMicros];
     this.#scenario = scenario;
     this.#failure = failure;
     const { plan, untilMicros: _until, ...options } = replayOptions(failure);
@@ -85,20 +87,19 @@ export class CandidateRunner {
     return {
       found: { plan: withoutServerRecordings(plan), options, violation },
       options: this.#options,
-      patienceMicros: this.#patiencesMicros[0],
+      overtimeCapMicros: this.#overtimeCapsMicros[0],
       limitMillis: this.#limitMillis,
     };
   }
 
   /**
-   * Runs the failure as it was found. The other runs are strict only if it does not occur otherwise.
-   * Returns undefined only if the run has ended without the violation. Throws the errors of the harness, and
-   * SeedTimeoutError.
+   * Runs the original failure, and switches to strict mode only if that is needed to reproduce it. Returns undefined if
+   * the run finishes without the violation. Internal errors and SeedTimeoutError propagate.
    */
   runOriginal(): FailingRun | undefined {
     const { seed, plan, options } = this.#failure;
     const original = { seed, plan: withoutServerRecordings(plan), maxEvents: Infinity };
-    // A migration may take longer than the limit of a run.
+    // Prepare outside the time limit, because migrations can take longer than a run is allowed to.
     this.#scenario.prepare?.();
     const attempt = (): FailingRun | undefined => {
       const ended = runWithinLimit(this.#scenario, this.setup, original);
@@ -112,8 +113,8 @@ export class CandidateRunner {
   }
 
   /**
-   * Whether the run changes an object that an earlier strict run has left frozen, such as a module's constant. Smaller
-   * runs would then fail in this thread, but not in a replay.
+   * Whether the run mutates an object that an earlier strict run froze, such as a module-level constant. If so, smaller
+   * runs would fail in this thread but pass in a replay.
    */
   dependsOnEarlierRuns({ seed, plan, events }: FailingRun): boolean {
     if (!this.#failure.options.strict || this.#failure.violation.property !== NO_EXCEPTION) return false;
@@ -122,12 +123,12 @@ export class CandidateRunner {
     return ended.end === 'done' && isRefusedChange(ended.result.exception);
   }
 
-  /** Whether the candidate is skipped, because the same seed and plan have not counted before. */
+  /** Whether to skip the candidate because the same seed and plan were already rejected. */
   isRejected({ seed, plan }: Candidate): boolean {
     return this.#strategy.skipsRepeats && this.#rejected.has(JSON.stringify([seed, plan]));
   }
 
-  /** Returns the run if it counts. `known` is its outcome, if a worker has run it already. */
+  /** Returns the candidate's run if it reproduces the failure. Pass `known` if a worker has already run it. */
   run(candidate: Candidate, known?: Outcome): FailingRun | undefined {
     if (this.isRejected(candidate)) return undefined;
     const failing = this.#count(known ?? runCandidate(this.#scenario, this.setup, candidate));
@@ -136,9 +137,9 @@ export class CandidateRunner {
     return failing;
   }
 
-  /** Gives the property more patience in later runs. Returns false if it already has all of it. */
+  /** Makes later runs wait longer for the property to hold. Returns false if they already wait the full time. */
   waitLonger(): boolean {
-    return this.#patiencesMicros.shift() !== undefined;
+    return this.#overtimeCapsMicros.shift() !== undefined;
   }
 
   #count({ failing, events }: Outcome): FailingRun | undefined {
@@ -147,7 +148,7 @@ export class CandidateRunner {
     return failing;
   }
 
-  /** Returns the trace of a run up to its violation. Several stages ask for the same one. */
+  /** Returns a run's trace up to its violation. Traces are cached, because several stages need the same one. */
   readonly trace = (run: FailingRun): readonly TraceLine[] => {
     const known = this.#traces.get(run);
     if (known !== undefined) return known;
@@ -166,7 +167,7 @@ export class CandidateRunner {
     return lines;
   };
 
-  /** Returns no plans if the scenario cannot draw any. The first one needs a profiling run, which may fail or hang. */
+  /** Draws the plans for the first `count` seeds. Returns an empty list if drawing or profiling fails or hangs. */
   readonly draw = (count: number): readonly Plan[] => {
     const drawPlan = (_: unknown, seed: number): Plan => learnAndDraw(this.#scenario, String(seed));
     try {
@@ -178,8 +179,8 @@ export class CandidateRunner {
   };
 
   /**
-   * Runs with the full patience of the property. Returns undefined if the run then does not violate it. Throws
-   * SeedTimeoutError.
+   * Reruns a result without an overtime cap, and returns undefined if it no longer fails. Throws SeedTimeoutError if it
+   * takes too long.
    */
   confirm({ seed, plan }: FailingRun): Failure | undefined {
     const { untilMicros: _until, ...saved } = replayOptions(this.#failure);
@@ -207,7 +208,7 @@ function runCandidate(scenario: Scenario, setup: CandidateSetup, candidate: Cand
     const ended = runWithinLimit(scenario, setup, candidate);
     return judge(scenario, setup, candidate, ended.end === 'done' ? ended.result : undefined);
   } catch {
-    // A simplification may not suit the plan. A lasting error of the harness is thrown by `confirm`.
+    // The simplification may be invalid for this plan. A persistent internal error will resurface in `confirm`.
     return judge(scenario, setup, candidate, undefined);
   }
 }
@@ -218,17 +219,17 @@ function runWithinLimit(scenario: Scenario, setup: CandidateSetup, candidate: Ca
 
 /** Runs a candidate without a time limit. */
 export function execute(scenario: Scenario, setup: CandidateSetup, { seed, plan, maxEvents }: Candidate): RunReport {
-  // The original run sets the budget, so it runs to its end, like every candidate that passes.
+  // The budget is based on the original run, so let it finish, just as a passing candidate would.
   const endsAtFocus = maxEvents < Infinity;
   const options = { ...setup.options, maxEvents, endsAtFocus, ...optionsFor(scenario, setup.found, plan) };
-  // Plans that are drawn for harm reach it much more often than the seeds' own ones.
+  // A plan drawn specifically to cause harm is much more likely to do so than the seed's regular plan.
   if (plan === undefined && options.onlyHarm === true)
     options.plan = withGuards(() => learnAndDraw(scenario, seed, options));
-  const impatient = withPatience(scenario, setup.found.violation, setup.patienceMicros);
-  return runSeed(impatient, seed, options);
+  const capped = withOvertimeCap(scenario, setup.found.violation, setup.overtimeCapMicros);
+  return runSeed(capped, seed, options);
 }
 
-/** `report` is undefined if the run has not ended properly. */
+/** Decides whether a run reproduces the failure. `report` is undefined if the run threw or timed out. */
 export function judge(
   scenario: Scenario,
   { found }: CandidateSetup,
@@ -258,17 +259,17 @@ function optionsFor(
   plan: Plan | undefined,
 ): Pick<RunOptions, 'plan' | 'untilMicros'> {
   const { untilMicros } = found.options;
-  // Each plan then has an end of its own.
+  // With overtime, each plan determines its own end time.
   if (allowsOvertime(scenario, found.plan, untilMicros)) return plan === undefined ? {} : { plan };
   if (plan === undefined) return { untilMicros };
-  // The failure may need the time that `--until` has added.
+  // The failure may depend on the extra time from `--until`.
   const addedMicros = Math.max(0, untilMicros - usualEndMicros(scenario, found.plan));
   const endMicros = (scenario.earliestEndMicros?.(plan) ?? Infinity) + addedMicros;
   return { plan, untilMicros: Math.min(untilMicros, endMicros) };
 }
 
-/** Returns the scenario with a limit on the overtime of one property. Overtime often takes longer than the run itself. */
-function withPatience(scenario: Scenario, violation: ReportedViolation, maxMicros: Micros | undefined): Scenario {
+/** Caps the scenario's overtime for one property, since overtime often takes longer than the rest of the run. */
+function withOvertimeCap(scenario: Scenario, violation: ReportedViolation, maxMicros: Micros | undefined): Scenario {
   if (maxMicros === undefined) return scenario;
   return {
     ...scenario,
@@ -281,7 +282,7 @@ function withPatience(scenario: Scenario, violation: ReportedViolation, maxMicro
   };
 }
 
-/** Shortens the patience of a deadline that can report the violation. The run ends with it. */
+/** If the deadline can report this violation, shortens how long it waits and makes the violation end the run. */
 function withLimit(deadline: Deadline, violation: ReportedViolation, maxMicros: Micros): Deadline {
   const { property, patience, asFinding } = deadline;
   if (patience === undefined || ![property, asFinding?.rule].includes(violation.property)) return deadline;
@@ -289,15 +290,14 @@ function withLimit(deadline: Deadline, violation: ReportedViolation, maxMicros: 
   if (asFinding === undefined) return limited;
   const describe: typeof asFinding.describe = (view) => {
     const found = asFinding.describe(view);
-    const isOther = found && titleOfFinding({ ...found, rule: asFinding.rule }) !== titleOf(violation);
-    return found === undefined || (isOther && property !== violation.property)
-      ? found
-      : { ...found, endsRun: 'at once' };
+    if (found === undefined) return undefined;
+    const isSameFinding = titleOfFinding({ ...found, rule: asFinding.rule }) === titleOf(violation);
+    return isSameFinding || property === violation.property ? { ...found, endsRun: 'at once' } : found;
   };
   return { ...limited, asFinding: { ...asFinding, describe } };
 }
 
-/** The run ends with the finding, because other checks would go on with their full patience. */
+/** Reports the given finding sooner and makes it end the run, so that other checks don't keep waiting. */
 function withDueTime(endRules: EndRules, title: string, maxMicros: Micros): EndRules {
   const shorten = (found: Suspicion): Suspicion => ({
     ...found,
@@ -310,7 +310,7 @@ function withDueTime(endRules: EndRules, title: string, maxMicros: Micros): EndR
   };
 }
 
-/** Returns the plan without interventions that had no effect. The core of a liveness phase is chosen again in each run. */
+/** Returns the plan without its unused interventions. Also clears the liveness core, so each run picks its own. */
 function simplestPlan({ plan, unmatchedInterventions }: RunReport): Plan {
   const { liveness, interventions = [], ...others } = plan;
   const matched = interventions.filter(({ on }) => !unmatchedInterventions.includes(on));

@@ -1,21 +1,21 @@
-/** Shrinks a failure that comes from the capture of a real cluster. */
+/** Shrinks a failure that was captured from a real cluster. */
 import { MILLISECOND } from '@barksim/sim-core';
 import { movedEarlier, timesOf } from './earlier-times.ts';
 import { changePlan, withoutParts, type Candidate, type FailingRun, type Stage } from './failing-run.ts';
 
 const SEEDS_WITHOUT_SCHEDULE = 200;
-/** With other inputs, other nodes may lead or store the data. The faults then miss them, except with another seed. */
+/** Seeds to try per change. New inputs can move the leader or the data away from the nodes that the faults hit. */
 const SEEDS_PER_CHANGE = 3;
 const SHORTEST_PAUSE_MICROS = 50 * MILLISECOND;
 
-/** Keeps the inputs and the faults, and looks for a seed whose timing shows the failure too. */
-export function* leaveSchedule(start: FailingRun): Stage {
+/** Drops the recorded schedule, and looks for a seed that reproduces the failure from the inputs and faults alone. */
+export function* dropSchedule(start: FailingRun): Stage {
   const { schedule, ...plan } = start.plan;
   if (schedule === undefined) return start;
   return (yield* withAnySeed({ seed: start.seed, plan, maxEvents: Infinity }, SEEDS_WITHOUT_SCHEDULE)) ?? start;
 }
 
-/** Removes halves, quarters, …, single inputs. */
+/** Removes inputs in ever smaller chunks, down to one at a time. */
 export function* removeInputs(start: FailingRun): Stage {
   let smallest = start;
   for (const inputs of withoutParts(() => smallest.plan.inputs ?? []))
@@ -23,7 +23,7 @@ export function* removeInputs(start: FailingRun): Stage {
   return smallest;
 }
 
-/** Halves the time before each input, and before the start and the end of each fault. */
+/** Repeatedly halves the gap before each input, fault start and fault end. */
 export function* shortenPauses(start: FailingRun): Stage {
   const { inputs, faults } = start.plan;
   if (inputs === undefined) return start;

@@ -1,8 +1,8 @@
-/** Moves the faults and the work of a plan to earlier times. */
+/** Moves a plan's faults and workload to earlier times. */
 import type { Fault, Micros, Plan, PlannedWork } from '@barksim/sim-core';
 import { changePlan, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
 
-/** Removes the time before the first fault or work, or half of it. Nothing starts earlier than in the run as found. */
+/** Cuts all or half of the initial idle time, without starting anything before the original run's first activity. */
 export function* startEarlier(start: FailingRun, { found, work }: StageContext): Stage {
   const idleMicros = firstMicrosOf(start.plan, work) - firstMicrosOf(found.plan, work);
   if (!Number.isFinite(idleMicros) || idleMicros <= 0) return start;
@@ -22,7 +22,7 @@ export function timesOf(fault: Fault): Micros[] {
   return 'until' in fault && typeof fault.until === 'number' ? [fault.at, fault.until] : [fault.at];
 }
 
-/** Returns the change of a plan that moves all its times after `afterMicros`. */
+/** Returns a plan update that moves everything after `afterMicros` earlier by `byMicros`. */
 export function movedEarlier(plan: Plan, afterMicros: Micros, byMicros: Micros, work?: PlannedWork): Partial<Plan> {
   const { inputs, faults } = plan;
   const moved = (time: Micros): Micros => (time > afterMicros ? time - byMicros : time);

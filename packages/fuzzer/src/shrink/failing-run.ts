@@ -10,20 +10,20 @@ import {
   type TraceLine,
 } from '@barksim/sim-core';
 
-/** A fault makes a run as hard to read as this many events do. */
+/** When comparing run sizes, one fault weighs as much as this many events. */
 export const EVENTS_PER_FAULT = 20;
 
-/** A result has at most this many interventions more than the run that was found. A reader must follow each. */
+/** Maximum number of interventions that shrinking may add, since each one is more for the reader to follow. */
 const MAX_ADDED_INTERVENTIONS = 6;
 
 /** A run that may violate the property. */
 export interface Candidate {
   readonly seed: string;
-  /** Undefined: drawn from the seed. */
+  /** The plan to run, or undefined to draw it from the seed. */
   readonly plan: Plan | undefined;
-  /** The run counts only if it violates the property within this many events. */
+  /** The candidate is accepted only if it violates the property within this many events. */
   readonly maxEvents: number;
-  /** A limit for `sizeOf`, if the run finds its own faults. Default: none. */
+  /** Upper bound on `sizeOf`, for runs whose faults aren't known in advance. Default: none. */
   readonly maxSize?: number;
 }
 
@@ -38,29 +38,29 @@ export interface FailingRun {
   readonly events: number;
   /** Virtual time of the violation. */
   readonly atMicros: Micros;
-  /** The message of the violation. */
+  /** The violation's message. */
   readonly seen: string;
 }
 
 /**
- * A stage of the shrinker. Yields candidates, and receives the failing run, or undefined if the candidate does not
- * count. Returns the smallest run.
+ * One stage of the shrinker. It yields candidates, receives each one's failing run (or undefined if it was rejected),
+ * and returns the smallest run.
  *
- * A stage has no side effects, because the shrinker starts it again to predict its candidates. A run may come from
- * another thread, so it shares no objects with its candidate.
+ * Stages must be free of side effects, because the shrinker replays them to predict upcoming candidates. A run may come
+ * from another thread, so don't assume that it shares any objects with its candidate.
  */
 export type Stage = Generator<Candidate, FailingRun, FailingRun | undefined>;
 
-/** The inputs of a stage, besides the smallest run. */
+/** The inputs that every stage receives along with the smallest run so far. */
 export interface StageContext {
   readonly scenario: Scenario;
-  /** That of the scenario's extension. */
+  /** Access to the planned workload, if the scenario's extension provides one. */
   readonly work: PlannedWork | undefined;
   /** The run that the shrinker started with. */
   readonly found: FailingRun;
   /** Returns a seed that this search has not tried yet. */
   readonly newSeed: () => string;
-  /** Returns the lines of the trace of a run, up to its violation. */
+  /** Returns a run's trace up to its violation. */
   readonly trace: (run: FailingRun) => readonly TraceLine[];
   /** Returns the plans that the scenario draws for its first seeds. */
   readonly draw: (count: number) => readonly Plan[];
@@ -68,22 +68,22 @@ export interface StageContext {
 
 export type StartStage = (start: FailingRun, context: StageContext) => Stage;
 
-/** Returns how hard a run of state machines is to read, in events. */
+/** Estimates how hard a state machine run is to read, measured in events. */
 export function sizeOf({ events, plan }: FailingRun): number {
   return events + EVENTS_PER_FAULT * countFaults(plan);
 }
 
-/** Whether a failing run is as small as its candidate demands. */
+/** Whether a failing run is within its candidate's `maxSize`. */
 export function isSmallEnough(run: FailingRun, { maxSize = Infinity }: Candidate): boolean {
   return sizeOf(run) <= maxSize;
 }
 
-/** Returns how many more interventions a run may get. Negative if it has too many to be a result. */
+/** Returns how many more interventions can be added to a run. Negative if it is already over the limit. */
 export function interventionsLeft({ plan }: FailingRun, found: FailingRun): number {
   return MAX_ADDED_INTERVENTIONS + (found.plan.interventions?.length ?? 0) - (plan.interventions?.length ?? 0);
 }
 
-/** Returns the run with a simpler plan. By default, it may need slightly more events to fail. */
+/** Creates a candidate by changing a run's plan. By default, it is allowed slightly more events than the run. */
 export function changePlan(
   { seed, plan, events }: FailingRun,
   change: Partial<Plan>,
@@ -93,8 +93,8 @@ export function changePlan(
 }
 
 /**
- * Yields a list without each of its halves, quarters, …, single items, from the last to the first. `current` returns
- * the list as it is after the removals that have succeeded so far.
+ * Yields copies of a list with one chunk removed, working backward and halving the chunk size after each pass.
+ * `current` must return the list with all successful removals applied.
  */
 export function* withoutParts<Item>(current: () => readonly Item[], firstSize = current().length): Generator<Item[]> {
   for (let size = firstSize; size >= 1; size >>= 1) {
@@ -103,7 +103,7 @@ export function* withoutParts<Item>(current: () => readonly Item[], firstSize = 
   }
 }
 
-/** Returns the first candidate that counts, or `start` if none does. */
+/** Returns the run of the first accepted candidate, or `start` if all are rejected. */
 export function* firstFailing(start: FailingRun, candidates: readonly Candidate[]): Stage {
   for (const candidate of candidates) {
     const failing = yield candidate;

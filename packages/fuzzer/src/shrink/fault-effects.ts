@@ -1,11 +1,11 @@
-/** Simplifies a plan by what its run shows: which faults had an effect, and when. Each stage takes at most one run. */
+/** Simplifies a plan based on which faults had an effect and when. Each of these stages needs at most one run. */
 import { SECOND, type Fault, type RunReport } from '@barksim/sim-core';
 import { changePlan, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
 
-/** A fault that stops a caller waits for the reply to the call. */
+/** Time allowed for a call's reply, because a fault that stops the caller waits for it. */
 const REPLY_MICROS = SECOND;
 
-/** Removes the faults and work that start after the violation or never, and the faults that affect no call. */
+/** Removes faults and work that didn't start before the violation, and call faults that never hit a call. */
 export function* removeUnused(start: FailingRun, { work }: StageContext): Stage {
   const { plan, faultsFired, atMicros } = start;
   const faults = plan.faults.filter((fault, position) => {
@@ -19,8 +19,8 @@ export function* removeUnused(start: FailingRun, { work }: StageContext): Stage 
 }
 
 /**
- * Replaces "the seventh call" by "the first call after this time". The fault then hits the same call although earlier
- * faults and work are removed.
+ * Rewrites "the seventh call" as "the first call after this time", so that the fault still hits the same call once
+ * earlier faults and work are removed.
  */
 export function* targetByTime(start: FailingRun): Stage {
   return yield* changeCallFaults(start, (fault, calls) => {
@@ -31,7 +31,7 @@ export function* targetByTime(start: FailingRun): Stage {
   });
 }
 
-/** Ends each fault on calls soon after its last effect, so that the run can end earlier. */
+/** Ends each call fault soon after its last effect, so that the run can finish earlier. */
 export function* endAfterEffects(start: FailingRun): Stage {
   return yield* changeCallFaults(start, (fault, calls) => {
     const endMicros = calls.at(-1)!.atMicros + (fault.durationMicros ?? 0) + REPLY_MICROS;
@@ -41,7 +41,7 @@ export function* endAfterEffects(start: FailingRun): Stage {
 
 type AffectedCalls = RunReport['affectedCalls'];
 
-/** Changes the faults that have affected calls. */
+/** Applies `change` to every call fault that hit at least one call. */
 function* changeCallFaults(
   start: FailingRun,
   change: (fault: Extract<Fault, { kind: 'call-fault' }>, calls: AffectedCalls) => Fault,

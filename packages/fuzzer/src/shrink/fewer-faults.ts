@@ -25,7 +25,7 @@ export function* removeFaults(start: FailingRun): Stage {
   return smallest;
 }
 
-/** Keeps only the most frequent kind of fault. If that does not fail, removes each kind, the rarest first. */
+/** Tries keeping only the most common fault kind. If that passes, tries removing one kind at a time, rarest first. */
 export function* removeKinds(start: FailingRun): Stage {
   const countOf = (kind: string): number => start.plan.faults.filter((fault) => fault.kind === kind).length;
   const kinds = [...new Set(start.plan.faults.map(({ kind }) => kind))].sort((a, b) => countOf(a) - countOf(b));
@@ -41,8 +41,8 @@ export function* removeKinds(start: FailingRun): Stage {
 }
 
 /**
- * Tries each fault alone, also on each of its nodes, and then its variants. The other faults may only have decided what
- * it hits.
+ * Tries each fault on its own: first unchanged, then on single nodes, then with variations. The other faults may only
+ * have influenced what it hit.
  */
 export function* keepOneFault(start: FailingRun): Stage {
   if (start.plan.faults.length < 2) return start;
@@ -58,13 +58,13 @@ export function* keepOneFault(start: FailingRun): Stage {
   );
 }
 
-/** A fault that hits all nodes alike may hide what it does to one of them. */
+/** Splits a fault into one fault per node, since hitting all nodes equally can mask the effect on a single one. */
 function onSingleNodes(fault: Fault): Fault[] {
   if (!('nodes' in fault) || fault.nodes === undefined || fault.nodes.length < 2) return [];
   return fault.nodes.map((node) => ({ ...fault, nodes: [node] }));
 }
 
-/** Returns the fault on later or more calls, or with a later start. */
+/** Returns variants of a fault that start later, hit later calls, or hit more calls. */
 function variantsOf(fault: Fault): Fault[] {
   if (fault.kind !== 'call-fault') {
     const [at, until = Infinity] = timesOf(fault) as [Micros, Micros?];
@@ -81,23 +81,23 @@ function variantsOf(fault: Fault): Fault[] {
 }
 
 /**
- * Replaces power losses of real servers by kills. Such a server nearly always loses some unsynced writes, which the
- * story would tell although the failure does not need them.
+ * Replaces power losses on real servers with process kills. A power loss nearly always drops some unsynced writes,
+ * which would clutter the story even when they are irrelevant.
  */
-export function* keepPower(start: FailingRun, { scenario }: StageContext): Stage {
+export function* replacePowerLosses(start: FailingRun, { scenario }: StageContext): Stage {
   let smallest = start;
   for (const [position, fault] of start.plan.faults.entries()) {
     if (fault.kind !== 'crash') continue;
     const kinds = scenario.build(start.plan).nodes.map(({ program }) => nodeKindOf(program));
     if (!fault.nodes.every((node) => typeof node === 'number' && kinds[node]!.isUnconfined === true)) continue;
     const faults = smallest.plan.faults.with(position, { ...fault, kind: 'kill' });
-    // Clients notice a kill at once, and their retries add events.
+    // Allow more events, because clients notice a kill immediately and start retrying.
     smallest = (yield changePlan(smallest, { faults }, 2 * smallest.events)) ?? smallest;
   }
   return smallest;
 }
 
-/** `mayHalve` decides which faults get shorter. */
+/** Makes each fault shorter and narrower. `mayHalve` decides whether a fault's duration may be halved. */
 export function* simplifyFaults(
   start: FailingRun,
   mayHalve: MayHalve = (_fault, micros) => micros > SHORTEST_FAULT_MICROS,
@@ -116,7 +116,7 @@ export function* simplifyFaults(
   return smallest;
 }
 
-/** Returns the fault with half its duration, with one node less, and on fewer calls. */
+/** Returns variants of a fault with half the duration, fewer calls or one fewer node. */
 function simplerFaults(fault: Fault, mayHalve: MayHalve): Fault[] {
   const fields = fault as unknown as Readonly<Record<string, unknown>>;
   const simpler: object[] = [];
@@ -137,7 +137,7 @@ function simplerFaults(fault: Fault, mayHalve: MayHalve): Fault[] {
   return simpler as Fault[];
 }
 
-/** Returns the list without each of its elements. Keeps one, because an empty list may stand for all nodes. */
+/** Returns every way to remove one element. Never empties the list, because an empty list can mean all nodes. */
 function withoutOne(list: readonly unknown[]): unknown[][] {
   return list.length < 2 ? [] : list.map((_, left) => list.filter((__, position) => position !== left));
 }

@@ -1,4 +1,4 @@
-/** Loses messages that the failure does not need, and skips such operations. */
+/** Drops the messages and skips the operations that a failure doesn't need. */
 import type { Intervention, Plan, TraceLine } from '@barksim/sim-core';
 import {
   changePlan,
@@ -10,11 +10,11 @@ import {
   type StageContext,
 } from './failing-run.ts';
 
-/** Reasons of drops that depend on random numbers. */
+/** The drop reasons that are decided at random. */
 const RANDOM_LOSSES = ['lost', 'burst', 'corrupted'];
 
-/** An intervention must save this share of the events, so that the few that a result may have go to large gains. */
-const LEAST_SAVING = 0.05;
+/** The fraction of events that an intervention must save. Only a few are allowed, so each has to be worthwhile. */
+const MIN_SAVING = 0.05;
 
 /** Silences whole nodes, then links, then one type of message on a link. */
 export function* silenceLinks(start: FailingRun, { scenario, found, trace }: StageContext): Stage {
@@ -34,7 +34,7 @@ export function* silenceLinks(start: FailingRun, { scenario, found, trace }: Sta
   return smallest;
 }
 
-/** Loses single messages and skips single operations, from the start of the run to its end. */
+/** Drops individual messages and skips individual operations, working forward through the run. */
 export function* dropMessages(start: FailingRun, { scenario, found, trace }: StageContext): Stage {
   const { losesMessages = true } = scenario;
   let smallest = start;
@@ -48,7 +48,7 @@ export function* dropMessages(start: FailingRun, { scenario, found, trace }: Sta
   return smallest;
 }
 
-/** Delivers lost messages again, unless the run then needs many more events: halves, quarters, …, single ones. */
+/** Removes interventions in ever smaller chunks, as long as the run doesn't get much longer. */
 export function* restoreMessages(start: FailingRun): Stage {
   let smallest = start;
   for (let size = Math.ceil((start.plan.interventions?.length ?? 0) / 2); size >= 1; size >>= 1) {
@@ -62,9 +62,9 @@ export function* restoreMessages(start: FailingRun): Stage {
   return smallest;
 }
 
-/** An intervention must save at least as many events as it costs the reader. */
+/** Creates a candidate with one more intervention, which must save enough events to justify itself. */
 function without(smallest: FailingRun, added: Intervention): Candidate {
-  const saving = Math.max(EVENTS_PER_FAULT, Math.ceil(LEAST_SAVING * smallest.events));
+  const saving = Math.max(EVENTS_PER_FAULT, Math.ceil(MIN_SAVING * smallest.events));
   return changePlan(smallest, addInterventions(smallest.plan, [added]), smallest.events - saving);
 }
 
@@ -74,12 +74,12 @@ interface SentMessage {
   readonly type: string;
 }
 
-/** Messages to other nodes that were not dropped. */
+/** Returns the messages that nodes sent to other nodes. */
 function sentMessages(lines: readonly TraceLine[]): SentMessage[] {
   return lines.filter(({ kind, from, to }) => kind === 'send' && from !== to) as unknown as SentMessage[];
 }
 
-/** Returns interventions that lose all messages, if this may happen, and skip all operations. */
+/** Returns one intervention to skip each operation and, if `losesMessages` is set, one to drop each message. */
 function interventionsOn(lines: readonly TraceLine[], losesMessages: boolean): Intervention[] {
   const next = countOccurrences();
   return lines.flatMap(({ kind, node, from, to, type }): Intervention[] => {
@@ -90,19 +90,19 @@ function interventionsOn(lines: readonly TraceLine[], losesMessages: boolean): I
   });
 }
 
-/** Returns interventions that lose the messages that the network has lost by chance. */
+/** Converts the network's random losses into explicit interventions. */
 export function lostMessages(lines: readonly TraceLine[]): Intervention[] {
   const next = countOccurrences();
   let lastSent = '';
   return lines.flatMap(({ kind, from, to, type, data }): Intervention[] => {
     if (kind === 'send' && from !== to) lastSent = next(`${from}>${to} ${type}`);
     const isLost = kind === 'drop' && RANDOM_LOSSES.includes((data as { reason: string }).reason);
-    // The message is lost when it is sent.
+    // Random losses happen at send time, so the drop refers to the last message sent.
     return isLost ? [{ on: lastSent, action: 'drop' }] : [];
   });
 }
 
-/** Returns a function that appends the occurrence to a name. */
+/** Returns a function that appends an occurrence number to a name. */
 function countOccurrences(): (name: string) => string {
   const counts = new Map<string, number>();
   return (name) => {
@@ -112,7 +112,7 @@ function countOccurrences(): (name: string) => string {
   };
 }
 
-/** Returns the change of a plan that adds interventions. */
+/** Returns a plan update that adds the given interventions. */
 export function addInterventions(
   { interventions = [] }: Plan,
   added: readonly Intervention[],

@@ -1,4 +1,4 @@
-/** Removes and simplifies the planned work of a scenario, as far as a failure does not need it. */
+/** Removes or simplifies the parts of a workload that a failure doesn't need. */
 import type { PlannedWork, SimplerItems, WorkItem } from '@barksim/sim-core';
 import {
   changePlan,
@@ -15,11 +15,11 @@ export function* removeWork(start: FailingRun, { work }: StageContext): Stage {
   return yield* tryItems(smallest, work, work.simplify(work.itemsOf(smallest.plan)));
 }
 
-export function* removeSortsOfWork(start: FailingRun, { work }: StageContext): Stage {
+export function* removeWorkKinds(start: FailingRun, { work }: StageContext): Stage {
   return work === undefined ? start : yield* tryItems(start, work, work.removeSorts(work.itemsOf(start.plan)));
 }
 
-/** Removes all faults, and lets the work overlap instead. The faults may only have shifted its timing. */
+/** Removes all faults and makes the work overlap instead, in case the faults only served to shift its timing. */
 export function* overlapWork(start: FailingRun, { work }: StageContext): Stage {
   const { plan } = start;
   if (work === undefined || plan.faults.length === 0) return start;

@@ -1,17 +1,18 @@
 /**
- * Replaces faults that fail only together, because each shifts the timing for the next. No subset of them fails, but a
- * direct cause often does: one fault on the right call, or work that overlaps (`less-work.ts`).
+ * Handles faults that only cause a failure together, because each shifts the timing for the next. No subset reproduces
+ * the failure, but a more direct cause often does, such as one fault on the right call or overlapping work (see
+ * `less-work.ts`).
  */
 import type { CallFault, Plan } from '@barksim/sim-core';
 import { changePlan, firstFailing, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
 
 const SEEDS_PER_FAULT = 3;
-/** The plans of this many seeds have about all the faults that a scenario has for its calls. */
+/** Number of plans to draw, which is enough to cover nearly all of a scenario's call faults. */
 const DRAWN_PLANS = 48;
-/** About a dozen things can happen to a call, so this covers two calls. */
+/** Maximum number of replacements to try. A call has about a dozen possible faults, so this covers two calls. */
 const MAX_TARGETED_FAULTS = 24;
 
-/** Removes single faults, and runs the rest with other seeds, which may have the same timing by chance. */
+/** Removes one fault at a time and tries other seeds, which may produce the same timing by chance. */
 export function* replaceFaultsByChance(start: FailingRun): Stage {
   const { faults } = start.plan;
   const candidates = faults.toReversed().flatMap((removed) => {
@@ -23,14 +24,14 @@ export function* replaceFaultsByChance(start: FailingRun): Stage {
 }
 
 /**
- * Replaces several faults by one, on the first call of a kind. It is a fault that the scenario draws, because the
- * properties need not hold under others.
+ * Replaces several faults with a single fault on the first call of some kind. Only faults that the scenario draws are
+ * used, because its properties aren't required to hold under any others.
  */
 export function* replaceFaultsByOne(start: FailingRun, { draw }: StageContext): Stage {
   const { plan, affectedCalls } = start;
   if (plan.faults.length < 2) return start;
   const hits = affectedCalls.map(({ position }) => (plan.faults[position] as CallFault).call);
-  // The calls that the faults have hit last come first. A fault without a duration needs no timeout to explain it.
+  // Prefer the most recently hit calls, then faults without a duration, which are easier to explain.
   const rankOf = ({ fault }: TargetedFault): number =>
     -2 * hits.lastIndexOf(fault.call) + (fault.durationMicros === undefined ? 0 : 1);
   const targeted = targetedFaultsFor(plan, draw(DRAWN_PLANS)).sort((left, right) => rankOf(left) - rankOf(right));
@@ -44,11 +45,11 @@ export function* replaceFaultsByOne(start: FailingRun, { draw }: StageContext): 
 
 interface TargetedFault {
   readonly fault: CallFault;
-  /** The plan that it comes from. */
+  /** The plan that the fault came from. */
   readonly drawn: Plan;
 }
 
-/** Returns the earliest fault for each call and action. Other settings may have other nodes, and allow other faults. */
+/** Returns the earliest fault for each call and action. Skips plans with other settings, whose faults may not apply. */
 function targetedFaultsFor(plan: Plan, plans: readonly Plan[]): TargetedFault[] {
   const clusterOf = ({ settings, nodeCounts }: Plan): string => JSON.stringify([settings, nodeCounts]);
   const earliest = new Map<string, TargetedFault>();

@@ -13,10 +13,10 @@ import {
 
 /** A stage gives up after this many seeds in a row without a smaller run. */
 const MAX_MISSES = { otherPlans: 400, similarPlans: 300 };
-/** Another plan must fail within this share of the events. A small gain isn't worth the longer runs. */
+/** A different plan must fail within this fraction of the current events. Smaller gains aren't worth the run time. */
 const MAX_SHARE = 0.8;
 
-/** Runs further seeds of the scenario. */
+/** Tries the scenario's other seeds, each with its own plan. */
 export function tryOtherSeeds(start: FailingRun): Stage {
   return trySeeds(start, MAX_MISSES.otherPlans, ({ events }, turn) =>
     turn < SEEDS ? { seed: String(turn), plan: undefined, maxEvents: Math.floor(MAX_SHARE * events) } : undefined,
@@ -24,8 +24,8 @@ export function tryOtherSeeds(start: FailingRun): Stage {
 }
 
 /**
- * Runs the plan and its simpler variants with other seeds, in turn. Nearly any change makes a seed run differently, so
- * a variant that has lost the violation with one seed may well show it with another.
+ * Cycles through the plan and its simpler variants with new seeds. Almost any change alters how a seed runs, so a
+ * variant that passes with one seed may well fail with another.
  */
 export function trySimilarPlans(start: FailingRun, { scenario, newSeed }: StageContext): Stage {
   let variants = { of: start, plans: listVariants(scenario, start) };
@@ -44,7 +44,7 @@ function listVariants(scenario: Scenario, run: FailingRun): Plan[] {
   return [plan, ...withFewerFaults, ...simplified];
 }
 
-/** Goes on while it finds smaller runs, and while `candidateFor` has candidates. */
+/** Tries candidates until `maxMisses` in a row are rejected or `candidateFor` runs out. */
 export function* trySeeds(
   start: FailingRun,
   maxMisses: number,

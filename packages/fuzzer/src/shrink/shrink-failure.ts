@@ -1,10 +1,10 @@
 /**
- * Shrinks a failure: looks for a run that violates the same property with fewer faults, less work, fewer events and
- * simpler settings. Every step is a run of its own. The result depends only on the scenario, the failure and the budget,
- * unless the time limit ends the search.
+ * Shrinks a failure by looking for a run that violates the same property with fewer faults, less work, fewer events and
+ * simpler settings. Each attempt is a separate run. The result depends only on the scenario, the failure and the
+ * budget, unless the search hits its time limit.
  *
- * These rules hold for all stages, also if the budget ends the search. The result has no more faults than the failure,
- * and only a few more interventions. If no fault has started before the violation, the result has none.
+ * Even if the budget runs out, the result has no more faults than the original and only a few more interventions. If no
+ * fault started before the original violation, the result is fault-free.
  */
 import { callFromEventLoop, countFaults, type Failure, type Plan, type Scenario } from '@barksim/sim-core';
 import { SEEDS } from '../seed-options.ts';
@@ -18,16 +18,17 @@ import type { TimedOutcome } from './worker.ts';
 
 export interface ShrinkOptions {
   /**
-   * Ends the search after about this many events. Starts of processes, modules and real servers count as events too.
-   * Default: 10 million for state machines, 200,000 with WebAssembly, and with processes 30,000, or the events of 40 runs.
+   * Stops after roughly this many events in total. Starting processes, loading modules and running real servers are
+   * charged as events too. The default is 10 million for state machines and 200,000 for WebAssembly. For processes, it
+   * is 30,000 or enough for 40 runs, whichever is more.
    */
   readonly maxEvents?: number;
   /**
-   * Ends the search after this processor time, and says so in the report. Default: 2 minutes with processes, otherwise
-   * 10. It grows with `maxEvents`.
+   * CPU time limit for the whole search. The report says if it was reached. The default is 2 minutes for processes and
+   * 10 minutes otherwise, and scales up with `maxEvents`.
    */
   readonly limitMillis?: number;
-  /** Processor time for one run. Default: one minute. */
+  /** CPU time limit for each run. Default: one minute. */
   readonly seedLimitMillis?: number | undefined;
   readonly onProgress?: (progress: ShrinkProgress) => void;
   /** Ends the search early. The result is the smallest failure so far. */
@@ -35,30 +36,30 @@ export interface ShrinkOptions {
 }
 
 export interface ShrinkProgress {
-  /** Number of events of the smallest failure so far. */
+  /** Number of events in the smallest failure so far. */
   readonly smallestEvents: number;
   readonly runs: number;
-  /** Number of events of all runs. */
+  /** Total number of events across all runs. */
   readonly events: number;
   readonly maxEvents: number;
 }
 
-/** The smallest run after this number of rounds. */
+/** The smallest run found after `rounds` rounds. */
 interface RoundResult {
   readonly run: FailingRun;
   readonly rounds: number;
 }
 
-/** The outcome of a candidate that an interruption has cut off. */
+/** The outcome used for a candidate that was interrupted. */
 const NOT_RUN: Outcome = { failing: undefined, events: 0 };
 
-/** Pauses after every run, and yields a promise to wait for a worker. `next(true)` ends the search. */
+/** Yields progress after every run, or a promise while waiting for a worker. Call `next(true)` to stop the search. */
 type Steps<Result> = Generator<ShrinkProgress | Promise<unknown>, Result, boolean | undefined>;
 
 /**
- * Returns the smallest failure that was found, or undefined if the failure does not occur any more. Throws if the failure
- * cannot run, for example without its real server, or within `seedLimitMillis`. Without `pool`, all candidates run in
- * this thread.
+ * Returns the smallest failure found, or undefined if the failure no longer reproduces. Throws if it can't be run, for
+ * example because a real server is missing or the run exceeds `seedLimitMillis`. Without `pool`, all candidates run in
+ * the current thread.
  */
 export async function shrinkFailure(
   scenario: Scenario,
@@ -95,7 +96,7 @@ function* shrinkInSteps(
   const runner = new CandidateRunner(scenario, failure, strategy, options.seedLimitMillis ?? SEED_LIMIT_MILLIS);
   const found = runner.runOriginal();
   if (found === undefined) return undefined;
-  const { maxEvents = Math.max(strategy.maxEvents, strategy.leastRuns * runner.events) } = options;
+  const { maxEvents = Math.max(strategy.maxEvents, strategy.minRuns * runner.events) } = options;
   let lastSeed = SEEDS;
   const newSeed = (): string => String((lastSeed += 1));
   const context = { scenario, work: scenario.extension?.work, found, newSeed, trace: runner.trace, draw: runner.draw };
@@ -112,9 +113,9 @@ function* shrinkInSteps(
 
   const isReadable = (run: FailingRun): boolean => interventionsLeft(run, found) >= 0;
 
-  /** Returns the candidate as it will run, or undefined if it breaks a rule or has been tried. */
+  /** Prepares a candidate for running. Returns undefined if it exceeds the limits or was already rejected. */
   function admit(candidate: Candidate): Candidate | undefined {
-    // A plan that is drawn from the seed has faults.
+    // Assume that a plan drawn from the seed has faults.
     const addsFaults = candidate.plan === undefined || countFaults(candidate.plan) > countFaults(smallest.plan);
     if (addsFaults && !mayHaveFaults) return undefined;
     if (candidate.maxEvents <= 0 || (candidate.plan?.interventions?.length ?? 0) > maxFaults) return undefined;
@@ -131,7 +132,7 @@ function* shrinkInSteps(
     speculation = undefined;
   }
 
-  /** Returns undefined if this thread has to run the candidate. */
+  /** Gets a candidate's outcome from the workers. Returns undefined if this thread has to run it instead. */
   function* askWorkers(candidate: Candidate, predict: () => Iterator<Candidate>): Steps<Outcome | undefined> {
     if (pool === undefined) return undefined;
     speculation ??= new Speculation(pool, scenario, runner.setup, predict());
@@ -139,13 +140,13 @@ function* shrinkInSteps(
     const replied = speculation.outcomeOf(candidate).then((outcome) => void (reply.outcome = outcome));
     const beforeMillis = readOwnTime();
     if ((yield replied) === true) return reply.outcome ?? NOT_RUN;
-    // The worker's time replaces that of the wait, which on some systems includes all threads.
+    // Charge the worker's CPU time instead of our own while waiting, which on some systems includes all threads.
     workerMillis += (reply.outcome?.processorMillis ?? 0) - (readOwnTime() - beforeMillis);
     if (reply.outcome === undefined) endSpeculation();
     return reply.outcome;
   }
 
-  /** Returns the candidate's run if it counts. */
+  /** Returns the candidate's run if it is accepted. */
   function attempt(candidate: Candidate, outcome: Outcome | undefined): FailingRun | undefined {
     const failing = runner.run(candidate, outcome);
     if (failing === undefined || (!mayHaveFaults && hasFaults(failing))) return undefined;
@@ -153,7 +154,9 @@ function* shrinkInSteps(
     return allowedRun && isSmallEnough(allowedRun, candidate) ? allowedRun : undefined;
   }
 
-  /** The plan of another seed may have more faults, of which few start before its violation. */
+  /**
+   * Retries without the faults that start after the violation, which may bring another seed's plan within the limit.
+   */
   function withoutLateFaults({ seed, plan, faultsFired, events, atMicros }: FailingRun): FailingRun | undefined {
     const fewer = { ...plan, faults: faultsFired.filter(({ at }) => at <= atMicros) };
     return countFaults(fewer) <= maxFaults ? runner.run({ seed, plan: fewer, maxEvents: events + 1 }) : undefined;
@@ -163,7 +166,7 @@ function* shrinkInSteps(
     const start = { run: smallest, lastSeed };
     const results: (FailingRun | undefined)[] = [];
 
-    /** Brings a copy of the stage to the current candidate, and goes on as if no candidate failed from there on. */
+    /** Fast-forwards a copy of the stage, then yields the candidates that would follow if each one were rejected. */
     function* predict(): Generator<Candidate> {
       let seed = start.lastSeed;
       const copy = startStage(start.run, { ...context, newSeed: () => String((seed += 1)) });
@@ -208,7 +211,7 @@ function* shrinkInSteps(
   let confirmed: RoundResult & { readonly failure?: Failure } = { run: found, rounds: 0 };
   let unconfirmed: RoundResult[] = [];
 
-  /** Confirms the latest result that lasts for the whole patience. Returns whether that is the last one. */
+  /** Confirms the newest result that still fails without an overtime cap. Returns false if any had to be discarded. */
   function confirmLatest(): boolean {
     const results = unconfirmed.toReversed();
     unconfirmed = [];
@@ -226,10 +229,10 @@ function* shrinkInSteps(
     rounds = isOver ? strategy.rounds.length : rounds + 1;
     if (isOver) smallest = best;
     if (smallest !== (unconfirmed.at(-1) ?? confirmed).run) unconfirmed.push({ run: smallest, rounds });
-    // A violation like the confirmed one is likely to last too, so only the final result needs the long wait.
+    // A violation that resembles the confirmed one probably persists too, so put off the slow confirmation.
     if (rounds < strategy.rounds.length && failsAlike(smallest, confirmed.run)) continue;
     if (confirmLatest()) continue;
-    // The system was only slow to recover.
+    // The system was just slow to recover, so fall back to the last confirmed result.
     smallest = best = confirmed.run;
     if (runner.waitLonger()) rounds = confirmed.rounds;
   }
@@ -244,19 +247,17 @@ function* shrinkInSteps(
   return shrunk && { ...shrunk, foundIn };
 }
 
-/**
- * Whether the messages of two violations differ only in their numbers. This steers the search, and decides no result.
- */
+/** Whether two violation messages differ only in their numbers. This guides the search but never decides a verdict. */
 function failsAlike(run: FailingRun, other: FailingRun): boolean {
   return run.seen.replaceAll(/\d+/g, '') === other.seen.replaceAll(/\d+/g, '');
 }
 
-/** Whether a fault has started before the violation. Interventions, such as lost messages, are faults too. */
+/** Whether any fault started before the violation. Interventions, such as dropped messages, count as faults. */
 function hasFaults({ plan: { interventions = [] }, faultsFired, atMicros }: FailingRun): boolean {
   return interventions.length > 0 || faultsFired.some(({ at }) => at <= atMicros);
 }
 
-/** A changed plan does not follow from its triggers any more. */
+/** Drops the record of the original triggers, which no longer describes a modified plan. */
 function withoutDrawn({ drawn: _drawn, ...plan }: Plan): Plan {
   return plan;
 }

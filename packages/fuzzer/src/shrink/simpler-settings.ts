@@ -8,14 +8,14 @@ export function* simplifySettings(start: FailingRun, { scenario }: StageContext)
   return yield* simplify(start, scenario, new Set(scenario.simplifications), []);
 }
 
-/** Like `simplifySettings`, but may turn messages that were lost by chance into interventions. */
+/** Like `simplifySettings`, but can also turn random message losses into interventions. */
 export function* simplifySettingsWithLosses(start: FailingRun, { scenario, found, trace }: StageContext): Stage {
-  // Each is kept at most once, because two of them may undo each other.
+  // Apply each simplification at most once, because two of them could undo each other.
   const left = new Set(scenario.simplifications);
   let smallest = start;
   for (;;) {
     smallest = yield* simplify(smallest, scenario, left, []);
-    // With the same losses as before, the failure may not need a lossy network any more.
+    // With these losses made explicit, the failure may no longer need a lossy network.
     const lost = lostMessages(trace(smallest));
     const next = lost.length === 0 ? smallest : yield* simplify(smallest, scenario, left, lost);
     if (next === smallest) return smallest;
@@ -26,7 +26,7 @@ export function* simplifySettingsWithLosses(start: FailingRun, { scenario, found
   }
 }
 
-/** Applies simplifications until none succeeds. With additional interventions, applies only one. */
+/** Applies simplifications until none succeeds. If `added` isn't empty, stops after the first success. */
 function* simplify(
   start: FailingRun,
   scenario: Scenario,
@@ -43,7 +43,7 @@ function* simplify(
       if (failing === undefined) continue;
       smallest = failing;
       left.delete(change);
-      // The smaller run may lose other messages.
+      // The smaller run may lose different messages, so `added` is now out of date.
       if (added.length > 0) return smallest;
     }
   }

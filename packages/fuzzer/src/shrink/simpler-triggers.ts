@@ -1,6 +1,6 @@
 /**
- * Shrinks a failure that triggers or rounds have led to. Its faults hit exact moments, and nearly every change moves
- * them. These stages therefore change the triggers and the settings, and let each run find its own faults.
+ * Shrinks a failure caused by triggers or rounds. Such faults depend on exact timing, which almost any change disturbs,
+ * so these stages simplify the triggers and settings instead and let each run generate its own faults.
  */
 import type { Plan, Trigger } from '@barksim/sim-core';
 import { applyChange } from '../simpler-plan.ts';
@@ -16,18 +16,18 @@ import {
 } from './failing-run.ts';
 import { trySeeds } from './other-seeds.ts';
 
-/** Each change gets the seed of the smallest run, and then this many other ones. */
+/** Number of extra seeds to try for each change, after the smallest run's own seed. */
 const SEEDS_PER_CHANGE = 12;
 const MAX_MISSES_WITH_SAME_TRIGGERS = 80;
-/** Another pass follows only if the run has shrunk to less than this share. */
+/** A pass must shrink the run below this fraction of its size to justify another pass. */
 const WORTHWHILE_SHARE = 0.95;
 
 /** Returns a simpler plan, or undefined. */
 type Change = (plan: Plan) => Plan | undefined;
-/** Returns the seeds that a change gets after that of the smallest run. */
+/** Returns the extra seeds to try for a change. */
 type OtherSeeds = () => readonly string[];
 
-/** Repeats the stages while the run gets smaller. A pass may end with a larger run than it got. */
+/** Repeats the stages as long as the run keeps shrinking. A pass that makes it larger is rolled back. */
 export function* shrinkTriggers(start: FailingRun): Generator<StartStage, FailingRun, FailingRun> {
   let best = start;
   for (let hasGained = true; hasGained && best.plan.drawn !== undefined;) {
@@ -40,7 +40,7 @@ export function* shrinkTriggers(start: FailingRun): Generator<StartStage, Failin
   return best;
 }
 
-/** Removes the faults that have times, and triggers, with the same seed. For processes, whose runs take long. */
+/** Removes timed faults and triggers without trying other seeds. Used for processes, whose runs are slow. */
 export function removeTriggers(start: FailingRun): Stage {
   return removeWith(start, () => []);
 }
@@ -52,7 +52,7 @@ function* removeWith(start: FailingRun, otherSeeds: OtherSeeds): Stage {
   return smallest;
 }
 
-/** Removes faults and triggers. Then makes the other triggers certain and immediate. */
+/** Removes faults and triggers, then strips the probabilities and delays from the remaining triggers. */
 function* simplifyTriggers(start: FailingRun, context: StageContext): Stage {
   let smallest = yield* removeWith(start, newSeedsOf(context));
   for (let position = 0; position < countTriggers(smallest); position += 1) {
@@ -84,7 +84,7 @@ function* simplifyTriggeredSettings(start: FailingRun, context: StageContext): S
   return smallest;
 }
 
-/** Looks for a seed with which the same triggers lead to the violation with fewer events or faults. */
+/** Looks for a seed where the same triggers cause the violation with fewer events or faults. */
 function trySameTriggers(start: FailingRun, { newSeed }: StageContext): Stage {
   return trySeeds(start, MAX_MISSES_WITH_SAME_TRIGGERS, (smallest) => {
     const plan = asDrawn(smallest.plan);
@@ -104,7 +104,7 @@ function withTriggers(change: (triggers: readonly Trigger[]) => readonly Trigger
   return (plan) => ({ ...plan, triggers: change(plan.triggers!) });
 }
 
-/** A simpler plan may give a somewhat larger run, because later steps find a smaller one with it. */
+/** Tries a change with several seeds. Accepts a slightly larger run, since a simpler plan helps later steps. */
 function* tryChange(start: FailingRun, otherSeeds: OtherSeeds, change: Change): Stage {
   const before = asDrawn(start.plan);
   const plan = before && change(before);
@@ -117,7 +117,7 @@ function* tryChange(start: FailingRun, otherSeeds: OtherSeeds, change: Change): 
   return start;
 }
 
-/** Returns the plan with its triggers or rounds instead of their faults. Returns undefined if it has had none. */
+/** Restores a plan's triggers or rounds in place of the faults they produced. Returns undefined if there were none. */
 export function asDrawn({ drawn, ...plan }: Plan): Plan | undefined {
   return drawn && { ...plan, ...drawn };
 }

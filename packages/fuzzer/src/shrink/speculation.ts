@@ -1,9 +1,9 @@
 /**
- * Runs the shrinker's candidates in worker threads, ahead of their turn.
+ * Runs the shrinker's candidates speculatively in worker threads.
  *
- * Each candidate depends on the outcomes before it. But most candidates don't fail, so the workers run those that would
- * follow if none did. The shrinker takes the outcomes in order, and never sees those of a wrong prediction. Its result is
- * therefore the same for any number of workers.
+ * Each candidate depends on earlier outcomes, but most candidates are rejected, so the workers run ahead on the
+ * assumption that all of them will be. The shrinker consumes outcomes in order and discards mispredictions, so its
+ * result is the same for any number of workers.
  */
 import type { Scenario } from '@barksim/sim-core';
 import type { WorkerPool } from '../seeds/batch-runner.ts';
@@ -12,7 +12,7 @@ import type { CandidateSetup } from './candidate-runner.ts';
 import type { Candidate } from './failing-run.ts';
 import type { CandidateTask, TimedOutcome } from './worker.ts';
 
-/** A state machine's run takes about as long as a message to a thread, so several share one, and a second batch waits. */
+/** A state machine run costs about as much as messaging a thread, so we batch those runs and queue a second batch. */
 const BATCHES = { cheap: { size: 12, perThread: 2 }, costly: { size: 1, perThread: 1 } };
 
 interface StartedCandidate {
@@ -21,7 +21,7 @@ interface StartedCandidate {
   readonly outcome: Promise<TimedOutcome | undefined>;
 }
 
-/** One prediction. It holds until a candidate counts. */
+/** A predicted sequence of candidates, which stays valid until one of them is accepted. */
 export class Speculation {
   readonly #pool: WorkerPool;
   readonly #task: Omit<CandidateTask, 'candidates' | 'catalogUrl'>;
@@ -29,7 +29,7 @@ export class Speculation {
   readonly #batchSize: number;
   readonly #maxStarted: number;
   readonly #started: StartedCandidate[] = [];
-  /** How many candidates may be started. It doubles while the prediction holds, because wasted runs slow the others. */
+  /** Maximum number of candidates in flight. Wasted runs slow down the rest, so it starts small and then doubles. */
   #window: number;
 
   constructor(pool: WorkerPool, scenario: Scenario, setup: CandidateSetup, predicted: Iterator<Candidate>) {
@@ -43,7 +43,7 @@ export class Speculation {
     this.#maxStarted = size * perThread * pool.threadCount;
   }
 
-  /** Resolves to undefined if the candidate was not predicted, or if its worker has failed. */
+  /** Returns a candidate's outcome, or undefined if it wasn't predicted or its worker failed. */
   async outcomeOf(candidate: Candidate): Promise<TimedOutcome | undefined> {
     while (this.#started.length + this.#batchSize <= this.#window && this.#startBatch()) {
       // One batch per iteration.
@@ -53,18 +53,18 @@ export class Speculation {
     return next?.key === JSON.stringify(candidate) ? next.outcome : undefined;
   }
 
-  /** The workers finish the runs in progress, and skip the rest. */
+  /** Tells the workers to finish their current runs and skip the rest. */
   cancel(): void {
     Atomics.store(this.#task.isCanceled, 0, 1);
   }
 
-  /** Returns false if the prediction has no more candidates. */
+  /** Sends the next batch to a worker. Returns false if there are no candidates left. */
   #startBatch(): boolean {
     const steps = Array.from({ length: this.#batchSize }, () => this.#predicted.next());
     const candidates = steps.flatMap((step) => (step.done === true ? [] : [step.value]));
     if (candidates.length === 0) return false;
     const program = new URL('../../dist/shrink/worker.js', import.meta.url);
-    // The shrinker runs a candidate without an outcome itself, and meets a lasting error there.
+    // If a worker fails, the shrinker runs the candidates itself, and any persistent error surfaces there.
     const outcomes = this.#pool.call<TimedOutcome[]>(program, { ...this.#task, candidates }).catch(() => []);
     for (const [position, candidate] of candidates.entries())
       this.#started.push({ key: JSON.stringify(candidate), outcome: outcomes.then((all) => all[position]) });

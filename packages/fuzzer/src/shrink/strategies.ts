@@ -1,4 +1,4 @@
-/** The two ways to shrink: by events for state machines, and by faults and work for processes. */
+/** The two shrinking strategies. One minimizes events, for state machines, and one faults and work, for processes. */
 import {
   countFaults,
   MINUTE,
@@ -14,12 +14,12 @@ import {
 import { startEarlier } from './earlier-times.ts';
 import { changePlan, sizeOf, type Candidate, type FailingRun, type Stage, type StartStage } from './failing-run.ts';
 import { targetByTime, endAfterEffects, removeUnused } from './fault-effects.ts';
-import { keepOneFault, keepPower, removeFaults, removeKinds, simplifyFaults } from './fewer-faults.ts';
+import { keepOneFault, replacePowerLosses, removeFaults, removeKinds, simplifyFaults } from './fewer-faults.ts';
 import { dropMessages, restoreMessages, silenceLinks } from './fewer-messages.ts';
-import { overlapWork, removeSortsOfWork, removeWork } from './less-work.ts';
+import { overlapWork, removeWorkKinds, removeWork } from './less-work.ts';
 import { replaceFaultsByChance, replaceFaultsByOne } from './other-causes.ts';
 import { tryOtherSeeds, trySimilarPlans } from './other-seeds.ts';
-import { leaveSchedule, removeInputs, shortenPauses } from './captured-runs.ts';
+import { dropSchedule, removeInputs, shortenPauses } from './captured-runs.ts';
 import { simplifySettings, simplifySettingsWithLosses } from './simpler-settings.ts';
 import { removeTriggers, shrinkTriggers } from './simpler-triggers.ts';
 
@@ -27,27 +27,25 @@ import { removeTriggers, shrinkTriggers } from './simpler-triggers.ts';
 export type Round = (start: FailingRun) => Generator<StartStage, void, FailingRun>;
 
 export interface Strategy {
-  /** The result of a round may be confirmed with the full patience of the property. That of the last one always is. */
+  /** The rounds to run, in order. Any round's result may be confirmed without an overtime cap. The last always is. */
   readonly rounds: readonly Round[];
-  /** The patience of the property in the search. The next one applies after a result that was not confirmed. */
-  readonly patiencesMicros: readonly Micros[];
+  /** Increasing caps on overtime. The search moves to the next cap whenever a result can't be confirmed. */
+  readonly overtimeCapsMicros: readonly Micros[];
   /** The default budget, in events. */
   readonly maxEvents: number;
-  /** The default budget grows until it suffices for this many runs like the failing one. */
-  readonly leastRuns: number;
-  /** So that a rare failure leaves enough for the other stages. */
+  /** The default budget is raised if necessary to cover this many runs the size of the original. */
+  readonly minRuns: number;
+  /** The fraction of the budget that one stage may use, so that a rare failure doesn't starve the other stages. */
   readonly maxShareOfStage: number;
-  /** The limit of processor time for the default budget. */
+  /** The CPU time limit that goes with the default budget. */
   readonly limitMillis: number;
-  /** Whether a candidate that has not counted is skipped the next time. */
+  /** Whether to skip candidates that were already rejected. */
   readonly skipsRepeats: boolean;
-  /** Returns the part of the budget that a run has used. `report` is undefined if the run has thrown an error. */
+  /** Returns a run's cost against the budget. `report` is undefined if the run threw or timed out. */
   costOf(report: RunReport | undefined, maxEvents: number): number;
-  /**
-   * Returns the number of events within which a candidate must fail. `found` is the run that the search started with.
-   */
+  /** Returns the number of events within which a candidate must fail. `found` is the original run. */
   maxEventsOf(candidate: Candidate, smallest: FailingRun, found: FailingRun): number;
-  /** Whether a run that has counted is a better result than an earlier one. A step to it may make a run larger. */
+  /** Whether an accepted run beats the best one so far. It may not, because some steps make a run larger. */
   isBetter(run: FailingRun, best: FailingRun): boolean;
 }
 
@@ -63,7 +61,7 @@ export function chooseStrategy(scenario: Scenario, { inputs, schedule, sharedSee
 
 // State machines.
 
-/** To draw a plan and to build its world takes about as long as this many events. */
+/** Drawing a plan and building its world takes about as long as this many events. */
 const EVENTS_PER_RUN = 1_000;
 
 const REPEATED_STAGES: readonly StartStage[] = [
@@ -79,13 +77,13 @@ const REPEATED_STAGES: readonly StartStage[] = [
   dropMessages,
 ];
 
-/** The story of state machines tells their messages. A lost message that saves events makes it shorter. */
+/** A state machine's story is made of messages, so dropping a message is worthwhile if that saves events. */
 const FEWEST_EVENTS: Strategy = {
   rounds: [
     function* (start) {
-      // Other seeds would not have the inputs of a capture.
-      let smallest = yield start.plan.inputs === undefined ? tryOtherSeeds : leaveSchedule;
-      // A run that still follows its schedule allows no changes.
+      // Other seeds wouldn't have the captured inputs.
+      let smallest = yield start.plan.inputs === undefined ? tryOtherSeeds : dropSchedule;
+      // A run can't be changed while it is tied to its recorded schedule.
       if (smallest.plan.schedule !== undefined) return;
       if (smallest.plan.drawn !== undefined) smallest = yield* shrinkTriggers(smallest);
       for (let before = Infinity; smallest.events < before;) {
@@ -97,15 +95,15 @@ const FEWEST_EVENTS: Strategy = {
       yield restoreMessages;
     },
   ],
-  patiencesMicros: [5 * SECOND],
+  overtimeCapsMicros: [5 * SECOND],
   maxEvents: 10_000_000,
-  leastRuns: 0,
+  minRuns: 0,
   maxShareOfStage: 0.25,
   limitMillis: 600_000,
   skipsRepeats: false,
-  // Only a run that is likely to count has more than `maxEvents`: it is in overtime.
+  // A run only exceeds `maxEvents` in overtime, in which case it will probably be accepted.
   costOf: (report, maxEvents) => Math.min(report?.events ?? 0, maxEvents) + EVENTS_PER_RUN,
-  // A capture can only get shorter after it has left its schedule, with any number of events.
+  // Dropping a capture's schedule is allowed any number of events, since nothing else can shrink until then.
   maxEventsOf: ({ maxEvents }, smallest, found) =>
     maxEvents === Infinity ? maxEvents : Math.min(maxEvents, Math.max(found.events, smallest.events) + 1),
   isBetter: (run, best) => sizeOf(run) <= sizeOf(best),
@@ -113,33 +111,33 @@ const FEWEST_EVENTS: Strategy = {
 
 // Processes.
 
-/** To start a process, without its modules, takes about as long as this many of its events. */
+/** Starting a process takes about as long as this many events, not counting module loading. */
 const EVENTS_PER_BOOT = 10;
 const EVENTS_PER_BROKEN_RUN = 200;
 
-/** The story of a process tells its faults and work. A lost packet only adds a line, because TCP sends it again. */
+/** A process's story is made of faults and work. Dropping packets doesn't shorten it, because TCP retransmits them. */
 const fewestFaults = (work: PlannedWork | undefined): Strategy => ({
   rounds: [
     function* () {
       for (const stage of [removeAllFaults, removeTriggers, removeUnused, targetByTime, removeKinds]) yield stage;
-      for (const stage of [removeSortsOfWork, overlapWork, removeFaults, keepOneFault, restoreMessages]) yield stage;
+      for (const stage of [removeWorkKinds, overlapWork, removeFaults, keepOneFault, restoreMessages]) yield stage;
     },
     function* (start) {
-      for (
-        let smallest = start, before: Plan | undefined;
-        before === undefined || isSimpler(smallest.plan, before, work);
-      ) {
+      let smallest = start;
+      let before: Plan;
+      do {
         before = smallest.plan;
         for (const stage of [removeUnused, targetByTime, removeWork, removeFaults]) smallest = yield stage;
         for (const stage of [overlapWork, replaceFaultsByChance, replaceFaultsByOne]) smallest = yield stage;
-      }
+      } while (isSimpler(smallest.plan, before, work));
       yield (run) => simplifyFaults(run, ({ kind }, lengthMicros) => kind !== 'call-fault' && lengthMicros > SECOND);
-      for (const stage of [startEarlier, endAfterEffects, simplifySettings, removeUnused, keepPower]) yield stage;
+      for (const stage of [startEarlier, endAfterEffects, simplifySettings, removeUnused, replacePowerLosses])
+        yield stage;
     },
   ],
-  patiencesMicros: [5 * SECOND, MINUTE],
+  overtimeCapsMicros: [5 * SECOND, MINUTE],
   maxEvents: 30_000,
-  leastRuns: 40,
+  minRuns: 40,
   maxShareOfStage: 0.4,
   limitMillis: 120_000,
   skipsRepeats: true,
@@ -151,7 +149,7 @@ const fewestFaults = (work: PlannedWork | undefined): Strategy => ({
   // A simpler plan may need many more events, for example because a node that was down now works.
   maxEventsOf({ plan, maxEvents }, smallest, found) {
     const allowed = isSimpler(plan!, smallest.plan, work) ? 3 * smallest.events + 300 : maxEvents;
-    // Only fewer faults are worth a run that is longer than the one that was found.
+    // Only accept a run longer than the original if it has fewer faults.
     const isWorthMore = countFaults(plan!) < countFaults(found.plan);
     return Math.min(allowed, isWorthMore ? 3 * found.events + 300 : found.events + 1);
   },
@@ -170,7 +168,7 @@ function isSimpler(plan: Plan, other: Plan, work: PlannedWork | undefined): bool
   return (differences.find((difference) => difference !== 0) ?? 0) < 0;
 }
 
-/** Returns what a reader counts, the most important first: faults, work, and the nodes and calls of faults. */
+/** Returns a plan's size metrics in priority order: faults, work, then the nodes and calls that the faults hit. */
 function sizesOf(plan: Plan, work: PlannedWork | undefined): number[] {
   const affected = plan.faults.map(
     (fault) => targetsOf(fault).length + (fault.kind === 'call-fault' ? (fault.count ?? 1) : 0),

@@ -1,4 +1,4 @@
-/** Runs the shrinker's candidates in a worker thread of a finished campaign. */
+/** Runs the shrinker's candidates in a worker thread left over from a campaign. */
 import { callFromEventLoop, setTraps, type Profile, type Scenario } from '@barksim/sim-core';
 import { loadScenario } from '../seeds/load-scenario.ts';
 import { runStoppable } from '../seeds/stoppable.ts';
@@ -9,11 +9,11 @@ import { isSmallEnough, type Candidate } from './failing-run.ts';
 export interface CandidateTask {
   readonly catalogUrl: string;
   readonly scenario: string;
-  /** Spares the thread a profiling run. */
+  /** The scenario's profile, if known, so that the thread can skip its own profiling run. */
   readonly profile: Profile | undefined;
   readonly setup: CandidateSetup;
   readonly candidates: readonly Candidate[];
-  /** Shared memory. Its only element becomes 1 when the outcomes are no longer needed. */
+  /** A shared-memory flag that is set to 1 when the outcomes are no longer needed. */
   readonly isCanceled: Int32Array;
 }
 
@@ -21,9 +21,9 @@ export interface TimedOutcome extends Outcome {
   readonly processorMillis: number;
 }
 
-/** Stops after the first candidate that counts, because the later ones assume that none does. */
+/** Runs candidates until one is accepted. The later ones were predicted on the assumption that it wouldn't be. */
 export default async function runCandidates(task: CandidateTask): Promise<TimedOutcome[]> {
-  // As in the campaign, which may not have used this thread.
+  // The campaign sets these traps too, but it may never have used this thread.
   if (task.setup.found.options.strict) setTraps();
   const scenario = await loadScenario(task.catalogUrl, task.scenario);
   if (scenario.learning !== undefined) scenario.learning.profile ??= task.profile;
@@ -32,10 +32,10 @@ export default async function runCandidates(task: CandidateTask): Promise<TimedO
     const { setup, candidates } = task;
     const start = { processorMillis: readOwnTime(), wallMillis: wallMillis() };
     const outcomes: Outcome[] = [];
-    // One limit for the whole batch, because setting it takes longer than a short run.
+    // Use one time limit for the whole batch, because setting one up takes longer than a short run.
     const { end } = runStoppable(() => addOutcomes(outcomes, scenario, task), setup.limitMillis);
     if (end !== 'done' && outcomes.length === 0) outcomes.push(judge(scenario, setup, candidates[0]!, undefined));
-    // Except on Linux, the processor time includes the other threads.
+    // Cap this at the wall-clock time, because outside Linux the CPU time includes other threads.
     const millis = Math.min(readOwnTime() - start.processorMillis, wallMillis() - start.wallMillis);
     return outcomes.map((outcome) => ({ ...outcome, processorMillis: millis / outcomes.length }));
   });
@@ -49,7 +49,7 @@ function addOutcomes(outcomes: Outcome[], scenario: Scenario, { setup, candidate
       outcomes.push(outcome);
       if (outcome.failing !== undefined && isSmallEnough(outcome.failing, candidate)) return;
     } catch {
-      // The error may be this thread's own, such as a server that it cannot start.
+      // The error may be specific to this thread, such as a server that failed to start.
       return;
     }
   }

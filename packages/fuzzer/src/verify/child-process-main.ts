@@ -1,6 +1,6 @@
 /**
- * Program of the child process of `child-process.ts`. Reads a request from standard input, and writes the reply to file
- * descriptor 3, because the scenario may print to standard output.
+ * Entry point for the process that `child-process.ts` spawns. It reads a request from stdin and replies on file
+ * descriptor 3, because the scenario may print to stdout.
  */
 import fs from 'node:fs';
 import { serialize } from 'node:v8';

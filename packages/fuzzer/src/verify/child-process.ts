@@ -1,6 +1,4 @@
-/**
- * Runs seeds in a child process, so that modules are loaded again. The process may have another time zone and language.
- */
+/** Runs seeds in a child process with freshly loaded modules, optionally in a different time zone and locale. */
 import { spawn, spawnSync } from 'node:child_process';
 import type { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
@@ -27,10 +25,10 @@ export interface ProcessRequest {
   readonly work: ProcessWork;
 }
 
-/** `foreign` means another time zone and language. */
+/** `foreign` means a different time zone and locale. */
 export type Environment = 'same' | 'foreign';
 
-/** Lord Howe Island has half an hour of daylight saving time. In Turkish, the capital letter of `i` is not `I`. */
+/** Deliberately awkward: Lord Howe Island's DST shift is 30 minutes, and in Turkish, `i` doesn't uppercase to `I`. */
 const FOREIGN: Readonly<Record<string, string>> = {
   TZ: 'Australia/Lord_Howe',
   LANG: 'tr_TR.UTF-8',
@@ -38,17 +36,17 @@ const FOREIGN: Readonly<Record<string, string>> = {
 };
 
 const TRAIL_TIMEOUT_MILLIS = 120_000;
-/** File descriptor of the reply. */
+/** The file descriptor that the child replies on. */
 const REPLY = 3;
 
-/** The compiled program, even if this package runs from its sources. */
+/** The child's entry point. It is always the compiled file, even when this package runs from source. */
 const MAIN = fileURLToPath(new URL('../../dist/verify/child-process-main.js', import.meta.url));
 
 function variablesOf(environment: Environment): NodeJS.ProcessEnv {
   return environment === 'same' ? process.env : { ...process.env, ...FOREIGN };
 }
 
-/** Records the event trail of a run. Blocks until the process ends, and throws if it fails or takes too long. */
+/** Records a run's event trail. Blocks until the child exits, and throws if it fails or times out. */
 export function recordInChildProcess(request: ProcessRequest, environment: Environment): EventTrail {
   const { output, error, status, stderr } = spawnSync(process.execPath, [MAIN], {
     input: JSON.stringify(request),
@@ -59,11 +57,11 @@ export function recordInChildProcess(request: ProcessRequest, environment: Envir
   });
   if (error !== undefined) throw new Error(`a run in a child process failed: ${error.message}`, { cause: error });
   if (status !== 0)
-    throw new Error(`a run in a child process ended with status ${status}: ${String(stderr).trim().split('\n')[0]}`);
+    throw new Error(`a run in a child process exited with status ${status}: ${String(stderr).trim().split('\n')[0]}`);
   return deserialize(output[REPLY] as unknown as Buffer) as EventTrail;
 }
 
-/** Runs seeds in a foreign environment, and returns their fingerprints. After an interruption, returns those so far. */
+/** Runs seeds in the foreign environment and returns their fingerprints. Returns partial results if interrupted. */
 export async function runInChildProcess(request: ProcessRequest, signal?: AbortSignal): Promise<Map<string, string>> {
   const child = spawn(process.execPath, [MAIN], {
     env: variablesOf('foreign'),
@@ -74,12 +72,12 @@ export async function runInChildProcess(request: ProcessRequest, signal?: AbortS
   let errors = '';
   child.stderr!.on('data', (chunk: Buffer) => (errors = (errors + String(chunk)).slice(-4_000)));
   child.on('error', (error) => (errors = error.message));
-  // The process may end before it has read the request. Its status reports that.
+  // The child may exit before reading the request, which its exit status will reveal.
   child.stdin!.on('error', () => {}).end(JSON.stringify(request));
   const closed = new Promise<number | null>((resolve) => child.on('close', resolve));
   const [status, replies] = await Promise.all([closed, text(child.stdio[REPLY] as Readable)]);
   if (status !== 0 && signal?.aborted !== true)
-    throw new Error(`runs in a child process ended with status ${status}: ${errors.trim().split('\n')[0]}`);
+    throw new Error(`runs in a child process exited with status ${status}: ${errors.trim().split('\n')[0]}`);
   const lines = replies.split('\n').slice(0, -1);
   return new Map(lines.map((line) => JSON.parse(line)));
 }

@@ -1,11 +1,11 @@
 /**
- * The additional checks of a campaign with `verify`. They compare the strict fingerprints of several runs of a seed.
+ * The extra checks that `verify` adds to a campaign. Each compares strict fingerprints from runs of the same seed.
  *
  * - Every seed runs twice, with other seeds in between (`verify-batch.ts`).
- * - One seed in N also runs through Immer.
- * - The same seeds also run in a child process with another time zone and locale (`child-process.ts`).
+ * - Every Nth seed also runs through Immer.
+ * - Those seeds also run in a child process with a different time zone and locale (`child-process.ts`).
  *
- * The first mismatches are diagnosed in separate processes (`diagnose.ts`).
+ * The first few mismatches are diagnosed in separate processes (`diagnose.ts`).
  */
 import type { Scenario } from '@barksim/sim-core';
 import { divergenceWithoutDetails, type Divergence } from '../divergence/compare-trails.ts';
@@ -21,7 +21,7 @@ const MAX_DIAGNOSED = 3;
 const HISTORY = 3;
 
 export interface VerifyOptions {
-  /** One seed in this many also runs through Immer, which takes about five times as long, and in a child process. */
+  /** Every Nth seed also runs in a child process and through Immer, which is about five times slower. */
   readonly every: number;
   /** URL of a module that exports `findScenario(name)`. Child processes import it. */
   readonly catalogUrl: string;
@@ -41,14 +41,14 @@ export class Verifier {
     this.#options = options;
   }
 
-  /** Returns the seeds that get all checks. `start` is the position of the batch in the campaign. */
+  /** Returns the seeds to run every check on. `start` is the position of the batch's first seed in the campaign. */
   choose(batch: readonly string[], start: number): string[] {
     return batch.filter((_, offset) => (start + offset) % this.#options.every === 0);
   }
 
-  /** Returns the seeds whose runs have another fingerprint in a child process. Rejects if the process fails. */
+  /** Returns the seeds whose fingerprints differ in a child process. Rejects if the process fails. */
   async compareInChildProcess(fingerprints: ReadonlyMap<string, string>, signal?: AbortSignal): Promise<string[]> {
-    // In reverse order, so that each seed follows different seeds than before.
+    // Run in reverse order, so that each seed has different predecessors than before.
     const work = { kind: 'fingerprints', seeds: [...fingerprints.keys()].toReversed() } as const;
     const request = { catalogUrl: this.#options.catalogUrl, scenario: this.#scenario.name, options: this.#run, work };
     const others = await runInChildProcess(request, signal);
@@ -74,6 +74,6 @@ export class Verifier {
 export interface NondeterministicSeed {
   readonly seed: string;
   readonly divergence: Divergence;
-  /** The cause, if the campaign was verified and has diagnosed this seed. */
+  /** The cause, if the campaign ran with `verify` and diagnosed this seed. */
   readonly dependence?: Dependence;
 }

@@ -1,6 +1,6 @@
 /**
- * Node programs that violate the node contract or are nondeterministic. Each one has a scenario `leak/<name>` with two
- * nodes, which send each other a value every 10 ms. JavaScript, because child processes import it without a build.
+ * Programs that violate the node contract or are nondeterministic. Each has a `leak/<name>` scenario in which two nodes
+ * exchange a value every 10 ms. This file is JavaScript so that child processes can import it without a build.
  */
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -84,8 +84,8 @@ const TICKS = {
     state.value = new URL('http://localhost');
   },
 
-  'a counter of a module': () => ++ticks,
-  'a memo of a module': () => {
+  'a module-level counter': () => ++ticks,
+  'a module-level cache': () => {
     if (memo === undefined) {
       memo = 'computed';
       return 'computing';

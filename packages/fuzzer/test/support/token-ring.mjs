@@ -1,9 +1,9 @@
 /**
- * A small scenario for the tests of campaigns: a ring of nodes passes a token over lossy links. JavaScript, because
- * worker threads import it without a build.
+ * A small scenario for campaign tests, in which a ring of nodes passes a token over lossy links. This file is
+ * JavaScript so that worker threads can import it without a build.
  *
- * The token has a turn that increases with every hop. A sender repeats the token until it is acknowledged, and a
- * receiver accepts each turn once. With the planted bug, it accepts every copy.
+ * The token carries a turn number that increases with every hop. The sender retransmits until the token is
+ * acknowledged, and the receiver accepts each turn only once. With the known bug, it accepts every copy.
  */
 
 const HOLD_MICROS = 1_000;
@@ -108,7 +108,7 @@ export const tokenRing = {
   },
 };
 
-/** No run ends. */
+/** A scenario in which every run hangs. */
 export const endless = {
   ...tokenRing,
   name: 'test/endless',
@@ -117,7 +117,7 @@ export const endless = {
   },
 };
 
-/** About one run in ten does not end. The first one is seed 4. */
+/** A scenario in which about one run in ten hangs, starting with seed 4. */
 export const sometimesEndless = {
   ...tokenRing,
   name: 'test/sometimes-endless',

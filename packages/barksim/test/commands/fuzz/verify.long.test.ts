@@ -37,7 +37,7 @@ describe('barksim fuzz --verify', () => {
     const args = ['fuzz', 'odd/local', '--verify', '--seeds', '2', '--until', '1s', '--json'];
     const ended = await barksim(args);
     expect(ended.status).toBe(3);
-    expect(parsed(ended).nondeterministic).toMatchObject([{ seed: '0', dependence: 'the surroundings' }]);
+    expect(parsed(ended).nondeterministic).toMatchObject([{ seed: '0', dependence: 'the environment' }]);
   });
 
   it('refuses a scenario that uses a real file', async () => {
