@@ -91,7 +91,7 @@ function listOrders(groups: readonly (readonly NodeId[])[], nodeCount: number): 
       );
       if (orders.length > MAX_PERMUTATIONS)
         throw new ContractError(
-          `\`explore.symmetric\` covers too many nodes: the limit is ${MAX_PERMUTATIONS} permutations (a group of five)`,
+          `\`explore.symmetric\` covers too many nodes: the limit is ${MAX_PERMUTATIONS} permutations (five nodes)`,
         );
     }
   }

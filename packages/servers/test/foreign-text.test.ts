@@ -64,7 +64,7 @@ describe('a failure with a real server', () => {
 
   it('is refused for Redis too, but not for the load balancer, which is simulated', () => {
     const failure = failureWith({ level: 'CONFIG SET dir /' });
-    expect(() => adaptFailure(scenarioWith(redisServer()), failure)).toThrow('does not draw');
+    expect(() => adaptFailure(scenarioWith(redisServer()), failure)).toThrow('never generates');
     expect(() => adaptFailure(scenarioWith(loadBalancer('db:80')), failure)).not.toThrow();
   });
 });

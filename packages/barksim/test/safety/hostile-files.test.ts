@@ -100,6 +100,6 @@ it.each(Object.entries({ replayFailure, shrinkFailure }))(
     const plan = { settings: { level: 'copy' }, faults: [] };
     await expect(
       run(scenario, { ...failure, options: { ...failure.options, bug: null }, nodeNames: ['db'], plan }),
-    ).rejects.toThrow('does not draw settings.level');
+    ).rejects.toThrow('never generates settings.level');
   },
 );

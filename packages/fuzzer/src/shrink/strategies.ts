@@ -1,4 +1,4 @@
-/** The two shrinking strategies. One minimizes events, for state machines, and one faults and work, for processes. */
+/** The two shrinking strategies: fewest events for state machines, and fewest faults and least work for processes. */
 import {
   countFaults,
   MINUTE,

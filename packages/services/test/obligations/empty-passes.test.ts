@@ -100,7 +100,7 @@ const EMPTY_PASSES: readonly Case[] = [
     'reads whose results are never recorded',
     withClient(forever(`${ask()} history.ok(history.invoke({ f: 'put' })); history.invoke({ f: 'get' });`)),
     'operations/succeed:get',
-    "No operation 'get' gets a result",
+    "No 'get' operation returned a result",
   ],
   [
     'a server that only writes its log',
@@ -216,7 +216,7 @@ const EMPTY_PASSES: readonly Case[] = [
     'state machines that do nothing',
     { nodes: { idle: program({ start: () => ({}) }) }, checks: [eventually('holds', () => true)] },
     'run/has-events',
-    'Nothing happens',
+    'Nothing happened',
   ],
 ];
 
@@ -256,8 +256,8 @@ describe('a scenario that tests too little', () => {
   });
 
   it.each([
-    ["No fault 'disk-full' had an effect", ['disk-full']],
-    ["No fault 'crash' has started", { kinds: ['crash'], on: ['server'], atMost: { impaired: 0 } }],
+    ["No 'disk-full' fault had an effect", ['disk-full']],
+    ["No 'crash' fault started", { kinds: ['crash'], on: ['server'], atMost: { impaired: 0 } }],
   ])('says: %s', SLOW, async (message, faults) => {
     expect(await verdictOf({ faults }, { seeds: fuzzer.firstSeeds(8) })).toContain(message);
   });

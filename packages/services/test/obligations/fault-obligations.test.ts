@@ -66,7 +66,7 @@ describe('a listed fault kind', () => {
   it("gets no credit for another kind's effect, but can be waived", async () => {
     expect(await judge(withFaults(['crash', 'disk-full']))).toEqual([
       'incomplete',
-      "disk-full: No fault 'disk-full' had an effect",
+      "disk-full: No 'disk-full' fault had an effect",
     ]);
     expect(await judge(withFaults(['crash', 'disk-full'], ['faults/take-effect:disk-full']))).toEqual(['pass']);
   });
