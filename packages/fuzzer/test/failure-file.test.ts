@@ -304,7 +304,7 @@ describe('scenario-specific parts of a plan', () => {
     adaptFailure(scenario, readFailureFile(file));
   };
   const extension = {
-    faultKinds: [{ kind: 'meteor', family: 'load', summary: '', source: '', fields: [NODES_FIELD], draw: () => [] }],
+    faultKinds: [{ kind: 'meteor', family: 'load', summary: '', source: '', fields: [NODES_FIELD] }],
     planFields: { orbit: s.count },
     rules: [],
   } satisfies Extension;
