@@ -1,9 +1,9 @@
 /**
  * Bundles the compiled package, and all packages that it imports, into `bundle/`.
  *
- * The command line consists of some 800 modules, and a few files start faster. Each command, worker thread and child
- * process loads only the chunks that it needs. The entries of the package are in the same bundle as the command line.
- * A scenario that imports `barksim` therefore gets the module instances of the command that runs it.
+ * The CLI consists of some 800 modules and starts faster from a few large files. Each command, worker thread and child
+ * process loads only the chunks it needs. The package's entry points share a bundle with the CLI, so a scenario that
+ * imports `barksim` gets the same module instances as the command that runs it.
  */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
@@ -17,18 +17,18 @@ import license, { type Dependency } from 'rollup-plugin-license';
 import { globSync } from 'tinyglobby';
 import manifest from './package.json' with { type: 'json' };
 
-/** The entries, except `barksim` itself, and those in CommonJS. */
+/** The package's entry points, excluding `barksim` itself and the CommonJS ones. */
 const ENTRIES = Object.keys(manifest.exports)
   .map((entry) => entry.slice('./'.length))
   .filter((name) => !['', 'jest', 'prisma', 'package.json'].includes(name));
 
-/** Returns the compiled files of the entries by name. */
+/** Maps each entry point's name to its compiled file. */
 export function entryFiles(extension: 'js' | 'd.ts'): Record<string, string> {
   const files = ENTRIES.map((name) => [name, fileAt(`dist/entries/${name}.${extension}`)]);
   return { index: fileAt(`dist/index.${extension}`), ...Object.fromEntries(files) };
 }
 
-/** The compiler's source maps, so that those of the bundle lead to the TypeScript sources. */
+/** Loads the compiler's source maps so that the bundle's maps point to the TypeScript sources. */
 const compilerSourceMaps: Plugin = {
   name: 'compiler-source-maps',
   load(id) {
@@ -37,11 +37,11 @@ const compilerSourceMaps: Plugin = {
   },
 };
 
-/** Suffix of a program's id: Node uses source maps for the program's stack traces. */
+/** Module ID suffix that turns on source maps for a program's stack traces. */
 const TRACEABLE = '?traceable';
 const TRACEABLE_IDS = { id: /\?traceable$/ };
 
-/** The command line and its workers. Most other programs run in a simulated process, which has no compile cache. */
+/** Matches the CLI and its workers. Most other programs run in a simulated process, which has no compile cache. */
 const RUNS_CAMPAIGNS = /[/\\](barksim|fuzzer)[/\\](src|dist)[/\\]/;
 
 const traceablePrograms: Plugin = {
@@ -50,7 +50,7 @@ const traceablePrograms: Plugin = {
   load: {
     filter: TRACEABLE_IDS,
     handler(id) {
-      // Before the import: Node reads a source map, and the compiled code of an earlier command, when it loads a module.
+      // Enable source maps and the compile cache before the import, because Node reads both at load time.
       return [
         '#!/usr/bin/env node',
         'process.setSourceMapsEnabled(true);',
@@ -62,7 +62,7 @@ const traceablePrograms: Plugin = {
   },
 };
 
-/** A reference to a program for a thread or a process, or to a module that such a program imports. */
+/** Matches a reference to a worker or child process script, or to a module that such a script imports. */
 const REFERENCE = /new URL\('([^']+\.js)', import\.meta\.url\)|import\.meta\.resolve\('([^']+)'\)/g;
 
 const referencedModules: Plugin = {
@@ -73,7 +73,7 @@ const referencedModules: Plugin = {
       let bundled = code;
       for (const [reference, program, module] of code.matchAll(REFERENCE)) {
         const resolved = await this.resolve((program ?? module) as string, importer);
-        if (resolved === null) throw new Error(`${importer}: ${reference} leads to no module`);
+        if (resolved === null) throw new Error(`${importer}: cannot resolve ${reference}`);
         const id = program === undefined ? resolved.id : resolved.id + TRACEABLE;
         const url = `import.meta.ROLLUP_FILE_URL_${this.emitFile({ type: 'chunk', id })}`;
         bundled = bundled.replace(reference, program === undefined ? url : `new URL(${url})`);
@@ -83,7 +83,7 @@ const referencedModules: Plugin = {
   },
 };
 
-/** Folders of other packages, by their name in the bundle. `barksim gallery` and `barksim learn` copy them for users. */
+/** The folders that `barksim gallery` and `barksim learn` copy for users, keyed by their name in the bundle. */
 const FOLDERS = { gallery: '../gallery/entries', exercises: '../course/exercises' };
 
 const copiedFolders: Plugin = {
@@ -101,7 +101,7 @@ const copiedFolders: Plugin = {
   },
 };
 
-/** The debugger of an installed package shows these files. Nothing loads them. */
+/** Copies the built-in nodes' sources so that an installed barksim can show them in the debugger. */
 const copiedSources: Plugin = {
   name: 'copied-sources',
   buildStart() {
@@ -113,7 +113,7 @@ const copiedSources: Plugin = {
   },
 };
 
-/** The package of this file asks for a newer Node.js than barksim does, so it cannot be a dependency. */
+/** Copied into the bundle because its package requires a newer Node.js than barksim, and so can't be a dependency. */
 const SQLITE = '@sqlite.org/sqlite-wasm/sqlite3.wasm';
 
 const copiedSqlite: Plugin = {
@@ -128,7 +128,7 @@ const copiedSqlite: Plugin = {
   },
 };
 
-/** The C sources for real servers. Packing adds the built files, outside of the cached build. */
+/** Copies the C sources that real servers need. The binaries are added at packing time, outside the cached build. */
 const copiedNativeFiles: Plugin = {
   name: 'copied-native-files',
   transform: {
@@ -146,7 +146,7 @@ const copiedNativeFiles: Plugin = {
   },
 };
 
-/** The files that `barksim init` writes. */
+/** Copies the templates for `barksim init`. */
 const copiedTemplates: Plugin = {
   name: 'copied-templates',
   transform: {
@@ -162,7 +162,7 @@ const copiedTemplates: Plugin = {
   },
 };
 
-/** `barksim record` preloads the recorder of `COMMON_JS_ENTRIES`. */
+/** Makes `barksim record` preload the CommonJS build of the recorder. See `COMMON_JS_ENTRIES`. */
 const commonJsRecorder: Plugin = {
   name: 'common-js-recorder',
   transform: {
@@ -171,7 +171,7 @@ const commonJsRecorder: Plugin = {
   },
 };
 
-/** The extension for VS Code, which `barksim debug --install-extension` installs. A VSIX file is a ZIP archive. */
+/** Packs the VS Code extension for `barksim debug --install-extension`. A VSIX file is just a ZIP archive. */
 const editorExtension: Plugin = {
   name: 'editor-extension',
   buildStart() {
@@ -184,13 +184,13 @@ const editorExtension: Plugin = {
   },
 };
 
-/** The modules that handle the events of state machines. */
+/** The modules that handle state machine events. */
 const HOT_MODULES = /[/\\](sim-core|authoring|barkfs-nodes|scenarios)[/\\]dist[/\\]/;
 
 /**
- * V8 assumes that a function declaration at the top of a module may be reassigned, and checks it at each call. This
- * declares such functions as constants, at the start of their chunk, where JavaScript would hoist them. It assumes that
- * no code reassigns such a function, and that no chunks import each other in a cycle.
+ * Turns top-level function declarations into constants and hoists them to the start of their chunk. Otherwise V8 checks
+ * on every call whether the function was reassigned. This assumes that no code reassigns such a function and that
+ * chunks have no import cycles.
  */
 const constantFunctions: Plugin = {
   name: 'constant-functions',
@@ -204,12 +204,12 @@ const constantFunctions: Plugin = {
       edited.prependRight(node.start, `const ${node.id!.name} = `).appendLeft(node.end, ';\n');
       if (top !== undefined && node.start > top) edited.move(node.start, node.end, top);
     }
-    // The default map has only the start of each line, and a line of the bundle may join several of the source.
+    // The default map only covers line starts, but one line in the bundle may combine several source lines.
     return { code: edited.toString(), map: edited.generateMap({ hires: 'boundary' }).toString() };
   },
 };
 
-/** The licenses of the bundled packages. Most require that copies include their text. */
+/** Returns the bundled packages' licenses, most of which must be included in every copy. */
 function licenseTexts(dependencies: readonly Dependency[]): string {
   return dependencies
     .filter(({ name }) => !name?.startsWith('@barksim/'))
@@ -219,7 +219,7 @@ function licenseTexts(dependencies: readonly Dependency[]): string {
 
 function noticesIn(file: string): ReturnType<typeof license> {
   const plugin = license({ sourcemap: false, thirdParty: { output: { file: fileAt(file), template: licenseTexts } } });
-  // The hook finds the packages of a chunk. It also returns the unchanged code, which would need a costly source map.
+  // The hook collects a chunk's packages. Discard the unchanged code it returns, which would need a costly source map.
   const findPackages = plugin.renderChunk as (code: string, chunk: unknown) => unknown;
   return { ...plugin, renderChunk: (_code, chunk) => void findPackages('', chunk) };
 }
@@ -229,27 +229,27 @@ export function fileAt(relative: string): string {
   return fileURLToPath(new URL(relative, import.meta.url));
 }
 
-// Dependencies are installed with the package: tinypool starts threads from files of its own, and oxc-transform loads
-// a native library. Development dependencies become part of the bundle.
+// Runtime dependencies stay external, because tinypool starts threads from its own files and oxc-transform loads a
+// native library. Development dependencies are bundled.
 export const external = Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies });
 
 /**
- * Entries and commands share these modules in many combinations. Each combination would be a file, and files take time
- * to load. A chunk also gets what its modules import, unless an earlier chunk has it.
+ * Manual chunks for modules that entry points and commands share. Automatic splitting would create a file for every
+ * combination, which slows down startup. A chunk also includes its modules' imports, unless an earlier chunk does.
  */
 const SHARED_CHUNKS = [
-  // `barksim --help` needs no more of the engine.
+  // The only parts of the engine that `barksim --help` needs.
   {
     name: 'faults',
     test: /sim-core.dist.*\b(did-you-mean|printable|fault|intervention|failure-format|built-in-sources)\.js$/,
   },
-  // Every command masks its output. Otherwise it would load `authoring` for that, and with it the engine.
+  // Every command masks its output. Without this chunk, that would pull in `authoring` and the engine.
   { name: 'masks', test: /wire.dist.masks/ },
   { name: 'project-paths', test: /processes.dist.(current-project|paths.(paths|project-boundary))\.js$/ },
   { name: 'engine', test: /sim-core.dist.(?!testing)/ },
   { name: 'authoring', test: /authoring.dist/ },
   { name: 'git-files', test: /processes.dist.(env-files|paths.(git-files|visibility))\.js$/ },
-  // A page and the debugger parse the chunks with the built-in nodes to add stops, so those have little else.
+  // Pages and the debugger parse the built-in nodes' chunks to instrument them, so keep other code out of those.
   { name: 'raft-nodes', test: /barkfs-nodes.dist.raft/ },
   { name: 'built-in-nodes', test: /barkfs-nodes.dist|scenarios.dist.\w+.zoo./ },
   { name: 'files', test: /fuzzer.dist.*\b(atomic-file|file-errors|make-directory)\.js$/ },
@@ -258,7 +258,7 @@ const SHARED_CHUNKS = [
   { name: 'shrinker', test: /fuzzer.dist.shrink.shrink-failure\.js$/ },
 ];
 
-/** Cached profiles apply only to the build that has learned them. */
+/** Hashes the build, because a cached profile is only valid for the build that measured it. */
 function digestOfBuild(): string {
   const hash = createHash('sha256');
   const files = globSync(['*/dist/**/*.js', '../pnpm-lock.yaml'], { cwd: fileAt('..'), absolute: true });
@@ -304,7 +304,7 @@ export const code: BuildOptions = {
   },
 };
 
-/** Modules of Node.js in browsers. Only code that the page does not call uses others than `node:util`. */
+/** Stubs out Node.js modules for the browser. The page only ever calls into `node:util`. */
 const browserModules: Plugin = {
   name: 'browser-modules',
   resolveId: {
@@ -324,7 +324,7 @@ const styles: Plugin = {
   },
 };
 
-/** Builds a program of the page that `barksim view` writes. */
+/** Builds one of the scripts for the page that `barksim view` writes. */
 function pageProgram(name: string, input: string, plugins: readonly Plugin[]): BuildOptions {
   return {
     input: { [name]: fileAt(input) },
@@ -346,8 +346,8 @@ export const page: readonly BuildOptions[] = [
 ];
 
 /**
- * The entries that jest can `require` without flags. `inside` is among them, because programs with unit tests import it.
- * Node.js preloads the recorder and the engine of Prisma with `--require`.
+ * The entry points that must be CommonJS. Jest can `require` these without flags, including `inside`, which programs
+ * with unit tests import. Node.js preloads the recorder and the Prisma engine with `--require`.
  */
 const COMMON_JS_ENTRIES = [
   'dist/entries/jest',

@@ -5,7 +5,7 @@ import { entryFiles, external, fileAt } from './rolldown.config.ts';
 
 const declarations: BuildOptions = {
   input: entryFiles('d.ts'),
-  // Keeps the modules of `services` that only add to the types of the engine.
+  // Keep the `services` modules that only augment the engine's types.
   treeshake: { moduleSideEffects: true },
   platform: 'node',
   external,

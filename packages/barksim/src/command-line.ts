@@ -1,4 +1,4 @@
-/** The command line: chooses and runs a command, and prints its errors. */
+/** Parses the command line, runs the chosen command and prints any errors. */
 import fs from 'node:fs';
 import yargs, { type Arguments, type Argv } from 'yargs';
 import {
@@ -20,17 +20,17 @@ import { EXIT, type ExitStatus } from './exit-status.ts';
 import { print, printError, printHarnessError, printJson, printProblem, type Terminal } from './output/terminal.ts';
 import type { BuiltInScenarios } from './project/catalog.ts';
 
-/** The commands, by their heading in `--help`. */
+/** The commands, grouped under their `--help` headings. */
 const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
   'Find bugs': [
     {
       usage: 'init',
-      summary: 'Write a scenario for your service, its test, and a CI workflow',
+      summary: 'Create a scenario, a test and a CI workflow for your service',
       load: async () => (await import('./commands/init.ts')).initCommand,
     },
     {
       usage: 'record [command..]',
-      summary: 'Save the requests that your service gets while a command runs',
+      summary: 'Record the requests your service receives while a command runs',
       load: async () => (await import('./commands/record.ts')).recordCommand,
     },
     {
@@ -40,17 +40,17 @@ const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
     },
     {
       usage: 'run <scenario..>',
-      summary: 'Run one seed of a scenario, or of program files',
+      summary: 'Run a scenario or program files with one seed',
       load: async () => (await import('./commands/run.ts')).runCommand,
     },
     {
       usage: 'fuzz <scenario..>',
-      summary: 'Run many seeds, and save the failures',
+      summary: 'Run many seeds and save the failures',
       load: async () => (await import('./commands/fuzz/fuzz.ts')).fuzzCommand,
     },
     {
       usage: 'merge <directories..>',
-      summary: 'Report the shards of a campaign as one campaign',
+      summary: 'Combine the results of a sharded campaign into one report',
       load: async () => (await import('./commands/merge.ts')).mergeCommand,
     },
     {
@@ -72,24 +72,24 @@ const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
     },
     {
       usage: 'debug [target..]',
-      summary: 'Step forward and back through a run, here or in an editor',
+      summary: 'Step forward and back through a run, in the terminal or an editor',
       load: async () => (await import('./commands/debug/debug.ts')).debugCommand,
     },
     {
       usage: 'view <target..>',
-      summary: 'Write a run as an HTML page, or a failure as a diagram or a trace',
+      summary: 'Export a run as an HTML page, or a failure as a diagram or trace',
       load: async () => (await import('./commands/view.ts')).viewCommand,
     },
     {
       usage: 'check <file>',
-      summary: 'Check a recorded history: linearizability, isolation, anomalies',
+      summary: 'Check a recorded history for linearizability or isolation anomalies',
       load: async () => (await import('./commands/check.ts')).checkCommand,
     },
   ],
   Learn: [
     {
       usage: 'learn [topic]',
-      summary: 'Build distributed systems in small exercises, or see a demonstration',
+      summary: 'Learn distributed systems through short exercises and demonstrations',
       load: async () => (await import('./commands/learn/learn.ts')).learnCommand,
     },
     {
@@ -100,7 +100,7 @@ const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
   ],
 };
 
-/** The name in help and errors. Command lines to copy use `Terminal.commandName` instead. */
+/** The program name in help text and errors. Commands meant for copying use `Terminal.commandName` instead. */
 const PROGRAM = 'barksim';
 
 const HEADER = `$0: test distributed systems under faults, and replay every failure
@@ -119,7 +119,7 @@ const COMMAND_TABLE = Object.entries(GROUPS)
 const FOOTER = `Start with \`$0 init\`. For options, see \`$0 <command> --help\`.
 Exit status: 0 pass, 1 violation, 2 usage error, 3 harness error or nondeterminism, 4 inconclusive, 130 interrupted.`;
 
-/** A value of `--env` that was copied from a printed command, where credentials are masked. */
+/** Matches an `--env` value copied from a printed command, in which credentials are masked. */
 const MASKED_VARIABLE = /^--env[=\n]([^=\s]+)=.*\*{4}/m;
 
 export interface CommandLine {
@@ -155,24 +155,24 @@ async function runCommand(line: CommandLine): Promise<ExitStatus> {
   if (status !== EXIT.pass || masked === undefined) return status;
   printError(
     terminal,
-    `barksim: ${masked} was masked in this command, so this may be another run. Write its real value`,
+    `barksim: ${masked} was masked in this command, so the run may differ from the original. Pass its real value`,
   );
   return EXIT.inconclusive;
 }
 
-/** Thrown to leave yargs. After a handler that returns, yargs lays out the whole help text, which takes 0.1 s. */
+/** Thrown to break out of yargs. If a handler returns normally, yargs spends 0.1 s laying out the help text. */
 class ChosenCommand extends Error {
   readonly command: ListedCommand;
   readonly parsed: Arguments;
 
   constructor(command: ListedCommand, parsed: Arguments) {
-    super(`${nameOfCommand(command)} is chosen`);
+    super(`chose the ${nameOfCommand(command)} command`);
     this.command = command;
     this.parsed = parsed;
   }
 }
 
-/** Returns undefined if yargs has printed the help or the version. Throws UsageError. */
+/** Parses the arguments. Returns undefined after `--help` or `--version`, and throws UsageError on invalid input. */
 async function chooseCommand(line: CommandLine): Promise<ChosenCommand | undefined> {
   const entries = Object.values(GROUPS).flat();
   const commands = await Promise.all(entries.map((entry) => loadIfNamed(entry, line.args)));
@@ -181,7 +181,7 @@ async function chooseCommand(line: CommandLine): Promise<ChosenCommand | undefin
     const choose = (parsed: Arguments): never => {
       throw new ChosenCommand(command, parsed);
     };
-    // Without a description, because the epilogue lists the commands.
+    // Pass no description, because the epilogue lists the commands.
     parser.command(command.usage, false, (own) => addOptions(own, command), choose);
   }
   try {
@@ -225,7 +225,7 @@ function reportError({ args, terminal }: CommandLine, error: unknown): ExitStatu
   return EXIT.harness;
 }
 
-/** Loads the command if its name is among the arguments. The parser cannot choose it otherwise. */
+/** Loads a command only if its name appears in the arguments, since the parser can't choose it otherwise. */
 async function loadIfNamed(entry: CommandEntry, args: readonly string[]): Promise<ListedCommand> {
   return args.includes(nameOfCommand(entry)) ? { ...entry, ...(await entry.load()) } : entry;
 }
@@ -270,7 +270,7 @@ function addOptions(
   }
   for (const [name, option] of Object.entries(options))
     parser.option(name, { group: 'Options:', ...completeOption(name, option) });
-  // Not as examples of yargs, whose two columns are too narrow for commands.
+  // Avoid yargs' `example()`, whose two columns are too narrow for these commands.
   const lines = examples.flatMap(([command, meaning]) => [`  # ${meaning}`, `  ${command.replace('$0', PROGRAM)}`]);
   if (lines.length > 0) parser.epilogue(['Examples:', ...lines].join('\n'));
 }

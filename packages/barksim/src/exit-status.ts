@@ -1,4 +1,4 @@
-/** The exit statuses of the command line. Scripts and CI jobs rely on these numbers. */
+/** The CLI's exit statuses. Scripts and CI jobs rely on these numbers. */
 export const EXIT = {
   pass: 0,
   violation: 1,

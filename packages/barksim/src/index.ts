@@ -1,4 +1,4 @@
-/** All that a scenario needs, and the functions that run one from a test or a script. */
+/** Everything you need to write a scenario and run it from a test or script. */
 export * from '@barksim/authoring';
 
 // Ordinary Node.js programs, and WebAssembly modules

@@ -8,34 +8,34 @@ import { runCommandLine } from './command-line.ts';
 import { EXIT } from './exit-status.ts';
 import { createTerminal, printHarnessError } from './output/terminal.ts';
 
-/** Returns the command that starts this program again. */
+/** Returns the command that the user should type to run barksim again. */
 function commandName(): string {
   if (process.env['npm_lifecycle_event'] === 'barksim') return 'npm run -s barksim --';
   if (process.env['npm_command'] === 'exec' && process.env['npm_config_user_agent']?.startsWith('pnpm/') === true)
     return 'pnpm exec barksim';
   const started = process.argv[1] ?? 'barksim';
   if (path.basename(started) !== 'barksim') return `node ${path.relative(process.cwd(), started)}`;
-  // Shells do not find programs of a project.
+  // A project's `node_modules/.bin` isn't on the shell's PATH.
   return path.basename(path.dirname(started)) === '.bin' ? 'npx barksim' : 'barksim';
 }
 
-// Simulated processes are in UTC. Worker threads inherit the time zone, and cannot change it.
+// Simulated processes use UTC. Set it here, because worker threads inherit the time zone and can't change it.
 process.env['TZ'] = 'UTC';
 
 const terminal = createTerminal(process, process.env, commandName());
 
-// By default, Node.js exits with 1, which would report a violation.
+// By default Node.js would exit with 1, which looks like a violation.
 process.on('uncaughtException', (error) => {
   const isMistake = findMistake(error) !== undefined;
   printHarnessError(terminal, isMistake ? 'uncaught error in your code' : 'internal error', error);
   process.exit(isMistake ? EXIT.usage : EXIT.harness);
 });
 
-// A module can keep a reference to a real clock when it loads. Strict runs set the traps before the scenarios load.
+// A module can grab a reference to a real clock as it loads, so strict runs set their traps before any scenario loads.
 if (process.argv.includes('--strict') || process.argv.includes('--verify'))
   (await import('@barksim/sim-core')).setTraps();
 
-// Scenarios may print, but standard output belongs to the result or the protocol.
+// Keep the scenario's logging off standard output, which is reserved for the JSON result or the debug protocol.
 if (process.argv.includes('--json') || process.argv.includes('--dap')) globalThis.console = new Console(process.stderr);
 
 process.exitCode = await runCommandLine({ args: process.argv.slice(2), project: projectOfProcess(), terminal });

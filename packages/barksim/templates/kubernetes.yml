@@ -1,4 +1,4 @@
-# Runs a campaign of barksim in eight pods, and merges their results in a ninth. You need:
+# Runs a barksim campaign in eight pods and merges their results in a ninth. You need:
 #
 # - an image with your project and its dependencies in its working directory. Replace both `image` lines.
 # - storage that many nodes can mount, and Kubernetes 1.29 or later.
@@ -15,12 +15,12 @@ metadata:
   name: barksim
 data:
   SCENARIO: counter
-  # Each number has its own million seeds, and its own directory of results.
+  # Each campaign number gets its own million seeds and its own results directory.
   CAMPAIGN: '1'
   TIME: 30m
-  # The same as `completions` below.
+  # Must match `completions` below.
   SHARDS: '8'
-  # The same as the processors of a pod below. By default, barksim may start a thread for each core of the machine.
+  # Should match the pod's CPU count below. By default, barksim may start one thread for every core on the machine.
   WORKERS: '2'
   RESULTS: /results
 ---
@@ -42,7 +42,7 @@ spec:
   completionMode: Indexed
   completions: 8
   parallelism: 8
-  # A shard that is evicted runs again. One that keeps failing does not stop the others.
+  # An evicted shard is retried. A shard that keeps failing doesn't stop the others.
   backoffLimitPerIndex: 2
   template:
     spec:
@@ -62,7 +62,7 @@ spec:
               npx --no barksim fuzz "$SCENARIO" --seeds "${CAMPAIGN}000000..${CAMPAIGN}999999" --time "$TIME" \
                 --shard "$shard/$SHARDS" --workers "$WORKERS" --out "$RESULTS/$CAMPAIGN/$shard"
               status=$?
-              # A violation (1) or an inconclusive shard (4) is a result for the merge. A retry would only repeat it.
+              # Violations (1) and inconclusive shards (4) are reported by the merge, so don't retry them.
               case $status in 1 | 4) exit 0 ;; *) exit $status ;; esac
           resources:
             requests:
@@ -76,13 +76,13 @@ spec:
           persistentVolumeClaim:
             claimName: barksim-results
 ---
-# This Job has the verdict: it fails if a shard has found a violation, or is missing.
+# This Job gives the final verdict. It fails if any shard found a violation or is missing.
 apiVersion: batch/v1
 kind: Job
 metadata:
   name: barksim-merge
 spec:
-  # A Job cannot wait for another one, so you resume this one when the shards have ended.
+  # A Job can't wait for another Job, so resume this one yourself once the shards have finished.
   suspend: true
   backoffLimit: 0
   template:

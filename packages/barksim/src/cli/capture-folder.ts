@@ -1,4 +1,4 @@
-/** Reads the capture of a real cluster: a folder with a file for each boot of each node. */
+/** Reads a capture from a real cluster, which is a folder with one file per node and boot. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { UsageError } from '@barksim/project';
@@ -8,7 +8,7 @@ import { findBug, findScenarioOfFile, type Catalog, type FoundScenario } from '.
 
 const FILE_NAME = /\.\d+\.jsonl$/;
 
-export interface CapturedRun extends FoundScenario {
+interface CapturedRun extends FoundScenario {
   readonly seed: string;
   readonly options: { readonly plan: Plan; readonly untilMicros: Micros; readonly bug?: string };
   readonly omittedCount: number;
@@ -20,7 +20,7 @@ export function isCaptureFolder(name: string): boolean {
   );
 }
 
-/** Throws UsageError if the capture is incomplete, or does not fit its scenario. */
+/** Turns a capture into a run. Throws UsageError if the capture is incomplete or doesn't match its scenario. */
 export async function readCapture(catalog: Catalog, folder: string): Promise<CapturedRun> {
   const [header, { untilMicros, omittedCount, ...captured }] = readFolder(folder);
   const found = await findScenarioOfFile(catalog, header.scenario).catch((error: unknown) => {
@@ -37,7 +37,7 @@ export async function readCapture(catalog: Catalog, folder: string): Promise<Cap
     .join(', ');
   if (names !== header.nodes.join(', '))
     throw new UsageError(
-      `${folder} has the nodes ${header.nodes.join(', ')}: expected those of ${scenario.name}, ${names}`,
+      `${folder} has the nodes ${header.nodes.join(', ')}, but the scenario ${scenario.name} has ${names}`,
     );
   const bug = header.bug === undefined ? {} : { bug: findBug(scenario, header.bug) };
   return { ...found, seed: '0', options: { plan, untilMicros, ...bug }, omittedCount };
@@ -54,7 +54,8 @@ function readFolder(folder: string): [CaptureHeader, MergedCapture] {
       const own = boots.filter((boot) => boot.header.node === node);
       const expected = Array.from({ length: own.at(-1)?.header.boot ?? 1 }, (_, boot) => `${node}.${boot + 1}.jsonl`);
       const missing = own.length === 0 ? expected[0] : expected.find((file) => !files.includes(file));
-      if (missing !== undefined) throw new Error(`${missing} is missing or empty. Collect the files of all machines`);
+      if (missing !== undefined)
+        throw new Error(`${missing} is missing or empty. Collect the files from every machine`);
       return own;
     });
     return [header, mergeCaptures(byNode)];
@@ -63,7 +64,7 @@ function readFolder(folder: string): [CaptureHeader, MergedCapture] {
   }
 }
 
-/** Returns nothing for a process that died before its first event. */
+/** Reads one boot's file. Returns an empty list if the process died before its first event. */
 function readBoot(file: string): CapturedBoot[] {
   // The last line is empty or incomplete.
   const [header, ...lines] = fs
@@ -72,6 +73,6 @@ function readBoot(file: string): CapturedBoot[] {
     .slice(0, -1)
     .map((line) => JSON.parse(line));
   if (lines.length === 0) return [];
-  if (header.format !== CAPTURE_FORMAT) throw new Error(`${file} does not have the format ${CAPTURE_FORMAT}`);
+  if (header.format !== CAPTURE_FORMAT) throw new Error(`${file} is not in the ${CAPTURE_FORMAT} format`);
   return [{ header, entries: lines.flat() }];
 }

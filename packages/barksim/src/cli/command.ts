@@ -1,4 +1,4 @@
-/** The interface of a command. Its options are those of yargs, and determine the type of its arguments. */
+/** Defines what a command looks like. Its options use the yargs format and determine the type of its arguments. */
 import type { InferredOptionTypes, Options } from 'yargs';
 import { UsageError } from '@barksim/project';
 import type { ExitStatus } from '../exit-status.ts';
@@ -8,13 +8,13 @@ import type { Catalog } from '../project/catalog.ts';
 
 export interface CommandContext extends Catalog {
   readonly terminal: Terminal;
-  /** Whether a campaign runs in this thread unless it has `--workers`. A new thread would first have to warm up. */
+  /** Whether campaigns without `--workers` run in this thread, which saves a new thread's warm-up time. */
   readonly prefersThisThread: boolean;
 }
 
-/** A line in the table of all commands. */
+/** A row in the command table. */
 export interface CommandEntry {
-  /** The name and the argument in the syntax of yargs: `run <scenario>`. */
+  /** The command's name and arguments in yargs syntax, such as `run <scenario>`. */
   readonly usage: string;
   readonly summary: string;
   /** Imports the command's module, which loads a large part of barksim. */
@@ -30,9 +30,9 @@ export function nameOfCommand({ usage }: CommandEntry): string {
 
 type OptionTable = Readonly<Record<string, Options>>;
 
-/** An option with `coerce` takes a value, and needs no `type`. `coerce` is a parser of `option-values.ts`. */
+/** A loaded command. An option with `coerce` (a parser from `option-values.ts`) takes a value and can omit `type`. */
 export interface Command<Positionals extends OptionTable = OptionTable, Own extends OptionTable = OptionTable> {
-  /** The arguments in `usage`. */
+  /** The positional arguments that appear in `usage`. */
   readonly positionals?: Positionals;
   readonly options: Own;
   readonly examples: readonly (readonly [command: string, meaning: string])[];
@@ -42,14 +42,14 @@ export interface Command<Positionals extends OptionTable = OptionTable, Own exte
   ): Promise<ExitStatus> | ExitStatus;
 }
 
-/** Infers the type of the arguments of `execute`. */
+/** Defines a command, inferring the argument type for `execute` from its options. */
 export function defineCommand<const Positionals extends OptionTable, const Own extends OptionTable>(
   command: Command<Positionals, Own>,
 ): Command {
   return command as Command;
 }
 
-/** Completes an option for yargs: it needs a value, and only an array can be repeated. */
+/** Adds validation to a yargs option. Non-boolean options require a value, and only arrays can be repeated. */
 export function completeOption(name: string, option: Options): Options {
   if (option.type === 'boolean') return option;
   const parse = (typed: unknown): unknown => {
@@ -59,12 +59,12 @@ export function completeOption(name: string, option: Options): Options {
   const coerce = (typed: unknown): unknown => {
     if (!Array.isArray(typed)) return parse(typed);
     if (option.array === true) return typed.map(parse);
-    throw new UsageError(`--${name} is given ${typed.length} times: expected one`);
+    throw new UsageError(`--${name} was given ${typed.length} times, but can only be used once`);
   };
   return { type: 'string', requiresArg: true, ...option, coerce };
 }
 
-/** Throws UsageError if one of the options is given. For modes that depend on an argument, which yargs cannot check. */
+/** Throws UsageError if any of the options was passed. Use it for conflicts with an argument, which yargs can't see. */
 export function refuseOptions<Args>(args: Args, names: readonly (keyof Args & string)[], problem: string): void {
   const given = names.find((name) => args[name] !== undefined);
   if (given !== undefined) throw new UsageError(`--${given} ${problem}`);

@@ -1,9 +1,9 @@
-/** Rewrites an error of the argument parser, so that it says what was expected. */
+/** Rewrites argument parser errors so that they say what was expected. */
 import { unknownName, UsageError } from '@barksim/project';
 import { didYouMean } from '@barksim/sim-core';
 import { nameOfCommand, type ListedCommand } from './command.ts';
 
-/** `message` is the parser's own. `args` are the arguments that the user typed. */
+/** Turns a yargs `message` into a UsageError. `args` are the arguments that the user typed. */
 export function explainUsage(message: string, args: readonly string[], commands: readonly ListedCommand[]): UsageError {
   const names = commands.map(nameOfCommand);
   const typed = args.find((word) => !word.startsWith('-'));

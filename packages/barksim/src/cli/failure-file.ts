@@ -1,4 +1,4 @@
-/** Reads a failure file for a command, and finds its scenario. */
+/** Reads a failure file for a command and finds its scenario. */
 import fs from 'node:fs';
 import {
   adaptFailure,
@@ -15,22 +15,22 @@ import { callFromEventLoop, ScenarioError, type Failure, type Scenario } from '@
 import { findBug, findScenarioOfFile, isSourceFile, type Catalog, type FoundScenario } from '../project/catalog.ts';
 import { printError, type Terminal } from '../output/terminal.ts';
 
-/** Time limit for building a world, which normally takes some milliseconds. */
+/** Time limit for building a world, which normally takes a few milliseconds. */
 const MAX_BUILD_MILLIS = 10_000;
 
 export interface FailureWithScenario extends FoundScenario {
   readonly failure: Failure;
 }
 
-/** Tells a failure file from a scenario, for a command that takes both. */
+/** Whether an argument refers to a failure file rather than a scenario. */
 export function isFailureFile(name: string): boolean {
   if (isSourceFile(name)) return false;
   return name.endsWith('.json') || fs.statSync(name, { throwIfNoEntry: false })?.isFile() === true;
 }
 
 /**
- * Reads a failure file and finds its scenario. Throws UsageError if the file is invalid. `terminal` is told if
- * the run leaves its server recordings.
+ * Reads a failure file and finds its scenario. Throws UsageError if the file is invalid. Prints a notice to `terminal`
+ * if the run no longer matches its server recordings.
  */
 export async function readFailure(catalog: Catalog, file: string, terminal?: Terminal): Promise<FailureWithScenario> {
   const read = await readFailureToReplay(catalog, file);
@@ -38,14 +38,14 @@ export async function readFailure(catalog: Catalog, file: string, terminal?: Ter
   if (terminal !== undefined && failure.plan.serverRecordings !== read.failure.plan.serverRecordings)
     printError(
       terminal,
-      'barksim: this run departs from the server recording in its file, so it uses the installed servers',
+      'barksim: this run no longer matches the server recording in its file, so it uses the installed servers',
     );
   return { ...read, failure };
 }
 
 /**
- * Like `readFailure`, but runs nothing. A replay tries the server recordings itself, so that none of its runs is
- * hidden.
+ * Like `readFailure`, but doesn't run anything. `replay` tries the server recordings itself so that it can report every
+ * run.
  */
 export async function readFailureToReplay(catalog: Catalog, file: string): Promise<FailureWithScenario> {
   const { failure, ...found } = await readWithScenario(catalog, file);
@@ -74,17 +74,17 @@ async function readWithScenario(catalog: Catalog, file: string): Promise<Failure
 }
 
 /**
- * Adapts the failure to the current nodes of the scenario. Throws UsageError if no world can be built from the plan, for
+ * Adapts the failure to the scenario's current nodes. Throws UsageError if no world can be built from the plan, for
  * example because a user edited it.
  */
 function adaptPlan(scenario: Scenario, failure: Failure, file: string): Failure {
-  const invalid = (why: string): UsageError => new UsageError(`invalid plan of ${scenario.name} in ${file}: ${why}`);
+  const invalid = (why: string): UsageError => new UsageError(`invalid plan for ${scenario.name} in ${file}: ${why}`);
   let built: Stoppable<Failure>;
   try {
     built = runStoppable(() => adaptFailure(scenario, failure), MAX_BUILD_MILLIS);
   } catch (error) {
     throw invalid(error instanceof ScenarioError ? error.problem : describeError(error));
   }
-  if (built.end !== 'done') throw invalid(`the world is not built after ${MAX_BUILD_MILLIS / 1_000} s`);
+  if (built.end !== 'done') throw invalid(`setting up the run took more than ${MAX_BUILD_MILLIS / 1_000} s`);
   return built.result;
 }

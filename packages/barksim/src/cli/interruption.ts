@@ -1,22 +1,22 @@
-/** Ctrl-C and SIGTERM. Outside of these functions they have no handler, and end the process at once. */
+/** Handles Ctrl-C and SIGTERM. Outside these functions, either signal ends the process immediately. */
 import { Worker } from 'node:worker_threads';
 import { InterruptedError } from '@barksim/project';
-import type { SignalNews, SignalPolicy } from './signal-thread.ts';
+import type { SignalStatus, SignalPolicy } from './signal-thread.ts';
 
 const GRACE_MILLIS = 5_000;
 
-/** `leaveSummary` sets the text that is printed if the process has to be ended. */
+/** Work that can be interrupted. `leaveSummary` sets the text to print if the process has to be killed. */
 type Interruptible<T> = (signal: AbortSignal, leaveSummary: (text: string) => void) => Promise<T>;
 
 /**
- * Runs `work`. The first Ctrl-C or SIGTERM aborts its signal, so that it can report what it has. The process ends if
- * `work` takes more than five seconds for that, or at a second Ctrl-C.
+ * Runs `work`. The first Ctrl-C or SIGTERM aborts its signal so that it can report partial results. The process is
+ * killed if that takes more than five seconds, or on a second Ctrl-C.
  */
 export function untilInterrupted<T>(work: Interruptible<T>): Promise<T> {
   return withSignalThread({ graceMillis: GRACE_MILLIS }, work);
 }
 
-/** Runs `work`, which writes a file. Ctrl-C and SIGTERM delete the file, and end the process. */
+/** Runs `work`, which writes the file `unfinished`. Ctrl-C and SIGTERM delete that file and end the process. */
 export function whileWriting<T>(unfinished: string, work: () => Promise<T>): Promise<T> {
   return withSignalThread({ graceMillis: 0, unfinished }, work);
 }
@@ -24,12 +24,12 @@ export function whileWriting<T>(unfinished: string, work: () => Promise<T>): Pro
 async function withSignalThread<T>(policy: SignalPolicy, work: Interruptible<T>): Promise<T> {
   const interruption = new AbortController();
   const program = new URL('../../dist/cli/signal-thread.js', import.meta.url);
-  // Without NODE_OPTIONS, whose modules would only take time to load.
+  // Drop NODE_OPTIONS, because preloading its modules would only waste time.
   const thread = new Worker(program, { workerData: policy, execArgv: ['--expose-internals'], env: {} });
   const exited = new Promise((resolve) => thread.once('exit', resolve));
   await new Promise<void>((resolve) => {
-    thread.on('message', (news: SignalNews) => (news === 'listening' ? resolve() : interruption.abort()));
-    // On a version of Node.js without this private module, signals end the process at once.
+    thread.on('message', (status: SignalStatus) => (status === 'listening' ? resolve() : interruption.abort()));
+    // If this Node.js version lacks the internal signal module, signals end the process immediately.
     thread.on('error', () => resolve());
   });
   thread.unref();
@@ -44,6 +44,6 @@ async function withSignalThread<T>(policy: SignalPolicy, work: Interruptible<T>)
     thread.postMessage(null);
     await exited;
   }
-  // Ctrl-C also reaches the programs that barksim has started, such as the compiler, which then fail.
+  // Ctrl-C also makes barksim's child processes fail, such as the compiler. Report that as an interruption.
   throw interruption.signal.aborted ? new InterruptedError() : failure;
 }

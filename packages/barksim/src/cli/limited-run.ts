@@ -4,7 +4,7 @@ import { callFromEventLoop } from '@barksim/sim-core';
 import type { TraceFile } from '../output/trace-file.ts';
 import { whileWriting } from './interruption.ts';
 
-/** If a handler does not return, the run runs again to find the loop. */
+/** A run with a time limit. If a handler never returns, the run is repeated to locate the loop. */
 export interface LimitedRun extends RunToLimit {
   readonly catalogUrl: string;
   /** Default: one minute. */
@@ -13,8 +13,8 @@ export interface LimitedRun extends RunToLimit {
 }
 
 /**
- * Calls `work`, which executes the run. Rejects with SeedTimeoutError if the run does not end.
- * Completes the trace, or discards it if the run has no result.
+ * Calls `work`, which executes the run. Rejects with SeedTimeoutError if the run doesn't finish in time. The trace is
+ * saved if the run has a result, and discarded otherwise.
  */
 export function runLimited<Result>(run: LimitedRun, work: () => Result): Promise<Result> {
   const unfinished = run.trace?.unfinished;
@@ -23,7 +23,7 @@ export function runLimited<Result>(run: LimitedRun, work: () => Result): Promise
 
 async function execute<Result>(run: LimitedRun, work: () => Result): Promise<Result> {
   const { catalogUrl, trace, limitMillis = SEED_LIMIT_MILLIS } = run;
-  // The reader of a pipe can block the run, so it has no time limit.
+  // A run that traces to a pipe has no time limit, because the reader can block it.
   const limit = trace !== undefined && trace.unfinished === undefined ? undefined : limitMillis;
   const ended = await callFromEventLoop(() => runPrepared(run, work, limit)).catch((error: unknown) => {
     trace?.discard();

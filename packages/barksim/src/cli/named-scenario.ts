@@ -1,7 +1,7 @@
 /**
- * The scenario or the program files that the user names on the command line. Only the user can name code that the
- * configuration of the project does not match, never a file that the user has received. Printed commands therefore name
- * that code again.
+ * Resolves the scenario or program files given on the command line. Code that the project's configuration doesn't match
+ * runs only if the user asks for it, never because a received file refers to it. Printed commands therefore repeat
+ * those arguments.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -33,7 +33,7 @@ export const PROGRAM_OPTIONS = {
   maelstrom: {
     group,
     type: 'string',
-    describe: 'Run a program for Maelstrom with a workload: echo, unique-ids, broadcast, g-counter or lin-kv',
+    describe: 'Test a Maelstrom program with this workload: echo, unique-ids, broadcast, g-counter or lin-kv',
   },
   nodes: { group, coerce: asInteger(1, MAX_NODES), describe: 'Number of nodes for --maelstrom' },
   env: {
@@ -41,68 +41,68 @@ export const PROGRAM_OPTIONS = {
     type: 'string',
     array: true,
     nargs: 1,
-    describe: 'Variable of all processes, such as PEERS=n1,n2. Can be repeated',
+    describe: 'Set an environment variable in every process, such as PEERS=n1,n2 (repeatable)',
   },
   stub: {
     group,
     type: 'string',
     array: true,
     nargs: 1,
-    describe: 'Host that faults never stop, such as a client. Can be repeated',
+    describe: 'Never let faults stop this host, for example because it is a client (repeatable)',
   },
   faults: {
     group,
     coerce: asFaultKinds,
-    describe: 'Kinds from `barksim list --faults`, such as crash,partition, or none',
-    defaultDescription: 'common faults in production',
+    describe: 'Faults to inject, such as crash,partition or none. See `barksim list --faults`',
+    defaultDescription: 'faults that are common in production',
   },
-  duration: { group, coerce: asMicros, describe: 'Virtual time of each run', defaultDescription: '10s' },
+  duration: { group, coerce: asMicros, describe: 'Length of each run in virtual time', defaultDescription: '10s' },
   disable: {
     group,
     type: 'string',
     array: true,
     nargs: 1,
-    describe: 'Turn off a rule, such as process/answers. Can be repeated',
+    describe: 'Turn off a rule, such as process/answers (repeatable)',
   },
 } as const;
 
-/** For commands that read a file. The file itself can name only scenarios of the project, and built-in ones. */
+/** Options for commands that read a file, which can itself only refer to project and built-in scenarios. */
 export const SCENARIO_OPTIONS = {
   scenario: {
     type: 'string',
     conflicts: 'programs',
-    describe: 'File of the scenario, if the project does not have it',
+    describe: 'Path to the scenario file, if it is not part of the project',
   },
-  programs: { group, type: 'string', array: true, describe: 'The program files that `run` or `fuzz` got' },
+  programs: { group, type: 'string', array: true, describe: 'The program files you passed to `run` or `fuzz`' },
   ...PROGRAM_OPTIONS,
 } as const;
 
 type ProgramArguments = Partial<InferredOptionTypes<typeof PROGRAM_OPTIONS>>;
-export type ScenarioArguments = Partial<InferredOptionTypes<typeof SCENARIO_OPTIONS>>;
+type ScenarioArguments = Partial<InferredOptionTypes<typeof SCENARIO_OPTIONS>>;
 
-/** These kinds need versions or a capacity, which processes do not have. */
+/** These faults need program versions or a capacity limit, and processes have neither. */
 const UNAVAILABLE_FAULTS = ['restart-as', 'slow-service', 'lost-workers'];
 
 function asFaultKinds(typed: string): FaultKind[] {
   const available = ALL_FAULTS.map(({ kind }) => kind).filter((kind) => !UNAVAILABLE_FAULTS.includes(kind));
   const kinds = typed === 'none' ? [] : typed.split(',');
   const unknown = kinds.find((kind) => !available.includes(kind));
-  if (unknown !== undefined) throw unknownName('kind in --faults', unknown, available);
+  if (unknown !== undefined) throw unknownName('--faults kind', unknown, available);
   return kinds as FaultKind[];
 }
 
-/** Returns the context of a command that reads a file, with the scenario of its options. */
+/** Adds the scenario from `--scenario` or `--programs` to the context of a command that reads a file. */
 export function withScenarioOptions(context: CommandContext, args: ScenarioArguments): Promise<CommandContext> {
   return withNamed(context, args.programs === undefined ? args.scenario : programsOf(args.programs, args), args);
 }
 
 export interface OpenScenario extends FoundScenario {
-  /** Prints commands that name this scenario. */
+  /** A terminal whose printed commands refer to this scenario. */
   readonly terminal: Terminal;
   readonly isPrograms: boolean;
 }
 
-/** Finds the scenario that the arguments of a command name. */
+/** Finds the scenario that a command's arguments refer to. */
 export async function openScenario(
   context: CommandContext,
   words: readonly string[],
@@ -113,7 +113,10 @@ export async function openScenario(
   return { ...(await findScenario(context, named)), terminal, isPrograms: typeof named !== 'string' };
 }
 
-/** Tells program files from a scenario. It imports no file, because a program must run only inside the simulation. */
+/**
+ * Decides whether the arguments are program files or a scenario. It doesn't import them, because a program must only
+ * run inside the simulation.
+ */
 async function readArguments(
   directory: string,
   words: readonly string[],
@@ -128,13 +131,14 @@ async function readArguments(
   if (second !== undefined || first.includes('=')) return programsOf(words, args);
   if (!fs.existsSync(first)) throw new UsageError(`cannot load ${first}: no such file`);
   throw new UsageError(
-    `cannot tell whether ${first} is a program or a scenario: write ${quoted(withHostName(first))} for a program, or name a scenario file *.sim.ts`,
+    `cannot tell whether ${first} is a program or a scenario: write ${quoted(withHostName(first))} ` +
+      'if it is a program, or rename it to *.sim.ts if it is a scenario',
   );
 }
 
 const IMPORTS_DEFINE_SCENARIO = /\{[^}]*\bdefineScenario\b[^}]*\}\s*(?:from\s*|=\s*require\()['"]barksim['"]/;
 
-/** Whether an argument is the name or the file of a scenario. The name of a scenario comes first. */
+/** Whether an argument is a scenario name or a scenario file. Only the first argument can be a name. */
 async function isScenario(directory: string, word: string, isFirst: boolean): Promise<boolean> {
   const isFile = fs.statSync(word, { throwIfNoEntry: false })?.isFile() === true;
   if (!isSourceFile(word)) return isFirst && !word.includes('=');
@@ -176,7 +180,7 @@ async function withNamed(
   refuseOptions(
     args,
     ['maelstrom', 'nodes', 'env', 'stub', 'faults', 'duration', 'disable'],
-    'is only for program files: a scenario has its own value',
+    'is only for program files: configure this in the scenario instead',
   );
   if (named === undefined) return context;
   if (!isSourceFile(named) || (await isInProject(project.directory, named))) return { ...context, named };

@@ -1,4 +1,4 @@
-/** Gives the package `onboarding` the terminal of the command line. */
+/** Adapts the CLI's terminal for the `onboarding` package. */
 import { once } from 'node:events';
 import readline from 'node:readline';
 import type { Terminal as OnboardingTerminal } from '@barksim/onboarding';
@@ -20,7 +20,7 @@ export function forOnboarding(terminal: Terminal): OnboardingTerminal {
   };
 }
 
-/** The end of the input is an empty answer. The terminal stays in line mode, so Ctrl-C ends the program. */
+/** Asks a question, treating end of input as an empty answer. The terminal stays in line mode, so Ctrl-C works. */
 async function ask({ input, errors }: Terminal, question: string): Promise<string> {
   if (input.readableEnded) return '';
   errors.write(`${question} `);

@@ -1,4 +1,4 @@
-/** Options that more than one command has. docs/reference/cli.md says what `--out` and `--json` promise. */
+/** Options shared by several commands. See docs/reference/cli.md for the guarantees of `--out` and `--json`. */
 import type { InferredOptionTypes } from 'yargs';
 import { SEED_LIMIT_MILLIS, type SeedOptions } from '@barksim/fuzzer';
 import { DEFAULT_OUT_DIRECTORY, UsageError } from '@barksim/project';
@@ -18,32 +18,32 @@ export const OUT_OPTION = {
 
 export const DETAILS_OPTION = {
   type: 'boolean',
-  describe: 'Also print the tables of nodes, checks, faults and coverage',
+  describe: 'Also print tables of nodes, checks, faults and coverage',
 } as const;
 
 export const COVERAGE_OPTION = {
   type: 'boolean',
-  describe: 'Write the code coverage of processes to coverage/barksim, and list the error handlers that did not run',
+  describe: 'Write code coverage for Node.js processes to coverage/barksim, and list error handlers that never ran',
 } as const;
 
-export const TRACE_OPTION = { coerce: asPath, describe: 'Write every event to this file, as JSON lines' } as const;
+export const TRACE_OPTION = { coerce: asPath, describe: 'Write every event to this file as JSON Lines' } as const;
 
 export const NOTES_OPTION = {
   type: 'boolean',
   conflicts: 'json',
-  describe: 'Print faults, the main decisions and notes of nodes, and the output of processes',
+  describe: "Print faults, process output, and the nodes' notes and key decisions",
 } as const;
 
 export const EVENTS_OPTION = {
   coerce: asInteger(1, LAST_EVENTS_KEPT),
-  describe: 'Also show this many events before a violation, with all messages',
+  describe: 'Also show the last N events before a violation, with all their messages',
 } as const;
 
 const SHORTEST_SEED_TIME_MILLIS = 100;
-/** Longer timers of Node.js fire immediately. */
+/** Node.js fires a timer immediately if its delay exceeds this. */
 const LONGEST_TIMER_MILLIS = 2 ** 31 - 1;
 
-/** In milliseconds of processor time. It has no `default`, so that modes without a time limit can refuse it. */
+/** Parses to milliseconds of processor time. There is no `default`, so commands can tell whether it was passed. */
 export const SEED_TIME_OPTION = {
   coerce(typed: string): number {
     const millis = asMillis(typed);
@@ -58,23 +58,23 @@ export const RUN_OPTIONS = {
   until: {
     coerce: asMicros,
     describe: 'End the run after this much virtual time, such as 500ms or 60s',
-    defaultDescription: 'duration of the scenario',
+    defaultDescription: "the scenario's duration",
   },
-  bug: { type: 'string', describe: 'Plant a known bug, such as R1' },
+  bug: { type: 'string', describe: 'Turn on a known bug, such as R1' },
   liveness: {
     type: 'boolean',
-    describe: 'Add a second phase: some nodes are healed permanently, and must make progress despite the other faults',
+    describe: 'Add a second phase in which some nodes stay healthy and must make progress despite faults elsewhere',
   },
   'only-harm': {
     type: 'boolean',
-    describe: 'Go on after a broken rule, and fail only for harm, such as lost data or an impossible result',
+    describe: 'Ignore broken rules and fail only on harm, such as lost data or an impossible result',
   },
-  strict: { type: 'boolean', describe: 'Run twice, and compare all messages and states' },
+  strict: { type: 'boolean', describe: 'Run each seed twice and compare all messages and states' },
 } as const;
 
-/** These choose a run, for commands that take either a scenario or a file. */
+/** The options that select a run, for commands that accept either a scenario or a file. */
 export const SEED_OPTIONS = {
-  seed: { coerce: asSeed, describe: 'Any text or number', defaultDescription: '0' },
+  seed: { coerce: asSeed, describe: 'The seed to run, which can be any string or number', defaultDescription: '0' },
   until: RUN_OPTIONS.until,
   bug: RUN_OPTIONS.bug,
   liveness: RUN_OPTIONS.liveness,
@@ -97,7 +97,7 @@ export function seedOptions(
 function withLiveness(scenario: Scenario): true {
   if (scenario.withLiveness === undefined) {
     throw new UsageError(
-      `--liveness cannot be used with ${scenario.name}: the scenario does not define when healed nodes have made progress`,
+      `--liveness cannot be used with ${scenario.name}: the scenario does not define what counts as progress`,
     );
   }
   return true;

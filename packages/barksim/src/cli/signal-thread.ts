@@ -1,58 +1,58 @@
 /**
- * Entry point of the thread that receives Ctrl-C and SIGTERM. A handler in the main thread would have to wait for the end
- * of a run, because runs are synchronous.
+ * Entry point for the thread that receives Ctrl-C and SIGTERM. Runs are synchronous, so a handler on the main thread
+ * would have to wait for the current run to finish.
  *
- * Node.js gives signals only to the main thread. This file assumes that its module `internal/process/signal` also works
- * in other threads. The thread needs `--expose-internals` to load it.
+ * Node.js normally delivers signals only to the main thread. This file relies on `internal/process/signal` also working
+ * in other threads, and needs `--expose-internals` to load it.
  */
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import { parentPort, workerData } from 'node:worker_threads';
 
 export interface SignalPolicy {
-  /** Wall-clock time from the first signal until the process is ended. A second Ctrl-C ends it at once. */
+  /** Wall-clock time from the first signal until the process is killed. A second Ctrl-C kills it immediately. */
   readonly graceMillis: number;
-  /** A file to delete before that. */
+  /** A partially written file to delete before exiting. */
   readonly unfinished?: string;
 }
 
-export type SignalNews = 'listening' | 'interrupted';
+export type SignalStatus = 'listening' | 'interrupted';
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
-/** Time for a message to be written, and for a signal to take effect. */
+/** How long to wait for a message to be written or a signal to take effect. */
 const PAUSE_MILLIS = 200;
 
 const { graceMillis, unfinished } = workerData as SignalPolicy;
 const { startListeningIfSignal, stopListeningIfSignal } = createRequire(import.meta.url)('internal/process/signal');
 let isInterrupted = false;
-/** The last one that the main thread has sent. */
+/** The latest summary from the main thread. */
 let summary = '';
 
-function tell(news: SignalNews): void {
-  parentPort!.postMessage(news);
+function notify(status: SignalStatus): void {
+  parentPort!.postMessage(status);
 }
 
 function onSignal(signal: NodeJS.Signals): void {
-  // `timeout` and package managers deliver SIGTERM twice: to the process, and to its group.
+  // `timeout` and package managers deliver SIGTERM twice, once to the process and once to its group.
   if (isInterrupted && signal === 'SIGTERM') return;
   if (isInterrupted || graceMillis === 0) return endProcess(signal);
   isInterrupted = true;
-  tell('interrupted');
+  notify('interrupted');
   setTimeout(() => {
-    const stopped = `barksim: stopped, because it was still busy ${graceMillis / 1_000} s after ${signal}`;
-    // Asynchronous, because the reader of a pipe can block it.
+    const stopped = `barksim: forced to exit because it was still busy ${graceMillis / 1_000} s after ${signal}`;
+    // Write asynchronously, because a full pipe would block.
     fs.write(2, `\n${summary}${stopped}\n`, () => {});
     setTimeout(endProcess, PAUSE_MILLIS, signal);
   }, graceMillis);
 }
 
-/** Sends the signal again, without a handler. Real servers notice the end of the process, and clean up. */
+/** Removes the handler and raises the signal again. Real servers notice that the process is gone and clean up. */
 function endProcess(signal: NodeJS.Signals): void {
   if (unfinished !== undefined) fs.rmSync(unfinished, { force: true });
   process.removeListener(signal, onSignal);
   stopListeningIfSignal(signal);
   process.kill(process.pid, signal);
-  // A module of the scenario may have a handler of its own.
+  // The scenario's code may have installed its own handler.
   setTimeout(() => process.kill(process.pid, 'SIGKILL'), PAUSE_MILLIS);
 }
 
@@ -60,10 +60,10 @@ for (const signal of SIGNALS) {
   process.on(signal, onSignal);
   startListeningIfSignal(signal);
 }
-// This also keeps the thread alive, which handlers of signals do not.
+// Unlike the signal handlers, this listener keeps the thread alive.
 parentPort!.on('message', (text: string | null) => {
   if (text !== null) summary = text && `${text}\n`;
-  // Null ends this thread. The loop first polls once more, for a signal that has already arrived.
+  // Null ends this thread. Let the event loop poll once more first, in case a signal is already pending.
   else setImmediate(() => setImmediate(() => process.exit()));
 });
-tell('listening');
+notify('listening');

@@ -37,20 +37,20 @@ export const checkCommand = defineCommand({
     file: {
       type: 'string',
       demandOption: true,
-      describe: 'A history as JSON lines, or of Jepsen, Knossos, Elle, Porcupine or dbcop; - reads standard input',
+      describe: 'A history in JSON Lines, Jepsen, Knossos, Elle, Porcupine or dbcop format. Use - for standard input',
     },
   },
   options: {
     model: {
       type: 'string',
-      describe: `A data type: ${HISTORY_MODELS.join(', ')}; or an isolation level: ${CONSISTENCY_MODELS.join(', ')}`,
+      describe: `A data type (${HISTORY_MODELS.join(', ')}) or an isolation level (${CONSISTENCY_MODELS.join(', ')})`,
       defaultDescription: 'inferred',
     },
     format: { choices: HISTORY_FORMATS, describe: 'Format of the file', defaultDescription: 'inferred' },
     initial: { coerce: parseInitial, describe: 'Initial value of a register as JSON, such as 0' },
-    'max-steps': { coerce: asInteger(1, MAX_STEPS), describe: 'Maximum number of steps of the search' },
+    'max-steps': { coerce: asInteger(1, MAX_STEPS), describe: 'Give up after this many search steps' },
     table: { type: 'boolean', describe: 'Show which consistency models hold' },
-    out: { coerce: asPath, describe: 'Write an HTML page that shows the history to this file' },
+    out: { coerce: asPath, describe: 'Write the history to this file as an HTML page' },
     json: JSON_OPTION,
   },
   examples: [
@@ -75,11 +75,12 @@ export const checkCommand = defineCommand({
     if (json === true) printJson(terminal, report);
     else describe(terminal, report);
     const status = STATUSES[report.verdict];
-    return out === undefined || writePage(terminal, out, html) || status === EXIT.violation ? status : EXIT.harness;
+    const isPageMissing = out !== undefined && !writePage(terminal, out, html);
+    return isPageMissing && status !== EXIT.violation ? EXIT.harness : status;
   },
 });
 
-/** Text that is not JSON is a string. */
+/** Parses `--initial` as JSON, falling back to a plain string. */
 function parseInitial(typed: string): unknown {
   return tryJson(typed) ?? (typed === 'null' ? null : typed);
 }
@@ -92,7 +93,7 @@ function readText(file: string): string {
   }
 }
 
-/** `html` is empty if `hasPage` is false. */
+/** Checks a history. `html` is empty unless `hasPage` is true. */
 function checkText(text: string, options: CheckFileOptions, hasPage: boolean): { report: CheckReport; html: string } {
   try {
     const report = checkFile(text, options);

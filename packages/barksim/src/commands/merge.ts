@@ -1,4 +1,4 @@
-/** `barksim merge <directories..>`: reports the shards of a campaign as one campaign. */
+/** `barksim merge <directories..>`: combines the results of a sharded campaign into one report. */
 import fs from 'node:fs';
 import {
   InputFileError,
@@ -23,8 +23,8 @@ export const mergeCommand = defineCommand({
   },
   options: { ...REPORT_OPTIONS, ...SCENARIO_OPTIONS },
   examples: [
-    ['$0 merge shards/*', 'Report all shards as one campaign'],
-    ['$0 merge shards/* --reporter github', 'Report in a job of GitHub Actions'],
+    ['$0 merge shards/*', 'Combine all shards into one report'],
+    ['$0 merge shards/* --reporter github', 'Report the result in a GitHub Actions job'],
   ],
   async execute(context, args) {
     const { terminal, ...catalog } = await withScenarioOptions(context, args);
@@ -44,7 +44,7 @@ export const mergeCommand = defineCommand({
   },
 });
 
-/** Takes the shrunk failures, where a shard has made them. */
+/** Reads and merges the shards, using the shrunk version of a failure where there is one. */
 function readShards(
   directories: readonly string[],
 ): ReturnType<typeof mergeShards> & Pick<CampaignReport, 'smallFiles'> {

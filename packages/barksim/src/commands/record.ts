@@ -1,4 +1,4 @@
-/** `barksim record`: saves the requests that a service gets while a command runs. The package `onboarding` does the work. */
+/** `barksim record`: saves the requests a service receives while a command runs. `onboarding` does the work. */
 import { record } from '@barksim/onboarding';
 import { asHarnessError, HarnessError, InterruptedError, UsageError } from '@barksim/project';
 import { defineCommand, type Command } from '../cli/command.ts';
@@ -9,21 +9,21 @@ const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
 export const recordCommand: Command = defineCommand({
   positionals: {
-    command: { type: 'string', array: true, describe: 'The command. Put -- before it if it has options' },
+    command: { type: 'string', array: true, describe: 'The command to run. Put -- before it if it has options' },
   },
   options: {
     scenario: {
       type: 'string',
-      describe: 'Name of the scenario whose settings and servers the command gets',
+      describe: "Run the command with this scenario's settings and servers",
       defaultDescription: 'service',
     },
   },
   examples: [
-    ['$0 record -- npm start', 'Record while you or Postman use the service, until Ctrl-C'],
-    ['$0 record -- npm test', 'Record the requests of your API tests'],
+    ['$0 record -- npm start', 'Record while you use the service by hand or from Postman. Stop with Ctrl-C'],
+    ['$0 record -- npm test', 'Record the requests that your API tests send'],
   ],
   async execute({ project, terminal }, args) {
-    // yargs appends the words after `--` to the name of this command. Yarn 1 drops that separator.
+    // yargs puts the words after `--` in `_`, behind the command name. Yarn 1 strips the `--`, so accept both forms.
     const command = [...(args.command ?? []), ...(args as unknown as { _: string[] })._.slice(1)];
     if (command.length === 0) throw new UsageError('missing command; usage: `barksim record -- npm start`');
     const scenario = args.scenario ?? 'service';
@@ -37,7 +37,10 @@ export const recordCommand: Command = defineCommand({
   },
 });
 
-/** Unlike `untilInterrupted`, this outlasts any number of signals. Ctrl-C is a normal end here, and npx repeats it. */
+/**
+ * Like `untilInterrupted`, but survives any number of signals. Ctrl-C is the normal way to stop recording, and npx
+ * delivers it a second time.
+ */
 async function withSignals<Result>(work: (watch: () => AbortSignal) => Promise<Result>): Promise<Result> {
   const interruption = new AbortController();
   const abort = (): void => interruption.abort(new InterruptedError());

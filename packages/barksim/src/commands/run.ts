@@ -1,4 +1,4 @@
-/** `barksim run`: runs one seed of a scenario, or of program files. */
+/** `barksim run`: runs a scenario or program files with one seed. */
 import { performance } from 'node:perf_hooks';
 import { describeFailure, payloadDescriberOf, storyInLines, withStory } from '@barksim/debugger';
 import {
@@ -46,11 +46,11 @@ import {
 export const runCommand = defineCommand({
   positionals: SCENARIO_ARGUMENT,
   options: {
-    seed: { coerce: asSeed, default: '0', describe: 'Any text or number. The seed no-faults draws no faults' },
+    seed: { coerce: asSeed, default: '0', describe: 'Any string or number. Use no-faults to turn off random faults' },
     ...RUN_OPTIONS,
     'seed-time': SEED_TIME_OPTION,
     trace: TRACE_OPTION,
-    notes: { ...NOTES_OPTION, defaultDescription: 'for program files' },
+    notes: { ...NOTES_OPTION, defaultDescription: 'on for program files' },
     events: EVENTS_OPTION,
     details: DETAILS_OPTION,
     coverage: COVERAGE_OPTION,
@@ -61,13 +61,13 @@ export const runCommand = defineCommand({
   examples: [
     ['$0 run raft/swarm --seed 8812', 'Run a seed'],
     ['$0 run raft/figure-8 --bug R1', 'See how a known bug fails'],
-    ['$0 run src/server.ts test/client.ts', 'Run two programs on the hosts server and client, and see their output'],
+    ['$0 run src/server.ts test/client.ts', 'Run two programs on hosts named server and client, and show their output'],
   ],
   async execute(context, args) {
     const { terminal, scenario, catalogUrl, failures, isPrograms } = await openScenario(context, args.scenario, args);
     const options = seedOptions(scenario, args);
     const isJson = args.json === true;
-    // The default directory may be read-only: the run then reports a violation without a failure file.
+    // Don't check the default directory. If it's read-only, a violation is reported without a failure file.
     if (args.out !== undefined) checkOutDirectory(args.out);
     if (args.coverage === true) checkCodeCoverage('--coverage', scenario);
     return run(terminal, {
@@ -105,7 +105,7 @@ interface RunOutcome {
   readonly failure: Failure | undefined;
   /** The failure file, if it could be written. */
   readonly file: string | undefined;
-  /** The difference to a second run of the same seed. */
+  /** How a second run of the same seed differed, if it did. */
   readonly divergence: Divergence | undefined;
 }
 

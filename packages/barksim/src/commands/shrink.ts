@@ -33,11 +33,11 @@ export const shrinkCommand = defineCommand({
   options: {
     'max-events': {
       coerce: asInteger(1, Number.MAX_SAFE_INTEGER),
-      describe: 'Stop after about this many events, in all runs together',
+      describe: 'Stop after simulating about this many events in total',
       defaultDescription: '10 million; 200,000 with WebAssembly; 30,000 or 40 runs with processes',
     },
     'seed-time': SEED_TIME_OPTION,
-    out: { ...OUT_OPTION, defaultDescription: 'beside the file' },
+    out: { ...OUT_OPTION, defaultDescription: 'next to the file' },
     json: JSON_OPTION,
     ...SCENARIO_OPTIONS,
   },
@@ -82,13 +82,16 @@ export const shrinkCommand = defineCommand({
 
 interface ShrinkingOptions extends ShrinkOptions {
   readonly pool?: WorkerPool | undefined;
-  /** The file beside which the result will be saved. */
+  /** The original failure file. The result is saved next to it. */
   readonly original: string;
   /** Returns the small run with its story. */
   readonly explain: (small: Failure) => Promise<Failure>;
 }
 
-/** Returns undefined if the failure no longer occurs. `smallFile` is undefined if it could not be written. */
+/**
+ * Shrinks a failure and saves the result. Returns undefined if the failure no longer occurs. `smallFile` is undefined
+ * if the file could not be written.
+ */
 export async function shrinkAndSave(
   terminal: Terminal,
   scenario: Scenario,
@@ -100,18 +103,18 @@ export async function shrinkAndSave(
   );
   if (small === undefined) return undefined;
   if (options.signal?.aborted === true) {
-    // An earlier command may have got further. Its file may also be missing, or no longer fit the scenario.
+    // An earlier command may have found a smaller run. Ignore its file if it's missing or outdated.
     const earlier = await findSmaller(scenario, shrunkFileOf(original), small).catch(() => undefined);
     if (earlier !== undefined) return { failure: earlier, smallFile: shrunkFileOf(original) };
   }
-  // It's saved twice, so that an interruption during the story loses nothing else.
+  // Save before computing the story too, so that an interruption doesn't lose the shrunk run.
   const smallFile = saveShrunk(terminal, original, small);
   const explained = await withRunProgress(terminal, 'finding the cause', () => explain(small));
   if (smallFile !== undefined) saveShrunk(terminal, original, explained);
   return { failure: explained, smallFile };
 }
 
-/** Returns the failure in the file if it's a smaller run with the same finding, and still reproduces. */
+/** Returns the failure in `file` if it is smaller, has the same finding and still reproduces. */
 async function findSmaller(
   scenario: Scenario,
   file: string,
@@ -124,12 +127,12 @@ async function findSmaller(
   return verdict === 'violation' && fingerprint === saved.fingerprint ? saved : undefined;
 }
 
-/** Writes the file beside the original one. If this fails, prints a message and returns undefined. */
+/** Writes the shrunk file next to the original. If that fails, prints a message and returns undefined. */
 function saveShrunk(terminal: Terminal, original: string, shrunk: Failure): string | undefined {
   try {
     return writeShrunkFailure(original, withCommit(shrunk));
   } catch (error) {
-    printError(terminal, printable(`barksim: cannot write a file beside ${original}: ${describeFileError(error)}`));
+    printError(terminal, printable(`barksim: cannot write a file next to ${original}: ${describeFileError(error)}`));
     return undefined;
   }
 }

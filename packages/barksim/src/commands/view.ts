@@ -1,4 +1,4 @@
-/** `barksim view`: writes a run as a page that can change it, or a failure as a diagram or for other tools. */
+/** `barksim view`: exports a run as an interactive page, or a failure as a diagram or trace. */
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -34,15 +34,15 @@ const OPTIONS = {
   format: {
     choices: ['html', ...EXPORT_FORMATS],
     default: 'html',
-    describe: 'A page that can change the run, a diagram, or a trace for other tools',
+    describe: 'What to write: an interactive page, a diagram, or a trace for other tools',
   },
-  all: { type: 'boolean', describe: 'Write all events up to the violation, not only the story. Not for html' },
-  open: { type: 'boolean', describe: 'Open the written file in the browser' },
+  all: { type: 'boolean', describe: 'Include every event up to the violation, not just the story (not for html)' },
+  open: { type: 'boolean', describe: 'Open the result in your browser' },
   'seed-time': SEED_TIME_OPTION,
   out: {
     coerce: asPath,
     describe: 'File to write',
-    defaultDescription: 'a page beside the failure files; other formats are printed',
+    defaultDescription: 'next to the failure files for html, otherwise standard output',
   },
   json: JSON_OPTION,
   ...SCENARIO_OPTIONS,
@@ -52,9 +52,9 @@ type ViewArguments = InferredOptionTypes<typeof OPTIONS>;
 
 /** A failure file or a seed. */
 interface Target {
-  /** For errors. */
+  /** What to call the target in error messages. */
   readonly name: string;
-  /** The path of its page, unless `--out` gives one. */
+  /** The default path for the page, used if there is no `--out`. */
   readonly page: string;
   readonly terminal: Terminal;
   renderPage(): Promise<string>;
@@ -72,19 +72,19 @@ export const viewCommand = defineCommand({
   },
   options: OPTIONS,
   examples: [
-    ['$0 view sim/failures/FILE.json --open', 'Write sim/failures/FILE.html, and open it'],
-    ['$0 view barkfs/tour --seed 1 --open', 'Watch a run, also one that passes'],
-    ['$0 view FILE --format mermaid', 'Print a diagram for an issue on GitHub'],
-    ['$0 view FILE --format svg --out failure.svg', 'Draw a picture'],
+    ['$0 view sim/failures/FILE.json --open', 'Write sim/failures/FILE.html and open it'],
+    ['$0 view barkfs/tour --seed 1 --open', 'View any run, even one that passes'],
+    ['$0 view FILE --format mermaid', 'Print a diagram to paste into a GitHub issue'],
+    ['$0 view FILE --format svg --out failure.svg', 'Save the diagram as an image'],
     ['$0 view FILE --format perfetto --all --out run.json', 'Write the whole run for ui.perfetto.dev'],
   ],
   async execute(context, args) {
     const { target: words, format } = args;
-    if (format === 'html') refuseOptions(args, ['all'], 'cannot be used with a page: add --format');
+    if (format === 'html') refuseOptions(args, ['all'], 'cannot be used with HTML output: add --format');
     else if (args.out === undefined)
       refuseOptions(args, ['open', 'json'], `needs a file: add --out to --format ${format}`);
     if (format === 'html' && /\.(svg|mmd|jsonl?)$/.test(args.out ?? ''))
-      throw new UsageError(`--out ${args.out} would get an HTML page: expected a name with .html, or --format`);
+      throw new UsageError(`--out ${args.out} would contain an HTML page: use a .html name, or add --format`);
     const isFile = words.length === 1 && isFailureFile(words[0]!);
     const target = await (isFile ? openFile(context, words[0]!, args) : openSeed(context, words, args));
     const { terminal } = target;
@@ -113,9 +113,9 @@ export const viewCommand = defineCommand({
 });
 
 async function openFile(context: CommandContext, file: string, args: ViewArguments): Promise<Target> {
-  const own = `cannot be used with a failure file: ${file} has a value of its own`;
+  const own = `cannot be used with a failure file: ${file} already determines the run`;
   refuseOptions(args, ['seed', 'until', 'bug', 'liveness', 'only-harm'], own);
-  if (args.format === 'html') refuseOptions(args, ['seed-time'], 'cannot be used with a page: add --format');
+  if (args.format === 'html') refuseOptions(args, ['seed-time'], 'cannot be used with HTML output: add --format');
   const { terminal, ...catalog } = await withScenarioOptions(context, args);
   const read = await readFailure(catalog, file, terminal);
   const { scenario, catalogUrl, failure: saved } = read;
@@ -131,14 +131,14 @@ async function openFile(context: CommandContext, file: string, args: ViewArgumen
         // The code may have changed since the failure was saved.
         const failure = failureOf(scenario, runSeed(scenario, seed, options));
         if (failure === undefined)
-          throw new UsageError(`cannot show ${file}: ${saved.violation.property} does not fail any more`);
+          throw new UsageError(`cannot show ${file}: ${saved.violation.property} no longer fails`);
         return exportWithinLimit(scenario, { ...failure, ...originOf(saved) }, exported);
       }),
   };
 }
 
 async function openSeed(context: CommandContext, words: readonly string[], args: ViewArguments): Promise<Target> {
-  refuseOptions(args, ['scenario', 'programs'], `needs a failure file: ${words[0]} is a scenario itself`);
+  refuseOptions(args, ['scenario', 'programs'], `needs a failure file, but ${words[0]} is a scenario`);
   const found = await openScenario(context, words, args);
   const { scenario, catalogUrl, terminal } = found;
   const { seed = '0' } = args;
@@ -149,7 +149,7 @@ async function openSeed(context: CommandContext, words: readonly string[], args:
   const bug = options.bug === undefined ? '' : `.bug-${options.bug}`;
   return {
     name,
-    // The page of a campaign's failure has another name, and stays.
+    // The `.run` suffix avoids overwriting the page that a campaign wrote for the same seed.
     page: path.join(
       found.failures,
       `${safeFileName(`${scenario.name.replaceAll('/', '-')}.seed-${seed}${bug}`)}.run.html`,
@@ -164,7 +164,7 @@ async function openSeed(context: CommandContext, words: readonly string[], args:
         const failure = failureOf(scenario, run(), options);
         if (failure === undefined)
           throw new UsageError(
-            `--format ${exported.format} needs a violation, and ${name} has none: omit it for a page`,
+            `--format ${exported.format} needs a violation, but ${name} did not fail: omit --format for an HTML page`,
           );
         return exportWithinLimit(scenario, failure, exported);
       }),
@@ -175,12 +175,13 @@ function exportWithinLimit(scenario: Scenario, failure: Failure, exported: Expor
   const { eventIndex } = failure.violation;
   if (exported.isComplete === true && eventIndex > MAX_EXPORTED_EVENTS)
     throw new UsageError(
-      `cannot write all ${eventIndex} events: expected at most ${MAX_EXPORTED_EVENTS}; omit --all, or run \`barksim shrink\` first`,
+      `cannot write all ${eventIndex} events, because the limit is ${MAX_EXPORTED_EVENTS}: ` +
+        'omit --all, or run `barksim shrink` first',
     );
   return exportFailure(scenario, failure, exported);
 }
 
-/** A page shows the shrunk run first, and then the run as found. Throws UsageError if the other file is invalid. */
+/** Returns the shrunk file and the original, in that order, if both exist. Throws UsageError if one is invalid. */
 async function filesOfPage(catalog: Catalog, file: string): Promise<[string, ...string[]]> {
   const isShrunk = file.endsWith(SHRUNK_ENDING);
   const other = isShrunk ? file.replace(SHRUNK_ENDING, '.json') : shrunkFileOf(file);
@@ -197,7 +198,7 @@ const OPENERS: Readonly<Partial<Record<NodeJS.Platform, readonly string[]>>> = {
 function openInBrowser(page: string): void {
   const [command, ...args] = OPENERS[process.platform] ?? ['xdg-open'];
   const child = spawn(command as string, [...args, page], { stdio: 'ignore', detached: true });
-  // The path of the page is printed in any case.
+  // Ignore errors, because the page's path is printed anyway.
   child.on('error', () => undefined);
   child.unref();
 }

@@ -13,5 +13,5 @@ export type { ClusterNode, Credentials, NodeEvent, NodeOptions, RealNode } from 
 // For commands that set up a cluster
 export { createAuthority, isLoopback, listen, makeDirectory, parseAddress, replaceFile } from '@barksim/host';
 
-// A real process then does not have to load the simulator.
+// Exported here so that a real process doesn't have to load the simulator.
 export { MILLISECOND, SECOND } from '@barksim/sim-core';

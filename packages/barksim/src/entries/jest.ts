@@ -1,6 +1,6 @@
 /**
- * `assertHolds` for jest. jest gives each test file its own globals and modules, in which a simulation cannot replace
- * clocks and sockets. The scenario therefore runs in a child process. This entry is bundled as CommonJS.
+ * `assertHolds` for Jest. Jest gives each test file its own globals and modules, in which a simulation can't replace
+ * clocks and sockets, so the scenario runs in a child process. This entry point is bundled as CommonJS.
  */
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
@@ -12,10 +12,10 @@ import { whenAwaited } from '../test-runners/when-awaited.ts';
 const CHILD = path.join(import.meta.dirname, 'jest-child.js');
 
 /**
- * Runs a scenario in a child process, with the checks of `assertHolds` of `barksim`. `scenario` is the name of a scenario
- * of the project, or the path of a file that exports one scenario.
+ * Works like `assertHolds` from `barksim`, but runs the scenario in a child process. `scenario` is the name of a
+ * scenario in your project, or the path to a file that exports exactly one.
  *
- * Await or return the result. The time limit of jest does not apply, but each run has one.
+ * Await or return the result. Jest's timeout doesn't apply, but each run has its own time limit.
  *
  * @example
  * import { assertHolds } from 'barksim/jest';
@@ -27,19 +27,19 @@ export function assertHolds(scenario: string | URL, options: SimulationOptions =
     const isUrl = typeof scenario === 'object' && scenario !== null && 'href' in scenario;
     if (typeof scenario !== 'string' && !isUrl)
       throw new SimulationError(
-        "barksim/jest takes the name or the file of a scenario, which runs outside of jest: write assertHolds('sim/store.sim.ts')",
+        "barksim/jest runs the scenario outside Jest and needs a name or path: write assertHolds('sim/store.sim.ts')",
       );
-    // Synchronous, so that neither the time limit nor the fake timers of jest have an effect.
+    // Spawn synchronously so that Jest's timeout and fake timers can't interfere.
     const { status, signal, output, error } = spawnSync(process.execPath, [CHILD], {
       input: serialize({ scenario: String(scenario), isUrl, options }),
       stdio: ['pipe', 'inherit', 'inherit', 'pipe'],
-      // jest gives tests a copy of the environment.
+      // Pass this explicitly, because Jest gives tests a copy of the environment.
       env: process.env,
       encoding: 'utf8',
     });
     if (error !== undefined) throw error;
     if (!output[3])
-      throw new SimulationError(`the simulation ended without a result, with ${signal ?? `status ${status}`}`);
+      throw new SimulationError(`the simulation exited without a result (${signal ?? `status ${status}`})`);
     const failure = JSON.parse(output[3]) as { message: string; stack: string } | null;
     if (failure !== null) throw Object.assign(new SimulationError(failure.message), { stack: failure.stack });
   });

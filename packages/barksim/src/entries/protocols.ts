@@ -1,5 +1,5 @@
-/** For authors of protocols: fast nodes, calls between them, observers, faults of your own, and checkers of histories. */
+/** Tools for protocol authors: fast nodes, RPC, observers, custom faults and history checkers. */
 export * from '@barksim/authoring/protocols';
 
-// Unit tests of a node
+// For unit testing a node
 export { scriptNode } from '@barksim/sim-core/testing';

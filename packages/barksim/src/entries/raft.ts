@@ -1,4 +1,4 @@
-/** The kit that checks any Raft, your state machine on our Raft, and our Raft with its key-value store. */
+/** Checks for any Raft implementation, plus a built-in Raft that replicates a key-value store or your own state. */
 export * from '@barksim/authoring/raft';
 export {
   DEFAULT_RAFT_OPTIONS,

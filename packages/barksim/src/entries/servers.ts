@@ -1,4 +1,4 @@
-/** Servers to test against, as nodes of a scenario: databases, etcd, NATS, SMTP and a load balancer. */
+/** Servers that you can add to a scenario as nodes: databases, etcd, NATS, SMTP and a load balancer. */
 export {
   cachedBuild,
   etcdServer,

@@ -1,4 +1,4 @@
-/** Tests for vitest: `simTest` runs a scenario with many seeds. */
+/** The Vitest integration. `simTest` runs a scenario with many seeds. */
 import path from 'node:path';
 import { describe, test, type RunnerTestCase, type SuiteAPI, type TestAPI } from 'vitest';
 import { findLayout } from '@barksim/project';
@@ -9,7 +9,7 @@ import { checkArguments, type SimulationOptions } from '../test-runners/options.
 import { checkSavedFailure, savedFailuresOf } from '../test-runners/saved-failure.ts';
 import { explainUsage } from '../test-runners/simulation-error.ts';
 
-// Before a scenario can keep a reference to a function of Node.js.
+// This must happen before a scenario can grab a reference to a real Node.js function.
 trapModules();
 
 const layout = await findLayout('');
@@ -20,10 +20,10 @@ const addTest: TestAPI = test;
 type SimTest = (name: string, scenario: Scenario, options?: SimulationOptions) => void;
 
 /**
- * Adds a test that runs `scenario` with many seeds. It fails if a seed violates a property or cannot run, if two runs of
- * a seed differ, or if the seeds did not reach what the options expect. Each saved failure is a test of its own.
+ * Adds a test that runs `scenario` with many seeds. The test fails if a seed violates a property or can't run, if two
+ * runs of a seed differ, or if `mustCover` or `violates` isn't satisfied. Each saved failure becomes a separate test.
  *
- * The tests have no time limit of their own, but each run has one.
+ * Vitest's timeout doesn't apply, but each run has its own time limit.
  *
  * @example
  * import { simTest } from 'barksim/vitest';
@@ -68,7 +68,7 @@ function commandOf({ file }: RunnerTestCase, name: string): string {
   return `npx vitest run ${quoted(file.name)} -t ${quoted(escapeRegExp(name))}`;
 }
 
-/** vitest selects tests by a regular expression. */
+/** Escapes a test name for Vitest's `-t` option, which expects a regular expression. */
 function escapeRegExp(text: string): string {
   return text.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`);
 }

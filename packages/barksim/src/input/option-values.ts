@@ -1,17 +1,17 @@
-/** Parses and checks the values of options and environment variables. The parsers are `coerce` functions of yargs. */
+/** Parses and validates options and environment variables. The parsers work as yargs `coerce` functions. */
 import type { SeedSequence, Shard } from '@barksim/fuzzer';
 import { UsageError } from '@barksim/project';
 import { parseMicros, type Micros } from '@barksim/sim-core';
 
-/** The message describes the valid values. */
+/** Thrown by parsers, with a message that describes the valid values. */
 class InvalidValue extends Error {}
 
-/** For parsers. `parseValue` adds the name of the option and its value. */
+/** Rejects a value from inside a parser. `parseValue` adds the option's name and value to the message. */
 export function expected(description: string): never {
   throw new InvalidValue(description);
 }
 
-/** Calls a parser. Throws UsageError if the value is invalid. `name` is, for example, `--seeds`. */
+/** Runs a parser for the option `name`, such as `--seeds`. Throws UsageError if the value is invalid. */
 export function parseValue<Value>(name: string, typed: string, parse: (typed: string) => Value): Value {
   try {
     return parse(typed);
@@ -42,12 +42,12 @@ export function asPath(typed: string): string {
 }
 
 export function asSeed(typed: string): string {
-  return typed || expected('any text or number');
+  return typed || expected('any string or number');
 }
 
 const MAX_SEEDS = 1_000_000_000;
 
-/** `2000` means the seeds 0 to 1999. `100..199` includes both ends. */
+/** Parses a count or an inclusive range such as `100..199`. The count `2000` means seeds 0 to 1999. */
 export function asSeeds(typed: string): SeedSequence {
   const [, from, to] =
     /^(?:(\d+)\.\.)?(\d+)$/.exec(typed.trim()) ??
@@ -60,10 +60,9 @@ export function asSeeds(typed: string): SeedSequence {
 
 const MAX_SHARDS = 10_000;
 
-/** `2/4` is the second of four shards. */
+/** Parses a shard such as `2/4`, which is the second of four. */
 export function asShard(typed: string): Shard {
   const [, number = 0, count = 0] = (/^(\d+)\/(\d+)$/.exec(typed.trim()) ?? []).map(Number);
-  if (number < 1 || number > count || count > MAX_SHARDS)
-    expected('the number of the shard and of all shards, such as 1/4');
+  if (number < 1 || number > count || count > MAX_SHARDS) expected('a shard number and a total, such as 1/4');
   return { number, count };
 }

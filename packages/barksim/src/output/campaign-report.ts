@@ -1,33 +1,33 @@
-/** The result of a campaign, and the interface of the formats that report it. */
+/** The data in a campaign report, and the interface that reporters implement. */
 import { keyOfFailure, type CampaignFailure, type CampaignResult, type SeedOptions } from '@barksim/fuzzer';
 import { NO_FAULTS, rankOf, type Commit, type DisabledRule, type Failure, type PlantedBug } from '@barksim/sim-core';
 import type { CodeCoverageReport } from './code-coverage.ts';
 import { failingSeedLine, replayLine, runLine } from './command-lines.ts';
 import type { Terminal } from './terminal.ts';
 
-/** A saved failure that ran before the campaign. */
+/** A saved failure that was replayed before the campaign. */
 export interface SavedFailure {
   /** The file in the project. */
   readonly savedFile: string;
-  /** The file to replay. It is a new one if only a similar run fails. */
+  /** The file to replay. Differs from `savedFile` if the saved run passes but a similar one fails. */
   readonly file: string;
-  /** Undefined if the failure does not occur any more. */
+  /** Undefined if the failure no longer occurs. */
   readonly failure: Failure | undefined;
 }
 
 /** The search for harm after a broken rule. */
 export interface HarmReport {
   readonly rule: string;
-  /** The seed that has broken it. */
+  /** The seed that broke the rule. */
   readonly seed: string;
   readonly runs: number;
   readonly found: ExplainedFailure | undefined;
-  /** Why the search has ended early. */
+  /** Why the search ended early, if it did. */
   readonly problem?: string | undefined;
 }
 
 export interface ExplainedFailure {
-  /** Shrunk, if there is a `smallFile`. */
+  /** The shrunk failure if `smallFile` is set, and the original otherwise. */
   readonly failure: Failure;
   readonly file: string | undefined;
   readonly smallFile: string | undefined;
@@ -38,11 +38,11 @@ export interface CampaignReport {
   readonly saved: readonly SavedFailure[];
   /** Failure files by `keyOfFailure`. */
   readonly files: ReadonlyMap<string, string>;
-  /** Files of the failures that were shrunk, by the same key. */
+  /** Shrunk failure files by `keyOfFailure`. */
   readonly smallFiles: ReadonlyMap<string, string>;
   /** Undefined if there was no search. */
   readonly harm?: HarmReport | undefined;
-  /** That of the code which has run. */
+  /** The commit that the campaign ran on. */
   readonly commit: Commit | undefined;
   readonly options: SeedOptions;
   readonly bug: PlantedBug | undefined;
@@ -51,17 +51,17 @@ export interface CampaignReport {
   readonly uncovered: readonly string[];
   /** The entries of `rules.disable`. */
   readonly waivers: readonly DisabledRule[];
-  /** The titles that the scenario accepts, and that no seed had. */
+  /** Titles in `rules.accept` that didn't occur in any seed. */
   readonly unseen: readonly string[];
   /** Undefined without `--coverage`. */
   readonly codeCoverage: CodeCoverageReport | undefined;
-  /** Whether the text has the tables of nodes, checks, faults and coverage. */
+  /** Whether the text report includes tables of nodes, checks, faults and coverage. */
   readonly showsDetails: boolean;
 }
 
 /** An output format of `barksim fuzz` and `barksim merge`. To add one, write a reporter and list it in `REPORTERS`. */
 export interface CampaignReporter {
-  /** Whether the report is a document, such as XML. It can be written to a file, and cannot be mixed with others. */
+  /** Whether the output is a standalone document, such as XML, that can go to a file but can't share a stream. */
   readonly isDocument: boolean;
   /** Returns the report, or an empty string if there is nothing to print. */
   report(report: CampaignReport, terminal: Terminal): string;
@@ -69,10 +69,13 @@ export interface CampaignReporter {
   reportError?(scenario: string, message: string): string;
 }
 
-/** The seeds that have one finding. */
+/** All the failures that share a finding. */
 export type FailureGroup = [CampaignFailure, ...CampaignFailure[]];
 
-/** Returns the failures by title: harm, then other checks, then built-in rules by severity. Each by their first seeds. */
+/**
+ * Groups failures by title. Harm comes first, then other checks, then built-in rules by severity. Ties are ordered by
+ * their first seed.
+ */
 export function failuresByTitle({ failures }: CampaignResult): FailureGroup[] {
   const groups = new Map<string, FailureGroup>();
   for (const failure of failures) {
@@ -80,12 +83,15 @@ export function failuresByTitle({ failures }: CampaignResult): FailureGroup[] {
     if (group === undefined) groups.set(failure.title, [failure]);
     else group.push(failure);
   }
-  const placeOf = ([{ property, title, severity, failure }]: FailureGroup): number =>
-    failure?.violation.harm === undefined ? (property === title ? 1 : 2 + rankOf(severity)) : 0;
+  const placeOf = ([{ property, title, severity, failure }]: FailureGroup): number => {
+    if (failure?.violation.harm !== undefined) return 0;
+    const isBuiltInRule = property !== title;
+    return isBuiltInRule ? 2 + rankOf(severity) : 1;
+  };
   return [...groups.values()].sort((left, right) => placeOf(left) - placeOf(right));
 }
 
-/** Returns the command that runs a failure again: from its smallest file, if there is one. */
+/** Returns the command that reruns a failure, preferably from its smallest file. */
 export function reproduceLine(
   terminal: Terminal,
   { result, files, smallFiles, options }: CampaignReport,
@@ -97,7 +103,7 @@ export function reproduceLine(
     : replayLine(terminal, file);
 }
 
-/** Returns the command that shows the gaps again, if they are those of a single run. */
+/** Returns the command that reproduces the gaps, if the fault-free run alone shows them. */
 export function gapsLine(terminal: Terminal, { result, options }: CampaignReport): string | undefined {
   const isOfFirstRun = result.endedBy === 'first-run' || result.gaps.some(({ isIsolated }) => isIsolated);
   return isOfFirstRun ? runLine(terminal, result.scenario, NO_FAULTS, options) : undefined;

@@ -1,4 +1,4 @@
-/** Reports which of the user's code has run in processes: as a file in the format of lcov, and as text. */
+/** Reports which of the user's code ran in processes, both as an lcov file and as text. */
 import path from 'node:path';
 import { printable } from '@barksim/debugger';
 import { describeFileError, makeDirectory, writeAtomically } from '@barksim/fuzzer';
@@ -14,7 +14,7 @@ const SHOWN_HANDLERS = 20;
 interface ErrorHandler {
   readonly file: string;
   readonly line: number;
-  /** Such as `catch`. */
+  /** The kind of handler, such as `catch`. */
   readonly kind: string;
 }
 
@@ -28,16 +28,17 @@ export interface CodeCoverageReport {
   readonly unreachedHandlers: readonly ErrorHandler[];
 }
 
-/** Throws UsageError if the scenario has no processes, or if the file could not be written. */
+/** Throws UsageError if the scenario has no processes or the coverage directory isn't writable. */
 export function checkCodeCoverage(option: string, scenario: Scenario): void {
   if (!nodeKindsOf(scenario).some(({ realm }) => realm?.startCodeCoverage !== undefined))
     throw new UsageError(
-      `${option} counts the code of Node.js processes, but ${scenario.name} has none: for state machines, use the coverage tool of your test runner`,
+      `${option} only measures Node.js processes, and ${scenario.name} doesn't have any: ` +
+        "for state machines, use your test runner's coverage tool",
     );
   checkOutDirectory(DIRECTORY, option);
 }
 
-/** Writes the lcov file of a scenario. Throws UsageError if this fails. */
+/** Writes a scenario's lcov file. Throws UsageError if that fails. */
 export function saveCodeCoverage(scenario: string, coverage: CodeCoverage): CodeCoverageReport {
   const file = path.join(DIRECTORY, `${safeFileName(scenario.replaceAll('/', '-'))}.lcov`);
   const files = Object.entries(coverage).sort(([left], [right]) => (left < right ? -1 : 1));
@@ -58,7 +59,7 @@ export function saveCodeCoverage(scenario: string, coverage: CodeCoverage): Code
   };
 }
 
-/** Keys that are integers come in ascending order. */
+/** Formats one file's lcov record. The lines are already sorted, because integer keys iterate in ascending order. */
 function lcovRecord(file: string, lines: CodeCoverage[string]['lines']): string {
   const counts = Object.entries(lines);
   return [
@@ -78,7 +79,7 @@ function unreachedIn(file: string, handlers: CodeCoverage[string]['handlers']): 
     .map((key) => ({ file, line: Number.parseInt(key, 10), kind: key.slice(key.indexOf(' ') + 1) }));
 }
 
-/** Lists only the first handlers, unless it `showsAll`. */
+/** Summarizes code coverage. The list of unreached handlers is truncated unless `showsAll` is true. */
 export function describeCodeCoverage(
   { style }: Pick<Terminal, 'style'>,
   report: CodeCoverageReport,
@@ -86,16 +87,17 @@ export function describeCodeCoverage(
 ): string {
   const { file, sourceFiles, lines, reachedLines, handlers, unreachedHandlers: unreached } = report;
   const title = style.strong('Code coverage');
-  if (lines === 0) return `${title}: no code of this project ran in a process. Packages and test files do not count.`;
+  if (lines === 0) return `${title}: none of your code ran in a process. Packages and test files don't count.`;
   const shown = showsAll ? unreached : unreached.slice(0, SHOWN_HANDLERS);
   const rows = shown.map((handler) => [printable(`${handler.file}:${handler.line}`), printable(handler.kind)]);
   const reached = `${grouped(handlers - unreached.length)} of ${counted(handlers, 'error handler')}`;
+  const files = counted(sourceFiles, 'file');
   return [
-    `${title}: ${grouped(reachedLines)} of ${counted(lines, 'line')} and ${reached}, in ${counted(sourceFiles, 'file')}`,
+    `${title}: ${grouped(reachedLines)} of ${counted(lines, 'line')} and ${reached}, in ${files}`,
     `  written to ${file}`,
     ...(rows.length === 0 ? [] : ['', style.strong('Error handlers that no seed reached'), alignedRows(rows)]),
     ...(shown.length < unreached.length
-      ? [`  and ${grouped(unreached.length - shown.length)} more, which --details lists`]
+      ? [`  and ${grouped(unreached.length - shown.length)} more; use --details to see them`]
       : []),
   ].join('\n');
 }

@@ -8,16 +8,16 @@ export function runLine(terminal: Terminal, scenario: string, seed: string, opti
   return scenarioLine(terminal, 'run', scenario, ['--seed', seed, ...wordsOf(options)]);
 }
 
-/** Returns the command that shows again why a seed cannot run. */
+/** Returns the command that reproduces the error from a seed that couldn't run. */
 export function brokenSeedLine(terminal: Terminal, scenario: string, broken: BrokenSeed, options: SeedOptions): string {
   const { seed, isEndless, isTimedOut, needsStrict } = broken;
-  // Only a worker thread survives a full heap.
+  // Running out of memory needs `fuzz`, because barksim only survives that in a worker thread.
   if (isEndless !== true || isTimedOut === true)
     return runLine(terminal, scenario, seed, needsStrict ? { ...options, strict: true } : options);
   return fuzzLine(terminal, scenario, seed, options);
 }
 
-/** Returns the command that makes a campaign's seed fail again. With `onlyHarm`, only one of its branches may fail. */
+/** Returns the command that reproduces a failing seed. `onlyHarm` needs `fuzz`, since the harm may be in a branch. */
 export function failingSeedLine(terminal: Terminal, scenario: string, seed: string, options: SeedOptions): string {
   return (options.onlyHarm === true ? fuzzLine : runLine)(terminal, scenario, seed, options);
 }
@@ -50,12 +50,12 @@ export function shrinkLine(terminal: Terminal, file: string): string {
   return fileLine(terminal, 'shrink', file);
 }
 
-/** Returns a larger budget for the shrinker. Undefined if no limit has ended its search. */
+/** Suggests a larger budget for the shrinker. Returns undefined if it didn't use up the last one. */
 export function largerBudgetFor({ foundIn }: Failure): number | undefined {
   return foundIn?.maxEvents === undefined ? undefined : 4 * foundIn.maxEvents;
 }
 
-/** Returns a line to append to the report of `shrunk`, if the search has ended early. `file` has the run as found. */
+/** Returns a line that says how to shrink further, if shrinking ended early. `file` is the unshrunk failure file. */
 export function shrinkFurtherLines(terminal: Terminal, file: string, shrunk: Failure): string[] {
   const maxEvents = largerBudgetFor(shrunk);
   if (maxEvents === undefined && shrunk.foundIn?.isInterrupted !== true) return [];
@@ -63,7 +63,7 @@ export function shrinkFurtherLines(terminal: Terminal, file: string, shrunk: Fai
   return [`${terminal.style.strong('Shrink further:')} ${shrinkLine(terminal, file)}${budget}`];
 }
 
-/** A command that reads a failure file. */
+/** Builds a command that reads a failure file. */
 function fileLine(terminal: Terminal, command: string, file: string): string {
   const named = terminal.namedScenario;
   return commandLine(terminal, [command, file, ...(named === undefined ? [] : [named.option, ...named.words])]);
@@ -74,7 +74,7 @@ function commandLine({ commandName }: Terminal, words: readonly string[]): strin
 }
 
 export function quoted(word: string): string {
-  // Shells interpret escape codes of control characters only in $'...'.
+  // Shells only interpret escaped control characters inside $'...'.
   if (printable(word) !== word) return `$'${printable(word.replaceAll(/['\\]/g, String.raw`\$&`))}'`;
   return /^[A-Za-z0-9_./:=@%+,-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
 }

@@ -6,7 +6,8 @@ import { formatMicros, type Cause, type TraceLine } from '@barksim/sim-core';
 import type { Terminal } from './terminal.ts';
 
 const USUAL_CAUSES =
-  'The run depends on something other than the seed. Usual causes: a module-level variable that keeps its value between runs, a real clock, or real randomness.';
+  'The run depends on something other than the seed. The usual causes are a module-level variable ' +
+  'that keeps its value between runs, a real clock, or real randomness.';
 
 function suspectsText(suspects: readonly string[]): string {
   return suspects.length === 0 ? '' : ['Look at:', ...suspects.map((suspect) => `  ${suspect}`)].join('\n');
@@ -14,7 +15,7 @@ function suspectsText(suspects: readonly string[]): string {
 
 type TextOptions = Parameters<typeof formatTraceLines>[1];
 
-/** `cause` is the diagnosis, if there is one. */
+/** Formats a divergence. Pass `cause` if it was diagnosed. Otherwise the usual causes are listed. */
 export function describeDivergence(
   { errorStyle: style, width }: Pick<Terminal, 'errorStyle' | 'width'>,
   divergence: Divergence,
@@ -90,10 +91,10 @@ function differenceText({ part, path, first, second }: EventDifference, width: n
   return [where, cut(`    first   ${inOneLine(left)}`, width), cut(`    second  ${inOneLine(right)}`, width)];
 }
 
-/** Number of equal characters to show before the first one that differs. */
+/** Number of matching characters to show before the first difference. */
 const SHOWN_START = 20;
 
-/** Shortens long texts, so that a line shows where they differ. */
+/** Trims a long common prefix from two strings, so that the difference fits on one line. */
 function withoutCommonStart(first: unknown, second: unknown): [first: unknown, second: unknown] {
   if (typeof first !== 'string' || typeof second !== 'string') return [first, second];
   let at = 0;

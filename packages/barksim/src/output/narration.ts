@@ -1,4 +1,4 @@
-/** The output of `--notes`: the notes and turning points of nodes, the output of processes, and the faults. */
+/** Produces the `--notes` output: faults, process output, and the nodes' notes and key decisions. */
 import { describeTraceLine, predicateOf, printable, RunModel, findTurningPoints, wrapped } from '@barksim/debugger';
 import { formatMicros, nodeKindsOf, nodeNamesOf, Timeline, type RunOptions, type TraceLine } from '@barksim/sim-core';
 import { WorldSource } from '@barksim/sim-core/internal';
@@ -14,7 +14,7 @@ export class Narration {
   readonly #lines: TraceLine[] = [];
   #mask = (data: unknown): unknown => data;
 
-  /** The option `peek` of a run. */
+  /** Collects trace lines. Pass it as the run's `peek` option. */
   readonly add: NonNullable<RunOptions['peek']> = (line, mask) => {
     this.#mask = mask;
     if (NARRATED_KINDS.has(line.kind)) this.#lines.push(line);
@@ -25,8 +25,8 @@ export class Narration {
   }
 
   /**
-   * Adds what the narrators of state machines say. Call this only if the run has ended, because it executes the run
-   * again. Processes speak for themselves.
+   * Adds the state machines' key decisions, as described by their narrators. This executes the run again, so only call
+   * it for a run that finished. Scenarios with processes are skipped, since those print their own output.
    */
   addTurningPoints({ scenario, seed, options }: RunToLimit): void {
     if (!nodeKindsOf(scenario).every(({ canCheckpoint }) => canCheckpoint)) return;
@@ -36,13 +36,13 @@ export class Narration {
       for (const { eventIndex: i, atMicros, node, text } of findTurningPoints(new RunModel(timeline)))
         this.#lines.push({ i, atMicros, kind: 'note', node, data: predicateOf({ node, text }).replace(/^:? /, '') });
     } catch (error) {
-      // The verdict of the run matters more.
-      this.#lines.push({ i: 0, atMicros: 0, kind: 'note', data: `cannot tell the turning points: ${String(error)}` });
+      // Don't let this error hide the run's verdict.
+      this.#lines.push({ i: 0, atMicros: 0, kind: 'note', data: `cannot show the key decisions: ${String(error)}` });
     }
     this.#lines.sort((one, other) => one.i - other.i);
   }
 
-  /** Call this after the run, because a reader such as `less` could block it until its time limit. */
+  /** Prints the lines. Call it after the run, which a pager such as `less` could otherwise block until it times out. */
   print(terminal: Terminal, { scenario, seed, options }: RunToLimit): void {
     if (this.#lines.length === 0) return;
     const nodeNames = nodeNamesOf(scenario, new WorldSource(scenario, seed, options).plan, options.bug);
@@ -51,15 +51,15 @@ export class Narration {
   }
 }
 
-/** The receivers of a run's trace, for `--trace` and `--notes`. */
+/** The destinations for a run's trace, from `--trace` and `--notes`. */
 export interface RunOutputs {
   readonly trace?: TraceFile | undefined;
   readonly narration?: Narration | undefined;
 }
 
 /**
- * Call this at each start of the run: it clears the receivers. Returns no options without a receiver, because runs without
- * a trace are faster.
+ * Clears the outputs and returns the run options that feed them. Call it each time the run starts. If there are no
+ * outputs, tracing stays off, which is faster.
  */
 export function tracingFor({ trace, narration }: RunOutputs): Pick<RunOptions, 'trace' | 'peek'> {
   trace?.clear();

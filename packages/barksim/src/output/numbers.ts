@@ -1,7 +1,7 @@
-/** Formats numbers for people. */
+/** Formats numbers for display. */
 import { grouped, MINUTE, SECOND, type Micros } from '@barksim/sim-core';
 
-/** A rate with three significant digits: `950`, `12.3 k`, `2.41 M`. */
+/** Formats a rate with up to three significant digits: `950`, `12.3 k`, `2.41 M`. */
 export function rate(perSecond: number): string {
   if (perSecond < 10) return String(Number(perSecond.toPrecision(2)));
   if (perSecond < 1_000) return String(Math.round(perSecond));
@@ -9,7 +9,7 @@ export function rate(perSecond: number): string {
   return `${scaled.toPrecision(3)} ${unit}`;
 }
 
-/** A duration: `350ms`, `8.2s`, `2m 05s`, `33h 20m`. */
+/** Formats a duration: `350ms`, `8.2s`, `2m 05s`, `33h 20m`. */
 export function span(micros: Micros): string {
   if (micros < SECOND) return `${Math.round(micros / 1_000)}ms`;
   if (micros < 2 * MINUTE) return `${(micros / SECOND).toFixed(1)}s`;

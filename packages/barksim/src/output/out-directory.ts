@@ -1,4 +1,4 @@
-/** Output files. They are checked before the work starts, so that hours of fuzzing do not end with a write error. */
+/** Writes output files. Paths are checked up front, so that hours of fuzzing don't end with a write error. */
 import { randomUUID } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -9,7 +9,7 @@ import type { Failure } from '@barksim/sim-core';
 import { withCommit } from '../project/commit.ts';
 import { printError, type Terminal } from './terminal.ts';
 
-/** A campaign writes many files, and one warning is enough. */
+/** Terminals that were already warned about credentials. A campaign writes many files, and one warning is enough. */
 const warnedTerminals = new WeakSet<Terminal>();
 
 /** Throws UsageError if files cannot be created in `directory`. Leaves nothing behind. */
@@ -49,30 +49,32 @@ export function saveFailure(terminal: Terminal, directory: string, failure: Fail
   } catch (error) {
     printError(
       terminal,
-      `barksim: cannot write the failure file of seed ${printable(failure.seed)}: ${describeFileError(error)}`,
+      `barksim: cannot write the failure file for seed ${printable(failure.seed)}: ${describeFileError(error)}`,
     );
     return undefined;
   }
 }
 
-/** Returns a warning if the file of a failure has credentials, or lacks its server recordings because of one. */
+/** Returns a warning if a failure file contains credentials, or if its server recordings were withheld. */
 export function describeCredentials(
   { recordingsWithCredentials: nodes, withheldRecordings }: Failure,
   file: string,
 ): string | undefined {
   if (withheldRecordings !== undefined) {
-    const problem = `${file} replays only with installed servers, because ${withheldRecordings.join(' or ')} has sent a value of .env or a secret of the shell, which the file must not have`;
-    return `${problem}. If it is a dummy value, add it to .env.example`;
+    return (
+      `${file} replays only with installed servers, because ${withheldRecordings.join(' or ')} sent ` +
+      "a secret from .env or your shell, which barksim won't save. If it is a dummy value, add it to .env.example"
+    );
   }
   if (nodes === undefined) return undefined;
-  const problem = `${file} has a credential that ${nodes.join(' or ')} has sent, and a replay needs it unmasked`;
-  return `${problem}. Unless it is a dummy value, do not commit or upload the failure files of this scenario`;
+  const problem = `${file} contains a credential that ${nodes.join(' or ')} sent, because a replay needs it unmasked`;
+  return `${problem}. Unless it is a dummy value, do not commit or upload this scenario's failure files`;
 }
 
 function removeEmpty(directories: readonly string[]): void {
   try {
     for (const directory of directories.toReversed()) fs.rmdirSync(directory);
   } catch {
-    // Another process uses the directory.
+    // Another process is using the directory.
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Shows progress on standard error: a bar in a terminal, otherwise a line every 10 seconds. Work of less than 2 seconds
- * prints no lines. While a step takes long, its stage is shown again with the time and the position of the run.
+ * Shows progress on standard error, as a bar in a terminal or a line every 10 seconds elsewhere. No lines are printed
+ * in the first 2 seconds. During a slow step, the stage is repeated with the elapsed time and the run's position.
  */
 import { performance } from 'node:perf_hooks';
 import { Format, SingleBar } from 'cli-progress';
@@ -13,35 +13,35 @@ import { printError, type Terminal } from './terminal.ts';
 
 const FIRST_LINE_AFTER_MILLIS = 2_000;
 const LINE_EVERY_MILLIS = 10_000;
-/** A stage is shown again after this time without an update. */
+/** How long to wait without an update before repeating the current stage. */
 const REPEAT_AFTER_MILLIS = { bar: 1_000, lines: 30_000 };
-/** The first runs are much slower than the others, so they give no estimate. */
+/** Number of runs before an estimate is shown, because the first runs are much slower than the rest. */
 const WARM_UP_RUNS = 20;
 
-/** The limits of a campaign. Progress is relative to the one that is closer. */
-export interface ProgressGoal {
+/** A campaign's limits. Progress is measured against whichever is closer. */
+interface ProgressGoal {
   readonly seeds: number | undefined;
   readonly timeBudgetMillis: number | undefined;
-  /** Whether the campaign starts with the run without faults. */
+  /** Whether the campaign starts with a fault-free run. */
   readonly hasFirstRun?: boolean;
-  /** Whether the first failure ends the campaign. The time left is then unknown. */
+  /** Whether the first failure ends the campaign, in which case the remaining time is unknown. */
   readonly mayEndEarly?: boolean;
 }
 
 export interface ProgressDisplay<Progress> {
   update(progress: Progress): void;
-  /** Prints lines that stay. */
+  /** Prints text that the progress bar won't overwrite. */
   print(text: string): void;
   /** Removes the bar before the results are printed. */
   end(): void;
 }
 
 interface Stage {
-  /** From 0 to 1. Missing for work of unknown length. */
+  /** How much is done, from 0 to 1. Omitted for work of unknown length. */
   readonly fraction?: number;
   readonly done: string;
   readonly found?: string;
-  /** An estimate of the time that the stage still takes. */
+  /** Estimated time until the stage finishes. */
   readonly leftMillis?: number | undefined;
 }
 
@@ -54,7 +54,7 @@ export function createProgress(terminal: Terminal, goal: ProgressGoal): Progress
   return display(terminal, { done: first }, (progress) => stageOfCampaign(progress, goal));
 }
 
-/** Trials and seeds differ in cost, so each have their own estimate. */
+/** Describes a campaign's current stage. Trials and seeds are estimated separately, because their costs differ. */
 function stageOfCampaign(progress: CampaignProgress, goal: ProgressGoal): Stage {
   const { seeds, timeBudgetMillis = Infinity, mayEndEarly = false } = goal;
   const { stage, stageMillis, namedRun, namedCount, seedsRun, failures, wallMillis } = progress;
@@ -71,7 +71,7 @@ function stageOfCampaign(progress: CampaignProgress, goal: ProgressGoal): Stage 
   };
 }
 
-/** Calls `work`, which executes a run once or several times. Shows nothing unless that takes long. */
+/** Calls `work`, which executes a run one or more times. Shows progress only if that takes a while. */
 export function withRunProgress<Result>(
   terminal: Terminal,
   done: string,
@@ -105,9 +105,9 @@ export function createSearchProgress(terminal: Terminal, maxStates: number): Pro
   }));
 }
 
-/** The step that begins, of the work on a page. */
-export interface PageProgress {
-  /** Such as `Smallest run`. */
+/** The page rendering step that is about to start. */
+interface PageProgress {
+  /** The run's title, such as `Smallest run`. */
   readonly run: string;
   readonly step: string;
 }
@@ -124,7 +124,7 @@ export function createPageProgress(terminal: Terminal, steps: number): ProgressD
   });
 }
 
-/** Runs `work`, which gets the function that shows its progress. */
+/** Runs `work` with a callback for reporting progress, and removes the display afterward. */
 export async function withProgress<Progress, Result>(
   shown: ProgressDisplay<Progress>,
   work: (onProgress: (progress: Progress) => void) => Promise<Result>,
@@ -136,7 +136,7 @@ export async function withProgress<Progress, Result>(
   }
 }
 
-/** `first` is the stage before the first update. */
+/** Creates a progress display that shows `first` until the first update. */
 function display<Progress>(
   terminal: Terminal,
   first: Stage,
@@ -144,7 +144,8 @@ function display<Progress>(
 ): ProgressDisplay<Progress> {
   const shown = terminal.isWatched ? progressBar(terminal) : progressLines(terminal);
   const startedAt = performance.now();
-  let [stage, updatedAt] = [first, startedAt];
+  let stage = first;
+  let updatedAt = startedAt;
   const repeat = (heartbeat?: Heartbeat): void => {
     const now = performance.now();
     if (now - updatedAt < REPEAT_AFTER_MILLIS[terminal.isWatched ? 'bar' : 'lines']) return;
@@ -153,13 +154,14 @@ function display<Progress>(
       wallMillis: now - startedAt,
     });
   };
-  // The timer serves runs in other threads, and the heartbeat those in this one.
+  // The timer covers runs in other threads. Runs in this thread block it, so they need the heartbeat.
   const timer = setInterval(repeat, REPEAT_AFTER_MILLIS.bar).unref();
   const stopListening = listenToHeartbeat(repeat);
   const stopAnnouncing = listenToPreparations((text) => shown.print(printable(text)));
   return {
     update(progress) {
-      [stage, updatedAt] = [stageOf(progress), performance.now()];
+      stage = stageOf(progress);
+      updatedAt = performance.now();
       shown.update({ ...stage, wallMillis: updatedAt - startedAt });
     },
     print: (text) => shown.print(text),
@@ -178,7 +180,7 @@ function withPosition({ found, ...stage }: Stage, { events, atMicros, awaited }:
   return { ...stage, found: [found ?? [], position, waiting].flat().join(', ') };
 }
 
-/** Appears with the first update. Leaves the modes of the terminal alone, because a signal may end the process. */
+/** Creates a bar that appears on the first update. It changes no terminal modes, in case a signal kills barksim. */
 function progressBar(terminal: Terminal): ProgressDisplay<TimedStage> {
   const bar = new SingleBar({
     stream: terminal.errors,
@@ -190,7 +192,7 @@ function progressBar(terminal: Terminal): ProgressDisplay<TimedStage> {
     barCompleteChar: '#',
     barIncompleteChar: '.',
     clearOnComplete: true,
-    // Cuts long lines.
+    // Despite the name, this truncates long lines.
     linewrap: true,
     fps: 10,
     stopOnComplete: false,

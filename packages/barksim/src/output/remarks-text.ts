@@ -1,4 +1,4 @@
-/** Lists what has happened in runs without failing them: warnings, accepted findings, and the errors of unknown steps. */
+/** Lists things that didn't fail a run: warnings, accepted findings, and errors from steps with unknown outcomes. */
 import { printable, wrapped } from '@barksim/debugger';
 import type { CampaignResult, CountedRemark } from '@barksim/fuzzer';
 import { counted, grouped, type Remark, type Scenario, type Tested } from '@barksim/sim-core';
@@ -12,10 +12,10 @@ interface ErrorTotal {
   readonly steps: readonly string[];
 }
 
-/** A summary lists this many errors. They differ without end if their messages have random words. */
+/** Maximum number of errors in a summary. Messages with random content could otherwise make the list endless. */
 const MAX_ERRORS = 20;
 
-/** Returns the accepted titles that no seed of a complete campaign had. */
+/** Returns the accepted titles that never occurred. Empty if the campaign ended early. */
 export function findUnseen({ accept = {} }: Scenario, { remarks, endedBy }: CampaignResult): string[] {
   if (endedBy !== 'seeds' && endedBy !== 'time') return [];
   return Object.keys(accept).filter((title) => !remarks.some((remark) => remark.title === title));
@@ -36,13 +36,14 @@ export function describeRemarks(
       ].join('\n'),
     );
   const advice =
-    'A warning may be a false alarm. `rules.failOnWarnings` gives it a full report, and `rules.accept` hides it.';
+    'A warning may be a false alarm. Set `rules.failOnWarnings` for a full report, or use `rules.accept` to hide it.';
   const accepted = [
     ...remarks
       .filter(({ kind }) => kind === 'accepted')
       .map((remark) => `  ${printable(remark.title)}${describeSeeds(remark)}`),
     ...unseen.map(
-      (title) => `  ${printable(title)} ${style.strong('(in no seed: remove it from `rules.accept` if it is fixed)')}`,
+      (title) =>
+        `  ${printable(title)} ${style.strong('(never occurred; remove it from `rules.accept` if it is fixed)')}`,
     ),
   ];
   return [
@@ -57,7 +58,7 @@ function describeSeeds(remark: Remark | CountedRemark): string {
   return remark.seeds <= 1 ? ` (seed ${remark.seed})` : ` (${counted(remark.seeds, 'seed')}, first ${remark.seed})`;
 }
 
-/** Returns the distinct errors that have ended steps as unknown, the rarest first. A bug may hide among them. */
+/** Lists the errors that left a step's outcome unknown, rarest first, because a bug may be hiding among them. */
 export function describeUnknownSteps({ style, width }: Output, { steps = {} }: Tested): string[] {
   const errors = totalErrors(steps).sort(
     (left, right) => left.count - right.count || (left.text < right.text ? -1 : 1),
@@ -65,9 +66,9 @@ export function describeUnknownSteps({ style, width }: Output, { steps = {} }: T
   const more = errors.length - MAX_ERRORS;
   const lines = [
     ...errors.slice(0, MAX_ERRORS).map(describeError),
-    ...(more > 0 ? [`${counted(more, 'other error')}, which --json lists`] : []),
+    ...(more > 0 ? [`${counted(more, 'other error')}; use --json to see them`] : []),
   ].map((line) => wrapped(printable(line), width, '  ', '    '));
-  return lines.length === 0 ? [] : [[style.strong('Errors that ended steps as unknown'), ...lines].join('\n')];
+  return lines.length === 0 ? [] : [[style.strong('Errors that left step outcomes unknown'), ...lines].join('\n')];
 }
 
 function totalErrors(steps: NonNullable<Tested['steps']>): ErrorTotal[] {

@@ -10,9 +10,9 @@ export interface ReplayReport {
   readonly saved: Failure;
   readonly file: string;
   readonly replay: Replay;
-  /** That of the code which has run now. */
+  /** The commit that the replay ran on. */
   readonly commit: Commit | undefined;
-  /** The same violation in a similar run, which was searched because the saved one is gone. */
+  /** A similar run with the same violation, found after the saved run stopped failing. */
   readonly other: { readonly failure: Failure; readonly file: string | undefined } | undefined;
 }
 
@@ -32,69 +32,74 @@ export function describeReplay(
     ...describeOtherCode(terminal, report),
   ].join('\n');
   if (shown === undefined) return verdict;
-  // Without a file of its own, replaying the given one finds the other seed again.
+  // If the similar run couldn't be saved, replaying the original file will find it again.
   const command = replayLine(terminal, other?.file ?? file);
   return `${describeFailure(shown, command, terminal)}\n\n${verdict}`;
 }
 
-/** Says so if the code is at another commit than the file. Uncommitted changes matter only if the run has changed. */
+/** Points out that the file was saved at a different commit. Uncommitted changes only matter if the run changed. */
 function describeOtherCode(
   { width }: Terminal,
   { saved: { commit: savedAt }, commit, replay }: ReplayReport,
 ): string[] {
   if (savedAt === undefined) return [];
   const isOther = commit !== undefined && commit.hash !== savedAt.hash;
-  if (!isOther && (replay.isSameRun || (commit !== undefined && !savedAt.isDirty))) return [];
-  const here = isOther ? `, and this code is at ${describeCommit(commit)}` : '';
+  const isSameCode = commit !== undefined && !savedAt.isDirty;
+  if (!isOther && (replay.isSameRun || isSameCode)) return [];
+  const here = isOther ? `, but you are at ${describeCommit(commit)}` : '';
   const sentence = wrapped(`The file was saved at ${describeCommit(savedAt)}${here}.`, width);
   return isOther && !replay.isSameRun && !savedAt.isDirty
     ? [sentence, `To get that code: ${checkoutLine(savedAt)}`]
     : [sentence];
 }
 
-/** Says why the failure ran more than once, if it did not simply repeat. */
+/** Explains why the replay needed more than one run, if it did. */
 function describeRepeats({ hasDroppedRecordings, isSameRun, outcome }: Replay): string {
   const serverRecordings =
-    ' The run departs from the server recording in its file, so it started again with the installed servers.';
-  const twice = ' The fingerprint is not the saved one, so the file ran twice, with the same result.';
+    ' The run no longer matches the server recording in its file, so it was restarted with the installed servers.';
+  const twice = ' The fingerprint differs from the saved one, so the replay ran twice, with the same result.';
   return (hasDroppedRecordings ? serverRecordings : '') + (isSameRun || outcome === 'nondeterministic' ? '' : twice);
 }
 
-/** Names the interventions of the file that no longer affect anything, if there are any. */
+/** Lists the file's interventions that no longer affect anything, if there are any. */
 function describeUnmatched({ report: { unmatchedInterventions: names } }: Replay): string {
   if (names.length === 0) return '';
   const more = names.length > 3 ? ` and ${names.length - 3} more` : '';
-  return ` These interventions affected nothing: ${names.slice(0, 3).join(', ')}${more}.`;
+  return ` These saved interventions affected nothing: ${names.slice(0, 3).join(', ')}${more}.`;
 }
 
 function verdictOf({ saved, replay, other }: ReplayReport): string {
-  const [property, { eventIndex }] = [titleOf(saved.violation), saved.violation];
+  const property = titleOf(saved.violation);
+  const { eventIndex } = saved.violation;
   const { outcome, report, isSameRun } = replay;
   const [found] = report.violations;
   if (other !== undefined)
-    return `Reproduced: the saved run does not fail any more, but a similar one with seed ${other.failure.seed} does.`;
+    return `Reproduced: the saved run no longer fails, but a similar one with seed ${other.failure.seed} does.`;
   switch (outcome) {
-    case 'reproduced':
-      if (found!.eventIndex !== eventIndex)
-        return `Reproduced: the same property fails, at event ${grouped(found!.eventIndex)} instead of ${grouped(eventIndex)}.`;
+    case 'reproduced': {
+      const position = `at event ${grouped(found!.eventIndex)} instead of ${grouped(eventIndex)}`;
+      if (found!.eventIndex !== eventIndex) return `Reproduced: the same property fails, ${position}.`;
       return isSameRun
         ? 'Reproduced: same violation, same event, same fingerprint.'
         : 'Reproduced: the same property fails at the same event, but the run has changed.';
+    }
     case 'different':
-      return `Another property fails: ${titleOf(found!)} instead of ${property}.`;
+      return `A different property fails: ${titleOf(found!)} instead of ${property}.`;
     case 'unchecked':
       return describeUnchecked(saved);
-    case 'inconclusive':
-      return `Inconclusive: ${property} does not fail, but a check could not be decided: ${report.inconclusive.join('; ')}.`;
+    case 'inconclusive': {
+      const reasons = report.inconclusive.join('; ');
+      return `Inconclusive: ${property} does not fail, but a check could not be decided: ${reasons}.`;
+    }
     case 'nondeterministic':
       return 'Nondeterministic: two replays of the same file differ.';
     case 'gone':
       if (report.remarks.some(({ title }) => coversTitle(title, property)))
         return `Accepted: ${property} still occurs, but does not fail this scenario.`;
-      if (saved.plan.sharedSeed !== undefined) return describeGone(saved, ', compared with new serial runs');
+      if (saved.plan.sharedSeed !== undefined) return describeGone(saved, ' when compared with new serial runs');
       return describeGone(
         saved,
-        isSameRun ? ', in the same run' : `, also not with the same faults and ${OTHER_SEEDS} other seeds`,
+        isSameRun ? ' in the same run' : `, even with the same faults and ${OTHER_SEEDS} other seeds`,
       );
   }
 }
@@ -102,11 +107,14 @@ function verdictOf({ saved, replay, other }: ReplayReport): string {
 export function describeGone({ violation, isCheckListed }: Failure, where = ''): string {
   const doubt =
     isCheckListed === true ? '' : ' Removing an assertion or observer that reported it would look the same.';
-  return `Gone: ${titleOf(violation)} does not fail any more${where}.${doubt}`;
+  return `Gone: ${titleOf(violation)} no longer fails${where}.${doubt}`;
 }
 
 export function describeUnchecked({ violation }: Failure): string {
-  return `Not checked: ${violation.property} does not run any more, so the bug may still be there. Restore the check, or write its new name into the file.`;
+  return (
+    `Not checked: ${violation.property} no longer runs, so the bug may still be there. ` +
+    'Restore the check, or update its name in the file.'
+  );
 }
 
 export function replayAsJson(replayReport: ReplayReport, wallMillis: number): object {

@@ -8,7 +8,7 @@ import type { Terminal } from './terminal.ts';
 import { describeGaps, describeTested } from './tested-text.ts';
 
 /** A run without a violation. */
-export interface FinishedRun {
+interface FinishedRun {
   readonly report: RunReport;
   readonly gaps: readonly Gap[];
   readonly wallMillis: number;
@@ -42,17 +42,17 @@ export function describeRun(
   ].join('\n');
 }
 
-/** Returns no line for an ordinary seed. */
+/** Describes what a trial sent. Returns no lines for an ordinary seed. */
 function describeTrial({ plan }: FinishedRun['report']): string[] {
   if (plan.script === undefined) return [];
   const { mode = 'serial', examples = [], order = [] } = plan.script.sending ?? {};
   const routes = order.map((at) => printable(examples[at]!.route));
-  if (mode === 'serial') return ['  the trial has compared nothing; `fuzz` says why'];
+  if (mode === 'serial') return ['  the trial compared nothing; run `fuzz` to see why'];
   if (mode === 'fault') return [`  the trial sends ${routes[0]} with a fault`];
-  return [`  the trial sends ${routes.join(' and ')} at once`];
+  return [`  the trial sends ${routes.join(' and ')} concurrently`];
 }
 
-/** Lists the violations of a run that its report does not show in full. Returns no paragraph if there are none. */
+/** Returns a short paragraph for each violation that the report doesn't show in full. */
 export function describeOtherViolations(
   { style, width }: Pick<Terminal, 'style' | 'width'>,
   others: readonly ReportedViolation[],

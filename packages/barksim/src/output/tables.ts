@@ -36,7 +36,7 @@ export function alignedRows(rows: readonly (readonly string[])[], rightAligned: 
     .join('\n');
 }
 
-/** A table of names and counts, sorted by name. Uses as many columns as fit into `width`. */
+/** Formats names and counts as a table, sorted by name, in as many columns as fit in `width`. */
 export function coverageTable(coverage: Readonly<Record<string, number>>, width: number): string {
   const entries = Object.entries(coverage).sort(([left], [right]) => (left < right ? -1 : 1));
   if (entries.length === 0) return '  none';
@@ -44,7 +44,7 @@ export function coverageTable(coverage: Readonly<Record<string, number>>, width:
   return sideBySide(rows, width);
 }
 
-/** Splits rows with a name and counts into as many blocks as fit into `width`. Each block starts with `headers`. */
+/** Lays out rows in as many side-by-side blocks as fit in `width`. Each block starts with `headers`. */
 export function sideBySide(rows: readonly string[][], width: number, headers: readonly string[][] = []): string {
   const all = [...headers, ...rows];
   const columnWidths = all[0]!.map((_, column) => Math.max(...all.map((row) => row[column]!.length)));

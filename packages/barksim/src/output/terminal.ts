@@ -1,6 +1,6 @@
 /**
- * The streams of the command line. Results go to standard output, everything else to standard error. Neither
- * gets a private value.
+ * The CLI's input and output streams. Results go to standard output and everything else to standard error. Private
+ * values are masked in both.
  */
 import { createPalette, printable, type Style } from '@barksim/debugger';
 import { maskPrivateValues } from '@barksim/wire';
@@ -17,17 +17,17 @@ export interface Terminal {
   readonly width: number;
   readonly style: Style;
   readonly errorStyle: Style;
-  /** Whether standard output may have colors. */
+  /** Whether to use color on standard output. */
   readonly hasColor: boolean;
-  /** Whether standard error can show a progress bar: a terminal outside of CI. */
+  /** Whether standard error can show a progress bar, which requires a terminal outside CI. */
   readonly isWatched: boolean;
-  /** Whether a program can read single keys, and place text anywhere on the screen. */
+  /** Whether the terminal supports a full-screen interface with single-key input. */
   readonly hasScreen: boolean;
   /** The file that GitHub Actions shows as the job summary. */
   readonly summaryFile: string | undefined;
   /** The command that started this program, for command lines that users can copy. */
   readonly commandName: string;
-  /** The scenario file or the programs that those command lines must name, because the project does not have them. */
+  /** The scenario or program files that printed commands must include, because they aren't part of the project. */
   readonly namedScenario?: { readonly option: '--scenario' | '--programs'; readonly words: readonly string[] };
 }
 
@@ -55,7 +55,7 @@ export function createTerminal(
 
 export function print(terminal: Terminal, text: string): void {
   terminal.output.write(maskPrivateValues(text));
-  // A separate write: Node.js does not report a partial write to a full disk, but the next write fails.
+  // Write the newline separately. Node.js doesn't report a partial write to a full disk, but the next write fails.
   terminal.output.write('\n');
 }
 
@@ -67,12 +67,12 @@ export function printError(terminal: Terminal, text: string): void {
   terminal.errors.write(`${maskPrivateValues(text)}\n`);
 }
 
-/** The message of an error may quote the output of a program, in lines that start with `  | `. */
+/** Splits an error message before each line of quoted program output. Those lines start with `  | `. */
 export function splitAtQuotes(message: string): string[] {
   return message.split(/\n(?= {2}\| )/);
 }
 
-/** Prints the message of an error. */
+/** Prints an error message with the `barksim:` prefix, escaping control characters. */
 export function printProblem(terminal: Terminal, message: string): void {
   const lines = splitAtQuotes(message).map(printable);
   printError(terminal, `barksim: ${lines.join('\n')}`);
@@ -82,18 +82,16 @@ export function printProblem(terminal: Terminal, message: string): void {
 export function printHarnessError(terminal: Terminal, what: string, error: unknown): string {
   const message = String(error);
   printProblem(terminal, `${what}: ${message}`);
-  const frames =
-    error instanceof Error
-      ? (error.stack ?? '')
-          .split('\n')
-          .filter((line) => /^\s+at /.test(line))
-          .map(printable)
-      : [];
+  const stack = error instanceof Error ? (error.stack ?? '') : '';
+  const frames = stack
+    .split('\n')
+    .filter((line) => /^\s+at /.test(line))
+    .map(printable);
   if (frames.length > 0) printError(terminal, terminal.errorStyle.faint(frames.join('\n')));
   return message;
 }
 
-/** NO_COLOR overrides FORCE_COLOR (https://no-color.org), which overrides the type of the stream. */
+/** Whether to use color. NO_COLOR (https://no-color.org) overrides FORCE_COLOR, which overrides TTY detection. */
 function hasColor(stream: NodeJS.WriteStream, env: NodeJS.ProcessEnv): boolean {
   if (isSet(env['NO_COLOR'])) return false;
   if (isSet(env['FORCE_COLOR']) && env['FORCE_COLOR'] !== '0') return true;

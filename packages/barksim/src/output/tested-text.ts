@@ -1,4 +1,4 @@
-/** Says what runs have tested, and what they have not. */
+/** Describes what the runs did and didn't test. */
 import { printable, wrapped } from '@barksim/debugger';
 import { countFailedSeeds, isNamedSeed, outcomesOfOperations, verdictOf, type CampaignResult } from '@barksim/fuzzer';
 import {
@@ -22,11 +22,11 @@ import { describeUnknownSteps } from './remarks-text.ts';
 import { alignedRows } from './tables.ts';
 import type { Terminal } from './terminal.ts';
 
-/** A larger group gets one row. */
+/** A group with more nodes than this is summed up in one row. */
 const MAX_LISTED_NODES = 5;
 const MAX_LISTED_GAPS = 3;
 
-/** Routes differ without end if their paths have random words. */
+/** Maximum number of routes to list. Paths with random segments could otherwise make the list endless. */
 const SHOWN_ROUTES = 10;
 
 /** The result of a run or of a campaign. */
@@ -37,7 +37,7 @@ interface Result {
   readonly waivers?: readonly DisabledRule[];
 }
 
-/** Returns the numbers of nodes, checks and faults, and what limits a pass. `showsTables` gives each node and check. */
+/** Summarizes the nodes, checks and faults, with any caveats. `showsTables` adds a row for each node and check. */
 export function describeTested({ style, width }: Terminal, result: Result, showsTables: boolean): string {
   const { tested, coverage, waivers = [] } = result;
   const { nodes, checks, unexercised = {} } = tested;
@@ -47,16 +47,16 @@ export function describeTested({ style, width }: Terminal, result: Result, shows
   const counts = `${counted(nodeCount, 'node')}, ${counted(checkCount, 'check')}, ${describeFaults(coverage)}`;
   const notes = [
     ...(waivers.length === 0 ? [] : [`waived: ${printable(waivers.join(', '))}`]),
-    ...describeNames('checks that have not run', '', idleChecks),
+    ...describeNames('checks that never ran', '', idleChecks),
     ...describeRecoveries(coverage),
     ...describeRefusals(coverage),
     ...describeNames('timers that fire too late for any outage', UNREACHED_TIMER, coverage),
-    ...describeNames('routes that nothing has exercised', '', unexercised),
+    ...describeNames('routes that were never exercised', '', unexercised),
     ...describeMissingRoutes(tested, waivers),
     ...describeAllowedErrors(coverage),
   ];
   return [
-    `${style.strong('Tested')}${showsTables ? '' : style.faint(' (--details has the tables)')}`,
+    `${style.strong('Tested')}${showsTables ? '' : style.faint(' (use --details for more)')}`,
     ...[counts, ...notes].map((line) => wrapped(line, width, '  ', '    ')),
     ...[...(showsTables ? tablesOf(tested) : []), ...describeUnknownSteps({ style, width }, tested)].map(
       (text) => `\n${text}`,
@@ -64,13 +64,13 @@ export function describeTested({ style, width }: Terminal, result: Result, shows
   ].join('\n');
 }
 
-/** Names the routes that no run has found. `steps/succeed` judges only those that steps request without faults. */
+/** Lists the routes that only ever returned 404 or 405. `steps/succeed` only covers those requested without faults. */
 export function describeMissingRoutes({ routes = {} }: Tested, waivers?: readonly DisabledRule[]): string[] {
   const isMissing = (route: string): boolean => routes[route] === 0 && isRuleOn(waivers, 'steps/succeed', route);
   const missing = Object.keys(routes).filter(isMissing).sort();
   if (missing.length === 0) return [];
   const names = missing.slice(0, SHOWN_ROUTES).join(', ') + (missing.length > SHOWN_ROUTES ? ', …' : '');
-  return [`routes that got only status 404 or 405, and may be misspelled: ${printable(names)}`];
+  return [`routes that only returned 404 or 405 and may be misspelled: ${printable(names)}`];
 }
 
 /** Returns boots and requests by node, the outcomes of steps, and how often each check ran. */
@@ -93,7 +93,7 @@ function tablesOf({ nodes, checks, steps = {} }: Tested): string[] {
   ];
 }
 
-/** Returns how many trials of the option `serialRuns` have run, and what they cannot see. Empty without trials. */
+/** Describes how many `serialRuns` trials ran and what they can't detect. Empty if there are no trials. */
 export function describeSerialRuns(
   { style, width }: Pick<Terminal, 'style' | 'width'>,
   { serialRuns = {}, deferredSeeds = 0 }: Tested,
@@ -102,15 +102,18 @@ export function describeSerialRuns(
   if (planned === undefined) return '';
   const [pairs = 0, faults = 0] = ['pairs', 'faults'].map((kind) => Number(Object.keys(planned[kind]!)[0]));
   const fields = summarizeFields(Object.keys(generated).sort());
+  const comparedPairs = `${compared['pairs'] ?? 0} of ${counted(pairs, 'pair')} of requests`;
   const lines = [
-    `${compared['pairs'] ?? 0} of ${counted(pairs, 'pair')} of requests, ${compared['faults'] ?? 0} of ${counted(faults, 'fault')}`,
+    `${comparedPairs}, ${compared['faults'] ?? 0} of ${counted(faults, 'fault')}`,
     ...(deferredSeeds === 0 ? [] : ['to try all faults, add a time budget: --time 30m, or BARKSIM_TIME=30m in a test']),
     ...(dependent === 0
       ? []
       : [`${counted(dependent, 'pair')} cannot overlap, because one request needs the reply to the other`]),
-    ...(faults === 0 ? ['a fault needs `call-fault` in `faults`, and a write to another node or to a file'] : []),
-    ...(fields.length === 0 ? [] : [`generated, so a lost change cannot show: ${fields.join(', ')}`]),
-    ...describeNames('in `ignore`, but not in the data without faults', '', unusedIgnores),
+    ...(faults === 0 ? ['testing faults requires `call-fault` in `faults` and a write to another node or a file'] : []),
+    ...(fields.length === 0
+      ? []
+      : [`generated fields, in which a lost update would go unnoticed: ${fields.join(', ')}`]),
+    ...describeNames('`ignore` entries that match nothing in fault-free runs', '', unusedIgnores),
   ];
   return [
     style.strong('Compared with serial runs'),
@@ -118,7 +121,7 @@ export function describeSerialRuns(
   ].join('\n');
 }
 
-/** Names a column of three or more tables once, so that `id` does not bury a `password_hash`. */
+/** Collapses a column that appears in three or more tables, so that `id` doesn't drown out `password_hash`. */
 function summarizeFields(fields: readonly string[]): string[] {
   const columns = fields.map((field) => field.slice(field.lastIndexOf('.') + 1));
   const countOf = (column: string): number => columns.filter((each) => each === column).length;
@@ -133,10 +136,10 @@ function describeFaults(coverage: Counts): string {
   const kinds = ALL_FAULTS.map(({ kind }) => kind).filter((kind) => coverage[`fault/${kind}`] !== undefined);
   const started = kinds.reduce((sum, kind) => sum + coverage[`fault/${kind}`]!, 0);
   const idle = kinds.filter((kind) => coverage[`effect/${kind}`] === undefined);
-  return counted(started, 'fault') + (idle.length === 0 ? '' : `; without any effect: ${idle.join(', ')}`);
+  return counted(started, 'fault') + (idle.length === 0 ? '' : `; faults that had no effect: ${idle.join(', ')}`);
 }
 
-/** Returns a line for each check that has held only in overtime. */
+/** Returns a line for each check that passed only after its deadline. */
 function describeRecoveries(coverage: Counts): string[] {
   const checks = new Map<string, { runs: number; seconds: number }>();
   for (const [name, count] of Object.entries(coverage)) {
@@ -149,7 +152,8 @@ function describeRecoveries(coverage: Counts): string[] {
     .sort(byName)
     .map(
       ([check, { runs, seconds }]) =>
-        `slow, but not stuck: '${printable(check)}' held late in ${counted(runs, 'run')}, at the latest ${seconds} s after the faults`,
+        `slow, but not stuck: '${printable(check)}' passed late in ${counted(runs, 'run')}, ` +
+        `up to ${seconds} s after the faults`,
     );
 }
 
@@ -159,12 +163,12 @@ function describeNames(title: string, prefix: string, coverage: Counts): string[
   return names.length === 0 ? [] : [`${title}: ${printable(names.join(', '))}`];
 }
 
-/** A program that catches a refusal runs without the call or the hidden file, which may also explain a failure. */
+/** Lists the calls and files that barksim refused. A program may catch the error and then fail for lack of them. */
 export function describeRefusals(coverage: Counts): string[] {
-  return describeNames('not simulated, and refused', REFUSED, coverage);
+  return describeNames('not simulated and therefore refused', REFUSED, coverage);
 }
 
-/** Returns a line for each uncaught error after which a process has only restarted. */
+/** Returns a line for each uncaught error that restarted a process without failing the run. */
 function describeAllowedErrors(coverage: Counts): string[] {
   return Object.entries(coverage)
     .filter(([name]) => name.startsWith(ALLOWED_ERROR))
@@ -191,7 +195,7 @@ function rowsOf(name: string, activity: NodeActivity): string[][] {
   return [[name, grouped(boots), first], ...others.map((line) => ['', '', line])];
 }
 
-/** Returns a paragraph for each gap, with the output of its nodes and the way to accept it. */
+/** Returns a paragraph for each gap, with the affected nodes' output and the rule to disable if it's intended. */
 export function describeGaps({ style, width }: Pick<Terminal, 'style' | 'width'>, gaps: readonly Gap[]): string {
   const paragraphs = gaps.map(({ rule, subject, text, pending, output = {} }) => {
     const name = subject === undefined ? rule : `${rule}:${subject}`;
@@ -199,7 +203,7 @@ export function describeGaps({ style, width }: Pick<Terminal, 'style' | 'width'>
       `${style.bad(pending === undefined ? 'Not tested' : 'Not tested yet')} ${rule}`,
       wrapped(printable(text), width, '  ', '  '),
       ...Object.entries(output).flatMap(([node, lines]) => [
-        `  Last output of ${node}:`,
+        `  Last output from ${node}:`,
         ...lines.map((line) => wrapped(printable(line), width, '    ', '      ')),
       ]),
       style.faint(`  If this is intended, disable the rule ${printable(JSON.stringify(name))}.`),
@@ -208,14 +212,14 @@ export function describeGaps({ style, width }: Pick<Terminal, 'style' | 'width'>
   return paragraphs.join('\n\n');
 }
 
-/** Names what a campaign with the verdict `incomplete` lacks. */
+/** Lists what an incomplete campaign is still missing. */
 export function describeIncomplete({ seedsRun, gaps }: CampaignResult): string {
   const names = gaps.slice(0, MAX_LISTED_GAPS).map(({ pending }) => printable(pending!));
   const more = gaps.length > names.length ? ` and ${gaps.length - names.length} more` : '';
   return `incomplete after ${counted(seedsRun, 'seed')}. Missing: ${names.join(', ')}${more}`;
 }
 
-/** Returns a text such as `1 of 9 trials and 2 of 20 seeds failed`. */
+/** Returns a summary such as `1 of 9 trials and 2 of 20 seeds failed`. */
 export function describeFailed({ seedsRun, tested }: CampaignResult, failures: CampaignResult['failures']): string {
   const trials = countFailedSeeds(failures.filter(({ seed }) => isNamedSeed(seed)));
   const ofSeeds = `${grouped(countFailedSeeds(failures) - trials)} of ${counted(seedsRun, 'seed')}`;
@@ -224,7 +228,7 @@ export function describeFailed({ seedsRun, tested }: CampaignResult, failures: C
   return seedsRun === 0 ? `${ofTrials} failed` : `${ofTrials} and ${ofSeeds} failed`;
 }
 
-/** Returns the end of the first line of a report. Empty if all trials have run, or if `describeIncomplete` names them. */
+/** Returns a suffix for the verdict that counts the skipped trials, unless `describeIncomplete` already does. */
 export function describeMissingTrials(result: CampaignResult): string {
   const { planned = {}, tried = 0 } = result.tested.serialRuns ?? {};
   const all = Object.values(planned).reduce((sum, byNumber) => sum + Number(Object.keys(byNumber)[0]), 0);
@@ -234,9 +238,9 @@ export function describeMissingTrials(result: CampaignResult): string {
   return `; ${grouped(all - tried)} of ${counted(all, 'trial')} ${fate}`;
 }
 
-/** Says how the run without faults has ended a campaign. A scenario may have fixed faults, or a lossy network. */
+/** Explains why the first run ended the campaign. Even that run can have fixed faults or a lossy network. */
 export function describeFirstRun({ failures, faults, coverage }: CampaignResult): string {
   const isHealthy = Object.keys(faults).length === 0 && coverage['network/lost'] === undefined;
-  const conditions = isHealthy ? 'even without faults' : 'even with only the faults that every run has';
+  const conditions = isHealthy ? 'even without faults' : 'even with only the faults common to all runs';
   return `${failures.length > 0 ? 'fails' : 'tests too little'} ${conditions}`;
 }

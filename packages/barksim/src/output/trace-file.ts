@@ -2,8 +2,7 @@
  * Writes a trace as JSON lines. The trace goes to a temporary file, which is renamed when the run ends. Pipes and
  * devices are written directly.
  *
- * The run writes the trace, and an exception there would count as a failure of a node. Write errors are therefore
- * reported after the run.
+ * Write errors are reported after the run, because an exception during the run would count as a node failure.
  */
 import fs from 'node:fs';
 import { describeFileError, temporaryName } from '@barksim/fuzzer';
@@ -42,10 +41,13 @@ export class TraceFile {
     if (this.#buffered >= BUFFERED_CHARACTERS) this.#flush();
   };
 
-  /** Forgets the lines so far. A run into a pipe has no time limit, and so never starts again. */
+  /**
+   * Discards the lines written so far. Pipes don't need this, since their runs have no time limit and never restart.
+   */
   clear(): void {
     if (this.unfinished === undefined) return;
-    [this.#buffer, this.#buffered] = [[], 0];
+    this.#buffer = [];
+    this.#buffered = 0;
     fs.closeSync(this.#descriptor);
     this.#descriptor = fs.openSync(this.unfinished, 'w');
   }
@@ -71,7 +73,7 @@ export class TraceFile {
     if (this.#problem !== undefined) this.#removeUnfinished();
   }
 
-  /** Returns the exit status of the command. An incomplete trace is an error, unless the reader closed the pipe. */
+  /** Returns the command's exit status. An incomplete trace is an error, unless the reader closed the pipe. */
   report(terminal: Terminal, status: ExitStatus): ExitStatus {
     const problem = this.#problem as NodeJS.ErrnoException | undefined;
     if (problem === undefined || problem.code === 'EPIPE') return status;
@@ -79,7 +81,7 @@ export class TraceFile {
     return status === EXIT.violation ? status : EXIT.harness;
   }
 
-  /** Deletes the trace of a run that did not end. */
+  /** Deletes the trace of a run that didn't finish. */
   discard(): void {
     fs.closeSync(this.#descriptor);
     this.#removeUnfinished();
@@ -96,7 +98,7 @@ function writeAll(descriptor: number, text: string): void {
     try {
       at += fs.writeSync(descriptor, bytes, at);
     } catch (error) {
-      // EAGAIN: the reader of the pipe is slow.
+      // Retry on EAGAIN, which just means that the pipe's reader is slow.
       if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') throw error;
     }
   }

@@ -1,14 +1,14 @@
-/** Reports that a planted bug violated a property that it is not expected to violate. */
+/** Reports when a known bug violates a property that it isn't expected to. */
 import { wrapped } from '@barksim/debugger';
 import type { Failure, PlantedBug, ReportedViolation } from '@barksim/sim-core';
 import type { Terminal } from './terminal.ts';
 
-/** A violation, or a failure of a campaign. */
+/** A violation from a single run, or a failure from a campaign. */
 interface Violated extends Pick<ReportedViolation, 'property' | 'harm'> {
   readonly failure?: Failure | undefined;
 }
 
-/** Returns the rules that the bug is not expected to violate. Any bug may do harm. Empty without a bug. */
+/** Returns the violated rules that `bug` doesn't list as expected. Harm is always expected. Empty without a bug. */
 export function unexpectedProperties(bug: PlantedBug | undefined, violations: readonly Violated[]): string[] {
   if (bug === undefined || bug.expectedProperties.length === 0) return [];
   const violated = new Set(violations.map(({ property }) => property));
@@ -17,7 +17,7 @@ export function unexpectedProperties(bug: PlantedBug | undefined, violations: re
   return [...violated].filter((property) => !bug.expectedProperties.includes(property));
 }
 
-/** Returns an empty string if all properties are expected. */
+/** Describes the unexpected violations. Returns an empty string if there are none. */
 export function describeUnexpected(
   { style, width }: Terminal,
   bug: PlantedBug | undefined,

@@ -1,4 +1,4 @@
-/** Finds the scenarios that the command line can run: those of the user's project, and the built-in ones. */
+/** Finds the scenarios that the CLI can run, both in the user's project and among the built-in ones. */
 import path from 'node:path';
 import {
   DEFAULT_OUT_DIRECTORY,
@@ -15,29 +15,29 @@ import { PROGRAMS_PREFIX, type Programs } from './programs.ts';
 
 export interface Catalog {
   readonly project: Project;
-  /** The scenario that the user has named on the command line. */
+  /** The scenario that the user specified on the command line. */
   readonly named?: string | Programs;
-  /** Takes time. A test runner has no built-in scenarios. */
+  /** Loads the built-in scenarios, which is slow. In a test runner, the list is empty. */
   readonly loadBuiltIn: () => Promise<BuiltInScenarios>;
 }
 
 export interface BuiltInScenarios {
   readonly scenarios: readonly Scenario[];
-  /** URL of a module that exports `findScenario(name)`. The workers of a campaign import it. */
+  /** URL of a module that exports `findScenario(name)`, for a campaign's workers to import. */
   readonly url: string;
 }
 
 export interface FoundScenario {
   readonly scenario: Scenario;
-  /** URL of a module that exports `findScenario(name)`, like `url` of `BuiltInScenarios`. */
+  /** URL of a module that exports `findScenario(name)`, like `BuiltInScenarios.url`. */
   readonly catalogUrl: string;
   /** Default directory for failure files. */
   readonly failures: string;
 }
 
 /**
- * Finds a scenario by its name or by the path of a file that exports only this one, or makes one of program files.
- * This may run any file, so `wanted` must come from the user. `preferred` chooses among the scenarios of a file.
+ * Finds a scenario by name or file path, or creates one from program files. This can execute any file, so `wanted` must
+ * come from the user. If the file exports several scenarios, `preferred` picks one.
  */
 export async function findScenario(
   catalog: Catalog,
@@ -61,18 +61,18 @@ export async function findScenario(
 }
 
 /**
- * Finds the scenario of a failure file, a shard or a capture. Such a file may come from anybody, so its `name` never
- * chooses a file to run. It is a scenario of the project or a built-in one, unless the user has named another.
+ * Finds the scenario for a failure file, shard or capture. These files are untrusted, so `name` is never treated as a
+ * path. It must match a project or built-in scenario, unless the user specified a different one.
  */
 export async function findScenarioOfFile(catalog: Catalog, name: string): Promise<FoundScenario> {
   if (catalog.named !== undefined) return findScenario(catalog, catalog.named, name);
   if (name.startsWith(PROGRAMS_PREFIX))
-    throw new UsageError('it comes from program files: name them with --programs, and repeat their options');
-  const remedy = 'expected one from `barksim list`, or name its file with --scenario';
+    throw new UsageError('it comes from program files: pass them with --programs, along with the same options');
+  const remedy = "run `barksim list` to see all scenarios, or pass the scenario's file with --scenario";
   return findByName(catalog, await findLayout(catalog.project.directory), name, remedy);
 }
 
-/** Whether a failure file with this name of a scenario has lost it. Program files are never a part of the catalog. */
+/** Whether no scenario has this name anymore. Always false for program files, which are never in the catalog. */
 export async function isUnknownScenario(catalog: Catalog, name: string): Promise<boolean> {
   if (name.startsWith(PROGRAMS_PREFIX)) return false;
   try {
@@ -84,7 +84,7 @@ export async function isUnknownScenario(catalog: Catalog, name: string): Promise
   }
 }
 
-/** The scenarios of the project take precedence over the built-in ones. */
+/** Looks up a scenario by name. The project's scenarios take precedence over built-in ones. */
 async function findByName(
   catalog: Catalog,
   layout: ProjectLayout,
@@ -113,17 +113,17 @@ function onlyScenario(scenarios: readonly Scenario[], file: string): Scenario {
   const [only] = scenarios;
   if (only !== undefined && scenarios.length === 1) return only;
   const names = scenarios.map(({ name }) => name).join(', ');
-  throw new UsageError(`${file} has ${scenarios.length} scenarios: expected one of their names, ${names}`);
+  throw new UsageError(`${file} has ${scenarios.length} scenarios, so choose one by name: ${names}`);
 }
 
-/** The module reads the file or the programs from the query. */
+/** Returns the catalog module's URL, with the file or programs in its query string. */
 function catalogUrlOf(source: 'file' | 'programs', value: string): string {
   const url = new URL(import.meta.resolve('./scenario-file-catalog.js'));
   url.searchParams.set(source, value);
   return url.href;
 }
 
-/** Returns the scenario file or the program files of a catalog. The built-in catalog has none. */
+/** Returns a catalog's scenario file or program files. Empty for the built-in catalog. */
 export function entryFilesOf(catalogUrl: string): readonly string[] {
   if (!URL.canParse(catalogUrl)) return [];
   const query = new URL(catalogUrl).searchParams;
@@ -132,31 +132,30 @@ export function entryFilesOf(catalogUrl: string): readonly string[] {
   return (JSON.parse(programs) as Programs).files.map((word) => word.slice(word.indexOf('=') + 1));
 }
 
-/** An error message does not list more bugs. */
+/** Maximum number of bugs to list in an error message. */
 const MAX_LISTED = 8;
 
-/** Returns the id in the scenario's spelling. `id` may differ in case. */
+/** Looks up a bug, ignoring case, and returns its ID as the scenario spells it. */
 export function findBug(scenario: Scenario, id: string): string {
   const ids = scenario.bugs.map((bug) => bug.id);
   const found = ids.find((candidate) => candidate.toLowerCase() === id.toLowerCase());
   if (found !== undefined) return found;
-  if (ids.length === 0)
-    throw new UsageError(`unknown bug ${JSON.stringify(id)}: ${scenario.name} has no known bugs to plant`);
+  if (ids.length === 0) throw new UsageError(`unknown bug ${JSON.stringify(id)}: ${scenario.name} has no known bugs`);
   const all =
     ids.length > MAX_LISTED ? '; run `barksim list --built-in` to see all bugs' : `: expected ${ids.join(' or ')}`;
   const hint = didYouMean(id, ids) || all;
-  throw new UsageError(`unknown bug ${JSON.stringify(id)} of ${scenario.name}${hint}`);
+  throw new UsageError(`unknown bug ${JSON.stringify(id)} for ${scenario.name}${hint}`);
 }
 
 export function bugOf(scenario: Scenario, id: string | undefined): PlantedBug | undefined {
   return scenario.bugs.find((bug) => bug.id === id);
 }
 
-/** Throws UsageError if a run would check nothing with this option. */
+/** Throws UsageError if no check is marked as harm, because `option` would then leave nothing to check. */
 export function requireHarms({ name, harms = {} }: Scenario, option: string): true {
   if (Object.keys(harms).length > 0) return true;
   throw new UsageError(
-    `${option} cannot be used with ${name}, because none of its checks is marked as harm: expected a check such as ` +
+    `${option} cannot be used with ${name}, because none of its checks is marked as harm: add a check such as ` +
       "linearizable(), or always({ name: 'no lost order', harm: 'loss' }, …)",
   );
 }

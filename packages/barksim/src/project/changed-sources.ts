@@ -5,11 +5,11 @@ import { globSync } from 'tinyglobby';
 import { isInCache } from '@barksim/processes/cache-directory';
 import { findModule } from '@barksim/processes/find-module';
 
-/** A checkout or a copy writes its files in any order, within about this time. */
+/** Tolerance for modification times, because a checkout or copy writes its files in no particular order. */
 const SLACK_MILLIS = 2_000;
 const QUOTED_PATH = /(?<=['"`])[@#~$./]*\w[\w@./-]*(?=['"`])/g;
 
-/** Returns paths relative to the working directory, the latest change first. */
+/** Returns the changed files relative to the working directory, most recent first. */
 export function findChangedSources(failureFile: string, entryFiles: readonly string[]): string[] {
   const savedAt = modifiedAt(failureFile);
   const files = globSync('**/*.{js,mjs,cjs,jsx,ts,mts,cts,tsx,sql,json}', {
@@ -23,7 +23,7 @@ export function findChangedSources(failureFile: string, entryFiles: readonly str
     .map(({ file }) => file);
   if (changed.length === 0) return [];
   const used = findUsedPaths(entryFiles);
-  // A scenario names its migrations by their folder.
+  // Check the parent too, because scenarios refer to migrations by folder.
   return changed.filter((file) => used.has(path.resolve(file)) || used.has(path.resolve(file, '..')));
 }
 
@@ -43,7 +43,7 @@ function findUsedPaths(entryFiles: readonly string[]): Set<string> {
   return new Set([...modules, ...paths]);
 }
 
-/** Failure files and the results of shards start with the name of their format. */
+/** Recognizes failure files and shard results by the format name they start with. */
 function isWrittenByBarksim(file: string): boolean {
   return file.endsWith('.json') && /^\{\s*"format": "barksim-/.test(fs.readFileSync(file, 'utf8'));
 }

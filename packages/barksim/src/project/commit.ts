@@ -1,18 +1,18 @@
-/** Finds the commit of the code that runs. */
+/** Finds the Git commit of the code under test. */
 import { spawnSync } from 'node:child_process';
 import { projectMap } from '@barksim/processes/current-project';
 import type { Commit, Failure } from '@barksim/sim-core';
 
 const STATUS = ['--no-optional-locks', 'status', '--porcelain=v2', '--branch', '--untracked-files=all'];
-/** A change of a tracked file, or code that was never added. Other untracked files are mostly outputs. */
+/** Matches a modified tracked file or untracked source code. Other untracked files are mostly generated output. */
 const UNCOMMITTED = /^(?:[^#?\n]|\? (?!.*node_modules\/).*\.(?:[cm]?[jt]sx?|sql)"?$)/m;
-/** A campaign may write a committed failure file again. That changes no code. */
+/** Excludes failure files, because a campaign may rewrite a committed one without any code having changed. */
 const WITHOUT_FAILURE_FILES = ['--', ':(top)', ':(top,exclude)*.seed-*.json'];
 
-/** By working directory. A process goes on with the code that it has loaded, so the first answer stays. */
+/** Cached by working directory. A process keeps running the code it loaded, so the first result stays valid. */
 const commits = projectMap<string, Commit | undefined>();
 
-/** Returns undefined without Git, outside of a repository, and before its first commit. */
+/** Returns the current commit, or undefined if Git is missing, this isn't a repository, or it has no commits. */
 export function currentCommit(): Commit | undefined {
   const directory = process.cwd();
   if (!commits.has(directory)) commits.set(directory, readCommit());
@@ -28,7 +28,7 @@ function readCommit(): Commit | undefined {
   return hash === undefined ? undefined : { hash, isDirty: UNCOMMITTED.test(stdout) };
 }
 
-/** Returns a failure of the current code as it is saved. */
+/** Stamps a failure with the current commit, if there is one. */
 export function withCommit(failure: Failure): Failure {
   const commit = currentCommit();
   return commit === undefined ? failure : { ...failure, commit };

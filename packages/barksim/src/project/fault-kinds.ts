@@ -1,4 +1,4 @@
-/** Every kind of fault that a scenario can have with the programs and servers of barksim. */
+/** Every kind of fault that barksim supports, including those for processes and servers. */
 import { SERVICE_FAULTS } from '@barksim/services/faults';
 import { FAULT_DEFINITIONS, sortFaultKinds, type FaultDefinition } from '@barksim/sim-core';
 

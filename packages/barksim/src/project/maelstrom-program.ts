@@ -1,4 +1,4 @@
-/** Makes a scenario of the command line `--maelstrom WORKLOAD COMMAND`. */
+/** Creates the scenario for `--maelstrom WORKLOAD COMMAND`. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { unknownName, UsageError } from '@barksim/project';
@@ -11,16 +11,16 @@ export function createMaelstromScenario(
   workload: string,
   { files, env = [], faults, duration, nodes }: Programs,
 ): Scenario {
-  if (!MAELSTROM_WORKLOADS.includes(workload))
-    throw unknownName('workload of --maelstrom', workload, MAELSTROM_WORKLOADS);
-  // A command with options of its own comes in quotes. It runs in another folder.
+  if (!MAELSTROM_WORKLOADS.includes(workload)) throw unknownName('--maelstrom workload', workload, MAELSTROM_WORKLOADS);
+  // A command with its own options arrives as one quoted word. It runs in another folder, so make its paths absolute.
   const words = files.length === 1 && !isFile(files[0]!) ? files[0]!.trim().split(/\s+/) : files;
   const [command = '', ...args] = words.map((word) => (isPath(word) ? path.resolve(word) : word));
   if (!isProgram(command))
     throw new UsageError(
-      `cannot run ${JSON.stringify(words[0])}: expected an executable file such as ./my-raft, or a command such as python3 raft.py`,
+      `cannot run ${JSON.stringify(words[0])}: ` +
+        'expected an executable file such as ./my-raft, or a command such as python3 raft.py',
     );
-  // The failure files of two programs get different names.
+  // Include the program's name so that different programs get different failure files.
   const { name } = path.parse(args.findLast(isFile) ?? command);
   return maelstromScenario({
     name: `${PROGRAMS_PREFIX}${workload}-${name.replaceAll(/\W+/g, '-')}`,
@@ -34,7 +34,7 @@ export function createMaelstromScenario(
 
 function readFault(kind: string): (typeof MAELSTROM_FAULTS)[number] {
   const known = MAELSTROM_FAULTS.find((each) => each === kind);
-  if (known === undefined) throw unknownName('fault for --maelstrom', kind, MAELSTROM_FAULTS);
+  if (known === undefined) throw unknownName('--maelstrom fault', kind, MAELSTROM_FAULTS);
   return known;
 }
 
@@ -43,7 +43,7 @@ function isProgram(command: string): boolean {
   return files.some((file) => isFile(file) && (fs.statSync(file).mode & 0o111) !== 0);
 }
 
-/** A plain word may be a subcommand that has the name of a folder. */
+/** Whether an argument is a path. A bare folder name doesn't count, because it may be a subcommand. */
 function isPath(word: string): boolean {
   return isFile(word) || (/[./]/.test(word) && fs.existsSync(word));
 }

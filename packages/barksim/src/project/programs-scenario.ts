@@ -1,4 +1,4 @@
-/** Makes a scenario of program files. Each runs as a process on a host of its own. */
+/** Creates a scenario from program files, each running as a process on its own host. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { defineScenario } from '@barksim/authoring';
@@ -10,7 +10,7 @@ import { PROGRAMS_PREFIX, splitVariable, type Programs } from './programs.ts';
 
 const DEFAULT_DURATION = 10 * SECOND;
 
-/** Throws UsageError if a file is missing, or if a name is invalid. */
+/** Throws UsageError if a file is missing or a name is invalid. */
 export async function createProgramsScenario(programs: Programs): Promise<Scenario> {
   if (programs.maelstrom === undefined) return createProcessScenario(programs);
   return (await import('./maelstrom-program.ts')).createMaelstromScenario(programs.maelstrom, programs);
@@ -26,7 +26,7 @@ function createProcessScenario({
 }: Programs): Scenario {
   const nodes = readProcesses(files, Object.fromEntries(env.map(splitVariable)));
   for (const host of stubs) {
-    if (!Object.hasOwn(nodes, host)) throw unknownName('host in --stub', host, Object.keys(nodes));
+    if (!Object.hasOwn(nodes, host)) throw unknownName('--stub host', host, Object.keys(nodes));
     nodes[host] = stub(nodes[host]!);
   }
   return defineScenario({

@@ -1,25 +1,25 @@
-/** Program files that run together without a scenario, as the command line names them. */
+/** Program files that are passed on the command line and run together without a scenario file. */
 import { formatDuration, type FaultKind, type Micros } from '@barksim/sim-core';
 import { maskVariable } from '@barksim/wire';
 
-/** Plain data, because worker threads get it as JSON. */
+/** The program files and their options. This must be plain data, because it is sent to worker threads as JSON. */
 export interface Programs {
-  /** Each is a file, or host names and a file: `n1,n2=src/server.ts`. */
+  /** File paths, optionally prefixed with host names, as in `n1,n2=src/server.ts`. */
   readonly files: readonly string[];
-  /** Each is `NAME=VALUE`. */
+  /** Environment variables in the form `NAME=VALUE`. */
   readonly env: readonly string[] | undefined;
   readonly faults: readonly FaultKind[] | undefined;
   readonly duration: Micros | undefined;
   readonly disable: readonly string[] | undefined;
   /** The hosts that are stubs. */
   readonly stub: readonly string[] | undefined;
-  /** A workload of Maelstrom. `files` are then the words of one command. */
+  /** A Maelstrom workload. If set, `files` holds a single command and its arguments. */
   readonly maelstrom?: string | undefined;
-  /** The number of nodes that run this command. */
+  /** The number of nodes that run the Maelstrom command. */
   readonly nodes?: number | undefined;
 }
 
-/** The name of their scenario starts with this. The rest is only a label: it never says which files to run. */
+/** Name prefix for scenarios made from program files. The rest of the name is a label and never selects files. */
 export const PROGRAMS_PREFIX = 'programs/';
 
 export function splitVariable(definition: string): [name: string, value: string] {

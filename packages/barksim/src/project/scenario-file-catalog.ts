@@ -1,7 +1,7 @@
 /**
- * The catalog of one scenario file or of program files, for worker threads and child processes. They import this module
- * with `file` or `programs` in the query of the URL. No other module may import this one: the bundler would move its code to a
- * URL without a query.
+ * Lets worker threads and child processes load a scenario file or program files. They import this module with `file` or
+ * `programs` in the query string. Never import it statically, or the bundler will move its code to a URL without the
+ * query.
  */
 import path from 'node:path';
 import { loadScenarioFile } from '@barksim/project';

@@ -1,4 +1,4 @@
-/** Replays a failure, for `replay`, `fuzz` and tests. If it is gone, searches similar runs for it. */
+/** Replays a failure for `replay`, `fuzz` and tests. If it no longer occurs, looks for it in similar runs. */
 import { withStory } from '@barksim/debugger';
 import { runsAfterChange, type Replay, type RunToLimit } from '@barksim/fuzzer';
 import {
@@ -22,11 +22,11 @@ export type Limiter = <Result>(
 
 export interface SearchedReplay {
   readonly replay: Replay;
-  /** The same violation in another run, and the exception of that run. Only if the saved one is gone. */
+  /** Another run with the same violation, and the exception it threw. Only set if the saved run no longer fails. */
   readonly similar?: { readonly failure: Failure; readonly exception: unknown };
 }
 
-/** After a change of the code, messages may arrive at other times, so that the saved run misses the bug. */
+/** Replays a failure, then tries similar runs, because a code change can shift the timing enough to hide the bug. */
 export async function replayAndSearch(
   scenario: Scenario,
   failure: Failure,
@@ -35,7 +35,7 @@ export async function replayAndSearch(
 ): Promise<SearchedReplay> {
   const saved = { scenario, seed: failure.seed, options: replayOptions(failure), trace };
   const replay = await limit(saved, () => replayWithStory(scenario, failure, tracingFor({ trace, narration })));
-  // The same run cannot hide the bug.
+  // If the run is unchanged, timing can't be what hid the bug.
   if (replay.isSameRun || replay.failure !== undefined || replay.divergence !== undefined) return { replay };
   for (const { seed, options } of runsAfterChange(scenario, failure)) {
     const similar = await limit({ scenario, seed, options }, () => {

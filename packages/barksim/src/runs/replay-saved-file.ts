@@ -1,10 +1,10 @@
-/** Replays the file of a saved failure. Its scenario may have changed since. */
+/** Replays a saved failure file, whose scenario may have changed in the meantime. */
 import { adaptFailure, describeError, InputFileError, readFailureFile } from '@barksim/fuzzer';
 import { UndecidedFailureError, UsageError } from '@barksim/project';
 import { ScenarioError, type Failure, type Scenario } from '@barksim/sim-core';
 import { replayAndSearch, type Limiter, type SearchedReplay } from './replay-and-search.ts';
 
-/** Rejects with UsageError if the file is broken or outdated, or if its run is undecided and that is not allowed. */
+/** Rejects with UsageError if the file is broken or outdated, or if a check is undecided without `allowsUndecided`. */
 export async function replaySavedFile(
   scenario: Scenario,
   file: string,
@@ -32,10 +32,7 @@ export async function replaySavedFile(
   const isGone = replay.failure === undefined && replay.divergence === undefined && similar === undefined;
   if (isGone && replay.outcome === 'unchecked')
     throw new UsageError(
-      outdated(
-        `does not check '${failure.violation.property}' any more`,
-        'Restore the check, write its new name into the file',
-      ),
+      outdated(`no longer checks '${failure.violation.property}'`, 'Restore the check, update its name in the file'),
     );
   if (isGone && replay.outcome === 'inconclusive' && !allowsUndecided)
     throw new UndecidedFailureError(

@@ -1,6 +1,6 @@
 /**
- * Runs seeds for commands, scripts and tests, and adds the stories to their failures. These functions are async, because
- * processes need a turn of the event loop.
+ * Runs seeds for commands, scripts and tests, and adds stories to their failures. These functions are async because
+ * simulated processes need a fresh turn of the event loop.
  */
 import { formatTraceLines, PLAIN, withStory } from '@barksim/debugger';
 import * as fuzzer from '@barksim/fuzzer';
@@ -12,8 +12,8 @@ import { failuresByTitle } from '../output/campaign-report.ts';
 const TRACE_WIDTH = 100;
 
 /**
- * Runs one seed. The same scenario, seed and options give the same report. A violation is part of the report. Rejects if
- * a program or the scenario breaks the rules of the engine.
+ * Runs one seed. The same scenario, seed and options always produce the same report. Violations are returned in the
+ * report, whereas a program or scenario that misuses the engine makes the promise reject.
  *
  * @example
  * import { runSeed } from 'barksim';
@@ -26,7 +26,7 @@ export function runSeed(scenario: Scenario, seed: string, options: RunOptions = 
 }
 
 /**
- * Runs a saved failure again, and tells whether it still occurs.
+ * Reruns a saved failure and reports whether it still occurs.
  *
  * @example
  * import { readFailureFile, replayFailure } from 'barksim';
@@ -49,8 +49,8 @@ export function replayWithStory(
 }
 
 /**
- * Runs a scenario with many seeds: at least one, unless it is interrupted. Throws if a seed cannot run, or if a worker
- * fails.
+ * Runs a scenario with many seeds. At least one seed always runs, unless the campaign is interrupted. Rejects if a seed
+ * can't run or a worker fails.
  *
  * @example
  * import { firstSeeds, runCampaign } from 'barksim';
@@ -68,18 +68,19 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
   return { ...result, failures };
 }
 
-/** Runs a campaign for callers that shrink first, because a small run's story takes much less time. */
+/** Like `runCampaign`, but for callers that shrink first, because a small run's story is much faster to compute. */
 export function runCampaignWithoutStories(options: CampaignOptions): Promise<CampaignResult> {
   return fuzzer.runCampaign(options, describeTrace);
 }
 
-/** Returns the failure with its story. After an interruption there is no time for that, and a replay shows it. */
+/** Returns the failure with its story. After an interruption, skips the story, which a later replay can still show. */
 export function addStory(scenario: Scenario, failure: Failure, signal?: AbortSignal): Promise<Failure> {
   return core.callFromEventLoop(() => (signal?.aborted === true ? failure : withStory(scenario, failure)));
 }
 
 /**
- * Returns the smallest failure that was found, or undefined if the failure does not occur any more.
+ * Searches for a smaller run with the same failure. Returns the smallest one found, or undefined if the failure no
+ * longer occurs.
  *
  * @example
  * import { readFailureFile, shrinkFailure } from 'barksim';

@@ -1,4 +1,4 @@
-/** `assertHolds` checks a scenario in any test runner. For vitest, `barksim/vitest` has `simTest`. */
+/** `assertHolds` checks a scenario in any test runner. For Vitest, see also `simTest` in `barksim/vitest`. */
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { findLayout, projectOfProcess } from '@barksim/project';
@@ -14,12 +14,12 @@ import { whenAwaited } from './when-awaited.ts';
 export type { SimulationOptions } from './options.ts';
 
 /**
- * Runs a scenario with its saved failures, and then with many seeds. Rejects if a seed violates a property or cannot
- * run, if two runs of a seed differ, or if the seeds did not reach what the options expect. The message explains the
+ * Replays a scenario's saved failures, then runs it with many seeds. Rejects if a seed violates a property or can't
+ * run, if two runs of a seed differ, or if `mustCover` or `violates` isn't satisfied. The error message explains the
  * failure.
  *
- * `scenario` may also be the name of a scenario of the project, or the path of a file that exports one scenario.
- * Await or return the result, and give the test a time limit that is long enough.
+ * `scenario` can also be the name of a scenario in your project, or the path to a file that exports exactly one. Await
+ * or return the result, and give the test a generous timeout.
  *
  * @example
  * import { test } from 'node:test';

@@ -1,4 +1,4 @@
-/** Runs the campaign of a simulation test, and turns its verdict into the result of the test. */
+/** Runs a simulation test's campaign and turns its verdict into a test result. */
 import { PLAIN } from '@barksim/debugger';
 import { isNamedSeed, SEED_LIMIT_MILLIS, verdictOf, type CampaignResult, type CampaignVerdict } from '@barksim/fuzzer';
 import {
@@ -41,7 +41,7 @@ interface FinishedTest extends SimulationTest {
   readonly result: CampaignResult;
 }
 
-/** Stops at the first seed that fails. Rejects with SimulationError unless the test passes. */
+/** Runs the seeds, stopping at the first one that fails. Rejects with SimulationError unless the test passes. */
 export async function checkSeeds(test: SimulationTest): Promise<void> {
   const { scenario, options } = test;
   const choice = explainUsage(() => chooseSeeds(options));
@@ -58,7 +58,7 @@ export async function checkSeeds(test: SimulationTest): Promise<void> {
     bail: options.violates ?? true,
     codeCoverage,
     returnsBroken: true,
-    // A single seed repeats a failure of a whole campaign, and passes when the bug is fixed.
+    // BARKSIM_SEED reruns one failure. Treat it as a shard, so that it passes once fixed despite its low coverage.
     isShard: choice.variable === 'BARKSIM_SEED',
   });
   const saved = explainUsage(() => result.codeCoverage && saveCodeCoverage(scenario.name, result.codeCoverage));
@@ -66,7 +66,7 @@ export async function checkSeeds(test: SimulationTest): Promise<void> {
   await CONCLUSIONS[verdictOf(result)]({ ...test, choice, run, result });
 }
 
-/** Each function throws, unless the options of the test accept the verdict. */
+/** A handler for each verdict, which throws unless the test's options allow that verdict. */
 const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Promise<void> | void>> = {
   interrupted({ scenario }) {
     throw new SimulationError(`${scenario.name} was interrupted`);
@@ -78,7 +78,7 @@ const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Prom
   },
   async broken(test) {
     const { seed, message, needsStrict = false, isUsageError = false } = test.result.broken!;
-    // Every campaign starts with the run without faults, so its usage errors need no seed.
+    // Every campaign starts with the fault-free run, so there is no need to mention the seed.
     if (isUsageError && seed === NO_FAULTS) throw new SimulationError(message);
     const cause = isUsageError ? undefined : await exceptionOf(test, seed, { ...test.run, strict: needsStrict });
     throw new SimulationError(
@@ -109,21 +109,21 @@ const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Prom
   timeout({ scenario, result, howToRepeat }) {
     const { seed, message } = result.broken!;
     throw new SimulationError(
-      `${scenario.name} does not end with seed ${seed}: ${message}\n\nReplay: ${howToRepeat(seed)}`,
+      `${scenario.name} did not finish with seed ${seed}: ${message}\n\nReplay: ${howToRepeat(seed)}`,
     );
   },
   untested({ result, howToRepeat }) {
     const gaps = [describeGaps(OUTPUT, result.gaps), ...describeRefusals(result.coverage)].join('\n\n');
-    throw new SimulationError(
-      result.endedBy === 'first-run'
-        ? `${result.scenario} ${describeFirstRun(result)}\n\n${gaps}\n\nReplay: ${howToRepeat(NO_FAULTS)}`
-        : `${result.scenario} ran ${counted(result.seedsRun, 'seed')} without a violation, but tested too little\n\n${gaps}`,
-    );
+    if (result.endedBy === 'first-run')
+      throw new SimulationError(
+        `${result.scenario} ${describeFirstRun(result)}\n\n${gaps}\n\nReplay: ${howToRepeat(NO_FAULTS)}`,
+      );
+    const seeds = counted(result.seedsRun, 'seed');
+    throw new SimulationError(`${result.scenario} ran ${seeds} without a violation, but tested too little\n\n${gaps}`);
   },
   incomplete({ result }) {
-    throw new SimulationError(
-      `${result.scenario} is ${describeIncomplete(result)}${describeMissingTrials(result)}\n\n${describeGaps(OUTPUT, result.gaps)}`,
-    );
+    const verdict = describeIncomplete(result) + describeMissingTrials(result);
+    throw new SimulationError(`${result.scenario} is ${verdict}\n\n${describeGaps(OUTPUT, result.gaps)}`);
   },
   inconclusive(test) {
     if (test.options.allowsUndecided !== true) throw new SimulationError(describeUndecided(test.result));
@@ -132,7 +132,7 @@ const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Prom
   pass: checkExpectations,
 };
 
-/** `count` is undefined if only the time limits the seeds. */
+/** Says how many seeds passed before the failure. `count` is undefined if the campaign only has a time limit. */
 function describeProgress(passed: number, count: number | undefined): string {
   // The run without faults may fail before any seed has run.
   if (count === 1 || passed < 0) return '';
@@ -140,7 +140,7 @@ function describeProgress(passed: number, count: number | undefined): string {
   return passed === 0 ? `, the first${all}` : `, after ${passed}${all} seeds passed`;
 }
 
-/** Runs a seed again, and returns what it throws. The result of a campaign has no stack traces. */
+/** Reruns a seed to get the exception it throws, because campaign results don't include stack traces. */
 function exceptionOf({ scenario }: SimulationTest, seed: string, options: RunOptions): Promise<unknown> {
   return callFromEventLoop(() => runSeed(scenario, seed, options).exception).catch((error: unknown) => error);
 }
@@ -156,10 +156,10 @@ function checkExpectations({ scenario, options, choice, result }: FinishedTest):
     throw new SimulationError(`${ran} without a violation of ${violates}; expected at least one`);
   const reached = Object.keys(result.coverage);
   const missing = mustCover.filter((name) => !reached.includes(name));
-  // A single seed repeats a failure. It passes when the bug is fixed.
+  // BARKSIM_SEED reruns one failure, and should pass as soon as the bug is fixed.
   if (missing.length > 0 && variable !== 'BARKSIM_SEED') {
     const names = missing.map((name) => `\n  ${name}${didYouMean(name, reached)}`);
-    throw new SimulationError(`${ran}, but none reached these names of mustCover:${names.join('')}`);
+    throw new SimulationError(`${ran}, but none reached these mustCover entries:${names.join('')}`);
   }
   const notes = [
     ...[describeSerialRuns(OUTPUT, result.tested)].filter((text) => text !== ''),
@@ -169,17 +169,18 @@ function checkExpectations({ scenario, options, choice, result }: FinishedTest):
     ...describeRemarks(OUTPUT, result.remarks, findUnseen(scenario, result)),
   ];
   if (!isCutShort && missing.length + notes.length === 0) return;
-  process.stderr.write(
-    `${[`barksim: ${ran}${describeMissingTrials(result)}${missing.length === 0 ? '' : '; mustCover was not checked'}`, ...notes].join('\n')}\n`,
-  );
+  const unchecked = missing.length === 0 ? '' : '; mustCover was not checked';
+  const summary = `barksim: ${ran}${describeMissingTrials(result)}${unchecked}`;
+  process.stderr.write(`${[summary, ...notes].join('\n')}\n`);
 }
 
 function describeUndecided({ scenario, seedsRun, undecided }: CampaignResult): string {
   const more = undecided.length - SHOWN_UNDECIDED;
+  const seeds = counted(seedsRun, 'seed');
   return [
-    `${scenario} ran ${counted(seedsRun, 'seed')} without a violation, but could not decide ${undecided.length} of them:`,
+    `${scenario} ran ${seeds} without a violation, but could not decide ${undecided.length} of them:`,
     ...undecided.slice(0, SHOWN_UNDECIDED).map(({ seed, reasons }) => `  seed ${seed}: ${reasons.join('; ')}`),
     ...(more > 0 ? [`  and ${more} more`] : []),
-    'Set the option allowsUndecided to accept them.',
+    'Set the allowsUndecided option to accept them.',
   ].join('\n');
 }

@@ -1,4 +1,4 @@
-/** Explains a failing seed to the user, and saves it. */
+/** Saves a test's failing seed and explains it to the user. */
 import { describeFailure } from '@barksim/debugger';
 import { describeFileError, writeFailureFile, writeShrunkFailure } from '@barksim/fuzzer';
 import { ignoreTimeout } from '@barksim/project';
@@ -14,8 +14,8 @@ import type { SimulationTest } from './options.ts';
 export const TEXT_WIDTH = 100;
 
 /**
- * Shrinks the failure. Writes a failure file for the seed and one for the smaller run. Returns a message with the
- * violation, its story and what to do next. `how` is, for example, `fails with seed 7`.
+ * Shrinks the failure and saves both the original and the smaller run. Returns a message with the violation, its story
+ * and what to do next. `how` completes the headline, as in `fails with seed 7`.
  */
 export async function describeFailingSeed(test: SimulationTest, failure: Failure, how: string): Promise<string> {
   const { scenario, howToRepeat } = test;
@@ -33,7 +33,7 @@ export async function describeFailingSeed(test: SimulationTest, failure: Failure
   return maskPrivateValues(lines.join('\n'));
 }
 
-/** Returns the command that opens the smallest failure. If it cannot be written, returns the reason. */
+/** Saves the failure and returns instructions for opening it, or the reason why it couldn't be saved. */
 export function saveFailure(test: SimulationTest, failure: Failure, shrunk?: Failure): string {
   const { scenario, replaysFailures = true, howToOpen = (file) => debugLine(scenario, file) } = test;
   const directory = test.options.failures;
@@ -41,9 +41,9 @@ export function saveFailure(test: SimulationTest, failure: Failure, shrunk?: Fai
     const file = writeFailureFile(directory, withCommit(failure));
     const lines = [howToOpen(shrunk === undefined ? file : writeShrunkFailure(file, withCommit(shrunk)))];
     if (shrunk !== undefined) lines.unshift(...howToShrinkFurther(scenario, file, shrunk));
-    // A planted bug is never fixed.
+    // A known bug is never fixed, so its failure doesn't become a regression test.
     if (shrunk !== undefined && replaysFailures && failure.options.bug === null)
-      lines.push('This file is a test from now on. Commit it with the fix.');
+      lines.push('This file is now a regression test. Commit it with the fix.');
     const warning = describeCredentials(failure, file);
     if (warning !== undefined) lines.push(`${warning}.`);
     return lines.join('\n');
@@ -53,19 +53,19 @@ export function saveFailure(test: SimulationTest, failure: Failure, shrunk?: Fai
 }
 
 export function debugLine(scenario: Scenario, file: string): string {
-  if (isInTestFile(scenario)) return `Saved:  ${file}. To debug it, move the scenario to a file sim/*.sim.ts.`;
+  if (isInTestFile(scenario)) return `Saved:  ${file}. To debug it, move the scenario to a sim/*.sim.ts file.`;
   return `Debug:  npx barksim debug ${quoted(file)}`;
 }
 
-/** Returns no line unless a limit has ended the search. A test shrinks again only when the smaller file is gone. */
+/** Says how to shrink further if the budget ran out. A test only shrinks again once the shrunk file is deleted. */
 function howToShrinkFurther(scenario: Scenario, file: string, shrunk: Failure): string[] {
   const maxEvents = largerBudgetFor(shrunk);
   if (maxEvents === undefined) return [];
   if (!isInTestFile(scenario)) return [`Shrink further: npx barksim shrink ${quoted(file)} --max-events ${maxEvents}`];
-  return [`Shrink further: delete the saved file, and set the option shrink: { maxEvents: ${maxEvents} }`];
+  return [`Shrink further: delete the saved file and set the option shrink: { maxEvents: ${maxEvents} }`];
 }
 
-/** The command line cannot load a scenario that a test file defines. */
+/** Whether the scenario is defined in a test file, in which case the CLI can't load it. */
 function isInTestFile(scenario: Scenario): boolean {
   return /\.(?:test|spec)\.\w+:/.test(scenario.locate?.() ?? '');
 }

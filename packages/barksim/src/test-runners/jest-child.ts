@@ -1,10 +1,10 @@
-/** The child process of `barksim/jest`. Reads the arguments of `assertHolds`, and writes its error, or null, as JSON. */
+/** The child process for `barksim/jest`. Runs `assertHolds` and writes its error as JSON, or null on success. */
 import fs from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import { deserialize } from 'node:v8';
 import { assertHolds, type SimulationOptions } from './assert-holds.ts';
 
-/** The scenario may write to standard output. */
+/** The result gets its own file descriptor, because the scenario may write to standard output. */
 const RESULT_DESCRIPTOR = 3;
 
 const { scenario, isUrl, options } = deserialize(await buffer(process.stdin)) as {
@@ -17,5 +17,5 @@ const failure = await assertHolds(isUrl ? new URL(scenario) : scenario, options)
   ({ message, stack }: Error) => ({ message, stack }),
 );
 fs.writeFileSync(RESULT_DESCRIPTOR, JSON.stringify(failure));
-// The scenario file may have started a timer.
+// Exit explicitly, in case the scenario file started a timer.
 process.exit();

@@ -1,5 +1,5 @@
-/** jest loads this file for `require('barksim')`. Node.js loads the ES module instead. */
+/** Jest loads this file for `require('barksim')`, whereas Node.js loads the ES module. */
 throw new Error(
-  "barksim cannot be loaded inside of jest. Do not import the scenario in the test. Import { assertHolds } from 'barksim/jest', " +
-    "and pass the name or the file of the scenario: assertHolds('sim/store.sim.ts')",
+  'barksim cannot be loaded inside Jest. Instead of importing the scenario in your test, ' +
+    "import { assertHolds } from 'barksim/jest' and pass the scenario's name or path: assertHolds('sim/store.sim.ts')",
 );

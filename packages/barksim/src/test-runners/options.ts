@@ -1,4 +1,4 @@
-/** The options of a simulation test, and the environment variables that change its seeds. */
+/** Simulation test options, and the environment variables that override a test's seeds. */
 import { inspect } from 'node:util';
 import { firstSeeds, type SeedOptions, type SeedSequence } from '@barksim/fuzzer';
 import { declareEnvFiles } from '@barksim/processes/env-files';
@@ -8,46 +8,44 @@ import * as s from '@barksim/sim-core/schema';
 import { asMillis, asSeeds, parseValue } from '../input/option-values.ts';
 import { findBug, requireHarms } from '../project/catalog.ts';
 
-/** Options of `simTest` and `assertHolds`. */
+/** Options for `simTest` and `assertHolds`. */
 export interface SimulationOptions {
   /** Number of seeds, starting at 0. Default: 100. */
   readonly seeds?: number;
-  /** Coverage that the seeds must reach: fault kinds such as `fault/crash`, and `sometimes` names. */
+  /** Coverage that at least one seed must reach, such as `fault/crash` or a name passed to `sometimes`. */
   readonly mustCover?: readonly string[];
-  /**
-   * Writes the code coverage of processes to `coverage/barksim`, and prints the error handlers that no seed reached.
-   */
+  /** Writes code coverage for Node.js processes to `coverage/barksim`, and lists error handlers that never ran. */
   readonly codeCoverage?: boolean;
   /**
-   * Expects that a seed violates this property, or has a finding with this title. For tests that show that a planted
-   * bug is found.
+   * Expects some seed to violate this property or produce a finding with this title. Use it to show that your checks
+   * catch a known bug.
    */
   readonly violates?: string;
   /** Accepts checks that gave up without a result. By default, they fail the test. */
   readonly allowsUndecided?: boolean;
   /**
-   * Whether to find a smaller run that fails like the failing seed. Default: true, which takes some seconds.
-   * `maxEvents` limits the number of events of all runs that are tried.
+   * Whether to search for a smaller run with the same failure, which takes a few seconds. `maxEvents` limits the total
+   * number of events across all attempts. Default: true.
    */
   readonly shrink?: boolean | { readonly maxEvents: number };
   /**
-   * Directory for failure files. The shrunk failures in it run before the seeds. Default: `failures` of
-   * `barksim.config.ts`, or `sim/failures`.
+   * Directory for failure files. Any shrunk failures in it are replayed before the seeds run. Default: the `failures`
+   * setting in `barksim.config.ts`, or `sim/failures`.
    */
   readonly failures?: string;
-  /** Processor time for one run, with its real servers. Default: one minute. */
+  /** Processor time limit for one run, including its real servers. Default: one minute. */
   readonly seedLimitMillis?: number;
-  /** Plants this known bug of the scenario. */
+  /** Turns on one of the scenario's known bugs. */
   readonly bug?: string;
-  /** End of each run, in virtual time. Default: set by the scenario. */
+  /** The virtual time at which each run ends. Default: set by the scenario. */
   readonly untilMicros?: number;
-  /** Adds a liveness phase to each run. */
+  /** Adds a second phase to each run, in which some nodes stay healthy and must make progress. */
   readonly liveness?: boolean;
-  /** Goes on after a broken rule, and fails only for harm, such as lost data. */
+  /** Ignores broken rules and fails only on harm, such as lost data. */
   readonly onlyHarm?: boolean;
 }
 
-/** A test of a scenario, in any test runner. */
+/** A simulation test, independent of the test runner. */
 export interface SimulationTest {
   readonly scenario: Scenario;
   readonly options: SimulationOptions & { readonly failures: string };
@@ -55,7 +53,7 @@ export interface SimulationTest {
   readonly howToRepeat: (seed: string) => string;
   /** Tells the user how to look at a failure file. Default: the command that debugs it. */
   readonly howToOpen?: (file: string) => string;
-  /** Whether the test starts with the failures that it has found earlier. Default: true. */
+  /** Whether the test starts by replaying the failures it found earlier. Default: true. */
   readonly replaysFailures?: boolean;
 }
 
@@ -74,7 +72,7 @@ const OPTIONS = s.object<SimulationOptions>({
   onlyHarm: s.trueOrFalse,
 });
 
-/** Checks the arguments of a test, and adds the default directory. Throws UsageError if one is invalid. */
+/** Validates a test's arguments and fills in the default failures directory. Throws UsageError on invalid input. */
 export function checkArguments(scenario: unknown, options: unknown, failures: string): SimulationTest['options'] {
   if (!isScenario(scenario)) {
     const found = inspect(scenario, { depth: 0, breakLength: Infinity });
@@ -82,11 +80,11 @@ export function checkArguments(scenario: unknown, options: unknown, failures: st
   }
   if (!((scenario as unknown) instanceof Object))
     throw new UsageError(
-      `${scenario.name} was created in another context of node:vm: pass the path of its file instead`,
+      `${scenario.name} was created in a different node:vm context: pass the path to its file instead`,
     );
   const problem = s.findProblem(options, OPTIONS, { owner: 'the test' });
   if (problem !== undefined) throw new UsageError(problem);
-  // A test imports its scenario itself.
+  // The scenario loader normally does this, but a test imports its scenario directly.
   declareEnvFiles(process.cwd());
   const checked = options as SimulationOptions;
   if (checked.violates !== undefined && checked.mustCover !== undefined)
@@ -98,19 +96,19 @@ const DEFAULT_SEEDS = 100;
 
 export interface SeedChoice {
   readonly seeds: SeedSequence;
-  /** By default, the campaign chooses the trials. */
+  /** The trials to run. By default, the campaign chooses them. */
   readonly namedSeeds?: readonly string[];
-  /** Starts no new seeds after this wall-clock time. The first seed always runs. */
+  /** Wall-clock time after which no new seeds start. The first seed always runs. */
   readonly timeMillis: number;
   /** Number of seeds that the test asks for. */
   readonly expectedCount: number;
-  /** The environment variable that chooses the seeds instead. */
+  /** The environment variable that overrode the test's seeds, if any. */
   readonly variable: 'BARKSIM_SEED' | 'BARKSIM_SEEDS' | 'BARKSIM_TIME' | undefined;
 }
 
-/** Throws UsageError if an environment variable is invalid. */
+/** Picks the seeds from the options and environment variables. Throws UsageError if a variable is invalid. */
 export function chooseSeeds({ seeds: expectedCount = DEFAULT_SEEDS }: SimulationOptions): SeedChoice {
-  // An empty variable counts as missing, because CI systems define variables without a value.
+  // Treat an empty variable as unset, because CI systems often define variables without a value.
   const { BARKSIM_SEED: seed = '', BARKSIM_SEEDS: seeds = '', BARKSIM_TIME: time = '' } = process.env;
   const limits = { timeMillis: time === '' ? Infinity : parseValue('BARKSIM_TIME', time, asMillis), expectedCount };
   if (seed !== '') {
@@ -128,7 +126,7 @@ export function chooseSeeds({ seeds: expectedCount = DEFAULT_SEEDS }: Simulation
   return { ...limits, seeds: firstSeeds(expectedCount), variable: undefined };
 }
 
-/** Throws UsageError if the scenario does not have the planted bug. */
+/** Converts test options to run options. Throws UsageError if the scenario doesn't have the requested bug. */
 export function runOptions(
   scenario: Scenario,
   { untilMicros, liveness, onlyHarm, bug }: SimulationOptions,

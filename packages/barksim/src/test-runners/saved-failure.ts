@@ -1,4 +1,4 @@
-/** Runs a saved failure again, to check that its bug is still fixed. */
+/** Replays a saved failure to check that its bug is still fixed. */
 import { describeFailure, PLAIN } from '@barksim/debugger';
 import { callWithin, describeError, findSavedFailures, SEED_LIMIT_MILLIS } from '@barksim/fuzzer';
 import { callFromEventLoop } from '@barksim/sim-core';
@@ -12,8 +12,8 @@ import type { SimulationTest } from './options.ts';
 import { SimulationError, withoutUsageStack } from './simulation-error.ts';
 
 /**
- * Returns the files to run before the seeds of a test. There are none if the test plants a bug or expects a violation, or
- * if the user repeats a single seed.
+ * Returns the files to replay before a test's seeds. Empty if the test turns on a bug or expects a violation, or if the
+ * user is rerunning a single seed.
  */
 export function savedFailuresOf({ scenario, options }: Pick<SimulationTest, 'scenario' | 'options'>): string[] {
   const { bug, violates, failures } = options;
@@ -37,7 +37,7 @@ export async function checkSavedFailure(test: SimulationTest, file: string): Pro
   if (found === undefined) return;
   const description = describeFailure(found, howToRepeat(found.seed), { width: TEXT_WIDTH });
   const debug = similar === undefined ? debugLine(scenario, file) : saveFailure(test, found);
-  const message = `${scenario.name} still fails in the run of ${file}\n\n${description}\n${debug}`;
+  const message = `${scenario.name} still fails when replaying ${file}\n\n${description}\n${debug}`;
   const refusals = describeRefusals(replay.report.coverage);
   throw new SimulationError([message, ...refusals].join('\n\n'), (similar ?? replay.report).exception);
 }

@@ -1,8 +1,8 @@
-/** Makes a test fail if it does not wait for a result. Otherwise it would pass before any seed has run. */
+/** Fails a test that forgets to await its result. Otherwise it would pass before any seed had run. */
 
 /**
- * Returns a promise that starts `work` when the caller awaits it. If the caller does not do so before the next turn of
- * the event loop, Node.js reports an unhandled rejection with the line of the call.
+ * Returns a promise that starts `work` when it is awaited. If that doesn't happen before the next turn of the event
+ * loop, Node.js reports an unhandled rejection that points to the call.
  */
 export function whenAwaited(work: () => Promise<void>): Promise<void> {
   const forgotten = Promise.reject(

@@ -25,18 +25,18 @@ describe('a usage error prints one line', () => {
     [['fuzz', 'raft/swarm', '--sedes=5'], /^unknown option --sedes for fuzz; did you mean --seeds\?$/],
     [['run', 'raft/swarm', '--frobnicate'], /^unknown option --frobnicate for run; see `barksim run --help`$/],
     [['run', 'raft/swarm', '--seed'], /^--seed needs a value; see /],
-    [['run', 'raft/swarm', '--seed', ''], /^invalid --seed "": expected any text or number$/],
-    [['run', 'raft/swarm', '--seed', '1', '--seed', '2'], /^--seed is given 2 times: expected one$/],
+    [['run', 'raft/swarm', '--seed', ''], /^invalid --seed "": expected any string or number$/],
+    [['run', 'raft/swarm', '--seed', '1', '--seed', '2'], /^--seed was given 2 times, but can only be used once$/],
     [['run', 'raft/swarm', '--no-seed'], /^unknown option --no-seed: --seed takes a value$/],
     [['run', 'raft/swarm', '--trace', ''], /^invalid --trace "": expected a path$/],
     [['run', 'raft/swarm', '--out='], /^invalid --out "": expected a path$/],
     [['run', 'raft/swam'], /^unknown scenario "raft\/swam"; did you mean raft\/swarm\?$/],
     [['run', 'swarm'], /^unknown scenario "swarm"; did you mean raft\/swarm or barkfs\/swarm\?$/],
     [['fuzz', 'paxos'], /^unknown scenario "paxos"; run `barksim list` to see all scenarios$/],
-    [['run', 'raft/swarm', '--bug', 'R99'], /^unknown bug "R99" of raft\/swarm; did you mean R9 or /],
+    [['run', 'raft/swarm', '--bug', 'R99'], /^unknown bug "R99" for raft\/swarm; did you mean R9 or /],
     [
       ['run', 'raft/swarm', '--bug', 'Z99'],
-      /^unknown bug "Z99" of raft\/swarm; run `barksim list --built-in` to see all bugs$/,
+      /^unknown bug "Z99" for raft\/swarm; run `barksim list --built-in` to see all bugs$/,
     ],
     [['run', 'barkfs/tour', '--bug', 'R1'], /^unknown bug "R1": barkfs\/tour has no known bugs/],
     [['run', 'barkfs/tour', '--liveness'], /^--liveness cannot be used with barkfs\/tour: /],
@@ -68,14 +68,14 @@ describe('a usage error prints one line', () => {
     [['view', 'failure.json', '--seed', '1'], /^--seed cannot be used with a failure file: /],
     [
       ['view', 'raft/steady', '--until', '1s', '--format', 'svg'],
-      /^--format svg needs a violation, and raft\/steady, seed 0 has none/,
+      /^--format svg needs a violation, but raft\/steady, seed 0 did not fail/,
     ],
-    [['view', 'FILE', '--all'], /^--all cannot be used with a page: add --format$/],
+    [['view', 'FILE', '--all'], /^--all cannot be used with HTML output: add --format$/],
     [['view', 'FILE', '--format', 'svg', '--open'], /^--open needs a file: add --out /],
     [['fuzz', 'raft/swarm', '--verify', '--verify-every', '0'], /^invalid --verify-every "0": expected an integer/],
     [['fuzz', 'raft/swarm', '--verify-every', '2'], /^--verify-every needs --verify; see /],
     [['fuzz', 'raft/swarm', '--env', 'A=1'], /^--env is only for program files: /],
-    [['fuzz', 'a.js', 'b.js', '--faults', 'crsh'], /^unknown kind in --faults "crsh"; did you mean crash\?$/],
+    [['fuzz', 'a.js', 'b.js', '--faults', 'crsh'], /^unknown --faults kind "crsh"; did you mean crash\?$/],
     [['fuzz', 'a.js', 'b.sim.js'], /^unexpected argument "b.sim.js": expected one scenario, or only program files$/],
     [['replay', 'FILE', '--inspect-brk', '--trace', 'x'], /^--inspect-brk cannot be used with --trace; see /],
     [['replay', 'FILE', 'extra'], /^unexpected argument "extra"; usage: `barksim replay <file>` \[options\]$/],
@@ -83,8 +83,8 @@ describe('a usage error prints one line', () => {
     [['debug', '--dap', 'raft/swarm'], /^--dap takes no target/],
     [['debug', 'raft/swarm', '--scenario', 'a.sim.ts'], /^--scenario needs a failure file or a capture/],
     [['debug', '--install-extension=no-such-editor'], /^cannot run no-such-editor: pass --install-extension=COMMAND/],
-    [['view', 'FILE', '--out', 'a.svg'], /^--out a\.svg would get an HTML page/],
-    [['view', 'a.json', '--seed-time', '1s'], /^--seed-time cannot be used with a page/],
+    [['view', 'FILE', '--out', 'a.svg'], /^--out a\.svg would contain an HTML page/],
+    [['view', 'a.json', '--seed-time', '1s'], /^--seed-time cannot be used with HTML output/],
     [
       ['init', '--example', '--cluster', 'kv'],
       /^expected only one of --cluster, --data, --devcontainer and --example$/,
@@ -93,10 +93,10 @@ describe('a usage error prints one line', () => {
     [['run', 'absent.js'], /^cannot load absent\.js: no such file$/],
     [['run', 'a.js', 'b.js', '--nodes', '100'], /^--nodes is only for --maelstrom$/],
     [['run', 'a.js', 'b.js', '--nodes', '101'], /^invalid --nodes "101": expected an integer from 1 to 100$/],
-    [['run', 'a.js', 'b.js', '--faults', 'restart-as'], /^unknown kind in --faults "restart-as"/],
+    [['run', 'a.js', 'b.js', '--faults', 'restart-as'], /^unknown --faults kind "restart-as"/],
     [['run', 'a.js', 'b.js', '--env', '=1'], /^invalid --env "=1": expected NAME=VALUE$/],
     [['run', './kv', '--maelstrom', 'echo', '--stub', 'a'], /^--stub cannot be used with --maelstrom$/],
-    [['run', './kv', '--maelstrom', 'ecko'], /^unknown workload of --maelstrom "ecko"; did you mean echo\?$/],
+    [['run', './kv', '--maelstrom', 'ecko'], /^unknown --maelstrom workload "ecko"; did you mean echo\?$/],
     [['run', './kv --fast', '--maelstrom', 'echo'], /^cannot run "\.\/kv": expected an executable file/],
     [['fuzz', 'raft/swarm', '--reporter', 'json='], /^invalid --reporter json=: expected a file after =$/],
     [['debug'], /^missing target; usage: /],
@@ -114,8 +114,8 @@ describe('a usage error prints one line', () => {
   });
 });
 
-describe('an output path that cannot be written is refused before the run', () => {
-  it('if part of the path of --out is a file', async () => {
+describe('an unwritable output path is refused before the run', () => {
+  it('if part of the --out path is a file', async () => {
     fs.writeFileSync(path.join(workingDirectory(), 'taken'), '');
     for (const command of ['run', 'fuzz']) {
       expect(await refusal([command, 'raft/swarm', '--out', 'taken/failures'])).toBe(
@@ -124,7 +124,7 @@ describe('an output path that cannot be written is refused before the run', () =
     }
   });
 
-  it.skipIf(process.platform !== 'linux')('if the file system of --out does not allow new files', async () => {
+  it.skipIf(process.platform !== 'linux')('if --out is on a file system that forbids new files', async () => {
     expect(await refusal(['fuzz', 'raft/swarm', '--out', '/proc/barksim'])).toMatch(
       /^--out: cannot write to the directory \/proc\/barksim: /,
     );
@@ -146,7 +146,7 @@ describe('replay and debug refuse', () => {
     ['an empty file', '', /given\.json.*empty/],
     ['a text file', 'seed\n8812\n', /given\.json.*JSON/],
     ['a file in another format', '{"format":"jepsen"}', /given\.json.*"jepsen".*"barksim-failure"/],
-    ['a file of a newer barksim', '{"format":"barksim-failure","version":7}', /given\.json.*newer/],
+    ['a file from a newer barksim', '{"format":"barksim-failure","version":7}', /given\.json.*newer/],
     ['a file without a scenario', '{"format":"barksim-failure","version":1}', /given\.json.*scenario/],
   ];
   it.each(files)('%s', async (_what, content, expected) => {
@@ -186,11 +186,11 @@ describe('replay and debug refuse', () => {
     );
     fs.writeFileSync(given, JSON.stringify({ ...content, options: { ...content.options, bug: 'Z9' } }));
     expect(await refusal(['replay', 'given.json'])).toMatch(
-      /^cannot run given\.json: unknown bug "Z9" of raft\/steady/,
+      /^cannot run given\.json: unknown bug "Z9" for raft\/steady/,
     );
   });
 
-  it('options that the failure file already has', async () => {
+  it('options that the failure file already sets', async () => {
     await barksim(['run', 'raft/steady', '--bug', 'E3']);
     const [file] = filesIn('barksim-failures');
     expect(await refusal(['debug', `barksim-failures/${file}`, '--seed', '3'])).toMatch(
@@ -198,7 +198,7 @@ describe('replay and debug refuse', () => {
     );
   });
 
-  it('--inspect-brk with an event that the run does not have', async () => {
+  it('--inspect-brk with an event number outside the run', async () => {
     await barksim(['run', 'raft/steady', '--bug', 'E3']);
     const [file] = filesIn('barksim-failures');
     expect(await refusal(['replay', `barksim-failures/${file}`, '--inspect-brk', '0'])).toMatch(

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { filesIn, SLOW, workingDirectory } from '../../../../testing/test-kit.ts';
 import { spawnBarksim } from '../support/run-barksim.ts';
 
-/** Returns the files that Node loads for a command. Its coverage report lists them. */
+/** Returns the files that Node loads for a command, according to its V8 coverage report. */
 async function listLoadedFiles(args: readonly string[]): Promise<string[]> {
   // `npx vitest` sets NODE_PATH, where the bundle would find an optional package.
   const { status } = await spawnBarksim(args, { env: { NODE_V8_COVERAGE: 'coverage', NODE_PATH: '' } });
@@ -16,7 +16,7 @@ async function listLoadedFiles(args: readonly string[]): Promise<string[]> {
 }
 
 describe('the bundled command line', () => {
-  it('loads at most 20 files for --help, and not the engine', async () => {
+  it('loads at most 20 files for --help, none of them from the engine', async () => {
     const files = await listLoadedFiles(['--help']);
     expect(files).toContain('main.js');
     expect(files.length).toBeLessThanOrEqual(20);
@@ -29,7 +29,7 @@ describe('the bundled command line', () => {
     expect(files.length).toBeLessThanOrEqual(60);
   });
 
-  it('names TypeScript sources in the stack trace of an internal error', SLOW, async () => {
+  it("shows TypeScript sources in an internal error's stack trace", SLOW, async () => {
     const breakOutput = 'data:text/javascript,JSON.stringify=()=>{throw%20new%20Error("broken")}';
     const { status, stderr } = await spawnBarksim(['list', '--json'], {
       env: { NODE_OPTIONS: `--import=${breakOutput}` },
@@ -38,7 +38,7 @@ describe('the bundled command line', () => {
     expect(stderr).toMatch(/at Object\.execute \(.*packages\/barksim\/src\/commands\/list\/list\.ts:\d+:\d+\)/);
   });
 
-  it('maps each `throw` of the engine to its line, although the build moves functions', () => {
+  it('maps each `throw` in the engine to its source line, even though the build moves functions', () => {
     const bundle = new URL('../../bundle/', import.meta.url);
     const read = (file: string): string => readFileSync(new URL(file, bundle), 'utf8');
     const engine = readdirSync(bundle).find((file) => /^engine-.*\.js$/.test(file))!;

@@ -15,25 +15,25 @@ describe('exit status 0', () => {
     expect(filesIn('.')).toEqual(['tiny.sim.mjs']);
   });
 
-  it('if no seed of a campaign fails', async () => {
+  it('if no seed in a campaign fails', async () => {
     const ended = await barksim(['fuzz', 'ticks', '--seeds', '2']);
     expect(ended.status).toBe(0);
     expect(ended.stdout).toMatch(/^ticks: 2 seeds, no failures\n/);
     expect(filesIn('.')).toEqual(['tiny.sim.mjs']);
   });
 
-  it('if a failure is gone, with the saved seed and with others', async () => {
+  it('if a failure no longer occurs with the saved seed or any other', async () => {
     await barksim(['run', 'ticks', '--bug', 'skips']);
     const file = onlyFailureFile();
     edit(file, (content) => ({ ...content, options: { ...content.options, bug: null } }));
     const replay = await barksim(['replay', file]);
     expect(replay.status).toBe(0);
     expect(replay.stdout.replaceAll(/\s+/g, ' ')).toMatch(
-      /^Gone: counts ticks does not fail any more, also not with the same faults and 20 other seeds\. .* ran twice/,
+      /^Gone: counts ticks no longer fails, even with the same faults and 20 other seeds\. .* ran twice/,
     );
   });
 
-  it('for help, the version and the list', async () => {
+  it('for --help, --version and list', async () => {
     for (const args of [['--help'], ['run', '--help'], ['--version'], ['list']]) {
       expect(await barksim(args)).toMatchObject({ status: 0, stderr: '' });
     }
@@ -66,7 +66,7 @@ describe('exit status 1', () => {
     expect(replay.stdout).toContain('Reproduced: same violation, same event, same fingerprint.');
   });
 
-  it('if the property of a failure file fails at another event', async () => {
+  it('if a saved failure now occurs at a different event', async () => {
     await barksim(['run', 'ticks', '--bug', 'skips']);
     const file = onlyFailureFile();
     edit(file, (content) => ({ ...content, seed: '1', options: { ...content.options, untilMicros: 200_000 } }));
@@ -75,7 +75,7 @@ describe('exit status 1', () => {
     expect(replay.stdout).toMatch(/\nReproduced: the same property fails, at event [\d,]+ instead of [\d,]+\.\s/);
   });
 
-  it('if a seed of a campaign fails; every failing seed has a failure file', SLOW, async () => {
+  it('if a seed in a campaign fails; every failing seed gets a failure file', SLOW, async () => {
     const ended = await barksim([
       'fuzz',
       'ticks',
@@ -138,7 +138,7 @@ describe('exit status 2', () => {
 });
 
 describe('exit status 3', () => {
-  it.each(['run', 'fuzz'])("if barksim's own code crashes in a check of `%s`", async (command) => {
+  it.each(['run', 'fuzz'])("if barksim's own code crashes in a check during `%s`", async (command) => {
     writeProject({
       'crash.sim.mjs': `import { defineScenario, observer, program } from 'barksim';
         // nameOf crashes without a node, and no line of this file is on its stack.
@@ -156,7 +156,7 @@ describe('exit status 3', () => {
     expect(parsed(run)).toMatchObject({ verdict: 'error', error: 'RangeError: a cluster of size 0', violations: [] });
     const fuzz = await barksim(['fuzz', 'odd/broken', '--seeds', '5']);
     expect(fuzz.status).toBe(3);
-    expect(fuzz.stdout).toContain('Harness error: seed no-faults cannot run; the campaign stopped');
+    expect(fuzz.stdout).toContain('Harness error: seed no-faults could not run, so the campaign stopped');
     expect(fuzz.stdout).toContain('Reproduce: barksim run odd/broken --seed no-faults');
   });
 
@@ -207,7 +207,7 @@ describe('exit status 4', () => {
   });
 });
 
-it('a run that is cut short names the checks that it skipped, and exits with 4', async () => {
+it('a run that is cut short lists the checks it skipped and exits with 4', async () => {
   const { status, stdout } = await barksim(['run', 'raft/steady', '--until', '10ms']);
   expect(stdout).toMatch(/^Inconclusive[^]*skipped these checks: 'raft\//);
   expect(status).toBe(4);

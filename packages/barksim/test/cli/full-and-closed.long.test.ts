@@ -5,10 +5,10 @@ import { filesIn, workingDirectory } from '../../../../testing/test-kit.ts';
 import { inShell, spawnBarksim } from '../support/run-barksim.ts';
 import { writeTinyProject } from '../support/tiny-project.ts';
 
-/** Shell command after which writes to files fail, as on a full disk. */
+/** A shell prefix that makes file writes fail, as if the disk were full. */
 const FULL_DISK = 'ulimit -f 0; ';
 
-describe.skipIf(process.platform !== 'linux')('a full standard output', () => {
+describe.skipIf(process.platform !== 'linux')('running out of space on standard output', () => {
   it.each([
     'run raft/steady',
     'run raft/steady --bug E3',
@@ -40,7 +40,7 @@ describe.skipIf(process.platform === 'win32')('a reader that stops early', () =>
     expect(ended).toMatchObject({ status: 3, stdout: '{"scenario', stderr: '' });
   });
 
-  it('is no error if it reads the trace', () => {
+  it('is not an error if it was reading the trace', () => {
     const ended = inShell('mkfifo pipe; head -n 3 pipe & $BARKSIM run raft/steady --trace pipe > /dev/null');
     expect(ended).toMatchObject({ status: 0, stderr: '' });
     expect(ended.stdout.trimEnd().split('\n')).toHaveLength(3);
@@ -54,7 +54,7 @@ describe.skipIf(process.platform === 'win32')('a reader that stops early', () =>
     });
   });
 
-  it('does not end a campaign: every failure file is written', () => {
+  it('does not stop a campaign from writing every failure file', () => {
     writeTinyProject();
     const ended = inShell(
       '$BARKSIM fuzz ticks --bug skips --seeds 20 --no-shrink --workers 1 2>&1 | true; exit ${PIPESTATUS[0]}',
@@ -72,7 +72,7 @@ describe.skipIf(process.platform === 'win32')('on a full disk', () => {
       expect(status).toBe(1);
       expect(stdout).toMatch(/^Violation raft\//);
       expect(stdout).toMatch(/Replay: .* run raft\/steady --seed 0 --bug E3/);
-      expect(stderr).toMatch(/^barksim: cannot write the failure file of seed 0: /m);
+      expect(stderr).toMatch(/^barksim: cannot write the failure file for seed 0: /m);
       expect(filesIn('barksim-failures')).toEqual([]);
     },
   );
@@ -89,7 +89,7 @@ describe.skipIf(process.platform === 'win32')('on a full disk', () => {
     expect(filesIn('.')).toEqual(['barksim-failures']);
   });
 
-  it('the result of check is printed without a new page, and the old page remains', () => {
+  it('check prints its result and keeps the old page', () => {
     fs.writeFileSync(path.join(workingDirectory(), 'page.html'), 'old');
     fs.writeFileSync(
       path.join(workingDirectory(), 'history.edn'),

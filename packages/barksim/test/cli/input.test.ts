@@ -59,12 +59,12 @@ it.each([
   [asInteger(2, 4), ['2', '4'], ['1', '5', '3.0']],
   [asShard, ['1/1', '2/10000'], ['0/2', '3/2', '1/10001', '2']],
   [asSeeds, ['1', '1000000000'], ['0', '1000000001', '4..3']],
-])('a parser accepts its limits, and nothing beyond them (%#)', (parse, valid, invalid) => {
+])('a parser accepts its boundary values and rejects anything beyond them (%#)', (parse, valid, invalid) => {
   for (const typed of valid) expect(() => parse(typed)).not.toThrow();
   for (const typed of invalid) expect(() => parseValue<unknown>('--x', typed, parse)).toThrow(`invalid --x "${typed}"`);
 });
 
-it('a number at the limit of a unit gets the larger unit', () => {
+it('a number on the boundary between two units uses the larger one', () => {
   expect([1_000, 1_000_000].map(rate)).toEqual(['1.00 k', '1.00 M']);
   expect([1e6, 120e6, 7_200e6].map(span)).toEqual(['1.0s', '2m 00s', '2h 00m']);
 });

@@ -94,10 +94,8 @@ describe('--json prints only one object, on one line', () => {
 
 describe('the same seed gives the same result', () => {
   it('with and without a trace', async () => {
-    const [first, second] = [
-      await barksim(['run', 'raft/swarm', '--until', '1s', '--json']),
-      await barksim(['run', 'raft/swarm', '--until', '1s', '--json', '--trace', 'run.jsonl']),
-    ];
+    const first = await barksim(['run', 'raft/swarm', '--until', '1s', '--json']);
+    const second = await barksim(['run', 'raft/swarm', '--until', '1s', '--json', '--trace', 'run.jsonl']);
     const { wallMillis: _one, ...left } = parsed(first);
     const { wallMillis: _other, ...right } = parsed(second);
     expect(right).toEqual(left);
@@ -130,16 +128,15 @@ describe('the same seed gives the same result', () => {
       fs.rmSync(path.join(workingDirectory(), 'barksim-failures'), { recursive: true });
       return { rest, files };
     };
-    const [one, two] = [await campaign(1), await campaign(2)];
+    const one = await campaign(1);
+    const two = await campaign(2);
     expect(two).toEqual(one);
     expect((one as { files: string[] }).files.length).toBeGreaterThan(0);
   });
 
   it('with and without --strict, except for the fingerprint', async () => {
-    const [plain, strict] = [
-      parsed(await barksim(['run', 'raft/swarm', '--until', '1s', '--json'])),
-      parsed(await barksim(['run', 'raft/swarm', '--until', '1s', '--json', '--strict'])),
-    ];
+    const plain = parsed(await barksim(['run', 'raft/swarm', '--until', '1s', '--json']));
+    const strict = parsed(await barksim(['run', 'raft/swarm', '--until', '1s', '--json', '--strict']));
     expect(strict.strict).toBe(true);
     expect(strict.fingerprint).not.toBe(plain.fingerprint);
     expect({ ...strict, strict: false, fingerprint: '', wallMillis: 0 }).toEqual({

@@ -33,7 +33,7 @@ describe('a narrated run', () => {
 });
 
 describe('a trace', () => {
-  it('has events and their effects as JSON lines, in order', async () => {
+  it('lists events and their effects in order, as JSON Lines', async () => {
     await barksim(['run', 'raft/steady', '--until', '1s', '--trace', 'run.jsonl']);
     const lines = fs
       .readFileSync(path.join(workingDirectory(), 'run.jsonl'), 'utf8')
@@ -51,7 +51,7 @@ describe('a trace', () => {
     expect(filesIn('.')).toEqual(['run.jsonl', 'tiny.sim.mjs']);
   });
 
-  it('of a failing run contains the violation', async () => {
+  it('contains the violation if the run fails', async () => {
     await barksim(['run', ...FAILING, '--trace', 'run.jsonl']);
     const trace = fs.readFileSync(path.join(workingDirectory(), 'run.jsonl'), 'utf8');
     expect(trace).toContain('"kind":"violation"');

@@ -6,7 +6,7 @@ import { filesIn, workingDirectory, writeProject } from '../../../../testing/tes
 import { parsed, spawnBarksim, type Ended } from '../support/run-barksim.ts';
 import { FAILING, readProjectFile, saveFailure, writeTinyProject } from '../support/tiny-project.ts';
 
-/** A node that boots in the thread named by `BLOCKS` says so, and then never returns. */
+/** A scenario whose nodes print `blocked` and hang if they boot in the thread given by `BLOCKS`. */
 const BLOCKING = `
   import { isMainThread } from 'node:worker_threads';
   import { withChangedNodes } from './tiny.sim.mjs';
@@ -30,7 +30,7 @@ beforeEach(async () => {
   writeProject({ 'failure.json': failure });
 });
 
-/** Sends the signal once standard error has the text `after`. */
+/** Runs a command and sends it the signal once `after` appears on standard error. */
 async function interrupt(
   args: readonly string[],
   signal: NodeJS.Signals,
@@ -56,12 +56,12 @@ describe.skipIf(process.platform === 'win32').each(['SIGINT', 'SIGTERM'] as cons
     ['run', [...SEED, '--trace', 'run.jsonl']],
     ['replay', ['failure.json', '--trace', 'run.jsonl']],
     ['view', ['failure.json', '--format', 'svg', '--out', 'failure.svg']],
-  ])('ends %s at once, and leaves no file', async (command, args) => {
+  ])('ends %s immediately and leaves no file behind', async (command, args) => {
     expect(await interrupt([command, ...args], signal)).toMatchObject({ signal, stdout: '', stderr: 'blocked\n' });
     expect(filesIn('.')).toEqual(FILES);
   });
 
-  it('ends fuzz and shrink after a time for their report, with a summary that no further SIGTERM cuts off', async () => {
+  it('ends fuzz and shrink after a grace period, with a summary that survives further SIGTERMs', async () => {
     const [fuzz, shrink] = await Promise.all([
       interrupt(['fuzz', ...SEED, '--workers', '1', '--out', '.'], signal, { repeats: signal === 'SIGTERM' }),
       interrupt(['shrink', 'failure.json'], signal),
@@ -79,7 +79,7 @@ describe.skipIf(process.platform === 'win32').each(['SIGINT', 'SIGTERM'] as cons
 });
 
 describe.skipIf(process.platform === 'win32')('an interrupted campaign exits with status 130', () => {
-  it('and prints and saves its failures so far', async () => {
+  it('after printing and saving the failures found so far', async () => {
     const args = ['fuzz', ...FAILING, '--seeds', '1000000000', '--workers', '1', '--json'];
     const ended = await interrupt(args, 'SIGINT', { after: 'Saved.' });
     const { endedBy, failures } = parsed(ended);
@@ -88,7 +88,7 @@ describe.skipIf(process.platform === 'win32')('an interrupted campaign exits wit
     expect(filesIn('barksim-failures').filter((name) => !name.endsWith('.json'))).toEqual([]);
   });
 
-  it('also with --verify, in a seed that never ends', async () => {
+  it('even with --verify and a seed that never finishes', async () => {
     const args = ['fuzz', 'blocking', '--verify', '--workers', '1', '--json'];
     const ended = await interrupt(args, 'SIGINT', { blocks: 'worker' });
     expect(ended.status).toBe(130);

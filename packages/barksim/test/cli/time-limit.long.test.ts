@@ -1,4 +1,4 @@
-/** Runs that exceed their time limit. Each would go on for ever, so the speed of the machine changes no result. */
+/** Tests runs that exceed their time limit. Each would run forever, so the results don't depend on machine speed. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
@@ -6,7 +6,7 @@ import { filesIn, workingDirectory } from '../../../../testing/test-kit.ts';
 import { barksim, parsed, spawnBarksim } from '../support/run-barksim.ts';
 import { writeTinyProject } from '../support/tiny-project.ts';
 
-/** `spin` has no counter, and `work` takes some milliseconds. */
+/** `spin` loops forever without triggering barksim's loop counter, and `work` takes a few milliseconds. */
 const PRELUDE = `
   import { AsyncResource } from 'node:async_hooks';
   interface Types { are: 'removed' }
@@ -48,17 +48,20 @@ describe('a slow run stops between events', () => {
   });
 });
 
-// A terminated handler may leave Node.js itself in a bad state, so the process must be seen to exit properly.
-it.each(['scope', 'reaction', 'queued'])('a handler that never returns is terminated and named: %s', async (name) => {
-  const { status, stdout, stderr } = await spawnBarksim(['run', `app=${name}.ts`, ...LIMIT]);
-  expect(stdout).toContain(`starts (${name}.ts:4)`);
-  expect([status, stderr]).toEqual([4, expect.stringContaining(`infinite loop. It is in spin (${name}.ts:5)`)]);
-});
+// Terminating a handler can leave Node.js in a bad state, so use a real process to check that it exits cleanly.
+it.each(['scope', 'reaction', 'queued'])(
+  'a handler that never returns is terminated and reported: %s',
+  async (name) => {
+    const { status, stdout, stderr } = await spawnBarksim(['run', `app=${name}.ts`, ...LIMIT]);
+    expect(stdout).toContain(`starts (${name}.ts:4)`);
+    expect([status, stderr]).toEqual([4, expect.stringContaining(`infinite loop. It is in spin (${name}.ts:5)`)]);
+  },
+);
 
-describe('a run that does not end', () => {
+describe('a run that never finishes', () => {
   beforeEach(writeTinyProject);
 
-  it('is stopped after --seed-time, and the message names the loop', async () => {
+  it('is stopped after --seed-time, with a message that points to the loop', async () => {
     const ended = await barksim(['run', 'odd/spinning', '--seed-time', '100ms', '--trace', 'run.jsonl', '--json']);
     expect(ended.status).toBe(4);
     expect(ended.stderr).toMatch(/cannot run odd\/spinning, seed 0: .*0\.1 s of .*in build \(.*tiny\.sim\.mjs:\d+\)/);

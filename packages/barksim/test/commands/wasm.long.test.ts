@@ -1,4 +1,4 @@
-/** The commands, with WebAssembly nodes. */
+/** Tests the commands with WebAssembly nodes. */
 import fs from 'node:fs';
 import path from 'node:path';
 import createWabt from 'wabt';
@@ -15,7 +15,7 @@ const SCENARIO = `
   export default defineScenario({ name: 'ticks', nodes, faults: ['crash', 'pause'], duration: '2s', rules });
 `;
 
-/** Writes a project whose guest ticks, and executes the instructions at the fifth tick of a life. */
+/** Writes a project whose guest sets a repeating timer and executes `instructions` on the fifth tick after boot. */
 async function writeProject(instructions: string): Promise<void> {
   const effect = JSON.stringify({ effect: 'timer', name: 'tick', afterMicros: 100_000 });
   const text = `(module

@@ -1,4 +1,4 @@
-/** Reads what an entry exports: declarations and doc comments from `types/`, default arguments from `bundle/`. */
+/** Reads an entry point's exports: declarations and doc comments from `types/`, default arguments from `bundle/`. */
 import fs from 'node:fs';
 import { parseSync } from 'rolldown/utils';
 
@@ -14,15 +14,15 @@ export interface Declaration extends Documented {
   readonly name: string;
   /** The file in `types/`. */
   readonly file: string;
-  /** Of interfaces and classes. `code` then ends before the members. */
+  /** The members of an interface or class. If there are any, `code` stops before them. */
   readonly members: readonly Documented[];
 }
 
 interface TypesFile {
-  /** By the name inside the file. Overloads share a name. */
+  /** Declarations by local name. Overloads share one entry. */
   readonly declarations: Map<string, Declaration>;
   readonly imports: Map<string, { readonly file: string; readonly name: string }>;
-  /** The name inside the file, by the exported name. */
+  /** Maps exported names to local names. */
   readonly exports: Map<string, string>;
 }
 
@@ -73,7 +73,7 @@ function parseTypes(file: string): TypesFile {
   return parsed;
 }
 
-/** Returns the declaration that a name stands for inside a file. */
+/** Resolves a local name in `file` to its declaration, following imports. */
 export function findDeclaration(file: string, name: string): Declaration | undefined {
   const { declarations, imports } = readTypes(file);
   const source = imports.get(name);
@@ -83,11 +83,11 @@ export function findDeclaration(file: string, name: string): Declaration | undef
 
 export interface Export extends Declaration {
   readonly kind: 'function' | 'value' | 'type';
-  /** Such as `initial = null`. Declarations do not have them. */
+  /** Default arguments such as `initial = null`, which type declarations leave out. */
   readonly defaults: readonly string[];
 }
 
-/** Returns the exports of an entry, given its `types` and `default` in package.json. */
+/** Returns an entry point's exports, given its `types` and `default` paths from package.json. */
 export async function readExports({ types, default: code }: Readonly<Record<string, string>>): Promise<Export[]> {
   const file = types!.replace('./types/', '');
   const values = await import(new URL(`../../${code}`, import.meta.url).href);

@@ -1,4 +1,4 @@
-/** Generates the pages in docs/reference/api, one for each entry, and checks their examples. `-u` updates the pages. */
+/** Generates a page in docs/reference/api for each entry point and checks its examples. `-u` updates the pages. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -13,7 +13,7 @@ const PAGES = path.join(import.meta.dirname, '../../../../docs/reference/api');
 
 const ENTRIES = await Promise.all(
   Object.entries(manifest.exports)
-    // It is only preloaded, and exports nothing.
+    // `barksim/prisma` is only preloaded and exports nothing.
     .filter(([subpath]) => subpath !== './prisma')
     .flatMap(([subpath, files]) => (typeof files === 'string' ? [] : [{ entry: `barksim${subpath.slice(1)}`, files }]))
     .map(async ({ entry, files }) => ({ entry, exports: await readExports(files) })),
@@ -25,7 +25,7 @@ const cell = (text: string): string => text.replaceAll(/\s+/g, ' ').replaceAll('
 const codeCell = (code: string): string =>
   `\`\` ${cell(code.replaceAll(/\/\*.*?\*\/|;$/gs, '')).trim()} \`\``.replace(/^`` ([^`]*) ``$/, '`$1`');
 
-/** Breaks a long signature. Commas inside of types are not followed by a name and a colon. */
+/** Puts each parameter on its own line. It only breaks at commas followed by `name:`, to leave types intact. */
 function withParametersOnLines(signature: string): string {
   return signature
     .replaceAll(/(?<=^[^(]*\(|, )(?=\w+\??: )/g, '\n  ')
@@ -59,13 +59,15 @@ function describe({
   ];
 }
 
-/** Returns the options and results that the declarations name, but no entry exports. A user gets them by inference. */
+const TYPE_SUFFIXES =
+  'Options|Settings|Details|Functions|Context|Limits|Failures?|Migration|Condition|Name|Report|Result';
+const DOCUMENTED_TYPE = new RegExp(String.raw`\b(?:[A-Z]\w*)?(?:${TYPE_SUFFIXES})\b|\bScripted\w+`, 'g');
+
+/** Returns the option and result types that declarations use but no entry point exports. */
 function unexportedTypes(declarations: readonly Declaration[]): Declaration[] {
   const all = new Set(declarations);
   for (const { file, code } of all) {
-    for (const [name] of code.matchAll(
-      /\b(?:[A-Z]\w*)?(?:Options|Settings|Details|Functions|Context|Limits|Failures?|Migration|Condition|Name|Report|Result)\b|\bScripted\w+/g,
-    )) {
+    for (const [name] of code.matchAll(DOCUMENTED_TYPE)) {
       const found = PUBLIC_NAMES.has(name) ? undefined : findDeclaration(file, name);
       if (found !== undefined) all.add(found);
     }
@@ -91,13 +93,13 @@ function describeEntry(entry: string, exports: readonly Export[]): string {
   };
   const paragraphs = [
     `# ${entry}`,
-    'A test generates this page from the doc comments. See also [the other entries](../../README.md#api).',
+    'This page is generated from the doc comments. See also [the other entry points](../../README.md#api).',
     ...Object.entries(sections).flatMap(([title, texts]) => (texts.length === 0 ? [] : [`## ${title}`, ...texts])),
   ];
   return `${paragraphs.filter((text) => text !== '').join('\n\n')}\n`;
 }
 
-it.each(ENTRIES)('each function of $entry has a description and an example', ({ exports }) => {
+it.each(ENTRIES)('each function in $entry has a description and an example', ({ exports }) => {
   const functions = exports.filter((each) => each.kind === 'function');
   const incomplete = functions.filter(({ description, examples }) => description === '' || examples.length === 0);
   expect(incomplete.map(({ name }) => name)).toEqual([]);
@@ -106,7 +108,7 @@ it.each(ENTRIES)('each function of $entry has a description and an example', ({ 
 it('the examples and the declarations have no type errors', () => {
   installPackages();
   const write = (file: string, text: string): void => fs.writeFileSync(path.join(workingDirectory(), file), text);
-  // Examples that need a scenario import the one of `barksim init`.
+  // Examples that need a scenario import the one that `barksim init` creates.
   write('counter.sim.ts', COUNTER);
   for (const { entry, exports } of ENTRIES) {
     for (const { name, examples } of exports)
@@ -115,7 +117,7 @@ it('the examples and the declarations have no type errors', () => {
   expect(typeErrors({ moduleDetection: 'force', skipLibCheck: false })).toBe('');
 });
 
-it.each(ENTRIES)('the page of $entry is up to date', async ({ entry, exports }) => {
+it.each(ENTRIES)('the page for $entry is up to date', async ({ entry, exports }) => {
   const page = `${path.basename(entry)}.md`;
   expect(fs.readFileSync(path.join(PAGES, '../../README.md'), 'utf8')).toContain(
     `[\`${entry}\`](reference/api/${page})`,

@@ -1,4 +1,4 @@
-/** Provokes each error in the table of docs/guides/scenario-by-hand.md, and then adds the option as the page has it. */
+/** Triggers each error listed in docs/guides/scenario-by-hand.md, then applies the fix that the page suggests. */
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
@@ -8,11 +8,11 @@ import { needPostgres, needRedis } from '../../../servers/test/installed-servers
 import { installPackages } from '../support/install-packages.ts';
 import { barksim } from '../support/run-barksim.ts';
 
-/** All fields are source text. */
+/** Source code snippets that trigger an error. */
 interface Mistake {
-  /** Runs before the service listens. It may set the `status` of `/notes`, and `handle`, which gets each request. */
+  /** Runs before the service listens. It can set the `status` for `/notes`, and a `handle` callback for requests. */
   readonly start?: string;
-  /** The nodes besides the service. `$NAME` is the place for the options of the function NAME. */
+  /** Additional nodes. `$NAME` is a placeholder for the options passed to the function NAME. */
   readonly nodes?: string;
 }
 
@@ -95,7 +95,7 @@ it('has a mistake for each row', () => {
   expect(ROWS.map(({ error }) => error)).toEqual(Object.keys(MISTAKES));
 });
 
-it.for(ROWS)('$option cures $error', async ({ error, option, place }, context) => {
+it.for(ROWS)('$option fixes $error', async ({ error, option, place }, context) => {
   const mistake = MISTAKES[error]!;
   const cured = scenarioOf('cured', mistake, { [place]: option });
   if (cured.includes('postgresServer(')) needPostgres(context);

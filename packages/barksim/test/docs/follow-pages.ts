@@ -1,20 +1,20 @@
 /**
- * Does what a reader of README.md, docs/start and docs/guides does: writes the files of each page, applies its changes,
- * and runs its commands, in the order of the page. In the end, checks the types of all files.
+ * Follows README.md, docs/start and docs/guides as a reader would. It writes each page's files, applies its diffs and
+ * runs its commands in order, then type-checks all the files.
  *
  * | block | what happens |
  * |---|---|
  * | `ts FILE`, `js FILE`, `yaml FILE`, `json FILE`, `sql FILE` | writes the file |
- * | `diff FILE` | replaces the lines with `-` by those with `+` |
+ * | `diff FILE` | replaces the `-` lines with the `+` lines |
  * | `sh` | runs each line, which must succeed; a line that ends with `&` runs until the end of the page |
  * | `console` | runs the line after `$`, which must print the rest of the block; types what follows a prompt `(42)` |
  * | `screen` | runs the line after `$` on a terminal, which must show the rest of the block |
  * | `text`, `shell` | nothing: a picture, an excerpt, or commands that need the reader's own project |
  *
- * A `console` block that ends with a line `…` has only the start of the output, because the rest depends on the machine.
+ * If a `console` block ends with a `…` line, only the start is compared, because the rest depends on the machine.
  *
- * The name of a failure file, such as `shop.seed-4.json`, must have the seed of the last report.
- * Before a merge, a guide's search starts at the seed that the guide names next. The other pages search from seed 0.
+ * A failure file name such as `shop.seed-4.json` must use the seed from the latest report. Outside the nightly run, a
+ * guide's search starts at the next seed that the guide mentions. Other pages always search from seed 0.
  *
  * To update the output on the pages: BARKSIM_LONG_TESTS=1 npx vitest run guides -u
  */
@@ -48,8 +48,8 @@ const DRAWN_LINE = /\u001B\[\d+;1H(.*?)\u001B\[K/g;
 const PROMPT = /^\(\d+\) (.*\n)/gm;
 const SEED_OF_FILE = /(?<=failures\/[\w-]+\.seed-)[\w-]+/g;
 /**
- * The test links barksim, and so gets the sources of the built-in nodes in the clone. A reader has those of the
- * package.
+ * Matches paths to the built-in nodes' sources. The test links barksim, so they point into this repository, whereas a
+ * reader's would point into the installed package.
  */
 const LINKED_SOURCE = /, at\s+\.\.\/[^:]*?\/packages\//g;
 const PAGES = [
@@ -64,7 +64,7 @@ interface Ended {
   readonly output: string;
 }
 
-/** Runs a line about real processes. */
+/** Runs a command that starts or stops a real process. */
 function runInShell(line: string): Ended {
   const env = { PATH: [path.dirname(process.execPath), process.env['PATH']].join(path.delimiter) };
   const options = { cwd: workingDirectory(), env };
@@ -82,12 +82,12 @@ function buildGo(): Ended {
   return { status, output: stderr };
 }
 
-/** The seed of the last failure that a command has reported. */
+/** The seed of the most recently reported failure. */
 let lastSeed: string | undefined;
-/** Whether the searches of the current page start at seed 0. */
+/** Whether searches on the current page start at seed 0. */
 let searchesFully = true;
 
-/** Lets a block name the last failure, whichever seed has found it. */
+/** Updates the failure file names in a block to use the latest failing seed. */
 function withLastSeed(block: string): string {
   return block.replace(SEED_OF_FILE, (seed) => lastSeed ?? seed);
 }
@@ -95,23 +95,23 @@ function withLastSeed(block: string): string {
 /** These campaigns only show that a fix works, and their runs are expensive. */
 const PASSING_CAMPAIGN = /^npx barksim fuzz (?:orders|etcd|settings|my-raft|seats|shop|directory) --seeds \d+/;
 
-/** Before a merge, such a campaign runs a quarter of its seeds and trials. The nightly run has all of them. */
+/** Cuts a passing campaign down to a quarter of its seeds and trials, except in the nightly run. */
 function withinBudget(line: string): string {
   return PASSING_CAMPAIGN.test(line) && !IS_NIGHTLY ? `${line} --shard 1/4` : line;
 }
 
-/** The same for the tests on a page. They need nine seeds to draw each fault, and must reach the last failing one. */
+/** Limits the seeds for a page's tests. They need nine to cover every fault, and must include the last failing seed. */
 function testBudget(): Record<string, string> {
   return IS_NIGHTLY ? {} : { BARKSIM_SEEDS: String(Math.max(9, (Number(lastSeed) || 0) + 1)) };
 }
 
-/** Starts a search at the first seed that `text` names. If that passes with another build, the search goes on. */
+/** Starts a search at the first seed mentioned in `text`. If that seed passes on this build, the search continues. */
 function fromNamedSeed(line: string, text: string): string {
   const [, seed] = /(?<!-)seed[ -](\d+|no-faults)/.exec(text) ?? [];
   return Number(seed) > 0 && line.includes(' --bail') && !searchesFully ? `${line} --seeds ${seed}..999` : line;
 }
 
-/** Several pages start with the same search. It runs once for each version of the files in `src` and `sim`. */
+/** Caches searches by the contents of `src` and `sim`, because several pages start with the same one. */
 const searches = new Map<string, { ended: EndedCommand; failures: Record<string, string> }>();
 
 function readFolder(folder: string): Record<string, string> {
@@ -164,7 +164,7 @@ function applyDiff(file: string, diff: string): void {
   );
 }
 
-/** The part of the output that does not depend on the machine: the report of a failure, or the first line of an error. */
+/** Returns the machine-independent part of the output, such as a failure report or an error's first line. */
 function excerpt(output: string): string {
   const [report = output] = /^Violation .*?^Replay: .*?\n|^Nondeterminism: .*/ms.exec(output) ?? [];
   return report
@@ -174,7 +174,7 @@ function excerpt(output: string): string {
     .replace(/, in [\d.]+m?s: .*$/m, '');
 }
 
-/** Returns the block as the page should have it. `rest` is the page from this block on. */
+/** Executes a block and returns what the page should show for it. `rest` is the page from this block onward. */
 async function followBlock(block: string, rest: string): Promise<string> {
   const [, language, file, content = ''] = new RegExp(BLOCK).exec(block)!;
   if (file !== undefined) {
@@ -205,7 +205,7 @@ async function followBlock(block: string, rest: string): Promise<string> {
   return block;
 }
 
-/** The readers of these pages have the shop of the guide about services, with its bug. */
+/** These pages assume the buggy shop from the services guide. */
 const FAILURES_PAGE = 'docs/guides/failures.md';
 const DEBUGGING_PAGE = 'docs/guides/debugging.md';
 
@@ -219,7 +219,7 @@ function writeFilesOf(page: string, files: readonly string[]): void {
     if (language !== 'diff' && file !== undefined && files.includes(file)) writeProject({ [file]: content! });
 }
 
-/** The reader of this page has copied the protocols. */
+/** This page assumes that the reader copied the example protocols. */
 const EXAMPLES_PAGE = 'docs/start/examples.md';
 
 function copyProtocols(): void {
@@ -228,7 +228,7 @@ function copyProtocols(): void {
     writeProject({ [`sim/${file}`]: fs.readFileSync(path.join(files, file), 'utf8') });
 }
 
-/** The reader of this page has copied a Raft, and the workflow of the CI guide. */
+/** This page assumes that the reader copied the example Raft and the CI guide's workflow. */
 const RAFT_PAGE = 'docs/guides/fuzz-your-raft.md';
 
 function copyRaft(): void {
@@ -236,7 +236,7 @@ function copyRaft(): void {
   writeFilesOf('docs/guides/ci.md', ['.github/workflows/fuzz.yml']);
 }
 
-/** The reader of this page has copied the shop on PostgreSQL. */
+/** This page assumes that the reader copied the PostgreSQL shop. */
 const DATABASES_PAGE = 'docs/guides/databases.md';
 
 function copyExample(name: string, packages: readonly string[]): void {
@@ -245,7 +245,7 @@ function copyExample(name: string, packages: readonly string[]): void {
   linkPackages(packages);
 }
 
-/** The reader of this page has copied the monorepo. Its reports depend on the date of the recording. */
+/** This page assumes that the reader copied the example monorepo. Its reports depend on the recording date. */
 const SERVICE_PAGE = 'docs/guides/your-service.md';
 
 function copyTeams(): void {
@@ -253,12 +253,12 @@ function copyTeams(): void {
   fs.symlinkSync('../packages', path.join(workingDirectory(), 'node_modules/@teams'));
 }
 
-/** The reader of this page has copied a store. Its first violation depends on the build. */
+/** This page assumes that the reader copied the Go store. Its first violation depends on the build. */
 const GO_PAGE = 'docs/guides/raft-in-go.md';
 
 function copyGoRaft(): void {
   copyExample('go-raft', []);
-  // The user of a server must be able to enter it.
+  // The server runs as a different user, who needs access to this directory.
   fs.chmodSync(workingDirectory(), 0o755);
 }
 
@@ -271,9 +271,9 @@ async function tryGoPage(text: string): Promise<void> {
   expect(await run(`npx barksim replay sim/failures/cluster.seed-${lastSeed}.json`)).toEqual(failure);
 }
 
-/** The front page has its commands in sentences and in a table. */
+/** Runs the front page's commands that aren't in executable blocks. */
 async function tryFrontPage(text: string): Promise<void> {
-  // The script of the clone runs the same command line. A test opens no browser.
+  // `npm run barksim` runs the same CLI. Drop `--open` so that the test doesn't launch a browser.
   const found = text.matchAll(/^npm run -s barksim -- (.+?)(?: --open)?$/gm);
   const [search, ...others] = Array.from(found, ([, command]) => command);
   // `.ci/run` runs the demo, which checks what this search finds.
@@ -290,7 +290,7 @@ async function tryFrontPage(text: string): Promise<void> {
   expect(fs.readFileSync(path.join(ROOT, GO_PAGE), 'utf8')).toContain(scenario);
 }
 
-/** Each topic has a test file, so that they can run side by side. A page that matches none belongs to `others`. */
+/** Each topic has its own test file so that they run in parallel. Pages that match no topic fall under `others`. */
 const TOPICS = {
   databases: /databases|your-service/,
   clusters: /etcd|raft-in-go/,
@@ -327,7 +327,7 @@ export function testPages(topic: keyof typeof TOPICS): void {
       blocks.push(await followBlock(withLastSeed(block[0]), text.slice(block.index)));
     }
     const followed = text.replace(BLOCK, () => blocks.shift()!);
-    // A fingerprint depends on the build of the server.
+    // Fingerprints depend on the server's build.
     await expect(
       name === DATABASES_PAGE ? followed.replaceAll(/, fingerprint \w+/g, '') : followed,
     ).toMatchFileSnapshot(page);

@@ -1,4 +1,4 @@
-/** The Kubernetes manifest in `templates`. No cluster is involved: a shell runs the commands of its containers. */
+/** Tests the Kubernetes manifest in `templates` without a cluster, by running its containers' commands in a shell. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -18,7 +18,7 @@ const [config, claim, fuzz, merge] = objects;
 describe('the manifest', () => {
   const MODELS: Record<string, new (data: any) => { validate(): void }> = { ConfigMap, PersistentVolumeClaim, Job };
 
-  /** Returns one copy of the value for each of its leaves, in which that leaf has a type that no field allows. */
+  /** Returns one copy of `value` per leaf, with that leaf replaced by a type that no field allows. */
   function withWrongLeaf(value: any): any[] {
     if (typeof value !== 'object') return [[[]]];
     return Object.keys(value).flatMap((key) =>
@@ -26,7 +26,7 @@ describe('the manifest', () => {
     );
   }
 
-  it.each(objects)('has a $kind $metadata.name that fits the schema of Kubernetes', (object) => {
+  it.each(objects)('has a $kind $metadata.name that matches the Kubernetes schema', (object) => {
     const validate = (data: unknown) => () => new MODELS[object.kind]!(data).validate();
     expect(validate(object)).not.toThrow();
     // The schema ignores unknown fields, so a misspelled one would accept any value.
@@ -51,7 +51,7 @@ describe('the manifest', () => {
   });
 });
 
-describe('the commands of the Jobs', () => {
+describe("the Jobs' commands", () => {
   const at = (file: string): string => path.join(workingDirectory(), file);
 
   function writeProject(scenario: string): void {
@@ -60,7 +60,7 @@ describe('the commands of the Jobs', () => {
     fs.writeFileSync(at('counter.sim.ts'), `import { ticks } from './tiny.sim.mjs'; export default ${scenario};`);
   }
 
-  /** Runs a container, in a campaign that is smaller than the manifest's. */
+  /** Runs a container's command, with a smaller campaign than the manifest specifies. */
   async function runPod(job: any, variables: Record<string, string> = {}) {
     const { command } = job.spec.template.spec.containers[0];
     const [shell, flag, script] = command.map((word: string) => word.replace('999999', '000001'));
@@ -77,7 +77,7 @@ describe('the commands of the Jobs', () => {
 
   const runIndex = (index: number) => runPod(fuzz, { JOB_COMPLETION_INDEX: String(index) });
 
-  it('fail while a shard is missing, and pass with all', async () => {
+  it('fail while a shard is missing, and pass once all are present', async () => {
     writeProject("{ ...ticks, name: 'counter' }");
     expect(await runIndex(0)).toMatchObject({ status: 0 });
     const [shard] = filesIn('results/1/1');

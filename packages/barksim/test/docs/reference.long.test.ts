@@ -1,4 +1,4 @@
-/** Generates docs/reference/cli.md from the help of the commands, after its introduction. `-u` updates it. */
+/** Generates everything after the introduction of docs/reference/cli.md from `--help`. `-u` updates the page. */
 import fs from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
@@ -15,7 +15,7 @@ async function describeCommands(): Promise<string> {
   const commands = Array.from((await help()).matchAll(/^ {2}(\w+) {2,}\S/gm), ([, name]) => name!);
   const sections = [];
   for (const command of commands) {
-    // The introduction has these options.
+    // The introduction already covers these options.
     const text = (await help(command)).replace(/^For program files:\n.*?\n\n/ms, '');
     sections.push(`## ${command}\n\n\`\`\`text\n${text.trimEnd()}\n\`\`\`\n`);
   }

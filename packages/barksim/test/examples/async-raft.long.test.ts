@@ -1,4 +1,4 @@
-/** The Raft kit with the correct Raft in `examples/async-raft`. `npm run nightly` runs more seeds. */
+/** Tests the Raft kit against the correct Raft in `examples/async-raft`. `npm run nightly` runs more seeds. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -24,14 +24,14 @@ it.each([...TRANSPORTS, 'long-timeouts'])(
   'a correct async Raft passes: %s',
   { timeout: TIMEOUT_MILLIS },
   async (name) => {
-    // A campaign starts with a long run without faults. Before a merge, one transport is enough for that.
+    // A campaign starts with a long fault-free run, so only the nightly run does one for every transport.
     const isCampaign = IS_NIGHTLY || name === 'tcp';
     const args = isCampaign ? ['fuzz', name, '--seeds', SEEDS, '--no-shrink'] : ['run', name];
     expect(await barksim(args)).toMatchObject({ status: 0 });
   },
 );
 
-it.each(TRANSPORTS)('a vote that is sent without being stored is found over %s', async (name) => {
+it.each(TRANSPORTS)('catches a vote that is sent over %s without being stored', async (name) => {
   const file = path.join(workingDirectory(), 'src/raft.mjs');
   const source = fs.readFileSync(file, 'utf8');
   fs.writeFileSync(file, source.replace('await this.#setTerm(term, from, this.role);', 'this.votedFor = from;'));

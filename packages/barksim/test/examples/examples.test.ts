@@ -1,4 +1,4 @@
-/** The projects in `examples`. */
+/** Tests the projects in `examples`. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -11,7 +11,7 @@ import { typeErrors } from '../support/type-errors.ts';
 
 const EXAMPLES = fileURLToPath(new URL('../../../../examples', import.meta.url));
 
-/** A seed that finds the bug `ignores-votes` of the counter. */
+/** A seed that finds the counter's `ignores-votes` bug. */
 const SEED = '11';
 
 beforeEach(installPackages);
@@ -52,7 +52,7 @@ it('the protocols survive all faults, and their bugs are found', SLOW, () => {
 
 it("the counter's own tests pass", SLOW, () => {
   copyExample('counter');
-  // Before a merge, the next test covers the other bug, and `npm run compare-nodes` fuzzes the correct counter.
+  // Outside the nightly run, the next test covers the other bug and `npm run compare-nodes` fuzzes the correct counter.
   const ended = IS_NIGHTLY ? runVitest([]) : runVitest(['-t', 'a leader must ask'], { BARKSIM_SEED: SEED });
   expect(ended).toMatchObject({ status: 0, output: expect.stringMatching(/Tests +\d+ passed/) });
 });
@@ -75,7 +75,7 @@ it.each(SEARCHES)('an exhaustive search of %s finds %s after %i events', SLOW, a
   expect(result).toMatchObject({ violation: { events, isConfirmed: true } });
 });
 
-it('an exhaustive search of two-phase commit ends', SLOW, async () => {
+it('an exhaustive search of two-phase commit completes', SLOW, async () => {
   copyExample('protocols');
   expect(await barksim(['explore', 'sim/two-phase-commit.sim.ts'])).toMatchObject({ status: 0 });
 });
@@ -103,13 +103,13 @@ it('counter gives the same run with fuzz, run, replay and vitest', SLOW, async (
 it.each([
   [[], 'cannot run go (ENOENT): expected Go'],
   [['3.5.0'], 'unknown version 3.5.0 of etcd/raft: expected 3.7.0 or 3.6.0'],
-])('the build of etcd-raft with the arguments %j and without Go says what is wrong', (args, message) => {
+])('building etcd-raft with the arguments %j and no Go installed explains the problem', (args, message) => {
   const build = path.join(EXAMPLES, 'etcd-raft/build.js');
   const ended = spawnSync(process.execPath, [build, ...args], { env: { PATH: workingDirectory() }, encoding: 'utf8' });
   expect(ended).toMatchObject({ status: 2, stderr: expect.stringContaining(message) });
 });
 
-it('the scenario of etcd-raft has no type errors', SLOW, () => {
+it('the etcd-raft scenario has no type errors', SLOW, () => {
   copyExample('etcd-raft');
   expect(typeErrors()).toBe('');
 });

@@ -23,14 +23,14 @@ it.each([
   ['20 seeds, no failures', 0, {}, []],
   ['1 of 20 seeds failed', 1, { failures: [FOUND] }, ['failure paid']],
   ['fails even without faults', 1, { failures: [failedSeed('no-faults')] }, ['failure paid']],
-  ['two runs differ for 1 of 20 seeds', 3, { nondeterministic: MISMATCHES }, ['error nondeterminism']],
+  ['nondeterminism in 1 of 20 seeds', 3, { nondeterministic: MISMATCHES }, ['error nondeterminism']],
   ['stopped at seed 3, after 20 seeds', 3, { broken: BROKEN }, ['error harness error']],
   ['stopped at seed 3, after 20 seeds', 4, { broken: { ...BROKEN, isTimedOut: true } }, ['failure time limit']],
   ['20 seeds, inconclusive', 4, { undecided: UNDECIDED }, ['failure inconclusive']],
   ['20 seeds, inconclusive', 4, { gaps: [gapOf('runs')] }, ['failure runs']],
   ['tests too little even without faults', 4, { endedBy: 'first-run', gaps: [gapOf('runs')] }, ['failure runs']],
   ['incomplete after 20 seeds. Missing: pay', 4, { gaps: [gapOf('runs', { pending: 'pay' })] }, ['failure runs']],
-  ['no seed has run (interrupted)', 130, { endedBy: 'interrupted', seedsRun: 0 }, ['error interrupted']],
+  ['no seeds ran (interrupted)', 130, { endedBy: 'interrupted', seedsRun: 0 }, ['error interrupted']],
 ])('the verdict "%s" has status %i, and a matching JUnit report', (verdict, status, result, findings) => {
   const ended = report(result);
   expect([ended.status, ended.text.match(/^shop: .*/gm)]).toEqual([status, [`shop: ${verdict}`]]);
@@ -42,13 +42,13 @@ it.each([
   [{}, 1],
   [{ undecided: UNDECIDED }, 1],
   [{ broken: BROKEN }, 3],
-])('a saved failure that is not fixed gives a campaign with %j the status %i', (result, status) => {
+])('with an unfixed saved failure, a campaign with %j exits with status %i', (result, status) => {
   const saved = [{ file: 'a.json' }, { file: 'similar.json', savedFile: 'b.json', failure: failureWith() }];
   const text = expect.stringMatching(/replay similar\.json\n\nSaved failures: 1 of 2 not fixed.* replay b\.json$/s);
   expect(report(result, { saved })).toEqual({ status, text });
 });
 
-it('--details has the tables, in as many columns as fit', () => {
+it('--details prints the tables in as many columns as fit', () => {
   const tally = { drawn: 1_000, fired: 20, mattered: 3 };
   const faults = { crash: tally, partition: tally, pause: tally };
   const coverage = {
@@ -64,9 +64,9 @@ it('--details has the tables, in as many columns as fit', () => {
       5,000 events, 60.0s of virtual time
       in 2.0s with 2 workers
       at commit 0123456789 with uncommitted changes
-      fingerprint of all seeds together: cafe
+      combined fingerprint of all seeds: cafe
       only harm was checked; broken rules that were ignored: votes
-      each seed ran twice, and 2 also through Immer and in another process
+      each seed ran twice, and 2 also ran with immutable state and in a separate process
 
     Tested
       0 nodes, 0 checks, 20 faults
@@ -74,9 +74,9 @@ it('--details has the tables, in as many columns as fit', () => {
       node  boots  requests
 
     Faults (number of runs)
-                 drawn  fired  had effect         drawn  fired  had effect
-      crash      1,000     20           3  pause  1,000     20           3
-      partition  1,000     20           3
+                 chosen  fired  had effect         chosen  fired  had effect
+      crash       1,000     20           3  pause   1,000     20           3
+      partition   1,000     20           3
 
     Coverage (total of all runs)
       a customer pays for an order twice  1,500  retry  7
@@ -86,7 +86,7 @@ it('--details has the tables, in as many columns as fit', () => {
   `);
 });
 
-it('shows the first failure in full, and three seeds of each finding', () => {
+it('shows the first failure in full, and three seeds for each finding', () => {
   const failure = failureWith({ options: { strict: true, bug: null } }, { seen: 'code 3\na long diff' });
   const exits = failedSeed('2', { property: 'no-crash', title: 'no-crash: exits', failure });
   const failures = [exits, FOUND, ...['8', '9', '10'].map((seed) => failedSeed(seed))];
@@ -119,8 +119,7 @@ it('shows the first failure in full, and three seeds of each finding', () => {
       seed 2  event 100
       Replay: barksim run shop --seed 2
 
-    If you can live with a finding, give its title and your reason to the scenario: rules: { accept: {
-    'title': 'reason' } }
+    If you can live with a finding, accept it in the scenario: rules: { accept: { 'title': 'reason' } }
 
     To reproduce on another machine:
       barksim run shop --seed 7
@@ -128,10 +127,10 @@ it('shows the first failure in full, and three seeds of each finding', () => {
   `);
 });
 
-it('says how to reproduce whatever has kept it from passing', () => {
+it('says how to reproduce whatever kept the campaign from passing', () => {
   const result = { endedBy: 'first-run', broken: BROKEN, gaps: [gapOf('runs')], undecided: UNDECIDED };
   expect(report(result).text).toMatchInlineSnapshot(`
-    "Harness error: seed 3 cannot run; the campaign stopped
+    "Harness error: seed 3 could not run, so the campaign stopped
       no port
       | its output
       Reproduce: barksim run shop --seed 3
@@ -146,7 +145,7 @@ it('says how to reproduce whatever has kept it from passing', () => {
       5,000 events, 60.0s of virtual time
       in 2.0s with 2 workers
 
-    Tested (--details has the tables)
+    Tested (use --details for more)
       0 nodes, 0 checks, 0 faults
 
     Inconclusive: 1 seed
@@ -165,15 +164,15 @@ it('lists harm first, then checks, then built-in rules by severity', () => {
   expect(titles).toEqual(['lost', 'paid', 'exits', 'hangs']);
 });
 
-it('another failure from the search for harm is not called harm', () => {
+it('a different failure found while searching for harm is not reported as harm', () => {
   const harm = { rule: 'votes', seed: '7', runs: 5, found: { failure: failureWith({}, {}) } };
   expect(report({}, { harm }).text).toContain('This leads to another failure.');
 });
 
 it.each([
-  [{ problem: 'too slow\ndetails' }, 'stopped after 5 runs, and the rule is still broken.\ntoo slow\n\n'],
+  [{ problem: 'too slow\ndetails' }, 'stopped after 5 runs, but the rule is still broken.\ntoo slow\n\n'],
   [{ found: { failure: failureWith({}, { harm: 'loss' }) } }, 'Replay: barksim fuzz shop --seeds 7..7 --strict\n'],
-])('the search for harm is in the text and in the JSON (%#)', (search, text) => {
+])('the search for harm appears in both the text and JSON reports (%#)', (search, text) => {
   const changes = { harm: { rule: 'votes', seed: '7', runs: 5, ...search }, options: { strict: true } };
   expect(report({}, changes).text).toContain(text);
   expect(JSON.parse(report({}, changes, { json: true }).text)).toMatchObject({
@@ -182,7 +181,7 @@ it.each([
   });
 });
 
-it('the early report has the first seed and file of each finding', () => {
+it('the early report lists the first seed and file for each finding', () => {
   const early = new EarlyReport(terminalWith(), 'shop', {});
   for (const seed of ['7', '8']) {
     early.addViolation({ seed, title: 'paid', seen: 'twice\na long diff', isStrict: true } as never);

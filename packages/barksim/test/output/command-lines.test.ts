@@ -12,7 +12,7 @@ it.each([
   ["it's\n", String.raw`$'it\'s\u000a'`],
 ])('%j is quoted as %s', (word, text) => expect(quoted(word)).toBe(text));
 
-it('a command repeats every option of the run', () => {
+it("a command includes all of the run's options", () => {
   const options = { untilMicros: 1_500_000, bug: 'R1', liveness: true, onlyHarm: true, strict: true };
   expect(runLine(terminal, 'shop', '7', options)).toBe(
     'barksim run shop --seed 7 --until 1500ms --bug R1 --liveness --only-harm --strict',
@@ -24,7 +24,7 @@ it.each([
   [{ isEndless: true, isTimedOut: true }, 'run shop --seed 7'],
   [{ isEndless: true }, 'fuzz shop --seeds 7..7'],
   [{ isEndless: true, seed: 'no-faults' }, 'fuzz shop --seeds 1'],
-] as const)('a broken seed with %j is repeated by `%s`', (broken, line) => {
+] as const)('a broken seed with %j is reproduced by `%s`', (broken, line) => {
   expect(brokenSeedLine(terminal, 'shop', { seed: '7', message: '', ...broken }, {})).toBe(`barksim ${line}`);
 });
 
@@ -33,7 +33,7 @@ it.each([
   [{ maelstrom: 'echo', nodes: 3, faults: [] }, 'a.js --maelstrom echo --nodes 3 --faults none'],
   [{ env: ['A=b=c'], faults: ['crash', 'loss'], duration: 2e6 }, 'a.js --env A=b=c --faults crash,loss --duration 2s'],
   [{ stub: ['a'], disable: ['checks/run'] }, 'a.js --stub a --disable checks/run'],
-])('commands name the programs with %j again', (options, text) => {
+])('commands repeat the program files and the options %j', (options, text) => {
   const words = wordsOfPrograms({ files: ['a.js'], ...options } as unknown as Programs);
   const named = { ...terminal, namedScenario: { option: '--programs', words } } as const;
   expect(runLine(named, 'programs/a', '7', {})).toBe(`barksim run ${text} --seed 7`);

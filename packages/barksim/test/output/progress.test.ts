@@ -51,7 +51,7 @@ it.each([
   ['3 of 5 trials before the seeds, 1 failure, 4s, about 2s left', {}, { stage: 'named', namedRun: 3, namedCount: 5 }],
   ['0 of 8 trials after the seeds, 1 failure, 4s', { seeds: 25 }, { stage: 'named', namedRun: 0, namedCount: 8 }],
   ['finding out what each request writes, 4s', {}, { stage: 'listing' }],
-])('a log gets the line "%s"', (line, goal, progress) => {
+])('logs the line "%s"', (line, goal, progress) => {
   const terminal = terminalWith();
   expect(show(terminal, createProgress(terminal, { ...GOAL, ...goal }), { ...PROGRESS, ...progress })).toBe(
     `${line}\n`,
@@ -72,12 +72,12 @@ it.each<[string, (terminal: Terminal) => ProgressDisplay<never>, object]>([
     (terminal) => createPageProgress(terminal, 4),
     { run: 'Seed 1', step: 'loading' },
   ],
-])('a terminal gets a bar with %j', (text, create, progress) => {
+])('shows a bar with %j in a terminal', (text, create, progress) => {
   const terminal = terminalWith({ isTTY: true, columns: 120 });
   expect(show(terminal, create(terminal), progress)).toContain(text);
 });
 
-it('a log gets its first line after 2 seconds, and then one every 10 seconds', async () => {
+it('logs the first line after 2 seconds, then one every 10 seconds', async () => {
   const terminal = terminalWith();
   await withProgress(createHarmProgress(terminal), async (update) => {
     for (let runs = 1; runs < 25; runs += 1) {
@@ -97,7 +97,7 @@ it('a stage without updates is shown after 30 seconds, until it ends', async () 
   expect(take(terminal.errors)).toBe('running without faults, 30s\n');
 });
 
-it.each([true, false])('each command shows a preparation once, before it blocks, with isTTY %s', async (isTTY) => {
+it.each([true, false])('each command announces a setup step once before blocking, with isTTY %s', async (isTTY) => {
   for (const terminal of [terminalWith({ isTTY }), terminalWith({ isTTY })]) {
     await withRunProgress(terminal, 'running', async () => {
       announcePreparation('building');
@@ -108,7 +108,7 @@ it.each([true, false])('each command shows a preparation once, before it blocks,
 });
 
 it.each([true, false])('a long run shows its position, with isTTY %s', async (isTTY) => {
-  // Is idle for the usual 10 seconds, and then has 2,000 events per second.
+  // This program idles for the default 10 seconds, then produces 2,000 events per second.
   const busy = program({
     start: (node) => node.after('10s', 'tick'),
     timers: { tick: (_state, node) => node.after(MILLISECOND / 2, 'tick') },

@@ -8,14 +8,14 @@ const terminal = terminalWith();
 const linesOf = (steps: object): string[] =>
   describeUnknownSteps(terminal, testedWith({ steps }))[0]!.split('\n').slice(1);
 
-it('lists an error of several steps once, after the rarer ones', () => {
+it('lists an error shared by several steps once, after the rarer ones', () => {
   const steps = { pay: { errors: { reset: 2, typo: 3, late: 3 } }, read: { errors: { reset: 2 } } };
   expect(linesOf(steps)).toEqual(['  pay: 3 × late', '  pay: 3 × typo', '  2 steps: 4 × reset']);
 });
 
 it.each([
   [20, []],
-  [22, ['  2 other errors, which --json lists']],
+  [22, ['  2 other errors; use --json to see them']],
 ])('lists 20 of %i errors', (length, rest) => {
   const errors = Object.fromEntries(Array.from({ length }, (_, at) => [`error ${at}`, 1]));
   expect(linesOf({ pay: { errors } }).slice(20)).toEqual(rest);
@@ -31,12 +31,12 @@ it('lists warnings first, and then accepted findings', () => {
   expect(describeRemarks(terminal, remarks, ['throws']).join('\n')).toMatchInlineSnapshot(`
     "Warning leaks (seed 4)
       9 sockets
-    A warning may be a false alarm. \`rules.failOnWarnings\` gives it a full report, and \`rules.accept\`
-    hides it.
+    A warning may be a false alarm. Set \`rules.failOnWarnings\` for a full report, or use \`rules.accept\`
+    to hide it.
     Accepted
       exits (2 seeds, first 3)
       hangs
-      throws (in no seed: remove it from \`rules.accept\` if it is fixed)"
+      throws (never occurred; remove it from \`rules.accept\` if it is fixed)"
   `);
 });
 
@@ -44,7 +44,7 @@ it.each([
   ['seeds', ['throws']],
   ['time', ['throws']],
   ['bail', []],
-])('a campaign that ends by %s misses the accepted findings %j', (endedBy, unseen) => {
+])('a campaign ended by %s reports the accepted findings %j as unseen', (endedBy, unseen) => {
   const scenario = { accept: { exits: 'known', throws: 'known' } } as unknown as Scenario;
   expect(findUnseen(scenario, resultWith({ endedBy, remarks: [{ title: 'exits' }] }))).toEqual(unseen);
 });
@@ -54,7 +54,7 @@ it.each([
   ['another rule, twice', [{ property: 'terms' }, { property: 'terms' }], ['terms']],
   ['harm in a run', [{ property: 'paid', harm: 'loss' }], []],
   ['harm in a campaign', [{ property: 'paid', failure: failureWith({}, { harm: 'loss' }) }, { property: 'paid' }], []],
-] as const)('only another rule is unexpected for a planted bug: %s', (_what, violations, unexpected) => {
+] as const)('a known bug is only flagged if it breaks an unlisted rule: %s', (_what, violations, unexpected) => {
   const bug = { expectedProperties: ['votes'] } as unknown as PlantedBug;
   expect(unexpectedProperties(bug, violations)).toEqual(unexpected);
   expect(unexpectedProperties(undefined, violations)).toEqual([]);

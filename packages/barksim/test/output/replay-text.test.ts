@@ -19,15 +19,15 @@ it.each([
   [/at the same event, but the run has changed\. .* ran twice/, { isSameRun: false }, {}],
   [/at event 5 instead of 100\.$/, {}, { violations: [{ eventIndex: 5 }] }],
   [
-    /^Another property fails: sent instead of paid\.$/,
+    /^A different property fails: sent instead of paid\.$/,
     { outcome: 'different' },
     { violations: [{ property: 'sent' }] },
   ],
   [/^Inconclusive: .* decided: no budget\.$/, { outcome: 'inconclusive' }, { inconclusive: ['no budget'] }],
   [/^Nondeterministic: .* differ\.$/, { outcome: 'nondeterministic', isSameRun: false }, {}],
-  [/^Gone: paid does not fail any more, in the same run\.$/, { outcome: 'gone' }, {}],
+  [/^Gone: paid no longer fails in the same run\.$/, { outcome: 'gone' }, {}],
   [/^Accepted: paid still occurs/, { outcome: 'gone' }, { remarks: [{ title: 'sent' }, { title: 'paid' }] }],
-  [/started again with the installed servers\.$/, { hasDroppedRecordings: true }, {}],
+  [/was restarted with the installed servers\.$/, { hasDroppedRecordings: true }, {}],
   [/affected nothing: a, b, c\.$/, {}, { unmatchedInterventions: ['a', 'b', 'c'] }],
   [/affected nothing: a, b, c and 1 more\.$/, {}, { unmatchedInterventions: ['a', 'b', 'c', 'd'] }],
 ])('a replay says %s', (text, replay, run) => {
@@ -37,7 +37,7 @@ it.each([
 const CLEAN = { hash: 'aaa', isDirty: false };
 const DIRTY = { hash: 'aaa', isDirty: true };
 const OTHER = { hash: 'bbb', isDirty: false };
-const MOVED = 'The file was saved at commit aaa, and this code is at commit bbb.';
+const MOVED = 'The file was saved at commit aaa, but you are at commit bbb.';
 
 it.each([
   [CLEAN, CLEAN, false, []],
@@ -47,12 +47,12 @@ it.each([
   [CLEAN, OTHER, true, [MOVED]],
   [CLEAN, OTHER, false, [MOVED, 'To get that code: git fetch origin aaa && git checkout aaa']],
   [DIRTY, OTHER, false, [MOVED.replace('aaa', 'aaa with uncommitted changes')]],
-])('commits are named if they matter: saved at %j, now at %j, same run: %s', (savedAt, commit, isSameRun, lines) => {
+])('commits are shown if they matter: saved at %j, now at %j, same run: %s', (savedAt, commit, isSameRun, lines) => {
   const report = { ...reportWith({ isSameRun }), saved: { ...saved, commit: savedAt }, commit };
   expect(describeReplay(terminal, report).split('\n').slice(1)).toEqual(lines);
 });
 
-it('a failure that is gone counts as reproduced if a similar run has it', () => {
+it('a failure still counts as reproduced if only a similar run hits it', () => {
   const report = { ...reportWith({ outcome: 'gone' }), other: { failure: saved, file: 'b.json' } };
   expect(describeReplay(terminal, report)).toMatch(
     /replay b\.json\n\nReproduced: .* a similar one with seed 7 does\.$/,

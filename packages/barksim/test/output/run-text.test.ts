@@ -1,4 +1,4 @@
-/** The texts about single runs, and about searches. */
+/** Tests the text output for single runs and exhaustive searches. */
 import { describe, expect, it } from 'vitest';
 import { describeSearch } from '../../src/commands/explore/search-text.ts';
 import { describeCodeCoverage } from '../../src/output/code-coverage.ts';
@@ -28,15 +28,15 @@ describe('a run without a violation', () => {
         It never happens.
         If this is intended, disable the rule "checks/run".
 
-      Tested (--details has the tables)
+      Tested (use --details for more)
         0 nodes, 0 checks, 0 faults"
     `);
   });
 
   it.each([
-    ['serial', 'has compared nothing; `fuzz` says why'],
+    ['serial', 'compared nothing; run `fuzz` to see why'],
     ['fault', 'sends POST /b with a fault'],
-    ['pair', 'sends POST /b and POST /a at once'],
+    ['pair', 'sends POST /b and POST /a concurrently'],
   ])('says what a %s trial does', (mode, text) => {
     const sending = { mode, examples: [{ route: 'POST /a' }, { route: 'POST /b' }], order: [1, 0] };
     expect(textOf({ plan: { script: { sending } } }).split('\n', 2)).toEqual([
@@ -63,7 +63,7 @@ describe('a divergence', () => {
   const textOf = (changes: object): string =>
     describeDivergence({ ...terminal, width: 60 }, { ...atStart, ...changes } as never, 'The cause.');
 
-  it('may be at the start', () =>
+  it('can occur at startup', () =>
     expect(textOf({})).toMatchInlineSnapshot(`
     "Nondeterminism: two runs differ.
 
@@ -75,7 +75,7 @@ describe('a divergence', () => {
     The cause."
   `));
 
-  it('shows its event with the cause, and where long values differ', () => {
+  it('shows the event, its cause, and where long values differ', () => {
     const differences = [
       { part: 'state', path: 'log', first: `${'='.repeat(50)}a`, second: '='.repeat(50) + 'b'.repeat(50) },
       { part: 'messages', path: '', first: 'ping' },
@@ -126,33 +126,33 @@ describe('a search', () => {
       2_000,
     );
 
-  it('that is complete says what it has shown', () => {
+  it('says what it proved if it is complete', () => {
     expect(textOf({ end: 'complete', undecidedStates: 0 })).toMatchInlineSnapshot(`
-      "shop: all 900 states hold
-        within 2 messages in flight, 1 timer, 1 crash; no run needs more
-        the properties of the end can be reached from each state
-        chance of a hash collision: 0, because states are compared completely
+      "shop: all 900 states pass
+        bounds: 2 messages in flight, 1 timer, 1 crash; no run exceeds them
+        the end-of-run checks can still be satisfied from every state
+        states were compared in full, so hash collisions cannot hide a bug
         900 states, up to 5 events, in 2.0s: 450 states/s"
     `);
   });
 
-  it('that is not says what it has left out', () => {
+  it('says what it left out if it is incomplete', () => {
     const limits = { undecidedStates: 4, stopsClocks: true, isSymmetric: true, hasOperations: true };
     expect(textOf({ end: 'limit', ...limits, bounds: { ...bounds, crashes: 2, duplicates: 1 } }, 'R1'))
       .toMatchInlineSnapshot(`
-      "shop with bug R1 planted: stopped at the limit: no violation in 900 states, but there are more
-        within 2 messages in flight, 1 timer, 2 crashes, 1 duplicate, 3 operations
-        from 4 states, no run to the properties of the end was found, but there are more runs
-        clocks stand still: runs in which time passes were not searched
-        states count once if only interchangeable nodes have changed places
-        chance of a hash collision: 0, because states are compared completely
-        900 states, up to 5 events, in 2.0s: 450 states/s"
-    `);
+        "shop with bug R1 planted: no violation in 900 states, but the search stopped at the --states limit
+          bounds: 2 messages in flight, 1 timer, 2 crashes, 1 duplicate, 3 operations
+          from 4 states, none of the runs searched satisfies the end-of-run checks
+          clocks were frozen, so runs in which time passes were not searched
+          states that differ only by swapping interchangeable nodes count as one
+          states were compared in full, so hash collisions cannot hide a bug
+          900 states, up to 5 events, in 2.0s: 450 states/s"
+      `);
   });
 });
 
 it.each([
-  [false, /a\.ts:19 +catch\n {2}and 2 more, which --details lists$/],
+  [false, /a\.ts:19 +catch\n {2}and 2 more; use --details to see them$/],
   [true, /a\.ts:21 +catch$/],
 ])('code coverage lists more than 20 handlers only on request: %s', (showsAll, end) => {
   const unreachedHandlers = Array.from({ length: 22 }, (_, line) => ({ file: 'a.ts', line, kind: 'catch' }));
@@ -161,8 +161,8 @@ it.each([
 });
 
 it.each([
-  [{ withheldRecordings: ['db'] }, 'a.json replays only with installed servers, because db has sent'],
-  [{ recordingsWithCredentials: ['db', 'cache'] }, 'a.json has a credential that db or cache has sent'],
-])('a failure with %j gets a warning', (changes, text) => {
+  [{ withheldRecordings: ['db'] }, 'a.json replays only with installed servers, because db sent'],
+  [{ recordingsWithCredentials: ['db', 'cache'] }, 'a.json contains a credential that db or cache sent'],
+])('a failure with %j triggers a warning', (changes, text) => {
   expect(describeCredentials(failureWith(changes), 'a.json')).toContain(text);
 });

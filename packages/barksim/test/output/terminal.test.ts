@@ -52,7 +52,7 @@ it.each([
   expect(take(terminal.errors)).toBe('Run it? [y/N] ');
 });
 
-it('a question needs a terminal for both the question and the answer', () => {
+it('prompting requires both input and output to be a terminal', () => {
   const { input, errors } = terminalWith();
   const answers = [{}, { input }, { errors }].map((piped) => forOnboarding({ ...terminalWith(TTY), ...piped }).canAsk);
   expect(answers).toEqual([true, false, false]);

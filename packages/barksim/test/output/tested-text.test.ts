@@ -27,7 +27,7 @@ it.each([
   expect(describeMissingTrials(resultWith({ tested, ...changes }))).toBe(text);
 });
 
-it('deferred trials are counted, with the way to run them', () => {
+it('deferred trials are counted, with a hint on how to run them', () => {
   const tested = testedWith({ serialRuns: { planned, tried: 7 }, deferredSeeds: 2 });
   expect(describeMissingTrials(resultWith({ tested }))).toBe('; 2 of 9 trials left for the nightly run');
   expect(describeSerialRuns(terminal, tested)).toContain('--time 30m');
@@ -36,7 +36,7 @@ it('deferred trials are counted, with the way to run them', () => {
 it.each([
   [3, ''],
   [5, ' and 2 more'],
-])('an incomplete campaign names three of its %i gaps', (length, more) => {
+])('an incomplete campaign lists three of its %i gaps', (length, more) => {
   const result = resultWith({ gaps: Array.from({ length }, () => CRASH) });
   expect(describeIncomplete(result)).toBe(`incomplete after 20 seeds. Missing: a crash, a crash, a crash${more}`);
 });
@@ -45,7 +45,7 @@ it.each([
   [['1', '1', '2'], 20, '2 of 20 seeds failed'],
   [['trial-1', '2'], 20, '1 of 9 trials and 1 of 20 seeds failed'],
   [['trial-1'], 0, '1 of 9 trials failed'],
-])('trials and seeds are counted apart in %j', (seeds, seedsRun, text) => {
+])('trials and seeds are counted separately in %j', (seeds, seedsRun, text) => {
   const result = resultWith({ seedsRun, tested: testedWith({ serialRuns: { tried: 9 } }) });
   const failures = seeds.map((seed) => failedSeed(seed));
   expect(describeFailed(result, failures)).toBe(text);
@@ -53,11 +53,11 @@ it.each([
 
 it.each([
   ['fails even without faults', { failures: [failedSeed('no-faults')] }],
-  ['tests too little even with only the faults that every run has', { faults: { crash: {} } }],
-  ['tests too little even with only the faults that every run has', { coverage: { 'network/lost': 1 } }],
+  ['tests too little even with only the faults common to all runs', { faults: { crash: {} } }],
+  ['tests too little even with only the faults common to all runs', { coverage: { 'network/lost': 1 } }],
 ])('a first run %s', (text, changes) => expect(describeFirstRun(resultWith(changes))).toBe(text));
 
-it('a pass names everything that limits it', () => {
+it('a passing report lists all its caveats', () => {
   const tested = testedWith({ checks: { paid: 3, sent: 1, idle: 0 }, unexercised: { 'POST /refund': 1 } });
   const coverage = {
     'fault/crash': 2,
@@ -71,19 +71,19 @@ it('a pass names everything that limits it', () => {
     'allowed-error/exits': 2,
   };
   expect(describeTested(terminal, { tested, coverage, waivers: ['checks/run'] }, false)).toMatchInlineSnapshot(`
-    "Tested (--details has the tables)
-      0 nodes, 2 checks, 5 faults; without any effect: pause
+    "Tested (use --details for more)
+      0 nodes, 2 checks, 5 faults; faults that had no effect: pause
       waived: checks/run
-      checks that have not run: idle
-      slow, but not stuck: 'paid' held late in 3 runs, at the latest 12 s after the faults
-      not simulated, and refused: fs.watch
+      checks that never ran: idle
+      slow, but not stuck: 'paid' passed late in 3 runs, up to 12 s after the faults
+      not simulated and therefore refused: fs.watch
       timers that fire too late for any outage: jobs.ts:7
-      routes that nothing has exercised: POST /refund
+      routes that were never exercised: POST /refund
       allowed by onError, 2 times: a process exits"
   `);
 });
 
-it('the tables list up to five nodes of a group, and add up a larger one', () => {
+it('the tables list up to five nodes per group, and sum up larger groups', () => {
   const idle = { boots: 1, operations: {}, requests: {} };
   const group = (name: string, length: number): object =>
     Object.fromEntries(Array.from({ length }, (_, at) => [`${name}${12 - at}`, idle]));
@@ -112,7 +112,7 @@ it('the tables list up to five nodes of a group, and add up a larger one', () =>
   `);
 });
 
-it('serial runs say what they have compared, and what they cannot see', () => {
+it('serial runs report what they compared and what they cannot detect', () => {
   const describe = (serialRuns: object): string => describeSerialRuns(terminal, testedWith({ serialRuns }));
   const generated = { 'a.id': 1, 'b.id': 1, 'c.id': 1, 'a.hash': 1, 'b.hash': 1 };
   expect(describe({})).toBe('');
@@ -122,16 +122,16 @@ it('serial runs say what they have compared, and what they cannot see', () => {
   `);
   expect(describe({ planned: { ...planned, faults: { 0: 1 } }, dependent: 2, generated, unusedIgnores: { at: 1 } }))
     .toMatchInlineSnapshot(`
-    "Compared with serial runs
-      0 of 6 pairs of requests, 0 of 0 faults
-      2 pairs cannot overlap, because one request needs the reply to the other
-      a fault needs \`call-fault\` in \`faults\`, and a write to another node or to a file
-      generated, so a lost change cannot show: a.hash, b.hash, id in 3 places
-      in \`ignore\`, but not in the data without faults: at"
-  `);
+      "Compared with serial runs
+        0 of 6 pairs of requests, 0 of 0 faults
+        2 pairs cannot overlap, because one request needs the reply to the other
+        testing faults requires \`call-fault\` in \`faults\` and a write to another node or a file
+        generated fields, in which a lost update would go unnoticed: a.hash, b.hash, id in 3 places
+        \`ignore\` entries that match nothing in fault-free runs: at"
+    `);
 });
 
-it('a gap has the output of its nodes, and the name that disables it', () => {
+it("a gap shows its nodes' output and the rule to disable", () => {
   const silent = gapOf('process/takes-part', { subject: 'shop', output: { shop: ['no port'] } });
   expect(describeGaps(terminal, [CRASH, silent])).toMatchInlineSnapshot(`
     "Not tested yet faults/fire
@@ -140,15 +140,15 @@ it('a gap has the output of its nodes, and the name that disables it', () => {
 
     Not tested process/takes-part
       It never happens.
-      Last output of shop:
+      Last output from shop:
         no port
       If this is intended, disable the rule "process/takes-part:shop"."
   `);
 });
 
-it('names a route that no run has found, unless it is waived', () => {
+it('lists a route that only returned 404 or 405, unless it is waived', () => {
   const routes = { 'GET a/ntoes': 0, 'GET a/*': 1, 'GET a/bob': 0 };
   expect(describeMissingRoutes(testedWith({ routes }), ['steps/succeed:GET a/bob'])).toEqual([
-    'routes that got only status 404 or 405, and may be misspelled: GET a/ntoes',
+    'routes that only returned 404 or 405 and may be misspelled: GET a/ntoes',
   ]);
 });

@@ -4,7 +4,7 @@ import { FAILURE_FORMAT, formatVersionedFile } from '@barksim/sim-core';
 import { temporaryFolder } from '../../../../testing/test-kit.ts';
 import { findChangedSources } from '../../src/project/changed-sources.ts';
 
-it('names only the files that the scenario leads to', () => {
+it('lists only the files that the scenario depends on', () => {
   const before = process.cwd();
   process.chdir(temporaryFolder('sources-'));
   onTestFinished(() => process.chdir(before));

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { workingDirectory } from '../../../../testing/test-kit.ts';
 import { barksim, parsed } from '../support/run-barksim.ts';
 
-/** Reaches `caught` only if the error of the engine has the class that the scenario imports. */
+/** Reaches `caught` only if the engine throws an instance of the same class that the scenario imports. */
 const SCENARIO = `
 import { defineScenario, program, type Node } from 'barksim';
 import { DiskError } from 'barksim/protocols';
@@ -32,7 +32,7 @@ export default defineScenario({
 });
 `;
 
-it('a scenario has the classes of the command that runs it', async () => {
+it('a scenario shares its classes with the command that runs it', async () => {
   fs.writeFileSync(path.join(workingDirectory(), 'full.sim.ts'), SCENARIO);
   const { coverage } = parsed(await barksim(['run', 'full.sim.ts', '--json']));
   expect(coverage).toMatchObject({ caught: 1 });

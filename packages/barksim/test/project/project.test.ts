@@ -1,4 +1,4 @@
-/** The command line in a user's project: a temporary directory outside of this repository. */
+/** Tests the CLI in a user's project, which is a temporary directory outside this repository. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
@@ -72,7 +72,7 @@ function withProperty(check: string): Record<string, string> {
 const scenarioText = (name: string): string => `{ name: '${name}', summary: '', bugs: [], draw() {}, build() {} }`;
 
 describe("the user's scenarios", () => {
-  it('run by name and by path, in this thread, in workers and in the child process of verify', SLOW, async () => {
+  it('run by name and by path, in this thread, in workers and in the --verify child process', SLOW, async () => {
     writeProject(PAIR_PROJECT);
     const run = parsed(await barksim(['run', 'pair', '--json']));
     expect(run).toMatchObject({ verdict: 'pass', events: 2 });
@@ -123,17 +123,17 @@ export default defineConfig({ scenarios: 'simulations/*.ts', failures: 'found' }
 });
 
 describe('a scenario file is refused', () => {
-  it('if it is broken, unless another file has the wanted scenario', async () => {
+  it('if it is broken, unless the requested scenario is in another file', async () => {
     writeProject({ 'sim/a.sim.ts': "import './missing';", ...PAIR_PROJECT });
     expect(await barksim(['run', 'pair'])).toMatchObject({ status: 0 });
     expect(await barksim(['list'])).toMatchObject({ status: 2, stderr: expect.stringContaining('sim/a.sim.ts') });
   });
 
-  it('if a path does not name one scenario', async () => {
+  it('if the path does not identify exactly one scenario', async () => {
     writeProject({ 'sim/a.sim.ts': `export const a = ${scenarioText('a')}, b = ${scenarioText('b')};` });
     expect((await barksim(['run', 'sim/b.sim.ts'])).stderr).toBe('barksim: cannot load sim/b.sim.ts: no such file\n');
     expect((await barksim(['run', 'sim/a.sim.ts'])).stderr).toBe(
-      'barksim: sim/a.sim.ts has 2 scenarios: expected one of their names, a, b\n',
+      'barksim: sim/a.sim.ts has 2 scenarios, so choose one by name: a, b\n',
     );
     expect(filesIn('.')).toEqual(['package.json', 'sim']);
   });

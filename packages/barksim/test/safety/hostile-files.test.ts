@@ -7,7 +7,7 @@ import { replayFailure, shrinkFailure } from '../../src/runs/runs.ts';
 import { barksim, type Ended } from '../support/run-barksim.ts';
 import { readProjectFile, saveFailure } from '../support/tiny-project.ts';
 
-/** Clears the screen, then prints a line that looks like output of barksim. */
+/** Clears the screen, then prints a line that looks like barksim's own output. */
 const HOSTILE = '\u001B[2J\nPass  raft/steady';
 const CONTROLS = /[^\P{Cc}\n]/u;
 
@@ -51,7 +51,7 @@ describe('an edited failure file', () => {
 });
 
 describe('control characters from a file are escaped', () => {
-  it('in the seed and the violation of a failure file', async () => {
+  it("in a failure file's seed and violation", async () => {
     const violation = { ...failure.violation, expected: HOSTILE, seen: HOSTILE, nodes: [HOSTILE] };
     const { status, stdout, stderr } = await runWith(
       'replay',
@@ -91,7 +91,7 @@ describe('control characters from a file are escaped', () => {
 });
 
 it.each(Object.entries({ replayFailure, shrinkFailure }))(
-  '%s refuses text that a file has chosen for a real server',
+  '%s refuses a string that a failure file tries to send to a real server',
   SLOW,
   async (_name, run) => {
     const { postgresServer } = await import('@barksim/servers');

@@ -1,4 +1,7 @@
-/** barksim changes no file of the user if it is killed, or if it cannot confine a command. `onboarding` tests the rest. */
+/**
+ * Checks that the user's files stay untouched if barksim is killed or can't confine a command. The `onboarding` package
+ * tests the rest.
+ */
 import type { ChildProcess } from 'node:child_process';
 import fs from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -26,7 +29,7 @@ function spawnInApi(args: readonly string[], options: SpawnOptions): Promise<End
   return expectNoChange(() => spawnBarksim(args, { ...IN_API, ...options }));
 }
 
-/** Returns the options that kill barksim when its output has this text. */
+/** Returns options that kill barksim as soon as it prints `text`. */
 function killAt(text: string): SpawnOptions {
   return { onOutput: (child, { stdout, stderr }) => (stdout + stderr).includes(text) && child.kill('SIGKILL') };
 }
@@ -36,13 +39,13 @@ function isRunning(command: string): boolean {
     try {
       return fs.readFileSync(`/proc/${pid}/cmdline`, 'utf8') === `${command.replaceAll(' ', '\0')}\0`;
     } catch {
-      // This is no process, or it has ended.
+      // The entry isn't a process, or the process has exited.
       return false;
     }
   });
 }
 
-/** Has no limit of its own. Node.js gets no event for the start or the end of another program's child. */
+/** Polls until the condition holds, with no timeout. Node.js gets no events about another program's children. */
 async function until(condition: () => boolean): Promise<void> {
   while (!condition()) await sleep(100);
 }
@@ -56,7 +59,7 @@ it('leaves nothing behind if `init` is killed during a dry run', async () => {
 });
 
 it('ends a migration if barksim is killed', async () => {
-  // No other process has this command line, and it outlasts the time limit of a test.
+  // This command line is unique, and it sleeps for longer than the test timeout.
   const command = `sleep 3600.${process.pid}`;
   writeProject({
     [SCENARIO]: `import { defineScenario } from 'barksim';
@@ -71,9 +74,9 @@ it('ends a migration if barksim is killed', async () => {
   await until(() => !isRunning(command));
 });
 
-it('has moved and added nothing if `record` is killed, and its command ends too', async () => {
+it('leaves files untouched and stops the command if `record` is killed', async () => {
   writeScenario();
-  // The test goes on only when no process has the output open.
+  // The test only continues once every process has closed the output pipe.
   const script = 'sh damage.sh; sleep 600; true';
   const { signal } = await spawnInApi(['record', '--', 'sh', '-c', script], killAt('damage is done'));
   expect(signal).toBe('SIGKILL');
@@ -83,7 +86,7 @@ it.for([
   ['ENOSYS', 'this kernel does not support Landlock'],
   ['EOPNOTSUPP', 'add `landlock` to its `lsm` boot parameter'],
   ['EPERM', 'seccomp profile'],
-])('runs no command, and says what helps, if Landlock answers %s', ([error, remedy]) => {
+])('refuses to run the command and suggests a fix if Landlock returns %s', ([error, remedy]) => {
   writeScenario();
   writeProject({
     'refuse.c': `#include <errno.h>

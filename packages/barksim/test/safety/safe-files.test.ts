@@ -1,4 +1,4 @@
-/** Files are safe to receive, and safe to attach. */
+/** Checks that barksim's files are safe both to receive and to share. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
@@ -14,9 +14,9 @@ const write = (name: string, text: string): void => fs.writeFileSync(inDirectory
 
 describe.each([
   ['a script', (script: string) => script, /unknown scenario .*--scenario/],
-  ['programs', (script: string) => `programs/${script}`, /name them with --programs/],
+  ['programs', (script: string) => `programs/${script}`, /pass them with --programs/],
 ])('a received file that names %s', (_what, nameOf, refusal) => {
-  it('runs nothing, with any command', SLOW, async () => {
+  it('is never executed by any command', SLOW, async () => {
     const script = inDirectory('marker.cjs');
     write('marker.cjs', `require('node:fs').writeFileSync(${JSON.stringify(inDirectory('marker.txt'))}, '');`);
     const scenario = nameOf(script);
@@ -48,18 +48,18 @@ describe.each([
   });
 });
 
-it('a single file is imported only if it is certainly a scenario', async () => {
+it('a single file is imported only if it is clearly a scenario', async () => {
   write('server.cjs', `require('node:fs').writeFileSync('marker.txt', '');`);
   const { status, stderr } = await barksim(['run', 'server.cjs']);
   expect(stderr).toContain('cannot tell whether server.cjs is a program or a scenario: write server=server.cjs');
   expect({ status, files: filesIn('.') }).toEqual({ status: 2, files: ['server.cjs'] });
 });
 
-/** Every credential of these tests repeats this text, so that any three of its characters give it away. */
+/** Every credential in these tests repeats `zq9`, so leaking any three consecutive characters is detected. */
 const PIECES = /zq9|q9z|9zq|enE5|cTl6|OXpx/;
 const credential = (length: number): string => 'zq9'.repeat(length).slice(0, length);
 
-/** Returns the page with its compressed parts. Leaves out its program, and text that could contain anything. */
+/** Returns the page with its data decompressed. Omits the script and its hash, which could match by chance. */
 function contentOfPage(page: string): string {
   return page
     .replace(/<script type="module">.*<\/script>/s, '')
@@ -70,7 +70,7 @@ function contentOfPage(page: string): string {
 }
 
 describe('credentials', () => {
-  it('of processes are masked in every file and report, and the failure still replays', SLOW, async () => {
+  it('in processes are masked in every file and report, and the failure still replays', SLOW, async () => {
     write(
       'server.mjs',
       `import fs from 'node:fs';
@@ -80,7 +80,8 @@ describe('credentials', () => {
          const body = (await request.toArray()).join('');
          fs.writeFileSync('last', '.'.repeat(50) + process.env.API_TOKEN);
          if ((count += 1) === 2) throw new Error('rejected ' + body.slice(-45) + ' for ' + request.url);
-         response.setHeader('Set-Cookie', 'session=${credential(sized(200, 3_000))}').end(btoa('app:' + process.env.API_TOKEN));
+         response.setHeader('Set-Cookie', 'session=${credential(sized(200, 3_000))}');
+         response.end(btoa('app:' + process.env.API_TOKEN));
        }).listen(80);`,
     );
     write(
@@ -92,7 +93,8 @@ describe('credentials', () => {
          const headers = { authorization: 'Bearer ' + API_TOKEN, 'x-api-key': '${credential(20)}' };
          // The body spans several segments.
          const body = (API_TOKEN + ' ').repeat(40);
-         await fetch('http://server/jobs?api_key=${credential(8)}', { method: 'POST', headers, body }).then((response) => response.text(), () => {});
+         await fetch('http://server/jobs?api_key=${credential(8)}', { method: 'POST', headers, body })
+           .then((response) => response.text(), () => {});
        }`,
     );
     const env = ['--env', `API_TOKEN=${credential(44)}`, '--env', `DATABASE_URL=postgres://a:${credential(10)}@db`];
@@ -117,7 +119,7 @@ describe('credentials', () => {
     const masked = await barksim(['run', 'job=job.mjs', '--env', 'API_TOKEN=********', '--faults=none']);
     expect(masked).toMatchObject({ status: 4, stderr: expect.stringContaining('API_TOKEN was masked') });
 
-    // These runs have the real values again.
+    // These runs use the real values again.
     const real = `${args!.split(' ')[0]} --programs server.mjs client.mjs ${env.join(' ')} --faults none --duration 1s`;
     const outputs = [
       found,
@@ -134,7 +136,7 @@ describe('credentials', () => {
     }
   });
 
-  it('in a cookie are masked also before it is set, and so are JSON Web Tokens', SLOW, async () => {
+  it('in a cookie are masked even before it is set, and so are JSON Web Tokens', SLOW, async () => {
     write(
       'server.mjs',
       `import { createServer } from 'node:http';
@@ -143,7 +145,9 @@ describe('credentials', () => {
          if (request.url === '/me') throw new Error('no session ' + id);
          console.log('creates ' + id);
          const token = 'eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiJhIn0.' + ('q9' + 'z').repeat(2);
-         setTimeout(() => response.setHeader('Set-Cookie', 'sid=' + id + '; HttpOnly').end(JSON.stringify({ token })), 9);
+         setTimeout(() => {
+           response.setHeader('Set-Cookie', 'sid=' + id + '; HttpOnly').end(JSON.stringify({ token }));
+         }, 9);
        }).listen(80);`,
     );
     write(
@@ -164,7 +168,7 @@ describe('credentials', () => {
       expect(text.match(new RegExp(`.{0,80}(${PIECES.source}).{0,20}`))?.[0]).toBeUndefined();
   });
 
-  it('in the code of a scenario keep that code out of the page', SLOW, async () => {
+  it("in a scenario's code keep that code out of the page", SLOW, async () => {
     installPackages();
     write(
       'call.sim.mjs',

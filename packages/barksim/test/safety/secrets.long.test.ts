@@ -9,7 +9,7 @@ import { needPostgres } from '../../../servers/test/installed-servers.ts';
 import { installPackages } from '../support/install-packages.ts';
 import { barksim, parsed } from '../support/run-barksim.ts';
 
-/** As text, and in base64 at each alignment. */
+/** Matches the canary in plain text, and in base64 at each alignment. */
 const CANARY = /.{0,60}(cnry|Y25ye|Nucn|jbnJ5).{0,20}/;
 
 const read = (name: string): string => fs.readFileSync(path.resolve(workingDirectory(), name), 'utf8');
@@ -26,7 +26,7 @@ function contentOf(name: string): string {
   return Array.from(parts, ([, data]) => gunzipSync(Buffer.from(data!, 'base64')).toString()).join('\n');
 }
 
-it('a value of .env is in no report, and its failure replays on a machine that masks other words', async () => {
+it('a .env value appears in no report, and the failure replays on a machine that masks different values', async () => {
   write('.env', 'COLOR=teal/green+cnry\nPLACE=old-harbor\n');
   write(
     'service.mjs',
@@ -45,7 +45,12 @@ it('a value of .env is in no report, and its failure replays on a machine that m
        name: 'paint',
        nodes: { service: nodeProcess('service.mjs', { env }) },
        faults: [],
-       workload: { paint: () => fetch('http://service/?color=' + encodeURIComponent(env.COLOR), { method: 'POST', body: JSON.stringify(env) }) },
+       workload: {
+         paint: () => fetch('http://service/?color=' + encodeURIComponent(env.COLOR), {
+           method: 'POST',
+           body: JSON.stringify(env),
+         }),
+       },
      });`,
   );
   const reporters = ['json=out/report.json', 'junit=out/report.xml', 'github', 'text'].flatMap((each) => [
@@ -76,7 +81,7 @@ it('a value of .env is in no report, and its failure replays on a machine that m
   expect(elsewhere.stdout).toMatch(CANARY);
 });
 
-it('a value of .env is not in the code of a page, nor in the error of a scenario that does not load', async () => {
+it("a .env value appears neither in a page's code nor in a scenario's load error", async () => {
   write('.env.local', 'COLOR=teal-cnry\n');
   write(
     'paint.sim.mjs',
@@ -96,15 +101,16 @@ it('a value of .env is not in the code of a page, nor in the error of a scenario
   expect((await barksim(['run', 'paint'])).stderr).toContain('no *********');
 });
 
-it('a recording has no value of .env and no unsupplied credential, and replays with the values of the service', async (context) => {
-  // The tools of the real servers include the compiler of the library that confines the command.
+it("a recording omits .env values and outside credentials, and replays with the service's values", async (context) => {
+  // Confining the command requires a C compiler, which this also checks for.
   needPostgres(context);
   write('.env', 'DOOR=a/b+"door-cnry\nSEAL=seal-cnry\nSAMPLE=copied-from-sample\n');
   write('.env.example', 'SAMPLE=copied-from-sample\n');
   write(
     'sign.mjs',
     `import { createHmac } from 'node:crypto';
-     const content = [{ alg: 'HS256' }, { sub: 'ann' }].map((part) => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.');
+     const encode = (part) => Buffer.from(JSON.stringify(part)).toString('base64url');
+     const content = [{ alg: 'HS256' }, { sub: 'ann' }].map(encode).join('.');
      export const token = content + '.' + createHmac('sha256', process.env.SEAL).update(content).digest('base64url');`,
   );
   write(
@@ -132,7 +138,11 @@ it('a recording has no value of .env and no unsupplied credential, and replays w
      import { token } from './sign.mjs';
      const { DOOR } = process.env;
      const post = (path, authorization = '', body) =>
-       fetch('http://localhost:' + server.address().port + path, { method: 'POST', headers: { authorization }, body: JSON.stringify(body) }).then((response) => response.text());
+       fetch('http://localhost:' + server.address().port + path, {
+         method: 'POST',
+         headers: { authorization },
+         body: JSON.stringify(body),
+       }).then((response) => response.text());
      await post('/query?door=' + encodeURIComponent(DOOR));
      await post('/body', '', { door: DOOR });
      await post('/basic', 'Basic ' + btoa('ann:' + DOOR));
@@ -146,7 +156,8 @@ it('a recording has no value of .env and no unsupplied credential, and replays w
     write(
       'service.sim.mjs',
       `import { defineScenario, nodeProcess, recordedRequests } from 'barksim';
-       export default defineScenario({ name: 'service', nodes: { service: nodeProcess('service.mjs', { env: ${JSON.stringify(env)} }) }, ${workload} });`,
+       const service = nodeProcess('service.mjs', { env: ${JSON.stringify(env)} });
+       export default defineScenario({ name: 'service', nodes: { service }, ${workload} });`,
     );
   writeScenario({ PORT: '0' });
   const recorded = await barksim(['record', '--', process.execPath, '--env-file=.env', 'client.mjs']);

@@ -1,4 +1,4 @@
-/* A library for LD_PRELOAD. It forbids ptrace to a process and to all that it starts, as some containers do. */
+/* An LD_PRELOAD library that blocks ptrace for a process and its descendants, as some containers do. */
 #include <errno.h>
 #include <linux/filter.h>
 #include <linux/seccomp.h>

@@ -1,4 +1,4 @@
-/** Linux programs in the command line: `--maelstrom`. */
+/** Tests running Linux programs from the CLI with `--maelstrom`. */
 import fs from 'node:fs';
 import { beforeEach, expect, it } from 'vitest';
 import { workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
@@ -8,8 +8,8 @@ import { barksim } from '../support/run-barksim.ts';
 
 beforeEach(needPython);
 
-it('replays a failure for Maelstrom only with its command, and notices the fix of an imported module', async () => {
-  // The user of a server must be able to enter it.
+it('replays a Maelstrom failure only when given its command, and picks up a fix in an imported module', async () => {
+  // The server runs as a different user, who needs access to this directory.
   fs.chmodSync(workingDirectory(), 0o755);
   const node = fs.readFileSync(new URL('../../../servers/test/maelstrom/node.py', import.meta.url), 'utf8');
   writeProject({ 'main.py': 'import node', 'node.py': node });

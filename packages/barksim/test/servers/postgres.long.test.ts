@@ -1,4 +1,4 @@
-/** The command line with the real PostgreSQL: failure files without a server, and the ends of a campaign. */
+/** Tests the CLI with real PostgreSQL: replaying without a server, and the ways a campaign can end. */
 import { execFileSync, type ChildProcess } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -30,7 +30,12 @@ const LOST = { 'no deposit is lost': 'select balance from account where balance 
 const db = (options) => postgresServer({ sql: 'schema.sql', ...options });
 const program = (sql) => nodeProcess('ask.js', { args: [sql], waitFor: ['db:5432'] });
 
-export const race = defineScenario({ name: 'race', nodes: { db: db({ always: LOST }) }, workload: { deposit }, test: { steps: 6 } });
+export const race = defineScenario({
+  name: 'race',
+  nodes: { db: db({ always: LOST }) },
+  workload: { deposit },
+  test: { steps: 6 },
+});
 export const eventually = defineScenario({
   name: 'at-the-end',
   nodes: { db: db({ eventually: LOST }), app: program('insert into deposit default values') },
@@ -43,7 +48,11 @@ export const login = defineScenario({
   faults: [],
 });
 export const idle = defineScenario({ name: 'idle', nodes: { db: db(), app: program('select 1') }, faults: [] });
-export const full = defineScenario({ name: 'full', nodes: { db: db(), app: program("copy account to '/dev/full'") }, faults: [] });
+export const full = defineScenario({
+  name: 'full',
+  nodes: { db: db(), app: program("copy account to '/dev/full'") },
+  faults: [],
+});
 export const hanging = defineScenario({
   name: 'hanging',
   nodes: { db: db(), app: program('do $$ begin loop end loop; end $$') },
@@ -72,7 +81,7 @@ const inProject = (name: string): string => path.join(workingDirectory(), name);
 const edit = (name: string, change: (text: string) => string): void =>
   fs.writeFileSync(inProject(name), change(fs.readFileSync(inProject(name), 'utf8')));
 
-/** Neither a server, a compiler nor a cache. */
+/** An environment with no server, compiler or cache. */
 const NOTHING = { PATH: '', BARKSIM_POSTGRES: '/none', CC: '/none', BARKSIM_CACHE: '/dev/null/none' };
 const ONLY_PROGRESS = expect.stringMatching(/^(?:writing the page: .*\n)*$/);
 
@@ -86,7 +95,7 @@ beforeEach((context) => {
 
 const found = new Map<string, Record<string, string>>();
 
-/** Writes the failure file of a scenario and its shrunk one, and returns their paths. Runs it only once. */
+/** Writes a scenario's original and shrunk failure files and returns their paths. The files are cached across tests. */
 async function failuresOf(scenario: string): Promise<[whole: string, small: string]> {
   if (!found.has(scenario)) {
     const ended = await barksim(['fuzz', scenario, '--seeds', '1', '--no-shrink']);
@@ -105,14 +114,14 @@ async function failuresOf(scenario: string): Promise<[whole: string, small: stri
 const replay = async (file: string, env = {}): Promise<any> =>
   parsed(await barksim(['replay', file, '--json'], { env }));
 
-/** Returns the exit status if the output has the message once and no stack trace. Otherwise returns the output. */
+/** Returns the exit status if the output contains the message once and no stack trace, and the output otherwise. */
 function statusWithOnly(message: string, { status, stdout, stderr }: Ended): number | string | null {
   const output = stdout + stderr;
   const isOnce = output.replaceAll(/\s+/g, ' ').split(message).length === 2;
   return isOnce && !/^\s+at .*:\d+:\d+/m.test(output) ? status : output;
 }
 
-/** Only oxc still sees Linux, because its addons are installed for no other system. */
+/** Makes `process.platform` report macOS to everything except oxc, whose addons are only installed for Linux. */
 function pretendMacOs(): void {
   const original = Object.getOwnPropertyDescriptor(process, 'platform')!;
   onTestFinished(() => void Object.defineProperty(process, 'platform', original));
@@ -122,7 +131,7 @@ function pretendMacOs(): void {
 }
 
 describe('a failure file', () => {
-  it.each(['race', 'at-the-end'])('of %s replays and opens on a system without a server', async (scenario) => {
+  it.each(['race', 'at-the-end'])('from %s replays and opens on a system without a server', async (scenario) => {
     const [whole, small] = await failuresOf(scenario);
     const env = NOTHING;
     pretendMacOs();
@@ -143,7 +152,7 @@ describe('a failure file', () => {
     expect(stdout + stderr).toContain('the real PostgreSQL runs only on Linux');
   });
 
-  it('replays on a machine that forbids ptrace, where a campaign is one error', async () => {
+  it('replays on a machine that forbids ptrace, where a campaign fails with a single error', async () => {
     const [whole] = await failuresOf('race');
     const source = path.join(PACKAGE, 'test/servers/forbid-ptrace.c');
     execFileSync('cc', ['-shared', '-fPIC', '-o', inProject('forbid-ptrace.so'), source]);
@@ -156,7 +165,7 @@ describe('a failure file', () => {
 
   it('with a credential in its server recording causes one warning, and its page has no recording', async () => {
     const { stderr } = await barksim(['fuzz', 'login', '--seeds', '2', '--out', 'out']);
-    expect(stderr.match(/has a credential that db has sent/g)).toHaveLength(1);
+    expect(stderr.match(/contains a credential that db sent/g)).toHaveLength(1);
     const page = fs.readdirSync(inProject('out')).find((name) => name.endsWith('.html'));
     const [, packed] = /id="content">([^<]*)/.exec(fs.readFileSync(inProject(`out/${page}`), 'utf8'))!;
     const content = zlib.gunzipSync(Buffer.from(packed!, 'base64')).toString();
@@ -164,7 +173,7 @@ describe('a failure file', () => {
     expect(content).not.toMatch(/"serverRecordings"|0cc175b9c0f1/);
   });
 
-  it('with a text that the scenario never generates is refused by every command, and by a test', async () => {
+  it('with a string that the scenario never generates is refused by every command and by a test', async () => {
     const [, small] = await failuresOf('race');
     edit(small, (text) => text.replace(/"settings": ?null/, '"settings": "copy"'));
     const message = 'the scenario never generates settings = "copy"';
@@ -176,17 +185,19 @@ describe('a failure file', () => {
   it('fails a test without a server', async () => {
     await failuresOf('race');
     pretendMacOs();
-    await expect(assertHoldsInProject('race', { seeds: 1 }, NOTHING)).rejects.toThrow('race still fails in the run of');
+    await expect(assertHoldsInProject('race', { seeds: 1 }, NOTHING)).rejects.toThrow(
+      'race still fails when replaying',
+    );
   });
 
-  it('of changed code is one error without the server, and gets a notice with it', async () => {
+  it('whose code has changed gives a single error without the server, and a notice with it', async () => {
     const [, small] = await failuresOf('at-the-end');
     edit('bank.js', (text) => text.replace('query(sql)', 'query(sql.toUpperCase())'));
     expect(statusWithOnly('BARKSIM_POSTGRES is /none', await barksim(['replay', small], { env: NOTHING }))).toBe(2);
     expect(await replay(small)).toMatchObject({ outcome: 'reproduced', hasDroppedRecordings: true });
     expect(await barksim(['view', small, '--out', 'page.html'])).toMatchObject({
       status: 0,
-      stderr: expect.stringContaining('this run departs from the server recording'),
+      stderr: expect.stringContaining('this run no longer matches the server recording'),
     });
     expect((await barksim(['debug', small], { input: 'violation\nquery select 6 * 7\n' })).stdout).toMatch(/^42$/m);
   });
@@ -198,7 +209,7 @@ describe('a server', () => {
   const inTemporaryFolder = (args: string[], onStart: (child: ChildProcess) => void): Promise<Ended> =>
     spawnBarksim(args, { env: { TMPDIR: inProject('tmp') }, onStart });
 
-  /** Sends a signal while the server works on a query, and waits until all its processes are gone. */
+  /** Sends a signal while the server is running a query, then waits until all its processes are gone. */
   async function interrupt(target: 'barksim' | 'supervisor', signal: NodeJS.Signals): Promise<Ended> {
     fs.chmodSync(workingDirectory(), 0o755);
     fs.mkdirSync(inProject('tmp'));
@@ -217,7 +228,7 @@ describe('a server', () => {
   }
 
   it.each(['SIGINT', 'SIGTERM', 'SIGKILL'] as const)(
-    'leaves no process and no directory if barksim gets %s',
+    'leaves no process or directory behind if barksim receives %s',
     async (signal) => {
       const { stdout, stderr } = await interrupt('barksim', signal);
       expect(stdout + stderr).not.toContain('still busy');
@@ -225,7 +236,7 @@ describe('a server', () => {
     },
   );
 
-  it('is an error if its supervisor is killed, and the next start removes its directory', async () => {
+  it('causes an error if its supervisor is killed, and the next start removes its directory', async () => {
     expect(statusWithOnly('was killed from outside', await interrupt('supervisor', 'SIGKILL'))).toBe(3);
     const [stale] = directories();
     expect(stale).toBeDefined();
@@ -233,8 +244,8 @@ describe('a server', () => {
     expect(directories()).not.toContain(stale);
   });
 
-  it('ends a campaign with the status of an interruption if Ctrl-C stops the compiler', async () => {
-    // This compiler is interrupted together with barksim, as by a terminal.
+  it('lets a campaign exit as interrupted if Ctrl-C stops the compiler', async () => {
+    // Interrupt this fake compiler together with barksim, as a terminal would.
     fs.writeFileSync(inProject('cc'), `#!/bin/sh\nln -s $$ "${inProject('pid')}" && exec sleep 600`, { mode: 0o755 });
     const env = { CC: inProject('cc'), BARKSIM_CACHE: inProject('cache') };
     let pid = 0;
@@ -247,12 +258,12 @@ describe('a server', () => {
     expect(statusWithOnly('interrupted', await ended)).toBe(130);
   });
 
-  it('is one error if it fails in a campaign', async () => {
+  it('causes a single error if it fails during a campaign', async () => {
     const ended = await barksim(['fuzz', 'full', '--workers', '2']);
     expect(statusWithOnly('is full, and real servers keep their files there', ended)).toBe(3);
   });
 
-  it('is one error if it or the compiler is missing', async () => {
+  it('causes a single error if it or the compiler is missing', async () => {
     const args = ['fuzz', 'race', '--workers', '2'];
     expect(statusWithOnly('BARKSIM_POSTGRES is /none', await barksim(args, { env: NOTHING }))).toBe(2);
     const withoutCompiler = { CC: '/none', BARKSIM_CACHE: inProject('cache') };

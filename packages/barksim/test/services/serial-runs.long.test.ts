@@ -1,4 +1,4 @@
-/** Campaigns with trials on the command line: in shards, and in workers. */
+/** Tests campaigns with trials from the CLI, both in shards and in workers. */
 import { expect, it } from 'vitest';
 import { writeProject } from '../../../../testing/test-kit.ts';
 import { barksim } from '../support/run-barksim.ts';
@@ -15,8 +15,9 @@ const FILES = {
   'bank.sim.mjs': `
     import http from 'node:http';
     import { defineScenario, nodeProcess } from 'barksim';
-    const send = (method) => () =>
-      new Promise((end) => http.request('http://bank/balance', { method }, (reply) => reply.resume().on('end', end)).end());
+    const send = (method) => () => new Promise((end) => {
+      http.request('http://bank/balance', { method }, (reply) => reply.resume().on('end', end)).end();
+    });
     const bank = (name, env) => defineScenario({
       name,
       nodes: { bank: nodeProcess('bank.js', { env }) },
@@ -39,7 +40,7 @@ it('merge counts the trials of all shards', async () => {
   });
 });
 
-it('fuzz finds a race with two workers, and counts trials apart from seeds', async () => {
+it('fuzz finds a race with two workers, and counts trials separately from seeds', async () => {
   writeProject(FILES);
   const { stdout } = await barksim(['fuzz', 'racy-bank', '--seeds', '1', '--workers', '2', '--no-shrink']);
   expect(stdout).toContain('racy-bank: 1 of 2 trials and 0 of 1 seed failed\n');

@@ -1,4 +1,4 @@
-/** A workload in real test runners and in the commands of the built package. */
+/** Tests a workload in real test runners and in the built package's commands. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -12,7 +12,7 @@ const write = (file: string, text: string): void => fs.writeFileSync(path.join(w
 const node = (...args: string[]): string =>
   spawnSync(process.execPath, args, { cwd: workingDirectory(), encoding: 'utf8', env: { NO_COLOR: '1' } }).stdout;
 
-/** The final check compares the answer of the server with `wanted`, by a function `equal`. */
+/** Returns a scenario whose final check uses `equal` to compare the server's response with `wanted`. */
 const scenarioText = (name: string, wanted: string): string => `defineScenario({
   name: '${name}',
   nodes: { server: nodeProcess('server.js') },
@@ -39,7 +39,7 @@ const writeScenarios = (header: string): void =>
   );
 const WITH_ASSERT = "import { equal } from 'node:assert';";
 
-it('runs in vitest, with its expect', () => {
+it('runs in Vitest and can use its expect', () => {
   writeScenarios("import { expect } from 'vitest'; const equal = (left, right) => expect(left).toBe(right);");
   const file = `
     import { simTest } from 'barksim/vitest';

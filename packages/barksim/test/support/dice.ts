@@ -1,8 +1,8 @@
-/** A scenario for tests of `assertHolds` and `simTest`: a node rolls a die ten times, and the test decides what follows. */
+/** A scenario for testing `assertHolds` and `simTest`, in which a node rolls a die ten times. */
 import type { Host, NodeProgram, ObserverFactory, Scenario } from '@barksim/sim-core';
 
 export interface DiceOptions {
-  /** Called in a handler of the node. */
+  /** Called from the node's handler after each roll. */
   readonly onRoll?: (roll: number, host: Host) => void;
   readonly observer?: ObserverFactory;
 }

@@ -1,10 +1,10 @@
 // @ts-check
-/** Finds code-server, which is VS Code for a browser. */
+/** Finds code-server, which runs VS Code in a browser. */
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 
-/** `npm run install-test-tools` installs it here. */
+/** Where `npm run install-test-tools` installs code-server. */
 export const CODE_SERVER_PREFIX = path.join(os.homedir(), '.cache', 'barksim-tests', 'code-server');
 
 /** @returns {string | undefined} the folder with the program */

@@ -3,12 +3,12 @@ import { spawnSync } from 'node:child_process';
 import os from 'node:os';
 import path from 'node:path';
 
-/** `npm run install-test-tools` installs it there, because Debian's is too old. */
+/** Where `npm run install-test-tools` installs Go. Debian's version is too old. */
 export const GO_PREFIX = path.join(os.homedir(), '.barksim', 'go');
 
 const MIN_MINOR_VERSION = 24;
 
-/** Returns the command of a Go that builds programs for Linux. */
+/** Finds a recent enough `go` command that targets Linux. */
 export function findGo() {
   return ['go', path.join(GO_PREFIX, 'bin/go')].find((command) => {
     const version = spawnSync(command, ['version'], { encoding: 'utf8' }).stdout ?? '';

@@ -8,7 +8,7 @@ import { MAIN } from './run-barksim.ts';
 const VITEST = fileURLToPath(new URL('..', import.meta.resolve('vitest')));
 const EXPRESS = fileURLToPath(new URL('.', import.meta.resolve('express')));
 
-/** Pass this to a vitest that runs in the test's project. */
+/** The config to pass when running Vitest in the test's project. */
 export const VITEST_CONFIG = fileURLToPath(new URL('installed.vitest.config.mjs', import.meta.url));
 
 export function installPackages(): void {

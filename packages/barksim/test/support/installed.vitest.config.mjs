@@ -1,2 +1,2 @@
-/** vitest treats the linked barksim as an installed one. Otherwise it would compile the bundle, and slow it down. */
+/** Makes Vitest treat the linked barksim as installed. Otherwise it would transform the bundle and slow it down. */
 export default { test: { server: { deps: { external: [/\/barksim\/bundle\//] } } } };

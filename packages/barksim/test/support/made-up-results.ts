@@ -1,10 +1,10 @@
-/** A terminal in memory, and results that no run has produced, for tests of the output. */
+/** An in-memory terminal and fake results for output tests. */
 import { PassThrough } from 'node:stream';
 import type { CampaignFailure, CampaignResult } from '@barksim/fuzzer';
 import type { Failure, Gap, Tested } from '@barksim/sim-core';
 import { createTerminal, type Terminal } from '../../src/output/terminal.ts';
 
-/** `stream` has fields for all three streams, such as `isTTY`. */
+/** Creates an in-memory terminal. The fields in `stream`, such as `isTTY`, are set on all three streams. */
 export function terminalWith(stream: object = {}, env: NodeJS.ProcessEnv = {}): Terminal {
   const create = (): PassThrough => Object.assign(new PassThrough({ encoding: 'utf8' }), stream);
   const streams = { stdin: create(), stdout: create(), stderr: create() };
@@ -53,7 +53,7 @@ export function failedSeed(seed: string, changes: object = {}): CampaignFailure 
   return { seed, property: 'paid', title: 'paid', eventIndex: 100, failure: undefined, ...changes } as CampaignFailure;
 }
 
-/** Without changes, 20 seeds have passed. */
+/** Returns a campaign result, which defaults to 20 passing seeds. */
 export function resultWith(changes: object = {}): CampaignResult {
   return {
     scenario: 'shop',

@@ -1,6 +1,5 @@
 /** Runs the bundled command line in the test's project. */
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
-import fs from 'node:fs';
 import path from 'node:path';
 import { PassThrough, Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
@@ -22,7 +21,7 @@ export interface Ended {
 }
 
 export interface RunOptions {
-  /** Relative to the test's project. Default: the same. */
+  /** The working directory, relative to the test's project. Default: the project root. */
   readonly directory?: string;
   readonly env?: Readonly<Record<string, string>>;
   readonly input?: string;
@@ -31,13 +30,13 @@ export interface RunOptions {
 export interface InProcessOptions extends RunOptions {
   /** Default: the cache that all tests share. */
   readonly cache?: string;
-  /** The start of printed commands. Default: `barksim`. */
+  /** The program name in printed commands. Default: `barksim`. */
   readonly commandName?: string;
-  /** For a dialog with the command. They replace `input` and the collected standard output. */
+  /** Streams for interacting with the command. They replace `input` and the collected standard output. */
   readonly streams?: { readonly stdin: PassThrough; readonly stdout: PassThrough };
 }
 
-/** Runs a command in this process, where the code is already loaded and optimized. Await it before you start another. */
+/** Runs a command in this process, where the code is already warm. Await it before you start another. */
 export async function barksim(args: readonly string[], options: InProcessOptions = {}): Promise<Ended> {
   const { runCommandLine }: typeof CommandLine = await withSourceMaps(() => import(COMMAND_LINE));
   const { input = '' } = options;
@@ -66,7 +65,7 @@ export async function barksim(args: readonly string[], options: InProcessOptions
   return { status, signal: null, ...output };
 }
 
-/** Calls the bundle's `assertHolds` in the test's project, and in this process. */
+/** Calls the bundle's `assertHolds` in this process, inside the test's project. */
 export async function assertHoldsInProject(name: string, options = {}, env = {}): Promise<void> {
   const { assertHolds }: typeof Library = await withSourceMaps(() => import(LIBRARY));
   await withinProject(testProject(env), () => assertHolds(name, options));
@@ -78,10 +77,10 @@ function projectOf({ directory = '', env }: RunOptions): Project {
 
 export interface SpawnOptions extends RunOptions {
   readonly main?: string;
-  /** The path of another Node.js. */
+  /** Path to a different Node.js executable. */
   readonly node?: string;
   readonly onStart?: (child: ChildProcess) => void;
-  /** Called after each output, with all output so far. */
+  /** Called whenever the command prints, with all output so far. */
   readonly onOutput?: (child: ChildProcess, output: { stdout: string; stderr: string }) => void;
 }
 
@@ -104,7 +103,7 @@ export function spawnBarksim(args: readonly string[], options: SpawnOptions = {}
   });
 }
 
-/** Runs a shell script, for redirections. `$BARKSIM` is the program. */
+/** Runs a shell script, for tests that need redirection. `$BARKSIM` expands to the barksim command. */
 export function inShell(
   script: string,
   cwd = workingDirectory(),
@@ -128,17 +127,7 @@ export function parsed(ended: Ended): any {
   return JSON.parse(ended.stdout);
 }
 
-/** Calls `then` when the program has written this file to its directory. */
-export function whenExists(file: string, then: () => void): void {
-  const expected = path.join(workingDirectory(), file);
-  const poll = setInterval(() => {
-    if (!fs.existsSync(expected)) return;
-    clearInterval(poll);
-    then();
-  }, 20);
-}
-
-/** Campaigns also write pages, which are not failure files. */
+/** Lists the failure files in a folder, skipping the pages that campaigns also write. */
 export function failureFilesIn(folder: string): string[] {
   return filesIn(folder).filter((name) => name.endsWith('.json'));
 }

@@ -1,10 +1,10 @@
-/** A project with the scenarios of `tiny.sim.mjs`. Its failure files go to `barksim-failures`. */
+/** A project with the scenarios from `tiny.sim.mjs`. Its failure files go to `barksim-failures`. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
 import { barksim, parsed } from './run-barksim.ts';
 
-/** A scenario and a bug with which every seed violates the check `counts ticks`. */
+/** Arguments that make every seed violate the `counts ticks` check. */
 export const FAILING = ['ticks', '--bug', 'skips'];
 
 export function writeTinyProject(): void {

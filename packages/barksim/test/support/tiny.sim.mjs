@@ -1,7 +1,7 @@
-/** Scenarios of a few events, for tests of the commands. Those named `odd/…` are faulty themselves. */
+/** Tiny scenarios for testing the commands. The `odd/…` scenarios are themselves broken. */
 import { always, defineScenario, program } from 'barksim';
 
-/** Counts up to 10. From 3 on, it adds `step` instead of 1. */
+/** A counter that ticks ten times. After the third tick, it adds `step` instead of 1. */
 const counter = (step) =>
   program({
     start(node) {
@@ -36,7 +36,7 @@ export const ticks = defineScenario({ ...shared, name: 'ticks', checks: [countsT
 export const harm = defineScenario({ ...shared, name: 'harm', checks: [countsTicks, losesNothing] });
 
 /**
- * Returns `ticks` with other fields in each node.
+ * Returns a copy of `ticks` with the fields from `change` merged into each node.
  *
  * @returns {typeof ticks}
  */
@@ -73,7 +73,7 @@ export const throwing = withChangedNodes('odd/throwing', () => {
   throw new RangeError('a cluster of size 0');
 });
 
-/** Stands in for a crash of barksim, whose stack has none of the user's lines. */
+/** Imitates a crash inside barksim, whose stack trace contains no user code. */
 export const broken = withChangedNodes('odd/broken', () => {
   const error = new RangeError('a cluster of size 0');
   throw Object.assign(error, { stack: error.stack?.replaceAll(/\n.*tiny\.sim.*/g, '') });
@@ -103,7 +103,7 @@ export const spinning = {
   },
 };
 
-/** Its bugs violate another property than the expected one. */
+/** A scenario whose bugs violate a different property than they declare. */
 /** @type {typeof ticks} */
 export const surprising = {
   ...ticks,

@@ -6,14 +6,14 @@ import { workingDirectory } from '../../../../testing/test-kit.ts';
 
 const MODULES = fileURLToPath(new URL('../../../../node_modules', import.meta.url));
 
-/** Returns the errors of the compiler for all files in the working directory. */
+/** Type-checks all files in the working directory and returns the errors. */
 export function typeErrors(options: object = {}): string {
   const compilerOptions = {
     module: 'preserve',
     target: 'es2023',
     strict: true,
     noEmit: true,
-    // `api-reference.long.test.ts` checks the declarations of barksim, once.
+    // `api-reference.long.test.ts` already checks barksim's declarations.
     skipLibCheck: true,
     allowImportingTsExtensions: true,
     types: ['node'],

@@ -43,7 +43,7 @@ async function seedsRun(options: SimulationOptions = {}): Promise<number> {
 }
 
 describe('a simulation test', () => {
-  it('passes if all seeds pass and reach what they should', async () => {
+  it('passes if all seeds pass and reach the required coverage', async () => {
     expect(await seedsRun({ seeds: 30, mustCover: ['dice/six'] })).toBe(30);
     expect(await seedsRun()).toBe(100);
   });
@@ -78,7 +78,7 @@ Debug:  npx barksim debug ${file}`.trim(),
     expect(fs.existsSync(file)).toBe(true);
   });
 
-  it('stops at the first seed that fails, and tells how many passed', async () => {
+  it('stops at the first failing seed and reports how many passed', async () => {
     let streak = 0;
     const scenario = dice({
       onRoll(roll, { probe, clock }) {
@@ -107,7 +107,7 @@ Debug:  npx barksim debug ${file}`.trim(),
     expect(message).toMatch(/^RangeError: a cluster of size 0 \(at assert-holds\.test\.ts:\d+\)$/);
   });
 
-  it('names the seed in which the scenario turns out to be invalid', async () => {
+  it('reports the seed in which the scenario turns out to be invalid', async () => {
     const onRoll = (_roll: number, { random }: Host): void => {
       if (random.int(1, 200) === 1) throw new ScenarioError('the view has no term', undefined);
     };
@@ -121,7 +121,7 @@ Debug:  npx barksim debug ${file}`.trim(),
       while (clock.monotonic() === 2_000);
     };
     const { message } = await errorOf(dice({ onRoll: waitForTwo }), { seedLimitMillis: 500 });
-    expect(message).toContain('dice does not end with seed no-faults: no result after 0.5 s of processor time');
+    expect(message).toContain('dice did not finish with seed no-faults: no result after 0.5 s of processor time');
     expect(message).toContain('\n  #2  0.002000s  player  timer roll\n\nReplay: ');
   });
 
@@ -133,10 +133,10 @@ Debug:  npx barksim debug ${file}`.trim(),
     );
   });
 
-  it('fails if no seed reached a name of mustCover', async () => {
+  it('fails if no seed reached a mustCover entry', async () => {
     expect((await errorOf(dice(), { seeds: 20, mustCover: ['dice/six', 'dice/sixx', 'fault/crash'] })).message).toBe(
       `
-dice ran 20 seeds, but none reached these names of mustCover:
+dice ran 20 seeds, but none reached these mustCover entries:
   dice/sixx; did you mean dice/six?
   fault/crash`.trim(),
     );
@@ -188,7 +188,7 @@ dice ran 20 seeds, but none reached these names of mustCover:
       'SimulationError: `seeds` of the test is 0; expected an integer >= 1',
     );
     expect((await errorOf(dice(), { bug: 'laoded' })).stack).toBe(
-      'SimulationError: unknown bug "laoded" of dice; did you mean loaded?',
+      'SimulationError: unknown bug "laoded" for dice; did you mean loaded?',
     );
   });
 });
@@ -225,7 +225,7 @@ describe('environment variables', () => {
     expect((await errorOf(dice(), { mustCover: ['fault/crash'] })).message).toContain('but none reached');
   });
 
-  it('invalid values are one clear error', async () => {
+  it('invalid values produce a single clear error', async () => {
     vi.stubEnv('BARKSIM_SEEDS', 'many');
     expect((await errorOf(dice())).message).toBe(
       'invalid BARKSIM_SEEDS "many": expected a number of seeds such as 2000, or a range such as 100..199',

@@ -18,8 +18,12 @@ function writeScenario(start: string): void {
   write(
     'case.sim.mjs',
     `let boots = 0;
-    const node = barksim.program({ start(node) { boots += 1; ${start}; node.after(1, 'tick'); return {}; }, timers: { tick() {} } });
-    export default barksim.defineScenario({ name: 'case', nodes: { node }, faults: [], rules: { disable: ['checks/exist'] } });`,
+    const node = barksim.program({
+      start(node) { boots += 1; ${start}; node.after(1, 'tick'); return {}; },
+      timers: { tick() {} },
+    });
+    const rules = { disable: ['checks/exist'] };
+    export default barksim.defineScenario({ name: 'case', nodes: { node }, faults: [], rules });`,
   );
 }
 
@@ -29,16 +33,18 @@ const fuzz = (...options: string[]): Promise<Ended> => barksim(['fuzz', 'case', 
 describe('fuzz and assertHolds', () => {
   it('both report state that leaks between runs, instead of the violation that it causes', async () => {
     writeScenario(`if (boots > 1) throw new Error('booted before'); node.after(boots, 'tick')`);
-    const [campaign, test] = [await fuzz('--seeds', '1'), await assertHoldsInProject('case').catch(String)];
+    const campaign = await fuzz('--seeds', '1');
+    const test = await assertHoldsInProject('case').catch(String);
     expect(campaign).toMatchObject({ status: 3, stderr: expect.stringMatching(/^Nondeterminism: /m) });
-    expect(campaign.stdout).toContain('case: two runs differ');
+    expect(campaign.stdout).toContain('case: nondeterminism in');
     expect(test).toContain('SimulationError: Nondeterminism: ');
     expect(filesIn('.').filter((name) => name.endsWith('.small.json'))).toEqual([]);
   });
 
   it('both refuse a call that only strict runs notice', async () => {
     writeScenario('process.env.HOME');
-    const [campaign, test] = [await fuzz('--seeds', '3'), await assertHoldsInProject('case').catch(String)];
+    const campaign = await fuzz('--seeds', '3');
+    const test = await assertHoldsInProject('case').catch(String);
     expect(campaign).toMatchObject({
       status: 2,
       stdout: '',
@@ -48,7 +54,7 @@ describe('fuzz and assertHolds', () => {
   });
 });
 
-it('a strict run can use node:http2, although traps wrap the functions of Node.js', async () => {
+it('a strict run can use node:http2, even though traps wrap Node.js functions', async () => {
   fs.writeFileSync(path.join(workingDirectory(), 'server.mjs'), "import 'node:http2'; setTimeout(() => {}, 1);");
   const ended = await spawnBarksim(['run', 'server=server.mjs', '--strict', '--disable', 'process/takes-part']);
   expect(ended).toMatchObject({ status: 0, stderr: '' });
@@ -73,7 +79,7 @@ describe('barksim/jest', () => {
 });
 
 describe('a script', () => {
-  it('fails with the line of a call of assertHolds that it does not await', async () => {
+  it('fails and points to the call if it does not await assertHolds', async () => {
     writeScenario('');
     const { status, stderr } = await runScript("barksim.assertHolds('case');");
     expect(status).toBe(1);
@@ -83,7 +89,8 @@ describe('a script', () => {
   it('can run a process after an await', async () => {
     fs.writeFileSync(path.join(workingDirectory(), 'main.mjs'), 'await new Promise((end) => setTimeout(end, 5));');
     const { stdout } = await runScript(`
-      const scenario = barksim.defineScenario({ name: 'one', faults: [], nodes: { main: barksim.nodeProcess('./main.mjs') } });
+      const nodes = { main: barksim.nodeProcess('./main.mjs') };
+      const scenario = barksim.defineScenario({ name: 'one', faults: [], nodes });
       await null;
       console.log((await barksim.runSeed(scenario, '0')).verdict);`);
     expect(stdout).toBe('pass\n');

@@ -9,7 +9,7 @@ import { barksim, parsed } from '../support/run-barksim.ts';
 
 const failures = (): string => path.join(workingDirectory(), 'sim/failures');
 
-/** The die must not show a six. The bug is in the program, not planted. */
+/** A scenario that fails whenever the die shows a six, without needing the `bug` option. */
 function diceWithBug(onRoll: (host: Host) => void = () => {}): Scenario {
   return dice({
     onRoll(roll, host) {
@@ -19,10 +19,10 @@ function diceWithBug(onRoll: (host: Host) => void = () => {}): Scenario {
   });
 }
 
-/** Has the same check, and never shows a six. */
+/** A scenario with the same check, which always passes. */
 const fixedDice = dice({ onRoll: (_roll, host) => host.probe.always(true, 'dice/no-six', 'a roll below 6', '') });
 
-/** Returns the message of a test, or an empty string if it passes. */
+/** Runs a test and returns its error message, or an empty string if it passes. */
 async function run(scenario: Scenario, options: SimulationOptions = {}): Promise<string> {
   try {
     await assertHolds(scenario, { seeds: 1, failures: failures(), shrink: { maxEvents: 200 }, ...options });
@@ -32,10 +32,10 @@ async function run(scenario: Scenario, options: SimulationOptions = {}): Promise
   }
 }
 
-/** Finds the bug, and returns the file that is a test from then on. */
+/** Finds the bug and returns the file that becomes its regression test. */
 async function findBug(): Promise<string> {
   expect(await run(diceWithBug(), { seeds: 50 })).toContain(
-    '\nThis file is a test from now on. Commit it with the fix.',
+    '\nThis file is now a regression test. Commit it with the fix.',
   );
   const name = filesIn('sim/failures').find((file) => file.endsWith('.small.json'));
   return path.join(failures(), name!);
@@ -53,7 +53,7 @@ describe('a saved failure', () => {
   it('fails the test before any seed runs, until the bug is fixed', async () => {
     const file = await findBug();
     const message = await run(diceWithBug());
-    expect(message).toMatch(/^dice still fails in the run of .*\.small\.json\n\nViolation dice\/no-six\n/);
+    expect(message).toMatch(/^dice still fails when replaying .*\.small\.json\n\nViolation dice\/no-six\n/);
     expect(message).toMatch(/\nReplay: run this test again\nDebug: {2}npx barksim debug .*\.small\.json'?$/);
     expect(message).toContain(file);
     expect(await run(fixedDice)).toBe('');
@@ -73,7 +73,7 @@ describe('a saved failure', () => {
     expect(await run(undecided, { allowsUndecided: true })).toBe('');
   });
 
-  it('is fixed if its check is called only to fail, and is not called any more', async () => {
+  it('counts as fixed if its check only runs on failure and no longer runs', async () => {
     const failing = dice({
       onRoll: (roll, host) => void (roll === 6 && host.probe.always(false, 'dice/no-six', '', 'a six')),
     });
@@ -81,12 +81,12 @@ describe('a saved failure', () => {
     expect(await run(dice())).toBe('');
   });
 
-  it('shows the bug although the program draws other random numbers now', async () => {
+  it('still finds the bug after the program starts drawing different random numbers', async () => {
     await findBug();
-    expect(await run(diceWithBug((host) => host.random.next()))).toMatch(/^dice still fails in the run of /);
+    expect(await run(diceWithBug((host) => host.random.next()))).toMatch(/^dice still fails when replaying /);
   });
 
-  it('does not matter to other scenarios, to planted bugs and to a repeated seed', async () => {
+  it('is skipped for other scenarios, known bugs and BARKSIM_SEED', async () => {
     await findBug();
     expect(await run({ ...diceWithBug(), name: 'other' })).not.toContain('still fails');
     expect(await run(dice(), { bug: 'loaded', violates: 'dice/fair' })).toBe('');
@@ -94,7 +94,7 @@ describe('a saved failure', () => {
     expect(await run(diceWithBug())).not.toContain('still fails');
   });
 
-  it('is not one of a planted bug', async () => {
+  it('is not replayed if it came from a known bug', async () => {
     expect(await run(dice(), { bug: 'loaded' })).toMatch(/\nDebug: {2}npx barksim debug .*\.small\.json'?$/);
     expect(await run(dice())).toBe('');
   });
@@ -104,13 +104,11 @@ describe('a saved failure', () => {
     const build = (): never => {
       throw new RangeError('a cluster of size 0');
     };
-    expect(await run({ ...dice(), build })).toBe(
-      `${file} is outdated: dice cannot run its plan (RangeError: a cluster of size 0). Correct the plan, or delete the file.`,
-    );
+    const outdated = (reason: string): string =>
+      `${file} is outdated: dice cannot run its plan (${reason}). Correct the plan, or delete the file.`;
+    expect(await run({ ...dice(), build })).toBe(outdated('RangeError: a cluster of size 0'));
     edit(file, (failure) => (failure.plan.interventions = [{ on: 'player timer throw #1', action: 'now' }]));
-    expect(await run(dice())).toBe(
-      `${file} is outdated: dice cannot run its plan (unknown timer 'throw' in plan.interventions: expected one of roll). Correct the plan, or delete the file.`,
-    );
+    expect(await run(dice())).toBe(outdated("unknown timer 'throw' in plan.interventions: expected one of roll"));
     edit(file, (failure) => {
       failure.nodeNames = ['players'];
       failure.plan.faults = [{ kind: 'pause', at: 1, until: 2, nodes: [0] }];
@@ -151,7 +149,7 @@ export default defineScenario({
 });
 `;
 
-  it('runs saved failures first, and reports those that are not fixed', SLOW, async () => {
+  it('replays saved failures first and reports the unfixed ones', SLOW, async () => {
     const file = path.join(workingDirectory(), 'sim/dice.sim.ts');
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{}');
     fs.mkdirSync(path.dirname(file));
@@ -177,7 +175,7 @@ export default defineScenario({
     });
   });
 
-  it('says that it skips the failures that are not shrunk, and how to keep one', SLOW, async () => {
+  it('warns that it skips unshrunk failures, and says how to keep one', SLOW, async () => {
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{}');
     fs.mkdirSync(path.join(workingDirectory(), 'sim'));
     fs.writeFileSync(path.join(workingDirectory(), 'sim/dice.sim.ts'), PLAYER);
@@ -197,11 +195,11 @@ export default defineScenario({
     expect(parsed(afterShrinking).saved).toMatchObject([{ property: 'no six' }]);
   });
 
-  describe('after a change of the scenario', () => {
+  describe('after the scenario changes', () => {
     const FUZZ = ['--seeds', '1', '--json'];
     const FIXED = PLAYER.replace('int(1, 6)', 'int(1, 5)');
 
-    /** Returns the shrunk file. */
+    /** Saves a failure, replaces the scenario with `source`, and returns the shrunk file. */
     async function failAndChangeTo(source: string): Promise<string> {
       const file = path.join(workingDirectory(), 'dice.sim.ts');
       fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{}');
@@ -211,16 +209,16 @@ export default defineScenario({
       return smallFile;
     }
 
-    it('names the saved failures whose scenario is gone, and not those of another scenario', SLOW, async () => {
+    it('warns about saved failures only if their scenario no longer exists', SLOW, async () => {
       const file = await failAndChangeTo(FIXED.replace("'dice'", "'cubes'"));
       const { stderr } = await barksim(['fuzz', 'cubes', ...FUZZ]);
-      expect(stderr).toContain('skipped 1 saved failure of the unknown scenario "dice"');
+      expect(stderr).toContain('skipped 1 saved failure from the unknown scenario "dice"');
       expect(stderr).toContain(file);
       fs.writeFileSync(path.join(workingDirectory(), 'other.sim.ts'), FIXED);
       expect((await barksim(['fuzz', 'cubes', ...FUZZ])).stderr).not.toContain('skipped');
     });
 
-    it('does not take a check that is gone for a fix', SLOW, async () => {
+    it('does not mistake a removed check for a fix', SLOW, async () => {
       const file = await failAndChangeTo(PLAYER.replace('no six', 'no seven').replace('<= 5', '<= 6'));
       for (const command of ['replay', 'shrink'])
         expect(await barksim([command, file])).toMatchObject({
@@ -229,7 +227,7 @@ export default defineScenario({
         });
       expect(await barksim(['fuzz', 'dice', ...FUZZ])).toMatchObject({
         status: 2,
-        stderr: expect.stringContaining("does not check 'no six' any more"),
+        stderr: expect.stringContaining("no longer checks 'no six'"),
       });
       fs.writeFileSync(path.join(workingDirectory(), 'dice.sim.ts'), FIXED);
       expect(await barksim(['replay', file])).toMatchObject({
@@ -245,7 +243,7 @@ export default defineScenario({
     });
   });
 
-  it('names the seed in which a check turns out to be invalid, and the command that shows it again', async () => {
+  it('reports the seed in which a check turns out to be invalid, with a command to reproduce it', async () => {
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{}');
     fs.mkdirSync(path.join(workingDirectory(), 'sim'));
     const rarelyInvalid = PLAYER.replace('int(1, 6)', 'int(1, 500)').replace("<= 5 || 'a six'", '!== 6 || 0');

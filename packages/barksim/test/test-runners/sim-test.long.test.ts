@@ -33,7 +33,7 @@ describe('simTest in a terminal', () => {
     expect(output).toContain('2 failed | 2 passed | 1 skipped (5)');
   });
 
-  it('prints the violation with a command that repeats it, and neither a stack nor code', () => {
+  it('prints the violation and a command to reproduce it, without a stack trace or code frame', () => {
     const [, report] = /shows a loaded die \(on purpose\)\n(SimulationError: dice fails [^⎯]*)/.exec(output)!;
     expect(report).toContain('\nViolation dice/fair\n');
     expect(report).toContain(
@@ -46,15 +46,16 @@ describe('simTest in a terminal', () => {
     expect(output).toMatch(/❯ .*onRoll dice\.spec\.ts:15:13/);
   });
 
-  it('runs a saved failure as a test of its own. If it does not pass, no seeds run', () => {
+  it('runs a saved failure as a separate test, and skips the seeds if it fails', () => {
     const again = runVitest('dice', '-t', 'handler');
     expect(again).toContain('1 failed | 5 skipped (6)');
-    expect(again).toMatch(
-      /FAIL {2}dice\.spec\.ts > shows where a handler throws > failure dice\.seed-no-faults\.small\nSimulationError: dice still fails/,
+    const name = 'shows where a handler throws';
+    expect(again).toContain(
+      `FAIL  dice.spec.ts > ${name} > failure dice.seed-no-faults.small\nSimulationError: dice still fails`,
     );
     expect(again).toContain('[a saved failure does not pass]');
     expect(again).toContain(
-      String.raw`Replay: npx vitest run dice.spec.ts -t 'shows where a handler throws failure dice\.seed-no-faults\.small'`,
+      String.raw`Replay: npx vitest run dice.spec.ts -t '${name} failure dice\.seed-no-faults\.small'`,
     );
   });
 });

@@ -1,4 +1,4 @@
-/** The messages of a test that fails, or has tested too little. `packages/services` tests the verdicts themselves. */
+/** Tests the messages for failing and inconclusive tests. `packages/services` tests the verdicts themselves. */
 import assert from 'node:assert';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -24,7 +24,7 @@ const serve = (handler: string) => processOf(`http.createServer((_, response) =>
 const client = processOf(`http.get('http://server/', (reply) => reply.resume()).on('error', () => {});`);
 const ticks = program({ start: (node) => node.after('1s', 'tick'), timers: { tick() {} } });
 
-/** Returns the message of the test in one line, or `pass`. */
+/** Returns the test's error message on one line, or `pass`. */
 function messageOf(options: object, seeds = 1): Promise<string> {
   const scenario = defineScenario({ name: 'shop', nodes: { ticks }, faults: [], ...options });
   return assertHolds(scenario, { seeds, shrink: false, failures: temporaryFolder('failures-') }).then(
@@ -33,14 +33,14 @@ function messageOf(options: object, seeds = 1): Promise<string> {
   );
 }
 
-it('shows a gap with the last output of its node, and the rule to disable', async () => {
+it("shows a gap with its node's last output and the rule to disable", async () => {
   const server = serve(`console.error('no table'); response.writeHead(500).end();`);
-  expect(await messageOf({ nodes: { server, client } })).toMatch(
-    /Not tested requests\/succeed No request .* Last output of server: no table.* "requests\/succeed:client to server"/,
-  );
+  const message = await messageOf({ nodes: { server, client } });
+  expect(message).toMatch(/Not tested requests\/succeed No request .* Last output from server: no table/);
+  expect(message).toMatch(/Last output from server: no table.* "requests\/succeed:client to server"/);
 });
 
-it('says that a violation needs no fault', async () => {
+it('says when a violation occurs even without faults', async () => {
   const server = processOf(`console.error('DATABASE_URL is not set'); process.exit(1);`);
   expect(await messageOf({ nodes: { server } })).toMatch(/fails even without faults.*process\/no-crash.*DATABASE_URL/);
 });
@@ -53,7 +53,7 @@ it('shows a failed assertion with its line, and then the story', async () => {
   );
 });
 
-it('starts with a fault that had no effect, unless the test repeats one seed', async () => {
+it('leads with the fault that had no effect, unless the test reruns a single seed', async () => {
   const options = { faults: ['disk-full'], checks: [always('holds', () => true)] };
   expect(await messageOf(options, 2)).toMatch(/^shop is incomplete after 2 seeds\. Missing: the fault disk-full Not/);
   vi.stubEnv('BARKSIM_SEED', '1');

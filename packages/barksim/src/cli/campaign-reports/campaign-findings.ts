@@ -1,4 +1,4 @@
-/** The findings of a campaign, for reports that CI services show: violated properties, and whatever makes it fail. */
+/** Lists a campaign's findings for CI reports: violations, and any other problem that keeps it from passing. */
 import { describeFailure, printable, storyInLines } from '@barksim/debugger';
 import { counted, grouped, titleOf, type Failure } from '@barksim/sim-core';
 import {
@@ -16,19 +16,19 @@ import { harmLine, harmVerdictOf } from './harm-text.ts';
 
 export interface CampaignFinding {
   readonly kind: 'violation' | 'error' | 'inconclusive';
-  /** The title of the violation, or the kind of the problem. */
+  /** The violation's title, or the kind of problem. */
   readonly name: string;
-  /** One line. */
+  /** A one-line description. */
   readonly summary: string;
-  /** Several lines. They do not have the command. */
+  /** The full description, without the command. */
   readonly details: string;
-  /** Reproduces the finding in another clone, without a failure file of this campaign. */
+  /** A command that reproduces the finding in another clone, without needing this campaign's failure files. */
   readonly command: string | undefined;
-  /** The story of the violation, in sentences. */
+  /** The events that led to the violation, one sentence each. */
   readonly story?: readonly string[];
 }
 
-/** Nondeterminism comes first. Violations follow: those of saved failures, and then one for each title. */
+/** Lists nondeterminism first, then unfixed saved failures, then one violation per title, then other problems. */
 export function findingsOf(terminal: Terminal, report: CampaignReport): CampaignFinding[] {
   const { result, options } = report;
   const { scenario, broken, nondeterministic, undecided, seedsRun } = result;
@@ -39,7 +39,7 @@ export function findingsOf(terminal: Terminal, report: CampaignReport): Campaign
   const [different] = nondeterministic;
   if (different !== undefined) {
     const command = runLine(terminal, scenario, different.seed, { ...options, strict: true });
-    const what = `two runs differ for ${counted(nondeterministic.length, 'seed')}`;
+    const what = `nondeterminism in ${counted(nondeterministic.length, 'seed')}`;
     add('error', 'nondeterminism', what, different.divergence.summary, command);
   }
   findings.push(
@@ -57,8 +57,8 @@ export function findingsOf(terminal: Terminal, report: CampaignReport): Campaign
   if (broken !== undefined) {
     const command = brokenSeedLine(terminal, scenario, broken, options);
     if (broken.isTimedOut === true)
-      add('inconclusive', 'time limit', `seed ${broken.seed} does not end`, broken.message, command);
-    else add('error', 'harness error', `seed ${broken.seed} cannot run`, broken.message, command);
+      add('inconclusive', 'time limit', `seed ${broken.seed} did not finish`, broken.message, command);
+    else add('error', 'harness error', `seed ${broken.seed} could not run`, broken.message, command);
   }
   if (result.endedBy === 'interrupted') {
     add('error', 'interrupted', 'the campaign was interrupted', `only ${counted(seedsRun, 'seed')} ran`);
@@ -80,7 +80,7 @@ function recurrence(terminal: Terminal, { savedFile: file, failure }: SavedFailu
   if (failure === undefined) return [];
   const { expected, seen } = failure.violation;
   const command = replayLine(terminal, file);
-  const summary = printable(`the failure in ${file} is not fixed: expected ${expected}; seen ${seen}`);
+  const summary = printable(`the failure in ${file} is not fixed: expected ${expected}; saw ${seen}`);
   const details = describeFailure(failure, undefined);
   return [{ kind: 'violation', name: titleOf(failure.violation), summary, details, command, ...storyOf(failure) }];
 }
@@ -99,7 +99,7 @@ function violation(terminal: Terminal, report: CampaignReport, failures: Failure
   return {
     kind: 'violation',
     name: title,
-    summary: printable(`${count}: expected ${expected}; seen ${seen}`),
+    summary: printable(`${count}: expected ${expected}; saw ${seen}`),
     details: describeFailure(failure, undefined),
     command,
     ...storyOf(failure),

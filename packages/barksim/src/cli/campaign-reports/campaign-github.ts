@@ -1,6 +1,6 @@
 /**
- * Reports a campaign to GitHub Actions: findings as annotations, and the whole report as a job summary. See "Workflow
- * commands for GitHub Actions" in the documentation of GitHub.
+ * Reports a campaign to GitHub Actions, with findings as annotations and the whole report as a job summary. See
+ * "Workflow commands for GitHub Actions" in the GitHub docs.
  */
 import fs from 'node:fs';
 import { escapeMarkup, PLAIN } from '@barksim/debugger';
@@ -53,7 +53,7 @@ function writeSummary(terminal: Terminal, markdown: string): void {
   }
 }
 
-/** Uses HTML elements, because text in them needs no escaping for Markdown. */
+/** Builds the job summary. It uses HTML elements because their content needs no Markdown escaping. */
 function summaryOf(terminal: Terminal, report: CampaignReport, findings: readonly CampaignFinding[]): string {
   const uncovered = report.uncovered.length === 0 ? [] : [`Not covered: ${report.uncovered.join(', ')}`];
   const refusals = describeRefusals(report.result.coverage);

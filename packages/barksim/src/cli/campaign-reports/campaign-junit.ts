@@ -1,6 +1,6 @@
 /**
- * Reports a campaign as JUnit XML, which most CI services read. The schema is that of Jenkins (`junit-10.xsd`). There is
- * one test case for each finding, and one for the campaign, which fails if the campaign was not complete.
+ * Reports a campaign as JUnit XML, which most CI services read, using the Jenkins schema (`junit-10.xsd`). Each
+ * violation is a test case. One more test case stands for the campaign itself and fails on any other problem.
  */
 import { escapeMarkup, PLAIN } from '@barksim/debugger';
 import type { CampaignReporter } from '../../output/campaign-report.ts';
@@ -34,7 +34,8 @@ function testSuites(
   const problems = findings.filter(({ kind }) => kind !== 'violation');
   const errors = problems.filter(({ kind }) => kind === 'error').length;
   const seconds = (wallMillis / 1_000).toFixed(3);
-  const counts = `tests="${violations.length + 1}" failures="${findings.length - errors}" errors="${errors}" time="${seconds}"`;
+  const failures = findings.length - errors;
+  const counts = `tests="${violations.length + 1}" failures="${failures}" errors="${errors}" time="${seconds}"`;
   const testCase = (name: string, content: readonly string[], time = ''): string[] => [
     `    <testcase classname="${escapeMarkup(scenario)}" name="${escapeMarkup(name)}"${time}>`,
     ...content,

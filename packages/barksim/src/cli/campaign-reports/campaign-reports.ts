@@ -1,4 +1,4 @@
-/** What `fuzz` and `merge` have in common: options for reports, and the exit status of a campaign. */
+/** Reporter options and campaign exit statuses, shared by `fuzz` and `merge`. */
 import path from 'node:path';
 import type { InferredOptionTypes } from 'yargs';
 import {
@@ -41,14 +41,14 @@ export const REPORT_OPTIONS = {
     type: 'string',
     array: true,
     nargs: 1,
-    describe: `Add a report: ${REPORTER_NAMES.join(', ')}. Can be repeated. NAME=FILE writes json or junit to a file`,
+    describe: `Add a reporter: ${REPORTER_NAMES.join(', ')} (repeatable). Use json=FILE or junit=FILE to write a file`,
     defaultDescription: 'text',
   },
   details: DETAILS_OPTION,
   json: JSON_OPTION,
 } as const;
 
-/** A report, and the file that it is written to. Without a file, it is printed. */
+/** A reporter and the file it writes to. If `file` is undefined, the report is printed. */
 interface Destination {
   readonly name: string;
   readonly reporter: CampaignReporter;
@@ -60,7 +60,7 @@ export class CampaignReports {
   readonly #destinations: readonly Destination[];
   readonly #showsDetails: boolean;
 
-  /** The text is always printed, unless standard output has a document. Throws UsageError if an option is invalid. */
+  /** Adds the text reporter unless JSON or XML goes to standard output. Throws UsageError if an option is invalid. */
   constructor(terminal: Terminal, args: InferredOptionTypes<typeof REPORT_OPTIONS>) {
     this.#terminal = terminal;
     this.#showsDetails = args.details === true;
@@ -71,14 +71,15 @@ export class CampaignReports {
     if (document !== undefined && printed.length > 1) {
       const { name } = document;
       throw new UsageError(
-        `--reporter ${name} cannot share standard output with another report: write it to a file with --reporter ${name}=FILE`,
+        `--reporter ${name} cannot share standard output with another report: ` +
+          `write it to a file with --reporter ${name}=FILE`,
       );
     }
     const needsText = document === undefined && !printed.some(({ name }) => name === 'text');
     this.#destinations = [...(needsText ? [parseDestination('text')] : []), ...destinations];
   }
 
-  /** Returns the exit status of the campaign. */
+  /** Writes all reports and returns the campaign's exit status. */
   report(
     scenario: Scenario,
     campaign: Omit<CampaignReport, 'bug' | 'uncovered' | 'waivers' | 'unseen' | 'codeCoverage' | 'showsDetails'>,
@@ -93,7 +94,7 @@ export class CampaignReports {
       codeCoverage: result.codeCoverage && saveCodeCoverage(scenario.name, result.codeCoverage),
       showsDetails: this.#showsDetails,
     };
-    // Before the violations, which it may have caused. The diagnosis of --verify is part of the report instead.
+    // Print nondeterminism first, since it may have caused the violations. With --verify, the report includes it.
     const [first] = result.nondeterministic;
     if (first !== undefined && first.dependence === undefined)
       printError(this.#terminal, describeDivergence(this.#terminal, first.divergence));
@@ -106,7 +107,7 @@ export class CampaignReports {
     this.#publish((reporter) => reporter.reportError?.(scenario, message) ?? '');
   }
 
-  /** Returns false if a file could not be written. */
+  /** Prints or saves each reporter's output. Returns false if a file could not be written. */
   #publish(textOf: (reporter: CampaignReporter) => string): boolean {
     let isWritten = true;
     for (const { reporter, file } of this.#destinations) {
@@ -147,7 +148,7 @@ function prepareFile(file: string): void {
   checkWritable('--reporter', file);
 }
 
-/** Empty for a planted bug: it ends runs early, so missing coverage means nothing. */
+/** Returns the expected coverage that wasn't reached. Empty with `--bug`, because a known bug ends runs early. */
 function uncoveredNames(scenario: Scenario, { bug }: SeedOptions, { coverage }: CampaignResult): string[] {
   if (bug !== undefined) return [];
   return scenario.expectedCoverage.filter((name) => (coverage[name] ?? coverage[`fault/${name}`] ?? 0) === 0);

@@ -1,4 +1,4 @@
-/** Reports a campaign as text: the first failure, figures, what was tested, and all failures by title. */
+/** Reports a campaign as text: the first failure, the totals, what was tested, and all failures grouped by title. */
 import { describeFailure, printable, wrapped } from '@barksim/debugger';
 import { countFailedSeeds, DEPENDENCE_IN_WORDS, keyOfFailure, verdictOf, type CampaignResult } from '@barksim/fuzzer';
 import { counted, grouped, IGNORED, titleOf } from '@barksim/sim-core';
@@ -40,7 +40,7 @@ export const textReporter: CampaignReporter = {
   report(report, terminal) {
     const { bug, result, codeCoverage, showsDetails } = report;
     const totals = describeTotals(terminal, report);
-    // Its first line says what is missing.
+    // An incomplete campaign leads with the totals, because their first line says what is missing.
     const isIncomplete = verdictOf(result) === 'incomplete';
     const sections = [
       isIncomplete ? totals : '',
@@ -66,7 +66,7 @@ export const textReporter: CampaignReporter = {
 function whatWasTested(terminal: Terminal, report: CampaignReport): string[] {
   const { result, uncovered, showsDetails } = report;
   if (result.seedsRun === 0) return [describeSerialRuns(terminal, result.tested)];
-  // Failures end runs early, so what these have not reached means little.
+  // Failures end runs early, so missing coverage isn't worth reporting after one.
   const hasFailed = result.failures.length > 0 || result.nondeterministic.length > 0;
   const isMissing = uncovered.length > 0 && !hasFailed && result.endedBy !== 'first-run';
   return [
@@ -95,34 +95,35 @@ function gaps(terminal: Terminal, report: CampaignReport): string[] {
   ];
 }
 
-/** The verdict and the figures of a campaign. */
+/** Formats a campaign's verdict and totals. */
 export function describeTotals({ style }: Terminal, report: CampaignReport): string {
   const { result, options, workers, commit, showsDetails } = report;
   const verdict = describeVerdict(style, result) + describeMissingTrials(result);
   const bug = options.bug === undefined ? '' : ` with bug ${options.bug} planted`;
+  const verified = `${grouped(result.verifiedSeeds)} also ran with immutable state and in a separate process`;
+  const interrupted = result.endedBy === 'interrupted' ? style.bad(' (interrupted)') : '';
   return [
-    `${style.strong(result.scenario)}${bug}: ${verdict}${result.endedBy === 'interrupted' ? style.bad(' (interrupted)') : ''}`,
+    `${style.strong(result.scenario)}${bug}: ${verdict}${interrupted}`,
     `  ${counted(result.events, 'event')}, ${span(result.simulatedMicros)} of virtual time`,
     `  in ${span(result.wallMillis * 1_000)} with ${counted(workers, 'worker')}`,
     ...(commit === undefined ? [] : [`  at ${describeCommit(commit)}`]),
-    ...(showsDetails ? [`  fingerprint of all seeds together: ${result.fingerprint}`] : []),
+    ...(showsDetails ? [`  combined fingerprint of all seeds: ${result.fingerprint}`] : []),
     ...(options.onlyHarm === true ? [describeIgnored(result)] : []),
-    ...(result.verifiedSeeds === 0
-      ? []
-      : [`  each seed ran twice, and ${grouped(result.verifiedSeeds)} also through Immer and in another process`]),
+    ...(result.verifiedSeeds === 0 ? [] : [`  each seed ran twice, and ${verified}`]),
   ].join('\n');
 }
 
 function describeIgnored({ coverage }: CampaignResult): string {
   const rules = Object.keys(coverage).flatMap((name) => (name.startsWith(IGNORED) ? name.slice(IGNORED.length) : []));
-  return `  only harm was checked${rules.length === 0 ? '' : `; broken rules that were ignored: ${printable(rules.join(', '))}`}`;
+  const ignored = rules.length === 0 ? '' : `; broken rules that were ignored: ${printable(rules.join(', '))}`;
+  return `  only harm was checked${ignored}`;
 }
 
 function describeVerdict(style: Terminal['style'], result: CampaignResult): string {
   const { failures, nondeterministic, broken } = result;
   const seeds = counted(result.seedsRun, 'seed');
   if (nondeterministic.length > 0)
-    return style.bad(`two runs differ for ${grouped(nondeterministic.length)} of ${seeds}`);
+    return style.bad(`nondeterminism in ${grouped(nondeterministic.length)} of ${seeds}`);
   const failed = countFailedSeeds(failures);
   if (result.endedBy === 'first-run' || (failed === 0 && failures.length > 0))
     return style.bad(describeFirstRun(result));
@@ -130,7 +131,7 @@ function describeVerdict(style: Terminal['style'], result: CampaignResult): stri
   if (broken !== undefined) return style.bad(`stopped at seed ${broken.seed}, after ${seeds}`);
   if (verdictOf(result) === 'incomplete') return style.bad(describeIncomplete(result));
   if (result.gaps.length > 0 || result.undecided.length > 0) return style.bad(`${seeds}, inconclusive`);
-  return result.seedsRun === 0 ? style.bad('no seed has run') : style.strong(`${seeds}, no failures`);
+  return result.seedsRun === 0 ? style.bad('no seeds ran') : style.strong(`${seeds}, no failures`);
 }
 
 function firstFailure(terminal: Terminal, report: CampaignReport): string {
@@ -148,7 +149,7 @@ function firstFailure(terminal: Terminal, report: CampaignReport): string {
   ].join('\n');
 }
 
-/** These lines come last, where the reader of a log looks first. */
+/** Lists the commands that reproduce the violations elsewhere. They go last, because people read logs from the end. */
 function commandsForOthers(terminal: Terminal, report: CampaignReport): string {
   const violations = findingsOf(terminal, report).filter(({ kind }) => kind === 'violation');
   const commands = new Set(violations.map(({ command }) => `  ${command}`));
@@ -171,8 +172,7 @@ function failureGroups(terminal: Terminal, report: CampaignReport): string[] {
   // A single failure has already been reported in full.
   const isReported = isFirst && failures.length === 1 && failures[0]?.failure !== undefined;
   const groups = isReported ? [] : failuresByTitle(report.result);
-  const advice =
-    "If you can live with a finding, give its title and your reason to the scenario: rules: { accept: { 'title': 'reason' } }";
+  const advice = "If you can live with a finding, accept it in the scenario: rules: { accept: { 'title': 'reason' } }";
   return [
     ...groups.map((group, place) => describeGroup(terminal, report, group, isFirst && place === 0)),
     failures.some(({ property, title }) => property !== title)
@@ -181,7 +181,7 @@ function failureGroups(terminal: Terminal, report: CampaignReport): string[] {
   ];
 }
 
-/** `isReported`: whether its first failure has been shown in full. */
+/** Lists the seeds that hit one finding. `isReported` is true if the first one was already shown in full. */
 function describeGroup(
   terminal: Terminal,
   report: CampaignReport,
@@ -198,10 +198,11 @@ function describeGroup(
   ]);
   const { violation, story, plan } = first.failure ?? {};
   const lines = [...(violation?.seen.split('\n') ?? []), ...(story?.overlap ?? [])];
-  // The later lines of an assertion are a long diff. Those of a trial have the rows that differ.
+  // After the first line, an assertion only adds a long diff, whereas a trial lists the rows that differ.
   const seen = plan?.sharedSeed === undefined ? lines.slice(0, 1) : lines;
+  const separator = first.title === first.property ? ':' : ',';
   return [
-    `${style.bad(printable(first.title))}${first.title === first.property ? ':' : ','} ${counted(failures.length, 'seed')}`,
+    `${style.bad(printable(first.title))}${separator} ${counted(failures.length, 'seed')}`,
     ...(isReported ? [] : seen.map((line) => wrapped(printable(line), width, '  ', '  '))),
     alignedRows(rows),
     ...(failures.length > shown.length ? [`  and ${counted(failures.length - shown.length, 'more seed')}`] : []),
@@ -229,8 +230,9 @@ function brokenSeed(terminal: Terminal, { result, options }: CampaignReport): st
   const { seed, message, isEndless = false, isTimedOut = false } = result.broken;
   const [problem = '', ...quoted] = splitAtQuotes(message);
   const { style, width } = terminal;
+  const label = style.bad(isTimedOut ? 'Inconclusive' : 'Harness error');
   return [
-    `${style.bad(isTimedOut ? 'Inconclusive' : 'Harness error')}: seed ${seed} ${isEndless ? 'does not end' : 'cannot run'}; the campaign stopped`,
+    `${label}: seed ${seed} ${isEndless ? 'did not finish' : 'could not run'}, so the campaign stopped`,
     wrapped(problem, width, '  ', '  '),
     ...quoted.map(printable),
     `  ${style.strong('Reproduce:')} ${brokenSeedLine(terminal, result.scenario, result.broken, options)}`,

@@ -1,11 +1,11 @@
-/** A table of the faults of a campaign: in how many runs each kind was drawn, fired and had an effect. */
+/** A table that shows, for each kind of fault, the number of runs in which it was chosen, fired and had an effect. */
 import type { FaultTallies } from '@barksim/fuzzer';
 import { grouped } from '@barksim/sim-core';
 import { sideBySide } from '../../output/tables.ts';
 
-const HEADER = ['', 'drawn', 'fired', 'had effect'];
+const HEADER = ['', 'chosen', 'fired', 'had effect'];
 
-/** Uses as many columns as fit into `width`. */
+/** Formats the table in as many columns as fit in `width`. */
 export function faultTable(tallies: FaultTallies, width: number): string {
   const rows = Object.entries(tallies).map(([kind, { drawn, fired, mattered }]) => [
     kind,
@@ -14,7 +14,7 @@ export function faultTable(tallies: FaultTallies, width: number): string {
   return sideBySide(rows, width, [HEADER]);
 }
 
-/** Removes the coverage that the table of faults already shows. */
+/** Removes the coverage entries that the fault table already shows. */
 export function withoutFaults(
   coverage: Readonly<Record<string, number>>,
   tallies: FaultTallies,

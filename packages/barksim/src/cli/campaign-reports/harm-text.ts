@@ -5,18 +5,18 @@ import type { CampaignReport } from '../../output/campaign-report.ts';
 import { fuzzLine, replayLine, shrinkFurtherLines } from '../../output/command-lines.ts';
 import type { Terminal } from '../../output/terminal.ts';
 
-/** Returns an empty string if there was no search. */
+/** Describes the search for harm. Returns an empty string if there was no search. */
 export function describeHarm(terminal: Terminal, report: CampaignReport): string {
   if (report.harm === undefined) return '';
   const { style, width } = terminal;
   const { rule, runs, found, problem } = report.harm;
   if (problem !== undefined) {
-    const stopped = `The search for harm stopped after ${counted(runs, 'run')}, and the rule is still broken.`;
+    const stopped = `The search for harm stopped after ${counted(runs, 'run')}, but the rule is still broken.`;
     return `${style.strong(stopped)}\n${wrapped(printable(problem.split('\n', 1)[0]!), width)}`;
   }
   if (found === undefined) {
     const advice = `That doesn't make '${printable(rule)}' safe to break. To search from more seeds, add --only-harm.`;
-    const verdict = style.strong(`No harm found in ${counted(runs, 'run')}, and the rule is still broken.`);
+    const verdict = style.strong(`No harm found in ${counted(runs, 'run')}, but the rule is still broken.`);
     return `${verdict}\n${wrapped(advice, width)}`;
   }
   const { failure, file, smallFile } = found;
@@ -25,7 +25,7 @@ export function describeHarm(terminal: Terminal, report: CampaignReport): string
   const verdict = style.bad(`${harmVerdictOf(failure)}.`);
   const end = failure.violation.harm === undefined ? 'it fails' : 'the harm is done';
   return [
-    `${verdict} This run ignores the rules, and goes on until ${end}:\n`,
+    `${verdict} This run ignores the rules and continues until ${end}:\n`,
     describeFailure(failure, command, { ...terminal, showsFingerprint: false }),
     ...(file === undefined ? [] : shrinkFurtherLines(terminal, file, failure)),
   ].join('\n');
@@ -35,7 +35,7 @@ export function harmVerdictOf({ violation: { harm } }: Failure): string {
   return harm === undefined ? 'This leads to another failure' : HARMS[harm].verdict;
 }
 
-/** Returns the command that finds the harm again. */
+/** Returns the command that reproduces the harm. */
 export function harmLine(terminal: Terminal, { result, options, harm }: CampaignReport): string {
   return fuzzLine(terminal, result.scenario, harm!.seed, options);
 }

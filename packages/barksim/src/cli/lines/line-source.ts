@@ -1,6 +1,6 @@
 import type { LineSource } from '@barksim/debugger';
 
-/** Returns what the line debugger needs to load the scenarios of a catalog. */
+/** Returns the URLs that the line debugger needs to load a catalog's scenarios. */
 export function lineSourceOf(catalogUrl: string): LineSource {
   return { threadUrl: import.meta.resolve('./line-thread.js'), catalogUrl };
 }

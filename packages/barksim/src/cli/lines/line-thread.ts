@@ -1,4 +1,4 @@
-/** The thread that loads a scenario with stops in its code. It answers `LineDebugger` or `traceHandlers`. */
+/** A thread that loads a scenario with instrumented code and serves `LineDebugger` or `traceHandlers`. */
 import { Console } from 'node:console';
 import module from 'node:module';
 import { Writable } from 'node:stream';
@@ -11,19 +11,19 @@ import type { Scenario } from '@barksim/sim-core';
 /** Undefined in Node.js 20. */
 const { registerHooks } = module as { registerHooks?: (hooks: object) => void };
 
-// The output of the scenario was shown when the main thread ran it. Here it would pile up with each execution.
+// Discard the scenario's output. The main thread already showed it, and every execution here would repeat it.
 globalThis.console = new Console(new Writable({ write: (_chunk, _encoding, done) => done() }));
 
 const data = { tracksReads: isTracingThread() };
 if (!data.tracksReads) {
-  // Optimized code does not allocate a scope that nothing keeps. The inspector then finds no variables in its frame.
+  // Escape analysis optimizes scopes away, which would leave the inspector with no variables to show.
   v8.setFlagsFromString('--no-turbo-escape');
   if (Number.parseInt(process.versions.v8) >= 13) v8.setFlagsFromString('--no-maglev-escape-analysis');
 }
 
 const tracker = new StopTracker(isExposing);
 trackStops(tracker, data);
-// Later hooks get the results of earlier ones.
+// Order matters, because each hook receives the output of the ones registered before it.
 await registerTypeScriptHooks();
 if (registerHooks === undefined) module.register(import.meta.resolve('./stop-hooks.js'), { data });
 else {

@@ -1,6 +1,6 @@
 /**
- * A module hook that adds the stops of the line debugger to the code of state machines: the user's modules, and the
- * built-in programs. Node.js can call it from a thread of its own, like `typescript-hooks.ts`.
+ * A module hook that instruments state machines for the line debugger, both the user's and the built-in ones. As with
+ * `typescript-hooks.ts`, Node.js may call it from a separate thread.
  */
 import fs from 'node:fs';
 import type { LoadFnOutput, LoadHookContext, SourceMapPayload } from 'node:module';
@@ -71,7 +71,7 @@ function addBuiltInStops(file: string, code: string, options: Omit<StopOptions, 
   return addLineStops(code, { ...options, locate, compiledNamesOf: (source) => renamed.get(source) ?? {} });
 }
 
-/** The bundler turns `onTimer` into `onTimer$1` if two modules have that name. Returns those names, by source file. */
+/** Returns the names that the bundler changed to avoid collisions, such as `onTimer$1`, grouped by source file. */
 function findRenamed(code: string, locate: Locate): Map<string, CompiledNames> {
   const renamed = new Map<string, CompiledNames>();
   for (const [line, text] of code.split('\n').entries()) {

@@ -1,4 +1,4 @@
-/** The simulator inside the page of a built-in scenario. Runs in a worker of the browser. */
+/** The simulator embedded in a built-in scenario's page. Runs in a web worker. */
 import { findScenario } from '@barksim/scenarios';
 import { serveSimulator, type WorkerScope } from '@barksim/view/simulator';
 

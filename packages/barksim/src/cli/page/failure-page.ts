@@ -1,4 +1,4 @@
-/** The HTML page of a failure, or of any seed. */
+/** Renders the HTML page for a failure file or a seed. */
 import { nameRun, printable, targetOfFailure, traceHandlers, withStory, type HandlerTrace } from '@barksim/debugger';
 import { adaptFailure, readFailureFile, withUsableRecordings, type SeedOptions } from '@barksim/fuzzer';
 import {
@@ -31,29 +31,29 @@ import { readPagePart } from './page-parts.ts';
 
 type PageScenario = Pick<FoundScenario, 'scenario' | 'catalogUrl'>;
 
-/** A run as its page shows it, with its story. */
+/** A run's precomputed page content and story. */
 export type Recording = ReturnType<typeof precomputeRun>;
 
-/** What this command has already done with a run. */
+/** Results that this command has already computed for a run, and that the page can reuse. */
 interface EarlierWork {
-  /** Whether it has saved the story. An older story may come from other code, or from another barksim. */
+  /** Whether this command wrote the story. An older story may come from different code or another barksim version. */
   readonly isFresh?: boolean;
   readonly recording?: Recording | undefined;
 }
 
 interface RunToShow extends Pick<ShownRun, 'title' | 'name' | 'command'>, EarlierWork {
-  /** May execute the run. */
+  /** Loads the run, executing it if necessary. */
   readonly load: () => Failure | SavedRun;
 }
 
-/** Returns the path of the page beside a failure file. */
+/** Returns the path of a failure file's page, which is in the same directory. */
 export function pageFileOf(file: string): string {
   return file.replace(/(\.small)?(\.json)?$/, '.html');
 }
 
 /**
- * `files` has the failure files that the page shows, with the shrunk one first. `recording` belongs to the first
- * one, if this command has already recorded it.
+ * Renders one page for the given failure files, of which the shrunk one must come first. If `recording` is given, it
+ * belongs to the first file.
  */
 export function renderFailurePage(
   terminal: Terminal,
@@ -75,14 +75,14 @@ export function renderFailurePage(
   return renderRuns(terminal, found, runs);
 }
 
-/** A saved story stays only if the run is another one by now, because the page then shows nothing else. */
-function tellAgain({ scenario }: PageScenario, failure: Failure): Story | undefined {
+/** Recomputes the story. If the run has since changed, keeps the saved one, which is then all the page can show. */
+function recomputeStory({ scenario }: PageScenario, failure: Failure): Story | undefined {
   const { story, seed, fingerprint } = failure;
   const hasChanged = story && runSeed(scenario, seed, replayOptions(failure)).fingerprint !== fingerprint;
   return hasChanged ? story : withStory(scenario, failure).story;
 }
 
-/** Returns the page of a seed, with or without a violation. `options` are those of the run. */
+/** Renders the page for a seed, whether or not it failed. `options` are the options it ran with. */
 export function renderSeedPage(
   terminal: Terminal,
   found: PageScenario,
@@ -114,14 +114,14 @@ function isFailure(run: Failure | SavedRun): run is Failure {
 }
 
 /**
- * The page shows all events, so it needs no list of the last ones. It also has no use for server recordings, which are
- * not masked.
+ * Strips the fields that a page doesn't need. It shows every event, so `lastEvents` is redundant, and server recordings
+ * must stay out because they aren't masked.
  */
 function savedRunOf({ lastEvents: _lastEvents, ...saved }: SavedRun & Partial<Failure>): SavedRun {
   return { ...saved, plan: withoutServerRecordings(saved.plan) };
 }
 
-/** A page without the handlers' lines is better than none. */
+/** Records which lines the handlers ran. Errors only cause a warning, because the page is useful without them. */
 function traceCode(terminal: Terminal, found: PageScenario, failure: Failure): Promise<HandlerTrace[]> {
   const target = {
     ...targetOfFailure(found.scenario, failure),
@@ -148,18 +148,15 @@ async function renderRuns(terminal: Terminal, found: PageScenario, wanted: reado
         const trace = (story: Story | undefined): Promise<HandlerTrace[]> | undefined =>
           position === 0 && story && isFailure(saved) ? traceCode(terminal, found, { ...saved, story }) : undefined;
         const fresh = isFresh ? saved.story : undefined;
-        // With a fresh story, the thread works while this one prepares the run.
+        // With a fresh story, tracing can start in its own thread while this one prepares the run.
         const tracing = trace(fresh);
         if (position === 0) simulator = await findSimulator(found, saved);
         const record = (): Recording => recording ?? precomputeRun(scenario, saved, onStep);
-        const {
-          story: told,
-          mask,
-          ...content
-        }: Partial<Recording> = simulator === undefined ? await callFromEventLoop(record) : {};
-        let story = fresh ?? told;
-        // A browser cannot find lines of code, so a run that it executes needs a saved story.
-        if (isFailure(saved)) story ??= await callFromEventLoop(() => tellAgain(found, saved));
+        const precomputed: Partial<Recording> = simulator === undefined ? await callFromEventLoop(record) : {};
+        const { story: precomputedStory, mask, ...content } = precomputed;
+        let story = fresh ?? precomputedStory;
+        // The browser can't look up source lines, so even a run that it executes needs a precomputed story.
+        if (isFailure(saved)) story ??= await callFromEventLoop(() => recomputeStory(found, saved));
         const handlers = (await (tracing ?? trace(story))) ?? [];
         const traced = handlers.flatMap(({ functions }) => functions.map(({ file }) => file));
         const named = content.sources?.map(({ file }) => file) ?? filesOfFocus(story);

@@ -1,4 +1,4 @@
-/** Chooses the program of the page's worker. */
+/** Chooses the script for the page's web worker. */
 import vm from 'node:vm';
 import { nodeKindsOf } from '@barksim/sim-core';
 import type {
@@ -15,8 +15,8 @@ import { packScenario } from './pack-scenario.ts';
 import { readPagePart } from './page-parts.ts';
 
 /**
- * Returns undefined if the page cannot execute the run, because the scenario needs Node.js or contains a
- * credential. `catalogUrl` names the scenario file of the user, if there is one.
+ * Returns the simulator's source code, or undefined if the page can't execute the run because the scenario needs
+ * Node.js or contains a credential. `catalogUrl` points to the user's scenario file, if there is one.
  */
 export async function findSimulator(
   { scenario, catalogUrl }: Pick<FoundScenario, 'scenario' | 'catalogUrl'>,
@@ -36,7 +36,7 @@ export async function findSimulator(
   }
 }
 
-/** Executes the run with nothing but what browsers have too. */
+/** Executes the run with only the globals that a browser would have. */
 function openLikeBrowser(program: string, saved: SavedRun): Promise<OpenRun | DifferentRun> {
   return new Promise((resolve, reject) => {
     const scope: WorkerScope = {

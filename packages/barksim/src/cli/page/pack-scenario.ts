@@ -1,6 +1,6 @@
 /**
- * Packs a scenario file of the user and the modules that it imports into a script. The simulator of the page executes
- * them (`packed-modules.ts`). This needs no bundler: the compiler that loads scenario files also rewrites imports.
+ * Packs a user's scenario file and its imports into one script for the page's simulator (see `packed-modules.ts`). No
+ * bundler is needed, because the compiler that loads scenario files can also rewrite imports.
  */
 import fs from 'node:fs';
 import { isBuiltin } from 'node:module';
@@ -8,7 +8,7 @@ import path from 'node:path';
 import { findModule } from '@barksim/processes/find-module';
 import { moduleRunnerTransformSync, transformSync } from 'oxc-transform';
 
-/** Throws an error if a module cannot run in a browser. */
+/** Returns the packed script. Throws if a module can't run in a browser. */
 export function packScenario(file: string): string {
   const ids = new Map<string, number>();
   const packed: string[] = [];

@@ -1,4 +1,4 @@
-/** Executes the modules of `pack-scenario.ts` in the page. */
+/** Executes the modules packed by `pack-scenario.ts`, inside the page. */
 import * as authoring from '@barksim/authoring';
 import * as protocols from '@barksim/authoring/protocols';
 import * as raftKit from '@barksim/authoring/raft';
@@ -8,12 +8,12 @@ type Exports = Record<string, unknown>;
 type Import = (name: string) => Promise<Exports>;
 
 export interface PackedModule {
-  /** Names of modules, as the source has them. Numbers are positions in the list of packed modules. */
+  /** Maps each import specifier to a barksim entry point or to an index into the list of packed modules. */
   readonly imports: Readonly<Record<string, string | number>>;
   execute(exports: Exports, load: Import, exportAll: (from: Exports) => void, loadLater: Import): Promise<void>;
 }
 
-/** The modules of barksim that scenarios import. */
+/** The barksim entry points that packed scenarios can import. */
 const API: Readonly<Record<string, Exports>> = {
   barksim: authoring,
   'barksim/protocols': protocols,

@@ -1,4 +1,4 @@
-/** The simulator inside the page of a user's scenario. Runs in a worker of the browser, after the packed modules. */
+/** The simulator embedded in the page for a user's scenario. Runs in a web worker, after the packed modules. */
 import { serveSimulator, type WorkerScope } from '@barksim/view/simulator';
 import { loadPackedScenarios, type PackedModule } from './packed-modules.ts';
 

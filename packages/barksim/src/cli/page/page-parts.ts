@@ -1,9 +1,9 @@
-/** Reads the programs and styles of pages. `rolldown.config.ts` writes them. */
+/** Reads the page's scripts and styles, which `rolldown.config.ts` builds. */
 import fs from 'node:fs';
 
-export type PagePart = 'page.css' | `${'program' | 'built-in-simulator' | 'packed-simulator'}${'.js' | '-notices.txt'}`;
+type PagePart = 'page.css' | `${'program' | 'built-in-simulator' | 'packed-simulator'}${'.js' | '-notices.txt'}`;
 
 export function readPagePart(name: PagePart): string {
-  // This module is in the bundle too.
+  // The path is relative to the bundle, which is where this module runs.
   return fs.readFileSync(new URL(`./page/${name}`, import.meta.url), 'utf8');
 }

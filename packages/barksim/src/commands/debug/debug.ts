@@ -25,7 +25,7 @@ import { findChangedSources } from '../../project/changed-sources.ts';
 import { installExtension } from './install-extension.ts';
 import { lineSourceOf } from '../../cli/lines/line-source.ts';
 
-/** These choose the run. An editor sends them in its launch request. */
+/** The options that select the run. An editor sends them in its launch request. */
 const TARGET_OPTIONS = { ...SEED_OPTIONS, ...SCENARIO_OPTIONS } as const;
 
 type TargetArguments = Partial<InferredOptionTypes<typeof TARGET_OPTIONS>>;
@@ -35,29 +35,29 @@ export const debugCommand = defineCommand({
     target: {
       type: 'string',
       array: true,
-      describe: 'A failure file, the folder with a capture, a scenario, or program files',
+      describe: 'A failure file, a folder captured from a real cluster, a scenario, or program files',
     },
   },
   options: {
     ...TARGET_OPTIONS,
-    lines: { type: 'boolean', describe: 'Type commands line by line, instead of using the whole terminal' },
+    lines: { type: 'boolean', describe: 'Use a command prompt instead of the full-screen interface' },
     'seed-time': SEED_TIME_OPTION,
     'install-extension': {
       type: 'string',
       requiresArg: false,
       conflicts: [...Object.keys(TARGET_OPTIONS), 'lines', 'seed-time', 'dap'],
-      describe: 'Install the extension in VS Code, or in the editor with the command =COMMAND',
+      describe: 'Install the VS Code extension. Add =COMMAND to choose the editor, such as =cursor',
     },
     dap: {
       type: 'boolean',
       conflicts: [...Object.keys(TARGET_OPTIONS), 'lines', 'seed-time'],
-      describe: 'Serve an editor on standard input and output (Debug Adapter Protocol). The editor chooses the run',
+      describe: 'Run as a Debug Adapter Protocol server on standard input and output. The editor chooses the run',
     },
   },
   examples: [
     ['$0 debug sim/failures/FILE.json', 'Debug a saved failure'],
     ['$0 debug raft/figure-8 --bug R1', 'Debug a scenario'],
-    ['$0 debug raft/steady < commands.txt', 'Read the commands of the debugger from a file'],
+    ['$0 debug raft/steady < commands.txt', 'Read debugger commands from a file'],
   ],
   async execute(context, args) {
     const { target: words = [] } = args;
@@ -74,11 +74,11 @@ export const debugCommand = defineCommand({
       const ended = isScreen
         ? startScreen({ runs, input, output, hasColor }).then(() => 0)
         : startDebugSession({ target, input, output, hasColor });
-      // Nothing awaits a session that the time limit has stopped.
+      // Avoid an unhandled rejection if the time limit stops the session before anything awaits it.
       ended.catch(() => undefined);
       return { ended };
     };
-    // The session starts by running the seed to its end. This part is synchronous, and has a time limit.
+    // The session starts by running the seed to the end. Only that synchronous part has a time limit.
     const { ended } = await runLimited(
       { scenario, seed, options, catalogUrl, limitMillis: args['seed-time'] },
       start,
@@ -112,7 +112,7 @@ interface FoundRun extends ScreenRun {
   readonly catalogUrl: string;
 }
 
-/** Returns the run to debug. For the screen, a smaller run comes first if the shrinker has found one. */
+/** Returns the runs to debug. With `isScreen`, the shrunk run comes first, if there is one. */
 async function findRuns(
   context: CommandContext,
   words: readonly string[],
@@ -122,7 +122,7 @@ async function findRuns(
   const [name] = words;
   if (name === undefined) throw new UsageError('missing target; usage: `barksim debug <target>`');
   if (words.length > 1 || !(isCaptureFolder(name) || isFailureFile(name))) {
-    refuseOptions(args, ['scenario', 'programs'], `needs a failure file or a capture: ${name} is a scenario itself`);
+    refuseOptions(args, ['scenario', 'programs'], `needs a failure file or a capture, but ${name} is a scenario`);
     const { scenario, catalogUrl } = await openScenario(context, words, args);
     const target = {
       ...targetOfSeed(scenario, args.seed ?? '0', seedOptions(scenario, args)),
@@ -134,7 +134,7 @@ async function findRuns(
   refuseOptions(
     args,
     ['seed', 'until', 'bug', 'liveness', 'only-harm'],
-    `cannot be used with ${kind}: ${name} has a value of its own`,
+    `cannot be used with ${kind}: ${name} already determines the run`,
   );
   const catalog = await withScenarioOptions(context, args);
   if (isCaptureFolder(name)) {
@@ -154,7 +154,7 @@ async function findRuns(
       changedSources: findChangedSources(file, entryFilesOf(catalogUrl)),
       lineSource: lineSourceOf(catalogUrl),
     };
-    const warning = target.changedSources.length > 0 ? ' (the source has changed since)' : '';
+    const warning = target.changedSources.length > 0 ? ' (the source has since changed)' : '';
     return { target, description: `${printable(nameTarget(target))}${suffix}${warning}`, catalogUrl };
   };
   const small = shrunkFileOf(name);

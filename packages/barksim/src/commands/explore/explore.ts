@@ -18,14 +18,14 @@ import { findBug } from '../../project/catalog.ts';
 import { describeSearch, describeUnconfirmed } from './search-text.ts';
 
 const DEFAULT_STATES = '10000000';
-/** More states need more memory than a typed array can have. */
+/** Any more states would exceed the maximum size of a typed array. */
 const MAX_STATES = 100_000_000;
 
 function boundOption(counted: string, most: number) {
   return {
     coerce: asInteger(0, most),
     describe: `Maximum number of ${counted}`,
-    defaultDescription: 'as the scenario says',
+    defaultDescription: 'set by the scenario',
   };
 }
 
@@ -33,8 +33,8 @@ const BOUND_OPTIONS = {
   messages: boundOption('messages in flight at the same time', 30),
   timers: boundOption('timers that fire in a run', 1_000),
   crashes: boundOption('crashes in a run', 100),
-  duplicates: boundOption('messages that arrive twice in a run', 100),
-  operations: boundOption('operations of clients in a run', 100),
+  duplicates: boundOption('duplicated messages in a run', 100),
+  operations: boundOption('client operations in a run', 100),
 } satisfies Record<keyof ExploreBounds, unknown>;
 
 export const exploreCommand = defineCommand({
@@ -86,7 +86,7 @@ export const exploreCommand = defineCommand({
   },
 });
 
-/** The result is undefined after an interruption. */
+/** Runs the search and shows its progress. `result` is undefined if it was interrupted. */
 function search(
   terminal: Terminal,
   scenario: Scenario,
@@ -100,7 +100,7 @@ function search(
         const wallMillis = performance.now() - startedAt;
         if (done === true) return { result: value, wallMillis };
         onProgress(value);
-        // Lets signals arrive.
+        // Yield to the event loop so that signals can arrive.
         await new Promise(setImmediate);
         if (signal.aborted) return { result: undefined, wallMillis };
       }

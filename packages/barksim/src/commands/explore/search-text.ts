@@ -13,32 +13,31 @@ export function describeSearch(
   wallMillis: number,
 ): string {
   const { end, states, depth, undecidedStates = 0 } = result;
-  const of = `${name}${bug === undefined ? '' : ` with bug ${bug} planted`}`;
+  const subject = bug === undefined ? name : `${name} with bug ${bug} planted`;
+  const conclusion = undecidedStates > 0 ? 'are safe, but liveness is undecided' : 'pass';
   const verdict = {
-    complete: `${of}: all ${counted(states, 'state')} ${undecidedStates > 0 ? 'are safe, but liveness is undecided' : 'hold'}`,
-    limit: `${of}: stopped at the limit: no violation in ${counted(states, 'state')}, but there are more`,
-    violation: style.bad(`${of}: a violation, and no run with fewer events has one`),
+    complete: `${subject}: all ${counted(states, 'state')} ${conclusion}`,
+    limit: `${subject}: no violation in ${counted(states, 'state')}, but the search stopped at the --states limit`,
+    violation: style.bad(`${subject}: found a violation, and no shorter run has one`),
   }[end];
-  const perSecond = rate((1_000 * states) / wallMillis);
+  const speed = `${rate((1_000 * states) / wallMillis)} states/s`;
   return [
     verdict,
-    wrapped(`within ${describeBounds(result)}`, width, '  '),
+    wrapped(`bounds: ${describeBounds(result)}`, width, '  '),
     ...(end === 'violation' ? [] : describeMethod(result).map((line) => wrapped(line, width, '  '))),
-    `  ${grouped(states)} states, up to ${counted(depth, 'event')}, in ${span(wallMillis * MILLISECOND)}: ${perSecond} states/s`,
+    `  ${grouped(states)} states, up to ${counted(depth, 'event')}, in ${span(wallMillis * MILLISECOND)}: ${speed}`,
   ].join('\n');
 }
 
-/** Returns what a reader must know to trust a result without a violation. */
+/** Returns the assumptions and caveats behind a search that found no violation. */
 function describeMethod({ undecidedStates, isSymmetric, stopsClocks }: Exploration): string[] {
   const lines: string[] = [];
-  if (undecidedStates === 0) lines.push('the properties of the end can be reached from each state');
+  if (undecidedStates === 0) lines.push('the end-of-run checks can still be satisfied from every state');
   else if (undecidedStates !== undefined)
-    lines.push(
-      `from ${counted(undecidedStates, 'state')}, no run to the properties of the end was found, but there are more runs`,
-    );
-  if (stopsClocks) lines.push('clocks stand still: runs in which time passes were not searched');
-  if (isSymmetric) lines.push('states count once if only interchangeable nodes have changed places');
-  return [...lines, 'chance of a hash collision: 0, because states are compared completely'];
+    lines.push(`from ${counted(undecidedStates, 'state')}, none of the runs searched satisfies the end-of-run checks`);
+  if (stopsClocks) lines.push('clocks were frozen, so runs in which time passes were not searched');
+  if (isSymmetric) lines.push('states that differ only by swapping interchangeable nodes count as one');
+  return [...lines, 'states were compared in full, so hash collisions cannot hide a bug'];
 }
 
 function describeBounds({ bounds, hasOperations, reachesBounds, end }: Exploration): string {
@@ -50,10 +49,10 @@ function describeBounds({ bounds, hasOperations, reachesBounds, end }: Explorati
     ...(duplicates > 0 ? [counted(duplicates, 'duplicate')] : []),
     ...(hasOperations ? [counted(operations, 'operation')] : []),
   ].join(', ');
-  return end === 'complete' && !reachesBounds ? `${parts}; no run needs more` : parts;
+  return end === 'complete' && !reachesBounds ? `${parts}; no run exceeds them` : parts;
 }
 
-/** A violation that ordinary runs do not show. */
+/** Describes a violation that the search found but an ordinary run can't reproduce. */
 export function describeUnconfirmed(
   { style, width }: Terminal,
   scenario: Scenario,
@@ -63,7 +62,8 @@ export function describeUnconfirmed(
     style.bad(`Possible violation ${property}`),
     wrapped(seen, width, '  seen  ', ' '.repeat(8)),
     wrapped(
-      `The search found this after ${counted(path.length, 'event')}, but no ordinary run of ${scenario.name} shows it. Timers of a search fire in any order, and its clocks stand still.`,
+      `The search found this after ${counted(path.length, 'event')}, but an ordinary run of ${scenario.name} ` +
+        'could not reproduce it. During a search, timers fire in any order and clocks are frozen.',
       width,
       '  ',
     ),

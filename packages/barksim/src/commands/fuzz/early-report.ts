@@ -1,4 +1,4 @@
-/** Announces a campaign's violations and their files at once, because the final report may take minutes. */
+/** Announces violations and their files as soon as they're found, because the final report may take minutes. */
 import { printable, wrapped } from '@barksim/debugger';
 import type { CampaignProgress, SeedOptions, ViolatingSeed } from '@barksim/fuzzer';
 import { counted } from '@barksim/sim-core';
@@ -9,7 +9,7 @@ export class EarlyReport {
   readonly #terminal: Terminal;
   readonly #scenario: string;
   readonly #options: SeedOptions;
-  /** The first one of each title. */
+  /** The announcement of the first violation with each title. */
   readonly #violations = new Map<string, string>();
   readonly #files = new Map<string, string>();
   #seedsRun = 0;
@@ -34,7 +34,7 @@ export class EarlyReport {
     return text;
   }
 
-  /** Returns the line to print now, or undefined if the title has a file already. */
+  /** Returns the line to print now, or undefined if a file was already announced for this title. */
   addFile(title: string, file: string): string | undefined {
     if (this.#files.has(title)) return undefined;
     this.#files.set(title, file);
@@ -45,7 +45,7 @@ export class EarlyReport {
     this.#seedsRun = seedsRun;
   }
 
-  /** Returns the text that replaces the report if a signal leaves no time for that. */
+  /** Returns a short summary to print if a signal leaves no time for the full report. */
   summarize(): string {
     const findings = counted(this.#violations.size, 'finding');
     const totals = `${this.#scenario}: ${findings} in ${counted(this.#seedsRun, 'seed')} (interrupted)`;

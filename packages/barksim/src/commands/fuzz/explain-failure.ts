@@ -1,4 +1,4 @@
-/** The step of `fuzz` that turns a saved failure into the one that its report shows. */
+/** Prepares a failure for the `fuzz` report by shrinking it and adding its story. */
 import type { WorkerPool } from '@barksim/fuzzer';
 import { ignoreTimeout } from '@barksim/project';
 import { callFromEventLoop, type Failure, type Scenario } from '@barksim/sim-core';
@@ -14,20 +14,20 @@ import { shrinkAndSave } from '../shrink.ts';
 export interface ExplainOptions {
   readonly terminal: Terminal;
   readonly scenario: Scenario;
-  /** The directory of the failure files. */
+  /** The directory for failure files. */
   readonly out: string;
   readonly shrinks: boolean;
-  /** Collects the recordings for pages, by unshrunk failure file. Undefined if no page needs one. */
+  /** Collects precomputed page content, keyed by unshrunk failure file. Undefined if no page needs it. */
   readonly recordings: Map<string, Recording> | undefined;
-  /** The campaign's threads, which then run the shrinker's candidates. */
+  /** The campaign's threads, which are reused for shrinking. */
   readonly pool: WorkerPool | undefined;
   readonly seedLimitMillis: number | undefined;
   readonly signal: AbortSignal;
 }
 
 /**
- * Saves a smaller run with its story beside `file`. If there is none, adds the story to `file` itself. `file` is
- * undefined if it could not be written.
+ * Saves a smaller run with its story next to `file`. If there is no smaller run, adds the story to `file` itself.
+ * `file` is undefined if it could not be written.
  */
 export async function explainFailure(
   found: Failure,
@@ -47,11 +47,11 @@ export async function explainFailure(
   return { failure, file, smallFile: undefined };
 }
 
-/** Returns the failure with its story. If its page needs a recording, the story comes from the same one. */
+/** Returns the failure with its story. If its page needs precomputed content, one pass produces both. */
 async function findCause(failure: Failure, file: string | undefined, options: ExplainOptions): Promise<Failure> {
   const { scenario, recordings, signal } = options;
   if (recordings === undefined || file === undefined || signal.aborted) return addStory(scenario, failure, signal);
-  // The page reports this error later. The report matters more.
+  // Don't let an error block the report. It will come up again when the page is written.
   const recording = await callFromEventLoop(() => precomputeRun(scenario, failure, () => {})).catch(() => undefined);
   if (recording?.story === undefined) return addStory(scenario, failure, signal);
   recordings.set(file, recording);

@@ -1,4 +1,4 @@
-/** `barksim fuzz`: runs a campaign over many seeds of a scenario, or of program files. */
+/** `barksim fuzz`: runs a scenario or program files with many seeds. */
 import os from 'node:os';
 import path from 'node:path';
 import type { InferredOptionTypes } from 'yargs';
@@ -53,7 +53,7 @@ import { explainFailure, type ExplainOptions } from './explain-failure.ts';
 import { findHarm } from './harm.ts';
 
 const DEFAULT_SEEDS = 1_000;
-const DEFAULT_SEEDS_OF_PROGRAMS = 100;
+const DEFAULT_PROGRAM_SEEDS = 100;
 const DEFAULT_VERIFY_EVERY = 64;
 const MAX_WORKERS = 256;
 /** With processes, shrinking one finding takes about as long as 20 seeds, and a new project has many findings. */
@@ -63,35 +63,35 @@ const OPTIONS = {
   seeds: {
     coerce: asSeeds,
     describe: 'Number of seeds, starting at 0, or a range such as 100..199',
-    defaultDescription: `${DEFAULT_SEEDS} (program files: ${DEFAULT_SEEDS_OF_PROGRAMS}), or no limit with --time`,
+    defaultDescription: `${DEFAULT_SEEDS} (program files: ${DEFAULT_PROGRAM_SEEDS}), or no limit with --time`,
   },
   shard: {
     coerce: asShard,
-    describe: 'Run only a part of the seeds, such as 2/4. Then `merge` the --out directories of all parts',
+    describe: 'Run one share of the seeds, such as 2/4. Afterward, pass all the --out directories to `merge`',
   },
   time: {
     coerce: asMillis,
-    describe: 'Start no new seeds after this much time, such as 30s. With serialRuns, run all trials first',
+    describe: 'Stop starting new seeds after this long, such as 30s. With serialRuns, all comparisons run first',
   },
   bail: { type: 'boolean', describe: 'Stop at the first failing seed' },
   shrink: {
     type: 'boolean',
     default: true,
-    describe: 'Find smaller runs for the findings, and look for harm behind a broken rule. --no-shrink saves time',
+    describe: 'Shrink failures and check whether a broken rule leads to harm. Use --no-shrink to save time',
   },
   ...RUN_OPTIONS,
-  verify: { type: 'boolean', describe: 'Like --strict, but compare more runs, and find the cause if they differ' },
+  verify: { type: 'boolean', describe: 'Like --strict, but compare more runs and find the cause if they differ' },
   'verify-every': {
     coerce: asInteger(1, 1_000_000),
     implies: 'verify',
-    describe: 'Also run every Nth seed through Immer, and in another process',
+    describe: 'Also run every Nth seed with immutable state and in a separate process',
     defaultDescription: String(DEFAULT_VERIFY_EVERY),
   },
   'seed-time': SEED_TIME_OPTION,
   workers: {
     coerce: asInteger(1, MAX_WORKERS),
-    describe: 'Number of threads',
-    defaultDescription: 'one per core, if they fit into memory',
+    describe: 'Number of worker threads',
+    defaultDescription: 'one per core, if memory allows',
   },
   out: OUT_OPTION,
   coverage: COVERAGE_OPTION,
@@ -107,7 +107,7 @@ export const fuzzCommand = defineCommand({
   examples: [
     ['$0 fuzz raft/swarm --seeds 2000', 'Run 2,000 seeds'],
     ['$0 fuzz raft/swarm --bug E9 --bail', 'See how fast a known bug is found'],
-    ['$0 fuzz raft/swarm --bug R1 --only-harm --bail', 'Ignore broken rules, and search until they do harm'],
+    ['$0 fuzz raft/swarm --bug R1 --only-harm --bail', 'Ignore broken rules and search for actual harm'],
     ['$0 fuzz n1,n2,n3=src/server.ts --env PEERS=n1,n2,n3 --faults crash', 'Run a program on three hosts'],
     ['$0 fuzz barkfs/swarm --verify --seeds 200', 'Check that the runs are deterministic'],
     ['$0 fuzz barkfs/swarm --time 30s --reporter junit=results.xml', 'Run in a CI job'],
@@ -128,19 +128,19 @@ export const fuzzCommand = defineCommand({
 
 interface FuzzPlan extends OpenScenario {
   readonly args: FuzzArguments;
-  /** The seeds of all shards. */
+  /** The whole campaign's seeds, across all shards. */
   readonly seeds: SeedSequence;
   readonly options: SeedOptions;
-  /** Becomes smaller if the default number does not fit into memory. */
+  /** Number of worker threads. Reduced during the campaign if the default doesn't fit in memory. */
   workers: number;
-  /** Whether the seeds run in this thread, and not in a worker thread. */
+  /** Whether the seeds run in this thread rather than in a worker. */
   readonly isInline: boolean;
   /** The worker threads, from the start of the campaign to the end of shrinking. */
   pool?: PoolRunner;
   readonly out: string;
   /** Aborted by Ctrl-C or SIGTERM. */
   readonly signal: AbortSignal;
-  /** Sets the text that is printed if a run outlasts the time to react to a signal. */
+  /** Sets the text to print if a run outlasts the grace period after a signal. */
   readonly leaveSummary: (text: string) => void;
 }
 
@@ -150,14 +150,14 @@ function readPlan(
   { prefersThisThread }: CommandContext,
 ): Omit<FuzzPlan, 'signal' | 'leaveSummary'> {
   const { shard } = args;
-  const usualCount = opened.isPrograms ? DEFAULT_SEEDS_OF_PROGRAMS : DEFAULT_SEEDS;
+  const usualCount = opened.isPrograms ? DEFAULT_PROGRAM_SEEDS : DEFAULT_SEEDS;
   const seeds = args.seeds ?? firstSeeds(args.time === undefined ? usualCount : undefined);
   const count = seeds.count ?? Infinity;
   if (shard !== undefined && shard.count > count)
     throw new UsageError(
       `--shard ${shard.number}/${shard.count} has no seeds: expected at most ${count} shards for ${count} seeds`,
     );
-  // A worker without a seed or a trial would only take time to start.
+  // Don't start workers that would have no seed or trial to run.
   const maxWorkers = opened.scenario.extension?.namedSeeds ? Infinity : Math.ceil(count / (shard?.count ?? 1));
   const isInline = prefersThisThread && args.workers === undefined;
   return {
@@ -204,7 +204,7 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
   const seedLimitMillis = args['seed-time'];
   // A smaller run of a nondeterministic scenario would not fail again.
   const shrinks = args.shrink && result.nondeterministic.length === 0;
-  // If not all threads fit into memory, the shrinker must not wake the unused ones.
+  // If only some of the threads fit in memory, the shrinker must not wake the unused ones.
   const keepsPool = shrinks && !signal.aborted && plan.pool?.threadCount === plan.workers;
   const pool = keepsPool ? plan.pool : undefined;
   if (!keepsPool) await plan.pool?.close();
@@ -226,13 +226,13 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
   };
   const status = reports.report(scenario, campaign);
   plan.leaveSummary('');
-  // No pages in the project, where the failure files are kept as tests.
+  // Don't write pages into the project's own failures directory, whose files are committed as tests.
   if (args.out !== undefined) await writePages(plan, campaign, recordings);
   if (plan.signal.aborted) return EXIT.interrupted;
   return isSaved ? status : EXIT.harness;
 }
 
-/** Names the seed, unless it is the run without faults, with which every campaign starts. */
+/** Adds the seed to a usage error, unless it came from the fault-free run that starts every campaign. */
 function usageErrorOf({ terminal, scenario, options }: FuzzPlan, broken: BrokenSeed): UsageError {
   const { seed, message } = broken;
   if (seed === NO_FAULTS) return new UsageError(message);
@@ -240,12 +240,12 @@ function usageErrorOf({ terminal, scenario, options }: FuzzPlan, broken: BrokenS
   return new UsageError(`${scenario.name} cannot run seed ${seed}: ${message}\n  | Reproduce: ${command}`);
 }
 
-/** Shards do not run saved failures: each would report the same ones. */
+/** Whether to replay saved failures. Shards skip them, because every shard would report the same ones. */
 function replaysSaved({ shard, bug }: FuzzArguments): boolean {
   return shard === undefined && bug === undefined;
 }
 
-/** Prints to standard error, so that the line appears with every reporter. */
+/** Warns about skipped, unshrunk failures. Uses standard error so that the warning shows up with every reporter. */
 function warnOfUnshrunk({ terminal, scenario, failures, args }: FuzzPlan): void {
   const files = replaysSaved(args) ? findUnshrunkFailures(failures, scenario.name) : [];
   if (files[0] === undefined) return;
@@ -258,7 +258,7 @@ function warnOfUnshrunk({ terminal, scenario, failures, args }: FuzzPlan): void 
   );
 }
 
-/** This is not an error, because a test file may define the scenario, and replay its failures. */
+/** Warns about saved failures whose scenario is unknown. It's only a warning, since a test file may define it. */
 async function warnOfUnknownScenarios(
   catalog: Catalog,
   { terminal, scenario, failures, args }: FuzzPlan,
@@ -266,8 +266,9 @@ async function warnOfUnknownScenarios(
   if (!replaysSaved(args)) return;
   for (const [name, files] of groupSavedFailures(failures)) {
     if (name === scenario.name || !(await isUnknownScenario(catalog, name))) continue;
-    const skipped = `skipped ${counted(files.length, 'saved failure')} of the unknown scenario ${JSON.stringify(name)}`;
-    const remedy = 'If you renamed it, change "scenario" in each file. If you removed it, delete them';
+    const count = counted(files.length, 'saved failure');
+    const skipped = `skipped ${count} from the unknown scenario ${JSON.stringify(name)}`;
+    const remedy = 'If you renamed the scenario, update "scenario" in these files. If you removed it, delete them';
     printError(terminal, printable(`barksim: ${skipped}. ${remedy}: ${files.join(', ')}`));
   }
 }
@@ -288,7 +289,7 @@ async function replaySaved({ terminal, scenario, catalogUrl, failures, args }: F
   return saved;
 }
 
-/** Runs the campaign. Saves each failure as soon as it is found, so that an interruption loses none. */
+/** Runs the campaign. Saves each failure as soon as it is found, so that none are lost to an interruption. */
 function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport): Promise<CampaignResult> {
   const { terminal, scenario, workers, catalogUrl, args, signal } = plan;
   const { shard, time: timeBudgetMillis } = args;
@@ -309,7 +310,7 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport)
   };
   const onFewerWorkers = (count: number): void => {
     plan.workers = count;
-    progress.print(`barksim: going on with ${counted(count, 'worker')}, because more may not fit into memory`);
+    progress.print(`barksim: continuing with ${counted(count, 'worker')}, because more may not fit in memory`);
   };
   const seedLimitMillis = args['seed-time'] ?? SEED_LIMIT_MILLIS;
   const threads = {
@@ -335,13 +336,14 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport)
         early.update(totals);
         plan.leaveSummary(early.summarize());
       },
-      onGap: ({ text }) => progress.print(printable(`barksim: this campaign can't pass, but goes on. ${text}`)),
+      onGap: ({ text }) =>
+        progress.print(printable(`barksim: this campaign can't pass, but will keep running. ${text}`)),
       onViolation(violation) {
         const text = early.addViolation(violation);
         if (text === undefined) return;
         progress.print(text);
         plan.leaveSummary(early.summarize());
-        // `onFailure` adds the last events, but only after another run.
+        // Save it now. `onFailure` saves it again with the last events, but that takes another run.
         save(violation);
       },
       onFailure: save,
@@ -352,8 +354,8 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport)
 }
 
 /**
- * Replaces the first failure of each finding with one that has a story. Does not shrink the finding of a saved failure,
- * because that is small already. So the next campaign goes on with the findings beyond `maxShrunk`.
+ * Shrinks the first failure of each finding and adds its story. Findings that already have a saved failure aren't
+ * shrunk again, so the next campaign picks up the ones that exceeded `maxShrunk`.
  */
 async function explainFirstFailures(
   { result, saved, files }: Pick<CampaignReport, 'result' | 'saved' | 'files'>,
@@ -385,14 +387,14 @@ async function explainFirstFailures(
   return { failures, smallFiles };
 }
 
-/** Writes a page for each failure that the report names. Pages for hundreds of similar ones would only take space. */
+/** Writes a page for each failure listed in the report. Pages for hundreds of similar ones would waste space. */
 async function writePages(
   plan: FuzzPlan,
   { result, files, smallFiles, harm }: Pick<CampaignReport, 'result' | 'files' | 'smallFiles' | 'harm'>,
   recordings: ExplainOptions['recordings'],
 ): Promise<void> {
   const { terminal } = plan;
-  // With processes, the run as found would take most of the time. `view` still shows both.
+  // With processes, rendering the unshrunk run would take most of the time. `view` still shows both.
   const runsPerPage = hasCostlyRuns(plan.scenario) ? 1 : 2;
   const named = failuresByTitle(result).flatMap((failures) => failures.slice(0, SHOWN_PER_TITLE));
   const keys = named.filter(({ failure }) => failure !== undefined).map(keyOfFailure);
@@ -404,12 +406,12 @@ async function writePages(
       const page = await renderFailurePage(terminal, plan, shown, { isFresh: true, recording: recordings?.get(file) });
       writeAtomically(pageFileOf(file), page);
     } catch (error) {
-      printError(terminal, printable(`barksim: cannot write a page beside ${file}: ${describeError(error)}`));
+      printError(terminal, printable(`barksim: cannot write the page for ${file}: ${describeError(error)}`));
     }
   }
 }
 
-/** Writes the result of a shard for `merge`. Returns false if this fails. */
+/** Writes this shard's result for `merge`. Returns false if that fails. */
 function saveShard(
   { terminal, scenario, seeds, args: { shard }, options, workers, out }: FuzzPlan,
   result: CampaignResult,
@@ -421,7 +423,7 @@ function saveShard(
     writeShardFile(out, { shard, campaign, workers, result, files });
     return true;
   } catch (error) {
-    printError(terminal, `barksim: cannot write the result of the shard to ${out}: ${describeFileError(error)}`);
+    printError(terminal, `barksim: cannot write the shard's result to ${out}: ${describeFileError(error)}`);
     return false;
   }
 }

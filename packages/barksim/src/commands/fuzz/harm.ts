@@ -1,4 +1,4 @@
-/** The step of `fuzz` that goes from a broken rule to its harm. */
+/** Checks whether a rule that `fuzz` found broken leads to harm. */
 import { mayLeadToHarm, searchHarm, type CampaignResult } from '@barksim/fuzzer';
 import { failuresByTitle, type HarmReport } from '../../output/campaign-report.ts';
 import { saveFailure } from '../../output/out-directory.ts';
@@ -6,8 +6,8 @@ import { createHarmProgress, withProgress } from '../../output/progress.ts';
 import { explainFailure, type ExplainOptions } from './explain-failure.ts';
 
 /**
- * Saves and shrinks the run that it finds. Returns undefined if the campaign has found harm itself, or no broken rule.
- * `explained` has the campaign's failures after shrinking.
+ * Searches for a run that does harm, then saves and shrinks it. Returns undefined if the campaign already found harm or
+ * broke no rule. `explained` holds the campaign's failures after shrinking.
  */
 export async function findHarm(
   result: CampaignResult,

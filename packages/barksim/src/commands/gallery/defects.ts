@@ -1,6 +1,6 @@
 /**
- * The defects of published packages: the folders of `packages/gallery/entries`. The bundle has a copy of them, but barksim
- * does not depend on their packages. Users copy a folder into their project, and install its packages there.
+ * Loads the defects in published packages, one for each folder in `packages/gallery/entries`. The bundle includes these
+ * folders but not their dependencies, so users copy a folder into their project and install its packages there.
  */
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
@@ -18,25 +18,25 @@ export interface Defect {
   readonly cause: string;
   /** The difference between the control and the failing run. */
   readonly control: string;
-  /** Of all packages that the entry needs. */
+  /** The version of every package that the entry needs. */
   readonly versions: Readonly<Record<string, string>>;
 }
 
-/** The directory for the copies of a user. */
+/** The directory that `--copy` writes to. */
 const COPIES = 'barksim-gallery';
 
-/** The directory of barksim's `package.json`, seen from the bundle and from this file. */
+/** The directory containing barksim's `package.json`. Resolves correctly from both the bundle and the source. */
 const PACKAGE = path.dirname(createRequire(import.meta.url).resolve('barksim/package.json'));
 
 const inPackage = (relative: string): string => path.join(PACKAGE, relative);
 const readJson = (...parts: string[]): any => JSON.parse(fs.readFileSync(path.join(...parts), 'utf8'));
 
-/** Whether barksim runs in its own repository, where the packages of all entries are installed. */
+/** Whether barksim is running in its own repository, where every entry's packages are installed. */
 export function isInRepository(): boolean {
   return fs.existsSync(inPackage('src'));
 }
 
-/** Prefers the copies in the working directory. */
+/** Lists all defects, using the copy in the working directory where there is one. */
 export function listDefects(workingDirectory: string): Defect[] {
   const entries = inPackage(isInRepository() ? '../gallery/entries' : 'bundle/gallery');
   const ids = fs.readdirSync(entries).filter((id) => fs.existsSync(path.join(entries, id, 'entry.json')));
@@ -51,7 +51,7 @@ export function listDefects(workingDirectory: string): Defect[] {
   });
 }
 
-/** Whether the programs of the entry find their packages. The folders in the bundle are only there to be copied. */
+/** Whether the entry's packages are installed. Always false inside the bundle, whose folders are only for copying. */
 export function isInstalled({ directory, versions }: Defect): boolean {
   if (directory.startsWith(inPackage('bundle'))) return false;
   return Object.entries(versions).every(([name, version]) => {
@@ -70,13 +70,13 @@ export async function exhibitOfDefect(defect: Defect): Promise<Exhibit> {
   return { broken: published as Scenario, planted: {}, control: control as Scenario, seed: saved.seed, saved };
 }
 
-/** Returns the directory of the copy. Keeps an existing copy as it is. */
+/** Copies a defect's folder unless a copy already exists, and returns the copy's path. */
 export function copyDefect({ id, directory }: Defect, workingDirectory: string): string {
   const copy = path.join(workingDirectory, COPIES, id);
   if (copy === directory) return copy;
   try {
     fs.cpSync(directory, copy, { recursive: true });
-    // Otherwise, a config file in a directory above would hide the scenarios of the copy.
+    // Without this, a config file in a parent directory would hide the copied scenarios.
     fs.writeFileSync(path.join(copy, 'barksim.config.js'), "export default { scenarios: 'entry.sim.ts' };\n");
   } catch (error) {
     throw new UsageError(`cannot write ${copy}: ${describeFileError(error)}`);

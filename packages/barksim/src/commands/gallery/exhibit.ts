@@ -1,4 +1,4 @@
-/** A defect or an outage in the gallery: a run that fails, and a control in which the same run passes. */
+/** A defect or outage in the gallery, made up of a failing run and a control in which the same run passes. */
 import { firstSeeds } from '@barksim/fuzzer';
 import type { Incident } from '@barksim/scenarios';
 import {
@@ -21,7 +21,7 @@ export interface Exhibit {
   readonly planted: { readonly bug?: string };
   readonly control: Scenario;
   readonly seed: string;
-  /** A shrunk run. Without it, the seed draws the plan. */
+  /** A shrunk run to replay. If omitted, the plan is generated from the seed. */
   readonly saved?: Failure;
 }
 
@@ -42,24 +42,24 @@ export function reproduce({ broken, planted, seed, saved }: Exhibit): Failure | 
   return failure && { ...failure, ...(saved && originOf(saved)) };
 }
 
-/** The control must not pass only because its run ends at the time of the violation. */
+/** Returns options for a full-length run, so that the control can't pass just by stopping early. */
 function wholeRun(scenario: Scenario, plan: Plan): { plan: Plan; untilMicros: number } {
   return { plan, untilMicros: usualEndMicros(scenario, plan) };
 }
 
-/** Runs the control with the seed and the faults of a failure. */
+/** Whether the control passes with the failure's seed and faults. */
 export function passesControl({ control }: Exhibit, { seed, plan }: Failure): boolean {
   return runSeed(control, seed, wholeRun(control, plan)).verdict === 'pass';
 }
 
-/** The seed of a saved run fails only together with its plan. */
+/** Returns a label for the run. A saved run's seed is left out, because it only fails together with its plan. */
 function nameExhibit({ seed, saved }: Exhibit): string {
   return saved === undefined ? `seed ${seed}` : 'the saved run';
 }
 
 export function check(exhibit: Exhibit): ExhibitResult {
   const failure = reproduce(exhibit);
-  if (failure === undefined) return { isGood: false, text: `${nameExhibit(exhibit)} does not fail any more` };
+  if (failure === undefined) return { isGood: false, text: `${nameExhibit(exhibit)} no longer fails` };
   const expected = exhibit.saved?.violation.property;
   const { property } = failure.violation;
   if (expected !== undefined && property !== expected)
@@ -67,7 +67,7 @@ export function check(exhibit: Exhibit): ExhibitResult {
   return withControl(exhibit, failure, `${nameExhibit(exhibit)} violates "${property}"`);
 }
 
-/** Searches from seed 0, without the saved run. */
+/** Searches for the failure from seed 0, ignoring the saved run. */
 export async function hunt(exhibit: Exhibit): Promise<ExhibitResult> {
   const { broken: scenario, planted: run } = exhibit;
   const { failures, seedsRun, wallMillis } = await runCampaign({

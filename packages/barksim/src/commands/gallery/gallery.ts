@@ -1,4 +1,4 @@
-/** `barksim gallery`: reproduces defects of published packages and well-known outages, each with a control that passes. */
+/** `barksim gallery`: reproduces package defects and well-known outages, each with a control that passes. */
 import path from 'node:path';
 import { describeFailure, withStory, wrapped } from '@barksim/debugger';
 import { findUpwards, unknownName, UsageError } from '@barksim/project';
@@ -32,18 +32,18 @@ import {
 type Entry = Defect | Incident;
 
 export const galleryCommand = defineCommand({
-  positionals: { entry: { type: 'string', describe: 'One of the list, such as kafkajs or redis-2013' } },
+  positionals: { entry: { type: 'string', describe: 'The name of an entry, such as kafkajs or redis-2013' } },
   options: {
     check: {
       type: 'boolean',
       conflicts: 'hunt',
-      describe: 'Check that the saved run fails, and that its control passes',
+      describe: 'Check that the saved run fails with the bug and passes without it',
     },
-    hunt: { type: 'boolean', describe: 'Search for the failure again, and report seeds and time' },
+    hunt: { type: 'boolean', describe: 'Search for the failure from scratch, and report the seeds and time it took' },
     copy: {
       type: 'boolean',
       conflicts: ['check', 'hunt', 'json'],
-      describe: 'Copy the scenario of a defect to barksim-gallery/, to run and change it',
+      describe: "Copy a defect's scenario to barksim-gallery/ so that you can run and edit it",
     },
     json: JSON_OPTION,
   },
@@ -91,7 +91,7 @@ function showIncident(terminal: Terminal, incident: Incident): Promise<ExitStatu
   const { title, source, scenario, bug } = incident;
   print(
     terminal,
-    `${terminal.style.strong(title)}\nA model of the mechanism, not of the system. The report:\n${source}\n`,
+    `${terminal.style.strong(title)}\nThis models the mechanism, not the real system. Original report:\n${source}\n`,
   );
   const exhibit = exhibitOfIncident(incident);
   const command = runLine(terminal, scenario.name, exhibit.seed, { bug });
@@ -116,7 +116,7 @@ async function showDefect(terminal: Terminal, defect: Defect): Promise<ExitStatu
 function show(terminal: Terminal, exhibit: Exhibit, command: string, change: string): ExitStatus {
   const failure = reproduce(exhibit);
   if (failure === undefined) {
-    print(terminal, 'This run does not fail any more. Add --hunt to try other seeds.');
+    print(terminal, 'This run no longer fails. Add --hunt to try other seeds.');
     return EXIT.violation;
   }
   print(terminal, `${describeFailure(withStory(exhibit.broken, failure), command, terminal)}\n`);
@@ -136,7 +136,7 @@ function copy(terminal: Terminal, entry: Entry | undefined, workingDirectory: st
     `npm install --prefix ${directory}`,
     `${terminal.commandName} gallery ${entry.id}`,
   ];
-  print(terminal, `The scenario is in ${directory}. Install its packages, and run it:\n\n  ${commands.join('\n  ')}\n`);
+  print(terminal, `The scenario is in ${directory}. Install its packages and run it:\n\n  ${commands.join('\n  ')}\n`);
   print(terminal, 'In that directory, `barksim debug failure.json` steps through the run.');
   return EXIT.pass;
 }
@@ -148,11 +148,11 @@ async function runAll(
   isJson: boolean,
 ): Promise<ExitStatus> {
   const missing: Entry[] = entries.filter((entry) => isDefect(entry) && !isInstalled(entry));
-  // In the repository, CI must not pass without an entry.
+  // In barksim's own repository, CI must not pass with an entry skipped.
   if (missing.length === entries.length || (missing.length > 0 && isInRepository())) {
     const { id } = missing[0]!;
     throw new UsageError(
-      `the packages of ${id} are not installed in their versions: run \`barksim gallery ${id} --copy\``,
+      `the package versions that ${id} needs are not installed: run \`barksim gallery ${id} --copy\``,
     );
   }
   const results: (ExhibitResult & { readonly id: string })[] = [];

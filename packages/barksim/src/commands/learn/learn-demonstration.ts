@@ -1,4 +1,4 @@
-/** `barksim learn cap`: runs a seed of a demonstration with each position of its switch, and compares the results. */
+/** `barksim learn cap`: runs every variant of a demonstration with the same seed and compares the results. */
 import { compare, DEMONSTRATIONS } from '@barksim/course';
 import { wrapped } from '@barksim/debugger';
 import { runSeed } from '@barksim/sim-core';

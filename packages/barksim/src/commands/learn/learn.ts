@@ -1,4 +1,4 @@
-/** `barksim learn`: a course of exercises. Writes the current exercise, and tests what the learner has made of it. */
+/** `barksim learn`: a course of exercises. Sets up the current exercise and tests the learner's solution. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -21,12 +21,12 @@ const DIRECTORY = 'sim/course';
 const PROGRESS_FILE = path.join(DIRECTORY, 'progress.json');
 const TEST_OPTIONS: SimulationTest['options'] = {
   seeds: 1_000,
-  // A learner tests again and again.
+  // Keep shrinking short, because learners rerun the test often.
   shrink: { maxEvents: 1_000_000 },
   failures: path.join(DIRECTORY, 'failures'),
 };
 
-/** For the learner's editor. */
+/** A tsconfig.json for the learner's editor. */
 const TYPESCRIPT_OPTIONS = {
   compilerOptions: {
     module: 'preserve',
@@ -37,7 +37,7 @@ const TYPESCRIPT_OPTIONS = {
   },
 };
 
-/** By exercise. The learner may have chosen one, and then solves it before the others. */
+/** Progress by exercise name. An exercise that the learner chose comes before all others. */
 type Progress = Record<string, { hints: number; isSolved: boolean; isChosen?: boolean } | undefined>;
 
 const ACTIONS: Readonly<Record<string, (terminal: Terminal, progress: Progress) => Promise<ExitStatus> | ExitStatus>> =
@@ -53,16 +53,18 @@ export const learnCommand = defineCommand({
   positionals: {
     topic: {
       type: 'string',
-      describe: `An action: ${Object.keys(ACTIONS).join(', ')}. An exercise. Or a demonstration: ${DEMONSTRATION_NAMES.join(', ')}`,
+      describe:
+        `An action (${Object.keys(ACTIONS).join(', ')}), an exercise, ` +
+        `or a demonstration (${DEMONSTRATION_NAMES.join(', ')})`,
     },
   },
-  options: { seed: { coerce: asSeed, describe: 'Seed of a demonstration', defaultDescription: '1' } },
+  options: { seed: { coerce: asSeed, describe: 'Seed to run a demonstration with', defaultDescription: '1' } },
   examples: [
-    ['$0 learn', 'Get the next exercise, or test your solution'],
+    ['$0 learn', 'Start the next exercise, or test your solution'],
     ['$0 learn watch', 'Test your solution each time you save it'],
-    ['$0 learn hint', 'Show one more hint'],
-    ['$0 learn election', 'Get this exercise'],
-    ['$0 learn solution', 'Show our solution of the last exercise that you have solved'],
+    ['$0 learn hint', 'Show the next hint'],
+    ['$0 learn election', 'Jump to a specific exercise'],
+    ['$0 learn solution', 'Show our solution to the last exercise you solved'],
     ['$0 learn cap', 'See what a partition does to a replicated value'],
   ],
   execute({ terminal }, args) {
@@ -71,7 +73,7 @@ export const learnCommand = defineCommand({
     const actions = Object.keys(ACTIONS);
     const exercises = LADDER.map(({ name }) => name);
     if (!actions.includes(topic) && !exercises.includes(topic)) {
-      const remedy = 'expected one from `barksim learn --help`, or an exercise from `barksim learn list`';
+      const remedy = 'see `barksim learn --help` for topics, or `barksim learn list` for exercises';
       throw unknownName('topic', topic, [...actions, ...exercises, ...DEMONSTRATION_NAMES], remedy);
     }
     refuseOptions(args, ['seed'], 'is only for demonstrations, such as cap');
@@ -81,7 +83,7 @@ export const learnCommand = defineCommand({
   },
 });
 
-/** Goes on with this exercise, even if it was solved before. */
+/** Switches to the given exercise, even if it was already solved. */
 function choose(terminal: Terminal, progress: Progress, wanted: string): Promise<ExitStatus> {
   for (const each of Object.values(progress)) delete each?.isChosen;
   saveProgress(progress, wanted, { isChosen: true });
@@ -110,7 +112,7 @@ function headingOf({ style }: Terminal, exercise: Exercise): string {
 async function testExercise(terminal: Terminal, progress: Progress): Promise<ExitStatus> {
   const exercise = currentExercise(progress);
   if (exercise === undefined) {
-    print(terminal, 'You have solved all exercises. `barksim learn list` lists them.');
+    print(terminal, 'You have solved all the exercises. Run `barksim learn list` to see them.');
     return EXIT.pass;
   }
   const { name, file, hints, afterwards } = exercise;
@@ -134,7 +136,7 @@ async function testExercise(terminal: Terminal, progress: Progress): Promise<Exi
       await checkSeeds(test);
     } catch (error) {
       if (!(error instanceof SimulationError)) throw error;
-      // The stack has the lines of the learner's code that threw an error.
+      // Print the stack, which points to where the learner's code threw.
       print(terminal, error.stack!.replace(`${error.name}: `, ''));
       const taken = progress[name]?.hints ?? 0;
       if (taken < hints.length)
@@ -150,12 +152,12 @@ async function testExercise(terminal: Terminal, progress: Progress): Promise<Exi
   const later = LADDER.slice(LADDER.indexOf(exercise) + 1).find((other) => progress[other.name]?.isSolved !== true);
   if (later !== undefined) saveProgress(progress, later.name, { isChosen: true });
   const next = currentExercise(progress);
-  if (next === undefined) print(terminal, 'This was the last exercise.');
+  if (next === undefined) print(terminal, 'That was the last exercise.');
   else writeExercise(terminal, next);
   return EXIT.pass;
 }
 
-/** The commands name the scenario's file, because the learner may have no project, or one that leaves it out. */
+/** Returns commands that open a failure. They pass `--scenario`, since the exercise may not be part of a project. */
 function howToOpen({ commandName }: Terminal, failureFile: string, scenarioFile: string): string {
   const files = `${quoted(failureFile)} --scenario ${quoted(scenarioFile)}`;
   return `View:   ${commandName} view ${files} --open\nDebug:  ${commandName} debug ${files}`;
@@ -165,8 +167,8 @@ function writeExercise(terminal: Terminal, exercise: Exercise): void {
   const directory = path.join(DIRECTORY, exercise.name);
   const purposes: Readonly<Record<string, string>> = {
     'README.md': 'read this first',
-    [exercise.file]: 'fill the holes in this file',
-    'exercise.sim.ts': 'tests it',
+    [exercise.file]: 'fill in the blanks in this file',
+    'exercise.sim.ts': 'tests your solution',
   };
   const files = [...new Set([...Object.keys(purposes), ...exercisePrograms(exercise)])];
   try {
@@ -176,7 +178,7 @@ function writeExercise(terminal: Terminal, exercise: Exercise): void {
   } catch (error) {
     throw new UsageError(`cannot write ${directory}: ${describeFileError(error)}`);
   }
-  const rows = files.map((file) => [path.join(directory, file), purposes[file] ?? 'is complete']);
+  const rows = files.map((file) => [path.join(directory, file), purposes[file] ?? 'no changes needed']);
   print(
     terminal,
     `${headingOf(terminal, exercise)}\n\n${alignedRows(rows)}\n\nThen run \`${terminal.commandName} learn\` again.`,
@@ -189,14 +191,14 @@ function saveProgress(progress: Progress, name: string, change: Partial<NonNulla
   writeAtomically(PROGRESS_FILE, `${JSON.stringify(progress, null, 2)}\n`);
 }
 
-/** Each test runs in a new process, because Node.js loads a module only once. */
+/** Tests the solution on every save. Each test runs in a new process, because Node.js loads a module only once. */
 function watch(): Promise<ExitStatus> {
   const test = (): void => void spawnSync(process.execPath, [process.argv[1]!, 'learn'], { stdio: 'inherit' });
   test();
   let timer: NodeJS.Timeout | undefined;
   fs.watch(DIRECTORY, { recursive: true }, (_event, file) => {
     if (file?.endsWith('.ts') !== true) return;
-    // Editors write a file in several steps.
+    // Debounce, because editors write a file in several steps.
     clearTimeout(timer);
     timer = setTimeout(test, 100);
   });
@@ -205,7 +207,7 @@ function watch(): Promise<ExitStatus> {
 
 function hint(terminal: Terminal, progress: Progress): ExitStatus {
   const exercise = currentExercise(progress);
-  if (exercise === undefined) throw new UsageError('no hint: you have solved all exercises');
+  if (exercise === undefined) throw new UsageError('no hint to show: you have solved all the exercises');
   const { name, hints } = exercise;
   const shown = Math.min((progress[name]?.hints ?? 0) + 1, hints.length);
   saveProgress(progress, name, { hints: shown });
@@ -216,10 +218,11 @@ function hint(terminal: Terminal, progress: Progress): ExitStatus {
 
 function list(terminal: Terminal, progress: Progress): ExitStatus {
   const current = currentExercise(progress);
-  const rows = LADDER.map((exercise, at) => {
-    const status = progress[exercise.name]?.isSolved === true ? 'solved' : exercise === current ? 'next' : '';
-    return [`${at + 1}`, exercise.name, exercise.title, status];
-  });
+  const statusOf = (exercise: Exercise): string => {
+    if (progress[exercise.name]?.isSolved === true) return 'solved';
+    return exercise === current ? 'next' : '';
+  };
+  const rows = LADDER.map((exercise, at) => [`${at + 1}`, exercise.name, exercise.title, statusOf(exercise)]);
   print(terminal, alignedRows(rows));
   return EXIT.pass;
 }

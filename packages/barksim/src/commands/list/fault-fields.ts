@@ -36,7 +36,7 @@ export function faultRangeText(field: FaultField): string {
     case 'signed-micros':
       return field.min === undefined ? 'microseconds, positive or negative' : `${numbersFrom(field)} microseconds`;
     case 'count':
-      return `integer ${numbersFrom(field)}`;
+      return `integer, ${numbersFrom(field)}`;
     case 'target':
       return 'node or role';
     case 'targets':
@@ -46,9 +46,9 @@ export function faultRangeText(field: FaultField): string {
     case 'pairs':
       return 'pairs of nodes or roles';
     case 'text':
-      return 'text';
+      return 'string';
     case 'texts':
-      return 'list of texts';
+      return 'list of strings';
     case 'choice':
       return (field.choices ?? []).join(', ');
     case 'flag':
@@ -59,7 +59,7 @@ export function faultRangeText(field: FaultField): string {
 }
 
 function numbersFrom({ min = 0, max }: FaultField): string {
-  return max === undefined ? `from ${grouped(min)}` : `${grouped(min)} to ${grouped(max)}`;
+  return max === undefined ? `${grouped(min)} or more` : `${grouped(min)} to ${grouped(max)}`;
 }
 
 export function faultDefaultText(field: FaultField): string {

@@ -11,9 +11,9 @@ import { print, printJson, type Terminal } from '../../output/terminal.ts';
 import { ALL_FAULTS } from '../../project/fault-kinds.ts';
 import { faultDefaultText, faultRangeText, faultUnit } from './fault-fields.ts';
 
-/** Column width of a bug's id. */
+/** Width of the bug ID column. */
 const ID_WIDTH = 5;
-/** A scenario with more bugs shows only their number. */
+/** The most bug IDs to list for one scenario. Beyond that, only the count is shown. */
 const MAX_IDS = 8;
 
 export const listCommand = defineCommand({
@@ -55,7 +55,7 @@ function asJson(files: readonly ScenarioFile[], builtIn: readonly Scenario[]): o
 }
 
 function printOverview(terminal: Terminal, files: readonly ScenarioFile[], builtIn: readonly Scenario[]): void {
-  if (files.length === 0) print(terminal, 'This project has no scenarios. `barksim init` writes one.');
+  if (files.length === 0) print(terminal, 'This project has no scenarios. Run `barksim init` to create one.');
   for (const { file, scenarios } of files) {
     for (const scenario of scenarios)
       printScenario(terminal, scenario, path.relative('', file), scenario.bugs.map(({ id }) => id).join(', '));
@@ -65,7 +65,7 @@ function printOverview(terminal: Terminal, files: readonly ScenarioFile[], built
     const [family = name] = name.split('/');
     families.set(family, (families.get(family) ?? 0) + 1);
   }
-  const counts = [...families].map(([family, count]) => `${count} of ${family}`).join(', ');
+  const counts = [...families].map(([family, count]) => `${family} (${count})`).join(', ');
   print(terminal, `\nBuilt-in scenarios: ${counts}\nTo see them, run \`barksim list --built-in\`.`);
 }
 
@@ -82,7 +82,7 @@ function printBuiltIn(terminal: Terminal, scenarios: readonly Scenario[]): void 
   }
   const bugs = new Map(scenarios.flatMap((scenario) => scenario.bugs.map((bug) => [bug.id, bug])));
   if (bugs.size === 0) return;
-  print(terminal, `\n${terminal.style.strong('Known bugs')} (plant one with --bug)`);
+  print(terminal, `\n${terminal.style.strong('Known bugs')} (turn one on with --bug)`);
   for (const bug of bugs.values()) printBug(terminal, bug);
 }
 

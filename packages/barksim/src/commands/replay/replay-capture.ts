@@ -1,4 +1,4 @@
-/** `barksim replay <folder>`: repeats the capture of a real cluster, and checks the properties of its scenario. */
+/** `barksim replay <folder>`: replays a capture from a real cluster and checks its scenario's properties. */
 import { describeFailure, withStory } from '@barksim/debugger';
 import { asHarnessError } from '@barksim/project';
 import { failureOf, FOLLOWS_CAPTURE, formatMicros, LAST_EVENTS_KEPT, runSeed, type RunReport } from '@barksim/sim-core';
@@ -21,7 +21,7 @@ export async function replayCapture(
   const run = await readCapture(catalog, folder);
   const { scenario, seed, options, omittedCount } = run;
   if (omittedCount > 0)
-    printError(terminal, `barksim: ${omittedCount} events are left out, because their causes are not captured`);
+    printError(terminal, `barksim: skipped ${omittedCount} events because their causes were not captured`);
   const trace = args.trace === undefined ? undefined : new TraceFile(args.trace);
   const narration = args.notes === true ? new Narration() : undefined;
   const report = await runLimited({ ...run, trace, limitMillis: args['seed-time'] }, () =>
@@ -42,12 +42,12 @@ export async function replayCapture(
 }
 
 function describeEnd({ violations: [divergence], inconclusive, events, simulatedMicros }: RunReport): string {
-  const repeated = `Repeated ${formatMicros(simulatedMicros)} of the cluster, in ${events} events.`;
-  if (divergence === undefined) return [`${repeated} No property is violated.`, ...inconclusive].join('\n');
+  const repeated = `Replayed ${formatMicros(simulatedMicros)} of cluster activity (${events} events).`;
+  if (divergence === undefined) return [`${repeated} No property was violated.`, ...inconclusive].join('\n');
   return [
-    `${repeated} Then ${divergence.nodes[0]} does not follow the capture.`,
+    `${repeated} Then ${divergence.nodes[0]} diverged from the capture.`,
     `  expected  ${divergence.expected}`,
     `  seen      ${divergence.seen}`,
-    'A replay needs the code that was captured. It cannot repeat disk errors and power losses.',
+    'A replay needs the same code that the cluster ran, and cannot reproduce disk errors or power losses.',
   ].join('\n');
 }

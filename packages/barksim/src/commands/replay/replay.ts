@@ -1,4 +1,4 @@
-/** `barksim replay <file>`: runs a saved failure again, and compares it with the file. */
+/** `barksim replay <file>`: reruns a saved failure and compares the result with the file. */
 import path from 'node:path';
 import { performance } from 'node:perf_hooks';
 import type { InferredOptionTypes } from 'yargs';
@@ -39,13 +39,14 @@ const OPTIONS = {
     type: 'string',
     requiresArg: false,
     conflicts: ['trace', 'notes', 'events', 'seed-time', 'out', 'json'],
-    describe: 'Wait for a debugger such as Chrome or VS Code. Stop in your code, in the marked event or in =EVENT',
+    describe:
+      'Wait for a debugger such as Chrome or VS Code, then stop at the event the report points to, or at =EVENT',
   },
   trace: TRACE_OPTION,
   notes: NOTES_OPTION,
   events: EVENTS_OPTION,
   'seed-time': SEED_TIME_OPTION,
-  out: { ...OUT_OPTION, defaultDescription: 'beside the file; for a capture, as in `run`' },
+  out: { ...OUT_OPTION, defaultDescription: 'next to the file; for a captured folder, same as `run`' },
   json: JSON_OPTION,
   ...SCENARIO_OPTIONS,
 } as const;
@@ -54,12 +55,12 @@ export type ReplayArguments = InferredOptionTypes<typeof OPTIONS> & { readonly f
 
 export const replayCommand = defineCommand({
   positionals: {
-    file: { ...FILE_ARGUMENT.file, describe: 'A failure file, or the folder with the capture of a real cluster' },
+    file: { ...FILE_ARGUMENT.file, describe: 'A failure file, or a folder captured from a real cluster' },
   },
   options: OPTIONS,
   examples: [
     ['$0 replay sim/failures/FILE.json', 'Run the failure again'],
-    ['$0 replay sim/failures/FILE.json --inspect-brk', 'Stop in the handler that the report names'],
+    ['$0 replay sim/failures/FILE.json --inspect-brk', 'Stop in the handler that the report points to'],
     ['$0 replay sim/failures/FILE.json --inspect-brk=4711', 'Stop at the first line of your code in event 4711'],
   ],
   async execute(given, args) {
@@ -116,7 +117,7 @@ async function replay(terminal: Terminal, read: FailureWithScenario, args: Repla
   return trace?.report(terminal, status) ?? status;
 }
 
-/** `typed` is empty if the option has no value. */
+/** Replays a failure under the Node.js inspector. `typed` is the value of `--inspect-brk`, which may be empty. */
 async function replayInInspector(
   terminal: Terminal,
   { scenario, failure }: FailureWithScenario,
@@ -135,7 +136,7 @@ async function replayInInspector(
   return EXIT.violation;
 }
 
-/** The folder of the bundle is not in `node_modules` if the package is linked. */
+/** Whether a script is the user's own. Also excludes the bundle, which is outside `node_modules` when linked. */
 function isUserCode(url: string): boolean {
   return (
     url.startsWith('file:') && !url.includes('/node_modules/') && !url.startsWith(new URL('.', import.meta.url).href)

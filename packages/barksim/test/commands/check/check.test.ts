@@ -50,7 +50,8 @@ describe('barksim check', () => {
   it('exits with status 4 if the search exceeds --max-steps', async () => {
     const writes = [1, 2, 3].map(
       (process) =>
-        `{:process ${process}, :type :invoke, :f :cas, :value [0 0]}\n{:process ${process}, :type :ok, :f :cas, :value [0 0]}`,
+        `{:process ${process}, :type :invoke, :f :cas, :value [0 0]}\n` +
+        `{:process ${process}, :type :ok, :f :cas, :value [0 0]}`,
     );
     fs.writeFileSync(file, writes.join('\n'));
     const { status, stdout } = await barksim(['check', file, '--max-steps', '1']);
@@ -93,7 +94,7 @@ describe('barksim check', () => {
     expect((await barksim(['check', file, '--initial', '9007199254740992'])).status).toBe(1);
   });
 
-  it('names the line of a malformed operation', async () => {
+  it('reports the line number of a malformed operation', async () => {
     fs.appendFileSync(file, '\n{:process 1, :type :done}');
     const { stderr } = await barksim(['check', file]);
     expect(stderr).toMatch(/line 7: .*done.*expected one of :invoke, :ok, :fail, :info/);

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * A small debugger for the tests. It starts a program that waits for a debugger, and sets a breakpoint in a source file
- * before the program goes on. Prints all stops, and how the program ended, as JSON.
+ * A minimal debugger for tests. It starts a program that waits for a debugger, sets a breakpoint in a source file and
+ * resumes the program. It then prints every stop and the program's outcome as JSON.
  *
  * usage: node --experimental-websocket breakpoint-client.mjs <end of the file's path> <line> <arguments of Node.js>...
  */
@@ -78,7 +78,7 @@ async function describe({ callFrames: [{ location, scopeChain }] }) {
 /** @param {any} pause */
 async function onPause(pause) {
   stops.push(await describe(pause));
-  // The user takes longer than the timeouts of the program.
+  // Act like a user who stays paused for longer than the program's timeouts.
   await sleep(300);
   void send('Debugger.resume');
 }

@@ -1,4 +1,4 @@
-/** Stops in the files of the user with a debugger, in a run with Node.js processes. */
+/** Tests that a debugger can stop in the user's files during a run with Node.js processes. */
 import { execFile } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -56,7 +56,7 @@ beforeEach(async () => {
 
 const failureFile = (): string => `sim/failures/${filesIn('sim/failures')[0]}`;
 
-/** Replays the failure with a breakpoint in line 11 of the server. */
+/** Replays the failure with a breakpoint on line 11 of the server. */
 async function debug(nodeOption: string, option: string): Promise<{ stops: unknown[]; output: string }> {
   const program = [nodeOption, MAIN, 'replay', failureFile(), option];
   const client = ['--experimental-websocket', '--no-warnings', CLIENT, 'src/server.ts', '11', ...program];
@@ -75,7 +75,7 @@ const stopsOfRequest = (): unknown[] => [
   at('sim/client.ts', 6, 'response', 'count'),
 ];
 
-it('stops at breakpoints and debugger statements, without a change of the run', async () => {
+it('stops at breakpoints and debugger statements without changing the run', async () => {
   const { stops, output } = await debug('--inspect=0', '--inspect-brk=1');
   expect(stops[0]).toMatchObject({ url: expect.stringMatching(/\/(sim|src)\/[\w.]+\.ts$/) });
   expect(stops.slice(1)).toEqual([...stopsOfRequest(), ...stopsOfRequest()]);
@@ -90,7 +90,7 @@ it('stops in the marked event by default', async () => {
   expect(output).toContain(`Stopping in event ${story.focus.eventIndex},`);
 });
 
-it('stops first in the code of the user, in the named event, and not at earlier breakpoints', async () => {
+it("skips earlier breakpoints and stops in the user's code at the requested event", async () => {
   const { lastEvents } = JSON.parse(fs.readFileSync(path.join(workingDirectory(), failureFile()), 'utf8'));
   const { i: event } = (lastEvents as { i: number; data: unknown }[]).find(({ data }) =>
     String(data).startsWith('order /b'),

@@ -1,4 +1,4 @@
-/** A service in TypeScript and its test, to step through. */
+/** A TypeScript service and its scenario, for tests to step through. */
 import { expect } from 'vitest';
 import { writeProject } from '../../../../../testing/test-kit.ts';
 import { barksim } from '../../support/run-barksim.ts';
@@ -44,7 +44,7 @@ export function writeDoubler(): void {
   writeProject({ 'server.ts': SERVER, 'doubler.sim.ts': SCENARIO });
 }
 
-/** Returns the answer to each command. */
+/** Runs debugger commands and returns the output of each. */
 export async function debug(target: readonly string[], commands: readonly string[]): Promise<string[]> {
   writeDoubler();
   const { stdout, stderr } = await barksim(['debug', ...target], { input: `${commands.join('\n')}\n` });

@@ -25,7 +25,7 @@ function lineOf(file: string, text: string): number {
   );
 }
 
-/** Runs the first seed that fails in a guide. */
+/** Runs the first failing seed that a guide mentions, and returns its failure file. */
 async function saveFailure(scenario: string, guide: string): Promise<string> {
   const [, seed] = new RegExp(`failures/${scenario}\\.seed-(\\d+)`).exec(read(`docs/guides/${guide}.md`))!;
   const { stdout, stderr } = await barksim(['run', scenario, '--seed', seed!]);
@@ -69,7 +69,7 @@ async function goBackToFaultyLineAndSender(editor: RealEditor, failure: string):
   const voter = await reverseTo(editor, failure, 'src/raft.mjs', faulty);
   expect(voter).toMatch(/#onRequestVote \(n\d, event \d+, [\d.]+s\)/);
   await editor.find('.debug-variables .monaco-list-row', /lastTerm\s*=\s*\d/).waitFor();
-  // The candidate has an older log, and gets the vote because it is long enough.
+  // The candidate's log is out of date, but it wins the vote because the log is long enough.
   expect(await editor.evaluate('lastTerm < ownTerm && lastIndex >= this.log.length')).toBe('true');
   await editor.takeScreenshot('raft-faulty-line');
 
@@ -85,7 +85,7 @@ async function goBackToFaultyLineAndSender(editor: RealEditor, failure: string):
 async function visitRacingTransactions(editor: RealEditor, failure: string): Promise<void> {
   const update = lineOf('examples/orders/src/shop.ts', 'tx.update(products)');
   let stop = await reverseTo(editor, failure, 'src/shop.ts', update);
-  // Two carts write the same stock of one product.
+  // Step back until two carts have written the same stock level for one product.
   const carts = new Map<string, string>();
   for (let count = 1; ; count += 1) {
     const [, cart, written] = /(\w+) (\w+ \d+)/.exec(
@@ -100,8 +100,8 @@ async function visitRacingTransactions(editor: RealEditor, failure: string): Pro
   await editor.takeScreenshot('orders-transaction');
 }
 
-// Both failures are in one project, because the editor takes long to start.
-it("goes back to the faulty line of the guide's Raft, and to the racing transactions of the orders example", async (context) => {
+// Both failures share one project, because the editor is slow to start.
+it('steps back to the faulty line in the Raft guide and to the race in the orders example', async (context) => {
   copyOrders();
   copyRaft();
   installPackages();

@@ -9,7 +9,7 @@ import { Editor } from '../../../../debugger/test/support/editor.ts';
 import { MAIN } from '../../support/run-barksim.ts';
 import { debug, DOUBLER, writeDoubler } from './doubler.ts';
 
-test('steps follow a request from the test into TypeScript, over await, and back', async () => {
+test('stepping follows a request from the test into TypeScript, across await, and back', async () => {
   const commands = [
     'break doubler.sim.ts:10 if asked === 3',
     'continue',
@@ -31,7 +31,7 @@ test('steps follow a request from the test into TypeScript, over await, and back
   expect(sender).toContain('ask (doubler.sim.ts:10)');
 });
 
-test('an editor stops on a condition, reads the frames that wait, and types commands of the terminal', async () => {
+test('an editor can stop on a condition, inspect awaiting frames and run terminal commands', async () => {
   writeDoubler();
   const cwd = fs.realpathSync(workingDirectory());
   const adapter = spawn(process.execPath, [MAIN, 'debug', '--dap'], { cwd });
@@ -81,7 +81,7 @@ test('an editor stops on a condition, reads the frames that wait, and types comm
   await editor.ended;
 });
 
-test('a condition may read what V8 suspects of side effects', async () => {
+test('a condition can use getters that V8 flags as possible side effects', async () => {
   const commands = ['break doubler.sim.ts:11 if response.ok && response.url.endsWith("/2")', 'continue', 'print asked'];
   const [, stopped, asked] = await debug(DOUBLER, commands);
   expect(stopped).not.toContain('has failed');

@@ -1,4 +1,4 @@
-/** The lines at which the debugger stops, and the one at which it opens. */
+/** Tests which lines the debugger stops at, and where it opens. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -40,7 +40,7 @@ export default defineScenario({
 
 const inProject = (file: string): string => path.join(workingDirectory(), file);
 
-/** Saves the failure of the counter, whose second timer rejects a promise in the middle of a statement. */
+/** Saves a failure in which the counter's second timer rejects a promise in the middle of a statement. */
 async function saveFailure(program = COUNTER): Promise<string[]> {
   writeProject({ 'counter.mjs': program, 'counter.sim.mjs': SCENARIO });
   const { stdout, stderr } = await barksim(['run', 'counter.sim.mjs', '--seed', '0', '--out', 'out']);
@@ -49,7 +49,7 @@ async function saveFailure(program = COUNTER): Promise<string[]> {
   return [file, '--scenario', 'counter.sim.mjs'];
 }
 
-test('the terminal opens at the last time that the event of the focus runs its line, and never stops in a check', async () => {
+test("the terminal opens at the focus line's last execution in its event, and never stops in a check", async () => {
   const commands = ['print [step, count]', 'violation', 'back over', 'break counter.sim.mjs:3'];
   const { stdout } = await barksim(['debug', ...(await saveFailure())], { input: `${commands.join('\n')}\n` });
   const [, values, , last, refused] = stdout.split(/^\(\d+\) .*\n/m);
@@ -58,7 +58,7 @@ test('the terminal opens at the last time that the event of the focus runs its l
   expect(refused).toContain('no node reaches line 3');
 });
 
-test('a page has the values that a process has read, without its credentials', async () => {
+test('a page shows the values that a process read, but not its credentials', async () => {
   const login = `const password = ['k7Qz', 'x91Lm', 'Rt4w'].join(''); const copy = password; String(copy);`;
   await barksim(['view', ...(await saveFailure(COUNTER.replace('for (', `${login} for (`))), '--out', 'page.html']);
   const content = readContent(inProject('page.html'));
@@ -68,7 +68,7 @@ test('a page has the values that a process has read, without its credentials', a
   expect(content).not.toContain('k7Qzx91LmRt4w');
 });
 
-test('a page masks the Map entries that a process has read', async () => {
+test('a page masks the Map entries that a process read', async () => {
   const loop = `const map = new Map([['password', 'zQ7k'.toLowerCase()]]); for (const entry of map) String(entry);`;
   await barksim(['view', ...(await saveFailure(COUNTER.replace('for (', `${loop} for (`))), '--out', 'page.html']);
   const { reads } = JSON.parse(readContent(inProject('page.html'))).runs[0].handlers.at(-1).functions[0];
@@ -76,7 +76,7 @@ test('a page masks the Map entries that a process has read', async () => {
   expect(reads).toContainEqual(expect.objectContaining({ label: 'entry', values: ['["password", "****"]'] }));
 });
 
-test('the terminal masks the files and the state of a process', async () => {
+test("the terminal masks a process's files and state", async () => {
   const login = `const login = { password: 'zQ7k'.toLowerCase() }; expose('login', () => login);`;
   const save = `import fs from 'node:fs'; fs.writeFileSync('login', JSON.stringify(login));`;
   const failure = await saveFailure(COUNTER + login + save);
@@ -95,7 +95,7 @@ test('a variable is masked once a secret field holds its value, on the page and 
   expect(stdout + readContent(inProject('page.html'))).not.toContain('k7qzx91lm');
 });
 
-test('a page has only the start of a long event', async () => {
+test('a page shows only the start of a long event', async () => {
   const loop = 'for (let turn = 0; turn < 30_000; turn += 1) Math.abs(turn);';
   await barksim(['view', ...(await saveFailure(COUNTER.replace('for (', `${loop} for (`))), '--out', 'page.html']);
   expect(JSON.parse(readContent(inProject('page.html'))).runs[0].handlers.at(-1).isCut).toBe(true);
@@ -107,7 +107,7 @@ test('the terminal continues to the end of a run without breakpoints', async () 
   expect(ended).toMatchObject({ status: 0, stdout: expect.stringContaining('No breakpoint was hit') });
 });
 
-test('an editor opens at the line of the focus, has one thread, and continues to the violation', async () => {
+test('an editor opens at the focus line, shows one thread and continues to the violation', async () => {
   const [target, , scenario] = await saveFailure();
   const streams = { stdin: new PassThrough(), stdout: new PassThrough() };
   const editor = new Editor({ ...streams, ended: barksim(['debug', '--dap'], { streams }) });
@@ -129,7 +129,7 @@ test('an editor opens at the line of the focus, has one thread, and continues to
   await editor.ended;
 });
 
-test('an installed barksim shows the TypeScript of Raft, BarkFS and a known bug, with the names of the source', async () => {
+test('an installed barksim shows the original sources and names for Raft, BarkFS and a known bug', async () => {
   const installed = inProject('node_modules/barksim');
   fs.cpSync(path.dirname(MAIN), path.join(installed, 'bundle'), { recursive: true });
   fs.writeFileSync(path.join(installed, 'package.json'), JSON.stringify(manifest));

@@ -1,4 +1,4 @@
-/** Drives code-server in Chromium, in the working directory of the test. */
+/** Drives code-server in Chromium, in the test's working directory. */
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -22,7 +22,7 @@ const SETTINGS = {
   'chat.disableAIFeatures': true,
   'editor.minimap.enabled': false,
   'debug.toolBarLocation': 'commandCenter',
-  // Animations and language servers would only take time.
+  // Turn off animations and language servers to save time.
   'workbench.reduceMotion': 'on',
   'editor.cursorBlinking': 'solid',
   'typescript.tsserver.useSyntaxServer': 'always',
@@ -43,9 +43,10 @@ export class RealEditor {
     this.page = page;
   }
 
-  /** Installs the extension as a user does, and opens the editor until the test ends. */
+  /** Installs the extension as a user would, and keeps the editor open until the test ends. */
   static async open(context: TestContext): Promise<RealEditor> {
-    const [folder, executablePath] = [findCodeServer(), findBrowser()];
+    const folder = findCodeServer();
+    const executablePath = findBrowser();
     if (folder === undefined || executablePath === undefined)
       return skipEvenInCi(context, 'the editor code-server, or Chromium', 'run `npm run install-test-tools`');
     const home = temporaryFolder('editor');
@@ -99,7 +100,7 @@ export class RealEditor {
     await this.find('.statusbar', `Ln ${line},`).waitFor();
   }
 
-  /** Waits until the top frame is in view, and has this text. Returns its whole text, with the file and the line. */
+  /** Waits until the top stack frame matches `text`. Returns the frame's full label, including file and line. */
   async awaitStop(text: RegExp): Promise<string> {
     const top = this.find('.debug-call-stack .monaco-list-row[data-index="0"] .stack-frame', text);
     return (await top.textContent())!;
@@ -110,7 +111,7 @@ export class RealEditor {
     await this.find('.debug-call-stack .stack-frame').waitFor({ state: 'hidden' });
   }
 
-  /** Returns the answer of the debug console. */
+  /** Evaluates an expression in the debug console and returns the result. */
   async evaluate(expression: string): Promise<string> {
     await this.page.locator('.repl-input-wrapper').click();
     await this.page.keyboard.insertText(expression);

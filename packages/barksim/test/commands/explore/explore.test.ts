@@ -2,18 +2,18 @@ import { expect, it } from 'vitest';
 import { writeProject } from '../../../../../testing/test-kit.ts';
 import { barksim, parsed } from '../../support/run-barksim.ts';
 
-/** A single election takes a moment to search. */
+/** Limits the search to a single election, which is quick. */
 const SMALL = ['explore', 'raft/small', '--timers', '1', '--crashes', '0'];
 
-it('says that all states hold, and within which limits', async () => {
+it('reports that all states pass, along with the search bounds', async () => {
   const { status, stdout } = await barksim(SMALL);
   expect(status).toBe(0);
   expect(stdout).toMatch(
-    /^raft\/small: all [\d,]+ states hold\n {2}within 8 messages in flight, 1 timer, no crashes\n/,
+    /^raft\/small: all [\d,]+ states pass\n {2}bounds: 8 messages in flight, 1 timer, no crashes\n/,
   );
 });
 
-it('does not call a search complete that has stopped at its limit', async () => {
+it('does not report a search as complete if it stopped at its limit', async () => {
   const { status, stdout } = await barksim([...SMALL, '--states', '50', '--json']);
   expect(status).toBe(4);
   expect(JSON.parse(stdout)).toMatchObject({ end: 'limit', violation: null, bounds: { timers: 1 } });
@@ -30,7 +30,10 @@ it.each([
 it('saves a violation as a failure file that replays', async () => {
   writeProject({
     'once.sim.mjs': `import { always, defineScenario, program } from 'barksim';
-      const n = program({ start: (node) => (node.after(1, 'ring'), { rings: 0 }), timers: { ring: (state) => void (state.rings += 1) } });
+      const n = program({
+        start: (node) => (node.after(1, 'ring'), { rings: 0 }),
+        timers: { ring: (state) => void (state.rings += 1) },
+      });
       const checks = [always('silent', ({ n }) => n.state.rings === 0)];
       export default defineScenario({ name: 'once', nodes: { n }, faults: [], checks });`,
   });
@@ -38,5 +41,5 @@ it('saves a violation as a failure file that replays', async () => {
   const { violation, file } = parsed(ended);
   expect([ended.status, violation]).toMatchObject([1, { property: 'silent', isConfirmed: true }]);
   expect((await barksim(['replay', file])).status).toBe(1);
-  expect((await barksim(['explore', 'once'])).stdout).toMatch(/^Violation silent\n.*no run with fewer events has one/s);
+  expect((await barksim(['explore', 'once'])).stdout).toMatch(/^Violation silent\n.*no shorter run has one/s);
 });

@@ -11,7 +11,7 @@ beforeEach(writeTinyProject);
 
 const CAMPAIGN = ['fuzz', ...FAILING, '--seeds', '6', '--no-shrink'];
 
-/** Parses JUnit XML. Lists have at least one element. */
+/** Parses JUnit XML. `testcase` is always an array, even if there is only one. */
 function parseXml(text: string): any {
   expect(XMLValidator.validate(text)).toBe(true);
   const isArray = (name: string): boolean => name === 'testcase';
@@ -19,7 +19,7 @@ function parseXml(text: string): any {
 }
 
 describe('reporters', () => {
-  it('can be combined: the text is printed, documents go to files', async () => {
+  it('can be combined, with text printed and documents written to files', async () => {
     const reporters = [
       '--reporter',
       'github',
@@ -32,10 +32,9 @@ describe('reporters', () => {
     const ended = await barksim([...CAMPAIGN, ...reporters], { env: { GITHUB_STEP_SUMMARY: summary } });
     expect(ended.status).toBe(1);
     expect(ended.stdout).toContain('ticks with bug skips planted: 6 of 6 seeds failed');
+    const headline = '::error title=ticks%3A counts ticks.*::6 of 6 seeds failed: ';
     expect(ended.stdout.match(/^::error .*$/gm)).toEqual([
-      expect.stringMatching(
-        /^::error title=ticks%3A counts ticks.*::6 of 6 seeds failed: .*%0A#\d+ .*%0AReproduce: .* run ticks --seed 0 --bug skips$/,
-      ),
+      expect.stringMatching(new RegExp(`^${headline}.*%0A#\\d+ .*%0AReproduce: .* run ticks --seed 0 --bug skips$`)),
     ]);
     expect(readProjectFile('summary.md')).toMatch(/^### barksim: ticks\n\n<pre>ticks with bug skips planted/);
     expect(JSON.parse(readProjectFile('result.json')).failures).toHaveLength(6);
@@ -48,7 +47,7 @@ describe('reporters', () => {
     );
   });
 
-  it('report a seed that cannot run as an error of the campaign', async () => {
+  it('report a seed that cannot run as a campaign error', async () => {
     const ended = await barksim(['fuzz', 'odd/broken', '--seeds', '5', '--reporter', 'junit']);
     expect(ended.status).toBe(3);
     const { testsuite } = parseXml(ended.stdout);
@@ -70,7 +69,7 @@ describe('reporters', () => {
     [['--reporter', 'junti'], 'unknown reporter "junti"; did you mean junit?'],
     [['--reporter', 'github=file'], '--reporter github cannot be written to a file: omit =file'],
     [['--json', '--reporter', 'text'], '--reporter json cannot share standard output with another report'],
-    [['--shard', '5/4'], 'invalid --shard "5/4": expected the number of the shard and of all shards, such as 1/4'],
+    [['--shard', '5/4'], 'invalid --shard "5/4": expected a shard number and a total, such as 1/4'],
     [['--shard', '7/7'], '--shard 7/7 has no seeds: expected at most 6 shards for 6 seeds'],
   ])('%j is a usage error', async (options, message) => {
     const { status, stderr } = await barksim([...CAMPAIGN, ...options]);

@@ -1,4 +1,4 @@
-/** `--coverage` in the commands, and `codeCoverage` in tests. The package `processes` tests which lines count. */
+/** Tests `--coverage` and the `codeCoverage` option. The `processes` package tests which lines count. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
@@ -30,7 +30,7 @@ export default defineScenario({
 const LCOV = 'coverage/barksim/starts.lcov';
 const UNREACHED = 'Error handlers that no seed reached\n  starts.mjs:7  if (error)\n';
 
-/** Returns the lcov file, and removes it. */
+/** Returns the lcov file's contents and deletes it. */
 function takeLcov(): string {
   const file = path.join(workingDirectory(), LCOV);
   const text = fs.readFileSync(file, 'utf8');
@@ -81,7 +81,7 @@ describe('code coverage', () => {
 
   it('is refused for a scenario without processes', async () => {
     const { stderr, status } = await barksim(['fuzz', 'raft/swarm', '--coverage']);
-    expect(stderr).toContain('--coverage counts the code of Node.js processes, but raft/swarm has none');
+    expect(stderr).toContain("--coverage only measures Node.js processes, and raft/swarm doesn't have any");
     expect(status).toBe(2);
   });
 });

@@ -1,4 +1,4 @@
-/** One finding does not hide the next: titles, warnings, and the option `rules.accept`. */
+/** Tests that one finding doesn't hide another. Covers titles, warnings and `rules.accept`. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
@@ -6,7 +6,7 @@ import { workingDirectory } from '../../../../../testing/test-kit.ts';
 import { installPackages } from '../../support/install-packages.ts';
 import { barksim, parsed } from '../../support/run-barksim.ts';
 
-/** Each request /order fails in another way. Only the last one is seen by the check. */
+/** A shop whose second, third and fourth orders each fail differently. The client's check only sees the count. */
 const SHOP = `
   import fs from 'node:fs';
   import http from 'node:http';
@@ -22,7 +22,8 @@ const CLIENT = `
   import http from 'node:http';
   import { always } from 'barksim/inside';
   const check = (text) => always(Number(text) < Number(process.env.LIMIT), 'few orders');
-  setInterval(() => http.get('http://shop', { agent: false }, (reply) => reply.on('data', check)).on('error', String), 1200);`;
+  const order = () => http.get('http://shop', { agent: false }, (reply) => reply.on('data', check));
+  setInterval(() => order().on('error', String), 1200);`;
 
 const THROWS = 'process/no-crash: shop throws Error: order * is odd in shop.js';
 const EXITS = 'process/no-crash: shop exits with code 3';
@@ -52,7 +53,7 @@ beforeEach(() => {
   write('client.js', CLIENT);
 });
 
-it('lists each finding once, the check of the scenario first, and each has a file that replays it', async () => {
+it("lists each finding once with a file that replays it, starting with the scenario's own check", async () => {
   writeScenario({}, 6);
   const ended = await fuzz('--json');
   const { failures } = parsed(ended);
@@ -66,7 +67,7 @@ it('lists each finding once, the check of the scenario first, and each has a fil
   expect(await barksim(['replay', file])).toMatchObject({ status: 0, stdout: expect.stringMatching(/^Accepted/) });
 });
 
-it('passes with accepted findings and a warning, and names an accepted one that does not occur', async () => {
+it('passes with accepted findings and a warning, and points out an accepted finding that never occurs', async () => {
   writeScenario({
     rules: { accept: { ...ACCEPTED.rules.accept, 'process/answers: shop does not answer GET /': 'fixed since' } },
   });
@@ -74,15 +75,15 @@ it('passes with accepted findings and a warning, and names an accepted one that 
   expect(status).toBe(0);
   expect(stdout).toContain(`Warning ${PRINTS} (2 seeds`);
   expect(stdout).toContain(`${EXITS} (2 seeds`);
-  expect(stdout).toContain('process/answers: shop does not answer GET / (in no seed');
+  expect(stdout).toContain('process/answers: shop does not answer GET / (never occurred');
 });
 
-it('accepts any word for a *, but no other finding of the same rule', async () => {
+it('matches any word for a *, but does not accept other findings from the same rule', async () => {
   writeScenario({ rules: { accept: { [THROWS.replace('odd', '*')]: 'known' } } });
   expect(titlesIn(parsed(await fuzz('--json')).failures)).toEqual([EXITS]);
 });
 
-it('fails with a warning if the scenario asks for that', async () => {
+it('fails on a warning if failOnWarnings is set', async () => {
   writeScenario({ rules: { ...ACCEPTED.rules, failOnWarnings: true } });
   expect(titlesIn(parsed(await fuzz('--json')).failures)).toEqual([PRINTS]);
 });

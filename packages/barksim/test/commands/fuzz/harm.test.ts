@@ -1,4 +1,4 @@
-/** From a broken rule to its harm, on the command line. */
+/** Tests how the CLI searches for harm after a broken rule. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { SLOW } from '../../../../../testing/test-kit.ts';
 import { barksim, parsed } from '../../support/run-barksim.ts';
@@ -9,7 +9,7 @@ beforeEach(writeTinyProject);
 const fuzz = (bug: string, ...more: string[]) => barksim(['fuzz', 'harm', '--bug', bug, '--bail', ...more]);
 
 describe('fuzz after a broken rule', () => {
-  it('shows the harm in a small run of its own, which replays', SLOW, async () => {
+  it('saves the harm as a separate small run that can be replayed', SLOW, async () => {
     const ended = await fuzz('falls', '--json');
     const { failures, harmSearch } = parsed(ended);
     expect(ended.status).toBe(1);
@@ -21,16 +21,16 @@ describe('fuzz after a broken rule', () => {
     expect(replay.stdout).toMatch(/harm +data is lost[^]*Reproduced/);
   });
 
-  it('says that it loses data', SLOW, async () => {
+  it('reports the data loss', SLOW, async () => {
     expect((await fuzz('falls')).stdout).toMatch(
       /^Violation counts ticks[^]*\nThis loses data\.[^]*\nViolation loses nothing/,
     );
   });
 
-  it('says that the rule is still broken if it finds no harm, with the same exit status', SLOW, async () => {
+  it('still fails because of the broken rule if it finds no harm', SLOW, async () => {
     const { status, stdout } = await fuzz('skips');
     expect(status).toBe(1);
-    expect(stdout).toMatch(/No harm found in [\d,]+ runs, and the rule is still broken\./);
+    expect(stdout).toMatch(/No harm found in [\d,]+ runs, but the rule is still broken\./);
   });
 
   it('does not search with --no-shrink', async () => {

@@ -1,4 +1,4 @@
-/** A failing campaign announces its file at once, and leaves a command for a teammate. */
+/** Tests that a failing campaign announces its file immediately and prints a command that a teammate can run. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -9,13 +9,13 @@ import { readProjectFile } from '../../support/tiny-project.ts';
 const CAMPAIGN = ['fuzz', 'raft/steady', '--bug', 'E3', '--seeds', '1', '--no-shrink'];
 const GIT = 'git -c user.name=a -c user.email=a@example.com';
 
-/** Changes a file of the repository in this folder. Returns the hash of the new commit. */
+/** Commits a change to the repository in `folder`, and returns the new commit's hash. */
 function commitIn(folder: string): string {
-  const script = `mkdir -p ${folder} && cd ${folder} && git init -q && echo >> code && git add . && ${GIT} commit -qm a`;
-  return inShell(`${script} && git rev-parse HEAD`).stdout.trim();
+  const script = `mkdir -p ${folder} && cd ${folder} && git init -q && echo >> code && git add .`;
+  return inShell(`${script} && ${GIT} commit -qm a && git rev-parse HEAD`).stdout.trim();
 }
 
-it('a failure is announced with its file, and only the final report has its story', async () => {
+it('a failure is announced with its file, but only the final report shows its story', async () => {
   const { stdout, stderr } = await barksim(CAMPAIGN);
   const [, file] = /^Seed 0 fails: .*Saved\. To see what happened: barksim replay (\S+)/ms.exec(stderr)!;
   expect(stderr).not.toContain('What happened');
@@ -23,7 +23,7 @@ it('a failure is announced with its file, and only the final report has its stor
   expect(JSON.parse(readProjectFile(file!))).toHaveProperty('story');
 });
 
-it('a pass has a few lines, and its tables only with --details', async () => {
+it('a passing campaign prints a few lines, and adds tables only with --details', async () => {
   const campaign = ['fuzz', 'raft/steady', '--seeds', '1'];
   const { stdout } = await barksim(campaign);
   expect(stdout).toMatch(/^raft\/steady: 1 seed, no failures\n(.*\n){4} {2}\d+ nodes, \d+ checks, \d+ faults?\n/);
@@ -35,7 +35,7 @@ describe('the commit', () => {
   it('is in the file and in every summary, with a command that works in a clone without that commit', async () => {
     commitIn('origin');
     inShell('git clone -q --depth 1 "file://$PWD/origin" teammate');
-    // No branch has it, as for the merge commit of a pull request.
+    // Create a commit that isn't on any branch, like a pull request's merge commit.
     inShell('cd origin && git checkout -q --detach');
     const hash = commitIn('origin');
     inShell('cd origin && git update-ref refs/pull/1/merge HEAD');
@@ -54,7 +54,7 @@ describe('the commit', () => {
     expect((await barksim(splitLikeShell(run!), { directory: 'teammate' })).stdout).toMatch(/^Violation /);
   });
 
-  it('is dirty after a change of the code, but not after one of a failure file', async () => {
+  it('is dirty after the code changes, but not after a failure file changes', async () => {
     const commitOf = async () => parsed(await barksim([...CAMPAIGN, '--json'])).commit;
     expect(await commitOf()).toBeNull();
     const hash = commitIn('.');
@@ -66,12 +66,13 @@ describe('the commit', () => {
     expect(stdout).not.toContain('git checkout');
   });
 
-  it('is named by a replay at another commit, with the way back if the run has changed', async () => {
+  it('is shown when replaying at another commit, with a checkout command if the run changed', async () => {
     const saved = commitIn('.');
     const { file } = parsed(await barksim(['run', 'raft/steady', '--bug', 'E3', '--json']));
     expect((await barksim(['replay', file])).stdout).not.toContain('saved at');
     const now = commitIn('.');
-    const sentence = `The file was saved at commit ${saved.slice(0, 10)}, and this code is at commit ${now.slice(0, 10)}.`;
+    const [before, after] = [saved, now].map((hash) => hash.slice(0, 10));
+    const sentence = `The file was saved at commit ${before}, but you are at commit ${after}.`;
     expect((await barksim(['replay', file])).stdout).toMatch(new RegExp(`${sentence}\n$`));
     const failure = JSON.parse(readProjectFile(file));
     const write = (changes: object) =>

@@ -1,4 +1,4 @@
-/** Takes the seeds and the commands from real reports, and executes them. */
+/** Extracts the seeds and commands from real reports and runs them. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
@@ -7,8 +7,8 @@ import { installPackages } from '../../support/install-packages.ts';
 import { barksim, splitLikeShell } from '../../support/run-barksim.ts';
 
 /**
- * Fails only with the bug, after its usual end, and with one seed in some dozens. A smaller run fails with another seed, which
- * passes without the plan of that run.
+ * A scenario that fails only with the bug, only after its normal end, and only for one seed in a few dozen. Its shrunk
+ * run uses a different seed, which passes without the shrunk plan.
  */
 const SCENARIO = `
   import { defineScenario, program } from 'barksim';
@@ -56,7 +56,7 @@ function commandsIn(report: string): string[] {
   return [...new Set(Array.from(unescaped(report).matchAll(command), ([, args]) => args!))];
 }
 
-/** Returns the seeds in a report, each with the options that are printed beside it. */
+/** Returns the seeds in a report, each with the options printed next to it. */
 function seedsIn(report: string): string[] {
   const named = report.replaceAll(/\n {12}(?=\S)/g, ' ').matchAll(/(?:, |from )seed (\d+)(?: with (--[\w -]+))?/g);
   return [...new Set(Array.from(named, ([, seed, options = '']) => `${seed} ${options}`))];
@@ -74,7 +74,7 @@ async function expectToReproduce(commands: readonly string[], property: string):
 
 beforeEach(() => installPackages());
 
-describe('every seed and command of a report reproduces its failure', () => {
+describe('every seed and command in a report reproduces its failure', () => {
   it.each([
     ['that the configuration does not match', 'elsewhere.mjs', 'elsewhere.mjs'],
     ['in the project', 'rare.sim.mjs', 'rare'],
@@ -113,13 +113,13 @@ describe('every seed and command of a report reproduces its failure', () => {
     const options = ['--env', 'LIMIT=1 %', '--faults', 'crash', '--duration', '2s', '--seeds', '1..1', '--no-shrink'];
     const { stdout } = await barksim(['fuzz', 'job=my job.mjs', ...options, '--reporter', 'github']);
     const commands = commandsIn(stdout).map((args) => args.replaceAll('%25', '%'));
-    // The annotation and the end of the log have the same command, with and without its escapes.
+    // The `run` command appears twice: escaped in the annotation, and unescaped at the end of the log.
     expect(commands.map((args) => args.split(' ')[0])).toEqual(['replay', 'run', 'run']);
     await expectToReproduce(commands, 'process/no-crash');
   });
 });
 
-/** Fails when it starts again. */
+/** A program that fails when it is restarted. */
 const JOB = `
   import fs from 'node:fs';
   if (process.env.LIMIT === '1 %' && fs.existsSync('started')) throw new Error('started twice');

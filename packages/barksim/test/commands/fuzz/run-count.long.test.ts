@@ -1,4 +1,4 @@
-/** A run of a large service takes many seconds, so the time until a report depends on the number of runs. */
+/** Counts the runs needed for a report. This matters because each run of a large service takes many seconds. */
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { writeProject } from '../../../../../testing/test-kit.ts';
 import { barksim, failureFilesIn } from '../../support/run-barksim.ts';
@@ -27,7 +27,10 @@ const FILES = {
       const { draw, createMask } = shop;
       const crash = { kind: 'crash', nodes: [0], at: 2_000_000, until: 3_000_000 };
       shop.draw = (streams) => ({ ...draw(streams), faults: streams.seed === '1' ? [crash] : [] });
-      shop.createMask = (learned) => (countedRuns.push(shop.learning.profile ? '<run>' : '<profiling run>'), createMask(learned));
+      shop.createMask = (learned) => {
+        countedRuns.push(shop.learning.profile ? '<run>' : '<profiling run>');
+        return createMask(learned);
+      };
     }`,
 };
 
@@ -41,7 +44,7 @@ async function fuzz() {
 
 beforeEach(() => writeProject(FILES));
 
-it('fuzz reports seed 1 with its story after 9 runs, and a second command learns nothing', async () => {
+it('fuzz reports seed 1 with its story after 9 runs, and a second command skips the profiling run', async () => {
   // no-faults, its wiped variant, two seeds, the repetition, two for the story, and the seed without its fault.
   const runs = Array.from({ length: 8 }, () => '<run>');
   const first = await fuzz();

@@ -1,4 +1,4 @@
-/** The options that choose the seeds of a campaign, and its progress. */
+/** Tests the options that select a campaign's seeds, and its progress output. */
 import { performance } from 'node:perf_hooks';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { barksim, parsed } from '../../support/run-barksim.ts';

@@ -3,7 +3,7 @@ import { writeProject } from '../../../../../testing/test-kit.ts';
 import { barksim, parsed, spawnBarksim } from '../../support/run-barksim.ts';
 import { writeTinyProject } from '../../support/tiny-project.ts';
 
-/** Takes the function before any run, so only the traps that the program sets at its start can notice the call. */
+/** Grabs `writeFileSync` at load time, so the call is only caught if barksim sets its traps at startup. */
 const WRITING = `
   import fs from 'node:fs';
   import { withChangedNodes } from './tiny.sim.mjs';
@@ -13,12 +13,12 @@ const WRITING = `
 beforeEach(writeTinyProject);
 
 describe('barksim fuzz --verify', () => {
-  it('finds no mismatch in a deterministic scenario, and counts the seeds that got all checks', async () => {
+  it('finds no mismatch in a deterministic scenario, and counts the fully verified seeds', async () => {
     const args = ['fuzz', 'ticks', '--verify', '--seeds', '10..14', '--verify-every', '2'];
     const ended = await barksim([...args, '--json']);
     expect(ended.status).toBe(0);
     expect(parsed(ended)).toMatchObject({ seedsRun: 5, nondeterministic: [], verifiedSeeds: 3, endedBy: 'seeds' });
-    expect((await barksim(args)).stdout).toContain('each seed ran twice, and 3 also through Immer and in another');
+    expect((await barksim(args)).stdout).toContain('each seed ran twice, and 3 also ran with immutable state');
   });
 
   it('exits with status 3 on a mismatch, and shows the event and the cause', async () => {
@@ -49,7 +49,7 @@ describe('barksim fuzz --verify', () => {
   it.each([
     ['a seed cannot run', 'odd/broken', /^RangeError: a cluster of size 0 \(at \S+:\d+\)$/, 3],
     ['a seed never ends', 'odd/spinning', / 1 s of .*tiny\.sim\.mjs:\d+\)/, 4],
-  ])('stops if %s, and names the cause', async (_what, scenario, message, status) => {
+  ])('stops and reports the cause if %s', async (_what, scenario, message, status) => {
     const ended = await barksim(['fuzz', scenario, '--verify', '--workers', '1', '--seed-time', '1s', '--json']);
     expect(ended.status).toBe(status);
     expect(parsed(ended)).toMatchObject({

@@ -13,7 +13,7 @@ it('shows an incident with its source, its story and the control', async () => {
   expect(stdout).toMatch(/Control: without the bug forgets-leaving\. The same run passes\.\n$/);
 });
 
-it('tells the note of each node once if several nodes boot together', async () => {
+it("shows each node's note once when several nodes boot together", async () => {
   const { stdout } = await barksim(['gallery', 'nats-2025']);
   expect(stdout.match(/starts and finds/g)).toHaveLength(3);
 });
@@ -26,7 +26,7 @@ it.each([
   expect(await barksim(['gallery', ...args])).toMatchObject({ status: 2, stderr: expect.stringContaining(hint) });
 });
 
-describe('in a project that has only barksim', () => {
+describe('in a project with only barksim installed', () => {
   const here = (file: string): string => path.join(import.meta.dirname, '../../..', file);
   const there = (file: string): string => path.join(workingDirectory(), file);
   const gallery = (...args: string[]) => barksim(['gallery', ...args]);
@@ -38,18 +38,18 @@ describe('in a project that has only barksim', () => {
     vi.spyOn(fs, 'existsSync').mockImplementation((file) => file !== here('src') && existsSync(file));
   });
 
-  it('shows the saved report of a defect, and says so', async () => {
+  it("shows a defect's saved report and labels it as saved", async () => {
     expect((await gallery('kafkajs')).stdout).toMatch(/This is a saved report.*What happened.*gallery kafkajs --copy/s);
   });
 
-  it('checks the outages, and says what it has left out', async () => {
+  it('checks the outages and reports what it skipped', async () => {
     expect(await gallery('--check')).toMatchObject({
       status: 0,
       stdout: expect.stringMatching(/12 ok, 0 failed\nNot run: \d+ defects/),
     });
   });
 
-  it('runs a copy once its packages are installed, and notices a wrong control', async () => {
+  it('runs a copy once its packages are installed, and detects a broken control', async () => {
     expect((await gallery('steno', '--copy')).stdout).toContain('npm install --prefix barksim-gallery/steno');
     expect((await gallery('steno', '--check')).status).toBe(2);
     fs.symlinkSync(here('../gallery/node_modules/steno'), there('node_modules/steno'));

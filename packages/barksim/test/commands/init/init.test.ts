@@ -1,4 +1,4 @@
-/** What `barksim init` needs the command line or the bundle for. The package `onboarding` tests the rest. */
+/** Tests the parts of `barksim init` that need the CLI or the bundle. The `onboarding` package tests the rest. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -39,7 +39,7 @@ it.each([
   ['--cluster kv', 0, ['cluster.sim.mjs']],
   ['--devcontainer', 0, ['devcontainer.json']],
   ['--example --cluster kv', 2, []],
-])('`init %s` in a library ends with status %i, and writes %j', async (options, status, files) => {
+])('`init %s` in a library exits with status %i and writes %j', async (options, status, files) => {
   writeProject({ 'package.json': {}, 'lib/sum.js': '' });
   fs.writeFileSync(path.join(workingDirectory(), 'kv'), '', { mode: 0o755 });
   expect(await barksim(`init ${options}`.trim().split(' '))).toMatchObject({ status });
@@ -60,14 +60,14 @@ it.each([
   ['n\n', false],
   ['\n', false],
   ['', false],
-])('takes the answer %j for %s', async (typed, isYes) => {
+])('reads the answer %j as %s', async (typed, isYes) => {
   expect(await forOnboarding(terminalWith(typed, [])).confirm('Run it?')).toBe(isYes);
 });
 
-it('gives a pull request fixed seeds and the saved failures, and the nightly run new seeds', SLOW, async () => {
+it('runs fixed seeds and saved failures on pull requests, and new seeds every night', SLOW, async () => {
   writeProject({ 'package.json': {} });
   await barksim(['init']);
-  // Saves a failure of a bug, and then fixes the bug.
+  // Save a failure, then fix the bug that caused it.
   const broken = "export default { ...correct, build: (plan) => correct.build(plan, 'answers-before-saving') };";
   writeProject({ 'sim/counter.sim.ts': COUNTER.replace('export default', 'const correct =') + broken });
   await barksim(['fuzz', 'counter', '--seeds', '4..4']);
@@ -104,7 +104,7 @@ it('gives a pull request fixed seeds and the saved failures, and the nightly run
   expect(workflow).toMatch(/path: \|\n +barksim-failures\n +sim\/failures\n$/);
 });
 
-it("bundles `barksim/prisma`, which takes the place of Prisma's native engine", SLOW, () => {
+it("bundles `barksim/prisma`, which replaces Prisma's native engine", SLOW, () => {
   writeProject({ 'node_modules/@prisma/client/package.json': { version: '5.22.0' } });
   installPackages();
   const script = 'process.dlopen(module, process.env.PRISMA_QUERY_ENGINE_LIBRARY); module.exports.version().version';

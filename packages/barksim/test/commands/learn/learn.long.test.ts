@@ -1,4 +1,4 @@
-/** `barksim learn` as a learner uses it, from an empty directory to the fourth exercise. */
+/** Uses `barksim learn` as a learner would, from an empty directory to the fourth exercise. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -15,13 +15,13 @@ const TRANSCRIPT = fileURLToPath(new URL('golden/learners-journey.txt', import.m
 
 const npx = (line: string, env = {}) => barksim(line.trimEnd().split(' '), { commandName: 'npx barksim', env });
 
-/** For the checks of correct solutions, which would run all their seeds. */
+/** Speeds up testing correct solutions, which would otherwise run every seed. */
 const FEWER_SEEDS = { BARKSIM_SEEDS: String(sized(50, 1_000)) };
 
 beforeEach(installPackages);
 afterAll(closeBrowser);
 
-it('leads from the first exercise to the next ones', async () => {
+it('guides the learner through the first four exercises', async () => {
   const transcript: string[] = [];
   const learn = async (action = '', env = {}): Promise<void> => {
     const { stdout, stderr } = await npx(`learn ${action}`, env);
@@ -33,14 +33,14 @@ it('leads from the first exercise to the next ones', async () => {
     await learn('hint');
     const file = path.join('sim/course', exercise.name, exercise.file);
     fs.writeFileSync(path.join(workingDirectory(), file), solutionOf(readExerciseFile(exercise, exercise.file)));
-    transcript.push(`(fills the holes in ${file})\n`);
+    transcript.push(`(fills in the blanks in ${file})\n`);
     await learn('', FEWER_SEEDS);
   }
   await learn('list');
   await expect(transcript.join('\n')).toMatchFileSnapshot(TRANSCRIPT);
 });
 
-it('a failed check offers a command that writes its page, even outside of a project', async (context) => {
+it('a failed check prints a command that writes its page, even outside a project', async (context) => {
   await npx('learn');
   const { stdout } = await npx('learn');
   const [, command] = /^View: +npx barksim (.*) --open$/m.exec(stdout)!;
@@ -50,7 +50,7 @@ it('a failed check offers a command that writes its page, even outside of a proj
   expect(await page.locator('h1').innerText()).toContain('each client hears its own words');
 });
 
-it('goes on after a chosen exercise', async () => {
+it('continues from the exercise that the learner chose', async () => {
   await npx('learn worker-pool');
   expect((await npx('learn list')).stdout).toMatch(/worker-pool .* next/);
   const exercise = LADDER.find(({ name }) => name === 'worker-pool')!;
@@ -65,7 +65,7 @@ it('an unknown topic is an error that suggests a demonstration', async () => {
   expect(stderr).toBe('barksim: unknown topic "pacel"; did you mean pacelc?\n');
 });
 
-it('the files of all exercises have no type errors', () => {
+it('no exercise has type errors', () => {
   for (const exercise of LADDER) {
     fs.mkdirSync(path.join(workingDirectory(), exercise.name));
     for (const file of exercisePrograms(exercise))

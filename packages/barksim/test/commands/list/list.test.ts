@@ -3,7 +3,7 @@ import type { FaultField } from '@barksim/sim-core';
 import { faultDefaultText, faultRangeText } from '../../../src/commands/list/fault-fields.ts';
 import { barksim, parsed } from '../../support/run-barksim.ts';
 
-it('--json has the scenarios and their bugs', async () => {
+it('--json lists the scenarios and their bugs', async () => {
   const { scenarios } = parsed(await barksim(['list', '--json']));
   const swarm = scenarios.find((scenario: { name: string }) => scenario.name === 'raft/swarm');
   expect(Object.keys(swarm)).toEqual([
@@ -22,7 +22,7 @@ it('--json has the scenarios and their bugs', async () => {
   });
 });
 
-it('--json has the kinds of faults, with parameters, units and defaults', async () => {
+it('--json lists the kinds of faults with their parameters, units and defaults', async () => {
   const { faults } = parsed(await barksim(['list', '--faults', '--json']));
   const loss = faults.find((fault: { name: string }) => fault.name === 'loss');
   expect(loss).toMatchObject({
@@ -46,17 +46,17 @@ it('says that a project has no scenarios, and counts the built-in ones by family
   const rafts = scenarios.filter(({ name }: { name: string }) => name.startsWith('raft/'));
   const { stdout } = await barksim(['list']);
   expect(stdout).toMatch(/^This project has no scenarios\./);
-  expect(stdout).toContain(`Built-in scenarios: ${rafts.length} of raft, `);
+  expect(stdout).toContain(`Built-in scenarios: raft (${rafts.length}), `);
 });
 
-it('--built-in has a paragraph for each family, and one for the known bugs', async () => {
+it('--built-in prints a paragraph for each family and one for the known bugs', async () => {
   const { stdout } = await barksim(['list', '--built-in']);
   expect(stdout.split('\n\n').map((text) => /\w+/.exec(text)![0])).toEqual(['raft', 'barkfs', 'incident', 'Known']);
   expect(stdout).toMatch(/^raft\/swarm \(10\.0s\)\n( {2}.*\n)+? {2}known bugs: \d+ of the raft bugs below$/m);
   expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(/ R1 [^;]* wraps a program; violates raft\//);
 });
 
-it('--faults gives the range and the default of each field', async () => {
+it("--faults shows each field's range and default", async () => {
   const text = (await barksim(['list', '--faults'])).stdout.replaceAll(/\s+/g, ' ');
   expect(text).toMatch(/ loss: [^:]* ppm: (?!whether)[^:]*\(0 to 1,000,000 parts per million; required\)/);
   expect(text).not.toContain('undefined');
@@ -64,10 +64,10 @@ it('--faults gives the range and the default of each field', async () => {
 
 it.each([
   [{ type: 'signed-ppm', default: 2_000 }, '-1,000,000 to 1,000,000 parts per million; default 2,000'],
-  [{ type: 'micros', default: null }, 'from 0 microseconds; optional'],
+  [{ type: 'micros', default: null }, '0 or more microseconds; optional'],
   [{ type: 'signed-micros' }, 'microseconds, positive or negative; required'],
   [{ type: 'signed-micros', min: -5, max: 5 }, '-5 to 5 microseconds; required'],
-  [{ type: 'text', default: '' }, 'text; default: any'],
+  [{ type: 'text', default: '' }, 'string; default: any'],
   [{ type: 'choice', choices: ['a', 'b'], default: 'b' }, 'a, b; default b'],
 ])('describes the field %j', (given, text) => {
   const field = given as FaultField;

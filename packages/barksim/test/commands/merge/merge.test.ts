@@ -9,7 +9,7 @@ beforeEach(writeTinyProject);
 
 const CAMPAIGN = ['fuzz', ...FAILING, '--seeds', '6', '--no-shrink'];
 
-it('reports shards like the campaign in one piece', async () => {
+it('reports the same result as an unsharded campaign', async () => {
   for (const shard of ['1/2', '2/2']) {
     const ended = await barksim([...CAMPAIGN, '--shard', shard, '--out', `job-${shard[0]}`]);
     expect(ended.status).toBe(1);
@@ -33,7 +33,7 @@ it('reports shards like the campaign in one piece', async () => {
   });
 });
 
-it('reports the shrunk failure of a shard, also after its directory has moved', SLOW, async () => {
+it("reports a shard's shrunk failure, even after its directory was moved", SLOW, async () => {
   const shard = await barksim([...CAMPAIGN.slice(0, 4), '--seeds', '1', '--shard', '1/1', '--out', 'job', '--json']);
   fs.renameSync(path.join(workingDirectory(), 'job'), path.join(workingDirectory(), 'moved'));
   const smallFile = path.join('moved', path.basename(parsed(shard).failures[0].smallFile));

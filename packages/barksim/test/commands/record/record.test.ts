@@ -1,4 +1,4 @@
-/** What `barksim record` needs the command line or a signal for. The package `onboarding` tests the rest. */
+/** Tests the parts of `barksim record` that need the CLI or a signal. The `onboarding` package tests the rest. */
 import fs from 'node:fs';
 import os from 'node:os';
 import { expect, it } from 'vitest';
@@ -11,7 +11,7 @@ it('needs a command', async () => {
   expect(await barksim(['record'])).toMatchObject({ status: 2, stderr: expect.stringContaining('missing command') });
 });
 
-it('saves the recording at Ctrl-C, and leaves neither the service nor a server behind', SLOW, async (context) => {
+it('saves the recording on Ctrl-C and leaves neither the service nor a server running', SLOW, async (context) => {
   needPostgres(context);
   writeProject({
     'package.json': {},
@@ -19,11 +19,12 @@ it('saves the recording at Ctrl-C, and leaves neither the service nor a server b
       console.log('http://localhost:' + server.address().port + '/' + process.argv[2]);`,
     'sim/service.sim.mjs': `import { defineScenario, nodeProcess } from 'barksim';
       import { postgresServer } from 'barksim/servers';
-      export default defineScenario({ name: 'service', nodes: { service: nodeProcess('server.js'), db: postgresServer() } });`,
+      const nodes = { service: nodeProcess('server.js'), db: postgresServer() };
+      export default defineScenario({ name: 'service', nodes });`,
   });
   let pid: number | undefined;
   let address: string | undefined;
-  // Without the separator, which Yarn 1 drops, and with an argument that looks like a number.
+  // Omit the `--`, as Yarn 1 does, and include an argument that looks like a number.
   const { status, stdout: summary } = await spawnBarksim(['record', process.execPath, 'server.js', '1.10'], {
     onOutput(child, { stdout }) {
       if (address !== undefined || stdout === '') return;

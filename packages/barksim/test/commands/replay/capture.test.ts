@@ -1,4 +1,4 @@
-/** The commands on a capture. A simulated cluster writes it, so that it is the same every time. */
+/** Tests the commands that read a capture. A simulated cluster writes it, so it is the same every time. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { findScenario } from '@barksim/scenarios';
@@ -14,7 +14,7 @@ import { expect, it } from 'vitest';
 import { SLOW, workingDirectory } from '../../../../../testing/test-kit.ts';
 import { barksim, parsed } from '../../support/run-barksim.ts';
 
-/** With the bug S5, a primary confirms a write before the last replica has it. */
+/** Writes a capture. With bug S5, a primary confirms a write before the last replica has it. */
 function capture(bug?: string, header: object = { bug }): void {
   const scenario = findScenario('barkfs/captured')!;
   const plan = learnAndDraw(scenario, '0');
@@ -27,7 +27,7 @@ function capture(bug?: string, header: object = { bug }): void {
   const build: Scenario['build'] = () => ({
     ...spec,
     nodes: spec.nodes.map((node, id) => {
-      // The clocks disagree by more than a message takes.
+      // The clock skew is larger than the message delay.
       const nowMicros = (): number => view.nowMicros - id * 100;
       const write = (entries: unknown): void => void files[id]!.push(entries);
       return { ...node, program: captureProgram(node.program, { boot: 1, write, nowMicros, diskPosition: () => 0 }) };
@@ -51,17 +51,17 @@ const SLOW_REPLICA = ['cs1>cs2', 'cs2>cs3', 'cs3>cs1'].map(
 
 const fileOf = (node: string): string => path.join(workingDirectory(), 'capture', `${node}.1.jsonl`);
 
-it('replays the capture of a correct cluster, and steps through it', async () => {
+it('replays and steps through a capture from a correct cluster', async () => {
   capture();
   expect(await barksim(['replay', 'capture'])).toMatchObject({
     status: 0,
-    stdout: expect.stringContaining('No property is violated'),
+    stdout: expect.stringContaining('No property was violated'),
   });
   const debugged = await barksim(['debug', 'capture'], { input: 'goto 300\nback 3\nstate cs1\n' });
   expect(debugged).toMatchObject({ status: 0, stdout: expect.stringContaining('replicas') });
 });
 
-it('saves a violation, and shrinks it to the inputs that it needs', SLOW, async () => {
+it('saves a violation and shrinks it to the inputs that cause it', SLOW, async () => {
   capture('S5');
   const { verdict, file } = parsed(await barksim(['replay', 'capture', '--json']));
   expect(verdict).toBe('violation');
@@ -71,9 +71,9 @@ it('saves a violation, and shrinks it to the inputs that it needs', SLOW, async 
   expect(plan.inputs.map(({ timer }: any) => timer.operation.f)).toEqual(['create', 'write']);
 });
 
-it('says that other code does not follow the capture, and which file is missing', async () => {
+it('reports code that diverges from the capture, and missing files', async () => {
   capture('S5', {});
-  expect((await barksim(['replay', 'capture'])).stdout).toContain('does not follow the capture');
+  expect((await barksim(['replay', 'capture'])).stdout).toContain('diverged from the capture');
   fs.rmSync(fileOf('cs2'));
   expect(await barksim(['replay', 'capture'])).toMatchObject({
     status: 2,

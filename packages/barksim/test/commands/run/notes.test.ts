@@ -1,4 +1,4 @@
-/** The option `--notes`. */
+/** Tests the `--notes` option. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -26,7 +26,7 @@ it('prints the same lines for a run and for its replay', async () => {
   expect(await notesOf('replay', file, '--programs', `app=${program}`)).toBe('');
 });
 
-it('prints the turning points of state machines', async () => {
+it("prints the state machines' key decisions", async () => {
   const { stdout } = await barksim(['run', 'raft/steady', '--until', '1200ms', '--notes']);
   expect(stdout).toMatch(/^ +[\d.]+s {2}n\d +becomes leader of term \d/m);
 });

@@ -1,4 +1,4 @@
-/** `run` and `fuzz` with program files without a scenario. */
+/** Tests `run` and `fuzz` with program files instead of a scenario. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
@@ -11,7 +11,7 @@ const PROGRAMS: Readonly<Record<string, string>> = {
     import { createServer } from 'node:http';
     createServer((request, response) => response.end(request.headers.host + process.env.GREETING)).listen(80);
   `,
-  /** Cannot bear a server that does not answer. */
+  /** Crashes if the server doesn't respond. */
   'client.ts': `
     import { setTimeout as sleep } from 'node:timers/promises';
     for (;;) {
@@ -27,7 +27,8 @@ const PROGRAMS: Readonly<Record<string, string>> = {
   `,
   'loops.ts': `
     interface Types { are: 'removed' }
-    setTimeout(function loop() { const all = new Set([1]); for (const one of all) all.delete(one), all.add(one); }, 100);
+    function loop() { const all = new Set([1]); for (const one of all) all.delete(one), all.add(one); }
+    setTimeout(loop, 100);
   `,
 };
 
@@ -38,14 +39,14 @@ beforeEach(() => {
 const ONE_SEED = ['--seeds', '1', '--faults', 'none', '--no-shrink', '--json'];
 
 describe('with program files, barksim', () => {
-  it('runs programs on hosts with names of their own', SLOW, async () => {
+  it('runs programs on named hosts', SLOW, async () => {
     const options = ['--env', 'GREETING= says hello', '--faults', 'none', '--seed', '1', '--duration', '500ms'];
     const { status, stdout } = await barksim(['run', 'n1,n2=server.ts', 'client.ts', ...options]);
     expect(stdout).toContain('client    n2 says hello (client.ts:5)');
     expect(status).toBe(0);
   });
 
-  it('saves an error that no program catches as a failure to replay', SLOW, async () => {
+  it('saves an uncaught error as a failure that can be replayed', SLOW, async () => {
     const options = ['--faults', 'crash', '--duration', '2s', '--seeds', '1..1', '--no-shrink'];
     const { status, stdout } = await barksim(['fuzz', 'n1,n2=server.ts', 'client.ts', ...options]);
     expect(stdout).toMatch(/seen {6}uncaught TypeError: fetch failed: .+ \(client\.ts:5\)/);
@@ -60,7 +61,7 @@ describe('with program files, barksim', () => {
     expect(failures).toContainEqual(expect.objectContaining({ property: 'process/answers' }));
   });
 
-  it('names the function of an infinite loop that has no counter', SLOW, async () => {
+  it('points to the function with an infinite loop that the loop counter misses', SLOW, async () => {
     const { error } = parsed(
       await barksim(['fuzz', 'loops=loops.ts', '--seed-time', '2s', '--workers', '1', ...ONE_SEED]),
     );
@@ -71,11 +72,11 @@ describe('with program files, barksim', () => {
     [['sever.ts', 'client.ts'], 'unknown program file sever.ts: expected a path relative to '],
     [['n1,n1=server.ts'], 'two processes are named n1: expected a different name for each'],
     [['n 1=server.ts'], 'invalid name "n 1" in n 1=server.ts: expected a host name such as n1'],
-    [['n1=server.ts', '--stub', 'n2'], 'unknown host in --stub "n2"'],
+    [['n1=server.ts', '--stub', 'n2'], 'unknown --stub host "n2"'],
     [['n1=server.ts', '--disable', 'process/answer'], 'unknown rule "process/answer"; did you mean process/answers'],
     [['n1=server.ts', '--env', 'PEERS'], 'invalid --env "PEERS": expected NAME=VALUE'],
-    [['n1=server.ts', '--faults', 'crsh'], 'unknown kind in --faults "crsh"; did you mean crash?'],
-    [['n1=server.ts', '--faults', 'x'], 'unknown kind in --faults "x": expected one of bridge-partition, '],
+    [['n1=server.ts', '--faults', 'crsh'], 'unknown --faults kind "crsh"; did you mean crash?'],
+    [['n1=server.ts', '--faults', 'x'], 'unknown --faults kind "x": expected one of bridge-partition, '],
   ])('%j is refused', async (args, message) => {
     const { status, stderr } = await barksim(['fuzz', ...args]);
     expect(stderr).toContain(`barksim: ${message}`);

@@ -16,7 +16,7 @@ beforeEach(writeTinyProject);
 const LIMIT = ['--max-events', '500000'];
 
 describe('shrink', () => {
-  it('writes a smaller failure beside the original, which stays the same', SLOW, async () => {
+  it('writes a smaller failure next to the original, which stays unchanged', SLOW, async () => {
     const { file } = parsed(await barksim(['run', 'raft/swarm', '--bug', 'E9', '--json']));
     const original = readProjectFile(file);
     const ended = await barksim(['shrink', file, ...LIMIT, '--json']);
@@ -29,7 +29,7 @@ describe('shrink', () => {
     expect(replayed).toMatchObject({ outcome: 'reproduced', events: shrunk.events });
   });
 
-  it('keeps the smaller run of an earlier command if it is interrupted', SLOW, async () => {
+  it("keeps an earlier command's smaller run when interrupted", SLOW, async () => {
     const { file } = parsed(await barksim(['run', 'raft/swarm', '--bug', 'E9', '--json']));
     const earlier = parsed(await barksim(['shrink', file, ...LIMIT, '--json']));
     const original = path.resolve(workingDirectory(), file);
@@ -39,7 +39,7 @@ describe('shrink', () => {
     expect(kept!.failure.events).toBe(earlier.events);
   });
 
-  it('says that it was interrupted, and how to go on', async () => {
+  it('says that it was interrupted and how to continue', async () => {
     const { file } = parsed(await barksim(['run', 'raft/swarm', '--bug', 'E9', '--json']));
     const found = readFailureFile(path.resolve(workingDirectory(), file));
     const small = (await shrinkFailure(findScenario('raft/swarm')!, found, { signal: AbortSignal.abort() }))!;
@@ -48,7 +48,7 @@ describe('shrink', () => {
     expect(shrinkFurtherLines(terminal, file, small)).toEqual([`Shrink further: barksim shrink ${file}`]);
   });
 
-  it('says that it has used up its budget, and how to go on', async () => {
+  it('says that it used up its budget and how to continue', async () => {
     const { file } = parsed(await barksim(['run', ...FAILING, '--json']));
     const { stdout } = await barksim(['shrink', file, '--max-events', '100']);
     expect(stdout).toContain('before shrinking, which used up its budget');
@@ -63,7 +63,7 @@ describe('shrink', () => {
     const ended = await barksim(['shrink', 'fixed.json', ...LIMIT]);
     expect(ended).toMatchObject({
       status: 0,
-      stdout: expect.stringContaining(`Gone: ${failure.violation.property} does not fail any more.`),
+      stdout: expect.stringContaining(`Gone: ${failure.violation.property} no longer fails.`),
     });
   });
 });
@@ -81,7 +81,7 @@ describe('fuzz', () => {
     expect(unshrunk.smallFile).toBeNull();
   });
 
-  it('shrinks three findings of processes, and the others in the next campaign', SLOW, async () => {
+  it('shrinks three findings in a scenario with processes, and the rest in the next campaign', SLOW, async () => {
     // Each node fails at its first restart.
     const program = `import fs from 'node:fs';
       fs.appendFileSync('boots', '.');

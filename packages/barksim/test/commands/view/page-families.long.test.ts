@@ -1,4 +1,4 @@
-/** For each family of scenarios, the page says what the terminal says, and opens at the same place. */
+/** Checks that for each family of scenarios, the page agrees with the terminal report and opens at the same event. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { readFailureFile } from '@barksim/fuzzer';
@@ -26,7 +26,10 @@ const servers = raftServers({
 export default defineScenario({
   name: 'stock',
   nodes: { server: [3, servers], client: [1, servers.clients(() => ({ type: 'sell' }))] },
-  checks: [servers.kit, always('nothing is oversold', ({ server }) => server.every(({ state }) => state.machine.stock >= 0))],
+  checks: [
+    servers.kit,
+    always('nothing is oversold', ({ server }) => server.every(({ state }) => state.machine.stock >= 0)),
+  ],
 });`,
   'crash.mjs': `setTimeout(() => JSON.parse('{'), 10);`,
   'clock.mjs': 'setInterval(() => {}, 500);',
@@ -39,7 +42,8 @@ http.createServer(async (request, response) => {
   response.end(count);
 }).listen(80);`,
   'crash.sim.mjs': `import { defineScenario, nodeProcess } from 'barksim';
-export default defineScenario({ name: 'crash', nodes: { app: nodeProcess('./crash.mjs'), clock: nodeProcess('./clock.mjs') } });`,
+const nodes = { app: nodeProcess('./crash.mjs'), clock: nodeProcess('./clock.mjs') };
+export default defineScenario({ name: 'crash', nodes });`,
   'visits.sim.mjs': `import assert from 'node:assert/strict';
 import { defineScenario, nodeProcess } from 'barksim';
 let visits = 0;
@@ -61,7 +65,7 @@ export default defineScenario({
 
 const incident = incidents[0]!;
 
-/** The arguments of `run` for a failure of each family. */
+/** The `run` arguments that produce a failure in each family. */
 const FAMILIES = {
   raft: 'raft/swarm --bug E1 --seed 0',
   barkfs: 'barkfs/swarm --bug S1 --seed 0',
@@ -74,7 +78,7 @@ const FAMILIES = {
 
 const inOneLine = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
 
-/** Returns the verdict of the page in the words of a report. */
+/** Returns the page's verdict, formatted like the terminal report. */
 async function headlineOf(page: Page): Promise<string> {
   const facts = await page
     .locator('header .facts > *')
@@ -89,7 +93,7 @@ it('has a case for each built-in family', () => {
 });
 
 it.for(Object.entries(FAMILIES))(
-  '%s: the page has the headline and the place of the report, and is mostly diagram',
+  "%s: the page matches the report's headline and location, and the diagram fills most of it",
   async ([family, args], context) => {
     for (const [name, text] of Object.entries(FILES)) fs.writeFileSync(path.join(workingDirectory(), name), text);
     const report = await barksim(['run', ...args.split(' '), '--out', 'out']);
@@ -110,21 +114,22 @@ it.for(Object.entries(FAMILIES))(
     expect(await selected.innerText()).toContain(`Look here ${[node, place ?? []].flat().join(', ')}`);
     if (place !== undefined)
       expect(await page.getByRole('region', { name: 'Source of the event' }).innerText()).toContain(place);
-    // barksim ships no sources of the incidents.
+    // barksim doesn't ship the incidents' source code.
     if (family !== 'incident') expect(await page.locator('.handler .ran').count()).toBeGreaterThan(0);
-    const [row, list] = [(await selected.boundingBox())!, (await events.boundingBox())!];
+    const row = (await selected.boundingBox())!;
+    const list = (await events.boundingBox())!;
     expect(row.y).toBeGreaterThanOrEqual(list.y);
     expect(row.y + row.height).toBeLessThanOrEqual(list.y + list.height + 1);
     expect(list.height).toBeGreaterThan(LAPTOP.viewport.height / 2);
 
     await page.getByRole('button', { name: `Violation #${violation.eventIndex}` }).click();
-    const told = await events.locator('.violation').innerText();
-    expect(inOneLine(told)).toContain(inOneLine(`Violation: ${violation.seen}`));
-    expect(told).not.toContain('deadline');
+    const shown = await events.locator('.violation').innerText();
+    expect(inOneLine(shown)).toContain(inOneLine(`Violation: ${violation.seen}`));
+    expect(shown).not.toContain('deadline');
   },
 );
 
-it('a run that passes has a page, with its faults, its turning points and the chunks of each server', async (context) => {
+it("a passing run's page shows its faults, its key decisions and each server's chunks", async (context) => {
   const { status, stdout } = await barksim(['view', 'barkfs/tour', '--seed', '0']);
   expect([status, stdout.trim()]).toEqual([0, path.join('barksim-failures', 'barkfs-tour.seed-0.run.html')]);
   const page = await openPage(context, path.join(workingDirectory(), stdout.trim()), {
@@ -140,7 +145,7 @@ it('a run that passes has a page, with its faults, its turning points and the ch
   expect((await leases.allInnerTexts()).sort()).toEqual(['v1 lease', 'v3 lease']);
 });
 
-it('a service that passes has a page with its requests', async (context) => {
+it("a passing service's page shows its requests", async (context) => {
   fs.writeFileSync(path.join(workingDirectory(), 'visits.mjs'), FILES['visits.mjs']);
   const scenario = FILES['visits.sim.mjs'].replace('steps: 2', 'steps: 1').replace('visits += 1', 'visits += 2');
   fs.writeFileSync(path.join(workingDirectory(), 'visits.sim.mjs'), scenario);
@@ -152,7 +157,7 @@ it('a service that passes has a page with its requests', async (context) => {
   expect(await page.getByRole('heading', { level: 1 }).innerText()).toBe('No violation visits');
 });
 
-it('a seed that fails has the page of its violation', async (context) => {
+it("a failing seed's page shows its violation", async (context) => {
   await barksim(['view', ...FAMILIES.incident.split(' '), '--out', 'page.html']);
   const page = await openPage(context, path.join(workingDirectory(), 'page.html'));
   await page.getByRole('button', { name: 'Look here' }).waitFor();

@@ -11,14 +11,14 @@ import { closeBrowser, openPage, readContent } from '../../../../view/test/suppo
 import { barksim, parsed } from '../../support/run-barksim.ts';
 import { readProjectFile, saveFailure } from '../../support/tiny-project.ts';
 
-/** Mail servers accept a page of this size. */
+/** A size that mail servers accept as an attachment. */
 const MAX_BYTES = 500_000;
 
 const WHAT_IF_LOST = { name: 'this message had been lost' };
 
 afterAll(closeBrowser);
 
-describe('the page of a failure', () => {
+describe("a failure's page", () => {
   let file: string;
   let failure: Failure;
 
@@ -45,18 +45,18 @@ describe('the page of a failure', () => {
     return page;
   }
 
-  it('is small enough for mail', () => {
+  it('is small enough to email', () => {
     expect(fs.statSync(file).size).toBeLessThan(MAX_BYTES);
   });
 
-  it('tells the story without scripts', async (context) => {
+  it('shows the story with JavaScript disabled', async (context) => {
     const page = await openPage(context, file, { javaScriptEnabled: false });
     const text = await page.locator('body').innerText();
     for (const line of failure.story!.lines) expect(text).toContain(line.text);
     expect(text).toContain(failure.violation.seen);
   });
 
-  it('runs the failure again in the browser, without a network, and tells the same story', async (context) => {
+  it('reruns the failure offline in the browser and shows the same story', async (context) => {
     const page = await openRun(context);
     const text = await page.getByRole('listbox').innerText();
     for (const line of failure.story!.lines) expect(text).toContain(line.text);
@@ -64,7 +64,7 @@ describe('the page of a failure', () => {
     expect(await page.getByRole('tab').count(), 'panes of a service').toBe(0);
   });
 
-  it('shows causes and states, and finds events, with the keyboard alone', async (context) => {
+  it('lets you browse causes, states and events with the keyboard alone', async (context) => {
     const page = await openRun(context);
     const selected = page.getByRole('option', { selected: true });
     const violating = `event-${failure.violation.eventIndex}`;
@@ -81,7 +81,7 @@ describe('the page of a failure', () => {
     expect(await page.locator('.event').allInnerTexts()).toEqual([expect.stringContaining('restarts')]);
   });
 
-  it('runs the failure again without a message', async (context) => {
+  it('reruns the failure with one message dropped', async (context) => {
     const page = await openRun(context);
     await page.keyboard.press('v');
     await page.getByRole('button', WHAT_IF_LOST).click();
@@ -106,7 +106,7 @@ describe('the page of a failure', () => {
 });
 
 describe('a page whose run differs from its file', () => {
-  it('says so, and shows the saved story', async (context) => {
+  it('shows a warning and the saved story', async (context) => {
     const found = await saveFailure(['raft/swarm', '--bug', 'E1']);
     const shrunk = parsed(await barksim(['shrink', found, '--max-events', '20000', '--json']));
     const file = path.join(workingDirectory(), shrunk.file);
@@ -116,8 +116,8 @@ describe('a page whose run differs from its file', () => {
     const page = await openPage(context, file.replace('.small.json', '.html'));
     expect(await page.getByRole('alert').innerText()).toContain(`gave the fingerprint ${failure.fingerprint}`);
     const text = await page.locator('body').innerText();
-    for (const told of [failure.violation.seen, ...failure.story!.lines.map((line) => line.text)])
-      expect(text).toContain(told);
+    for (const shown of [failure.violation.seen, ...failure.story!.lines.map((line) => line.text)])
+      expect(text).toContain(shown);
     expect(await page.getByRole('searchbox').count(), 'controls without a run').toBe(0);
     await page.getByRole('button', { name: 'Run as found' }).click();
     await page.getByRole('listbox', { name: 'Events' }).waitFor();
@@ -125,7 +125,7 @@ describe('a page whose run differs from its file', () => {
   });
 });
 
-it('names each step of slow work on standard error, and tells the story of the file again', async () => {
+it("reports each slow step on standard error, and recomputes the file's story", async () => {
   writeProject({ 'app.mjs': "setTimeout(() => JSON.parse('{'), 10);" });
   const file = await saveFailure(['app=app.mjs']);
   const failure = JSON.parse(readProjectFile(file));

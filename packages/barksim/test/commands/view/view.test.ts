@@ -1,4 +1,4 @@
-/** The files that `view` writes. `view.long.test.ts` opens pages in a browser. */
+/** Tests the files that `view` writes. `view.long.test.ts` opens the pages in a browser. */
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { beforeEach, expect, it } from 'vitest';
@@ -24,7 +24,7 @@ it.each([
   expect(readProjectFile('page.html').includes('id="simulator"')).toBe(hasSimulator);
 });
 
-it('the page has the smallest run first, whichever of the two files is named', async () => {
+it('the page shows the smallest run first, whichever of the two files is passed', async () => {
   const file = await saveFailure();
   const { file: smallFile } = parsed(await barksim(['shrink', file, '--max-events', '100', '--json']));
   const page = file.replace('.json', '.html');
@@ -38,7 +38,7 @@ it('the page has the smallest run first, whichever of the two files is named', a
   }
 });
 
-it('the page of a seed is named after its scenario, seed and bug', async () => {
+it("a seed's page is named after its scenario, seed and bug", async () => {
   const { stdout } = await barksim(['view', ...FAILING, '--seed', '3']);
   expect(stdout.trim()).toBe(path.join('barksim-failures', 'ticks.seed-3.bug-skips.run.html'));
 });

@@ -1,4 +1,4 @@
-/** `sim-test.long.test.ts` runs vitest in this folder. The name of the file keeps it out of the other tests. */
+/** `sim-test.long.test.ts` runs Vitest in this folder. The `.spec.ts` suffix keeps it out of the main test run. */
 import { defineConfig } from 'vitest/config';
 
 export default defineConfig({ test: { include: ['*.spec.ts'] } });
