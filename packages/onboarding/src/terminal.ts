@@ -1,4 +1,4 @@
-/** How `init` and `record` talk to the user, and how they end. */
+/** The terminal interface and result type that `init` and `record` share. */
 import type { StdioOptions } from 'node:child_process';
 
 export interface Terminal {
@@ -8,7 +8,7 @@ export interface Terminal {
   readonly commandName: string;
   /** Whether a person can answer `ask` and `confirm`. */
   readonly canAsk: boolean;
-  /** The input and the outputs of a recorded command. */
+  /** The standard streams to give a recorded command. */
   readonly stdio: StdioOptions;
   /** Prints a result. */
   print(text: string): void;
@@ -22,5 +22,8 @@ export interface Terminal {
   confirm(question: string): Promise<boolean>;
 }
 
-/** `inconclusive`: nothing was tested or recorded. `violation`: it fails without faults. `usage`: an invalid scenario. */
+/**
+ * The result of a command. `violation` means that the service fails even without faults, `inconclusive` that nothing
+ * was tested or recorded, and `usage` that the scenario is invalid.
+ */
 export type Outcome = 'pass' | 'violation' | 'inconclusive' | 'usage';

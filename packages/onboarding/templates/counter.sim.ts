@@ -1,6 +1,6 @@
 /**
- * A counter on one server, and three clients that use it. Each seed draws other requests, crashes, pauses and lost
- * messages. To test a protocol of your own, replace the server.
+ * A counter server with three clients. Each seed produces a different mix of requests, crashes, pauses and lost
+ * messages. To test your own protocol, replace the server.
  */
 import { counterClients, defineScenario, linearizable, program } from 'barksim';
 import type { CounterRequest, Node } from 'barksim';
@@ -16,11 +16,11 @@ const savedCounter = (node: Node) => node.disk.cell<Counter>('counter');
 
 const createServer = ({ answersBeforeSaving = false } = {}) =>
   program({
-    // Runs at the first start and after each crash.
+    // Runs on first boot and after each crash.
     start: (node: Node<Message>): Counter => savedCounter(node).read() ?? { count: 0, done: {} },
     on: {
       add(state, { id, value }, client, node) {
-        // `done` has the last `add` of each client. Clients repeat requests, and a repeated one must not count twice.
+        // Clients retry requests, so `done` tracks each client's latest `add` to avoid counting it twice.
         if (id > (state.done[client] ?? 0)) {
           state.count += value;
           state.done[client] = id;
@@ -47,6 +47,6 @@ export default defineScenario({
   nodes: { server: createServer(), client: [3, client] },
   faults: ['crash', 'pause', 'loss', 'partition'],
   checks: [linearizable()],
-  // A bug to find: `barksim fuzz counter --bug answers-before-saving`
+  // A deliberate bug. Find it with `barksim fuzz counter --bug answers-before-saving`.
   bugs: { 'answers-before-saving': { server: createServer({ answersBeforeSaving: true }) } },
 });

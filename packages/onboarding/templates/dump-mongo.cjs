@@ -1,9 +1,9 @@
-// Prints the documents at MONGO_URL as Extended JSON. It uses the driver of the package whose folder is its argument.
+// Prints the documents at MONGO_URL as Extended JSON, using the driver installed in the folder passed as an argument.
 const paths = [process.argv[1]];
 try {
   paths.push(require.resolve('mongoose', { paths }));
 } catch {
-  // The package depends on the driver itself.
+  // Mongoose isn't installed, so the package must depend on the driver directly.
 }
 
 async function dump() {

@@ -1,6 +1,6 @@
 /**
- * `barksim init` preloads this module into a simulated service. It reports what the service reads, calls and serves, as
- * coverage. `src/init/dry-run.ts` has the types of the reports.
+ * `barksim init` preloads this module into a simulated service to observe what it reads, calls and serves. Each
+ * observation is reported as a coverage name. See `src/init/dry-run.ts` for their types.
  */
 const channels = require('node:diagnostics_channel');
 const fs = require('node:fs');
@@ -13,7 +13,7 @@ const SETTLE_MILLIS = 5_000;
 const REPLY_MILLIS = 500;
 const MAX_ROUTES = 30;
 const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'];
-/** Packages that read variables in the name of the program. */
+/** Packages that read environment variables on the program's behalf. */
 const SETTINGS_PACKAGES = ['@nestjs/config', 'config', 'convict', 'env-var', 'envalid', 'valibot', 'zod'];
 const POSTGRES_TLS_REQUEST = '\0\0\0\x08\x04\xd2\x16\x2f';
 const MYSQL_CONNECT_WITH_DB = 8;
@@ -26,7 +26,7 @@ function report(kind, value) {
   sometimes(`observed ${JSON.stringify([kind, value])}`);
 }
 
-/** Returns the package of each caller, the nearest first. The program itself is `''`. */
+/** Returns the package name for each stack frame, innermost first. The program's own code appears as `''`. */
 function callers() {
   const frames = String(new Error().stack).split('\n').slice(1);
   return frames
@@ -34,7 +34,7 @@ function callers() {
     .map((frame) => /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(frame)?.[1] ?? '');
 }
 
-/** Calls `watch` before each call of a method. */
+/** Patches a method so that `watch` runs before each call. */
 function before(owner, method, watch) {
   const original = owner[method];
   owner[method] = function (...args) {
@@ -43,7 +43,7 @@ function before(owner, method, watch) {
   };
 }
 
-/** A framework may replace `process.env` with a copy. */
+/** Watches reads of `process.env`, even if a framework replaces it with a copy. */
 function watchVariables() {
   let watched = withWatchedReads(process.env);
   Object.defineProperty(process, 'env', {
@@ -58,7 +58,7 @@ function withWatchedReads(variables) {
   return new Proxy(variables, {
     set: (env, name, value) => Reflect.set(env, name, value),
     get(env, name) {
-      // barksim reads TZ from outside of the process.
+      // Skip TZ, which barksim itself reads from outside the process.
       if (typeof name === 'string' && name !== 'TZ' && !env[name]) {
         const packages = callers();
         if (packages[0] === '' || packages.slice(0, 4).some((each) => SETTINGS_PACKAGES.includes(each)))
@@ -76,7 +76,7 @@ function watchConnection(socket, ...args) {
   if (!(Number(port) > 0)) return;
   const address = { host: host || 'localhost', port: Number(port) };
   report('connections', { ...address, packages: [...new Set(callers())] });
-  // `connect` resets the method `write`.
+  // Wait until the socket is connected, because `connect` resets its `write` method.
   socket.prependOnceListener('connect', () => watchDatabase(socket, address));
 }
 
@@ -97,7 +97,7 @@ function readPostgresLogin(text) {
   return { user: valueOf('user'), database: valueOf('database') ?? valueOf('user') };
 }
 
-/** Packet 1 has flags and a filler, and then the user, a hash with its length, and the database. */
+/** Parses a MySQL handshake response: flags, filler, the user, a length-prefixed hash, and then the database. */
 function readMysqlLogin(text) {
   if (text[3] !== '\x01' || text.slice(13, 32) !== '\0'.repeat(19)) return undefined;
   const hashAt = text.indexOf('\0', 36) + 1;
@@ -106,13 +106,13 @@ function readMysqlLogin(text) {
   return { user: text.slice(36, hashAt - 1), database: hasDatabase ? database : undefined };
 }
 
-/** Each command names its database in a field. */
+/** Reads the database name from the `$db` field that every MongoDB command carries. */
 function readMongoLogin(text) {
   const [database] = text.split('\x02$db\0')[1]?.slice(4).split('\0') ?? [];
   return database && { database: database === 'admin' ? undefined : database };
 }
 
-/** The error of better-sqlite3 does not name the folder that it misses. */
+/** Reports folders that better-sqlite3 can't find, because its own error doesn't include the path. */
 function watchFolders() {
   const { existsSync } = fs;
   before(fs, 'existsSync', (_fs, folder) => {
@@ -121,12 +121,12 @@ function watchFolders() {
   });
 }
 
-/** A service often ignores that a file is missing, and fails later. */
+/** Reports a missing file when it is read, because services often swallow the error and fail later. */
 function watchFile(_fs, file) {
   if (typeof file !== 'number' && !fs.existsSync(file) && callers()[0] === '') report('missingFiles', String(file));
 }
 
-/** Express 5 does not keep the path at which a router is mounted. A layer may have a wrapper of the router. */
+/** Records mount paths, which Express 5 discards. They are keyed by layer because a router may be wrapped. */
 function watchExpress() {
   try {
     const { Router } = require('express');
@@ -153,14 +153,14 @@ function addRoute(methods, path) {
 function addExpressRoutes(router, prefix) {
   for (const layer of router?.stack ?? []) {
     const { route, handle } = layer;
-    // A route for all methods is a middleware.
+    // A route that handles TRACE was probably registered for all methods, so treat it as middleware.
     const methods = Object.keys(route?.methods ?? {});
     if (route === undefined) addExpressRoutes(handle, prefix + (mountPaths.get(layer) ?? ''));
     else if (typeof route.path === 'string' && !methods.includes('trace')) addRoute(methods, `${prefix}/${route.path}`);
   }
 }
 
-/** Resolves with 0 if there is no complete response. */
+/** Requests a route and resolves with its status, or with 0 if the response doesn't complete. */
 function statusOf(port, route) {
   const [method, path] = route.split(' ');
   const headers = method === 'GET' ? {} : { 'content-type': 'application/json', 'content-length': 2 };
@@ -186,7 +186,7 @@ async function tryRoutes(server) {
   for (const app of server.listeners('request')) addExpressRoutes(app.lazyrouter ? app._router : app.router, '');
   for (const route of routes) report('routes', route);
   report('ports', port);
-  // The service has loaded its own env files by now. It may read these only after a login, which needs a recording.
+  // The service has loaded its env files by now. Check these directly, since it may only read them after a login.
   for (const name of require('./essential-variables.json')) if (!process.env[name]) report('unset', name);
   const plain = [...routes].filter((route) => /^\w+ [\w/.-]+$/.test(route)).slice(0, MAX_ROUTES);
   for (const route of plain.length > 0 ? plain : ['GET /', 'GET /health']) {

@@ -1,4 +1,4 @@
-// Starts your Next.js build the way its standalone output does. `next start` would compile next.config.ts at each boot.
+// Starts your Next.js build like a standalone server. `next start` would recompile next.config.ts on every boot.
 const { createRequire } = require('node:module');
 
 const dir = process.cwd();

@@ -1,8 +1,8 @@
-// A stub of a host that your service calls. Its ports are in the scenario.
+// A stub for a host that your service calls. The scenario passes in the ports to listen on.
 import http from 'node:http';
 import https from 'node:https';
 
-// TODO: Reply as the real host does. barksim never crashes a stub, so it can keep its data in variables.
+// TODO: Respond the way the real host does. barksim never crashes a stub, so it can keep its data in memory.
 function reply(request, response) {
   console.log(request.method, request.url);
   request.resume();

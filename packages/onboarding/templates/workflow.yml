@@ -1,7 +1,7 @@
-# A pull request or a push runs the same seeds and trials every time, and the saved failures, so it fails only for its
-# own change. That change can still lead a seed to a bug that was there before.
-# Each night searches with seeds that no earlier run has used. With `serialRuns`, --time also makes it run all trials,
-# whereas a pull request only samples those with a fault.
+# Pull requests and pushes always run the same seeds, plus your saved failures, so the result only changes when the
+# code does. A change can still steer a seed into a bug that was already there.
+# The nightly run uses new seeds each time. With `serialRuns`, its --time option also makes it try all the faults,
+# whereas a pull request only tries a sample.
 name: barksim
 
 on:
@@ -26,7 +26,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # One job for each. Add your new scenarios here.
+        # Each scenario runs in its own job. Add new scenarios here.
         scenario: [counter]
     env:
       SCENARIO: ${{ matrix.scenario }}
@@ -39,12 +39,12 @@ jobs:
       - name: Saved failures and fixed seeds
         if: github.event_name == 'pull_request' || github.event_name == 'push'
         run: npx barksim fuzz "$SCENARIO" --seeds 100 --out barksim-failures --reporter github
-        # The budget. A step that needs longer fails, whereas --time would test less on a slow machine.
+        # Fail if this takes too long. Using --time instead would silently test less on a slow machine.
         timeout-minutes: 15
       - name: Saved failures and new seeds
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
         run: npx barksim fuzz "$SCENARIO" --seeds "${GITHUB_RUN_NUMBER}000000..${GITHUB_RUN_NUMBER}999999" --time 30m --out barksim-failures --reporter github
-      # The job summary has a command for each failure. These files have the smaller runs, and their pages.
+      # The job summary shows how to reproduce each failure. This artifact contains the shrunk runs and their pages.
       - uses: actions/upload-artifact@v7
         if: failure()
         with:

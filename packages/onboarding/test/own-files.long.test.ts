@@ -1,8 +1,8 @@
-/** `init`, `record` and migrations change no file of the user, whatever the user's scripts do. */
+/** Checks that `init`, `record` and migrations never change the user's files, whatever the user's scripts do. */
 import fs from 'node:fs';
 import { beforeEach, expect, it } from 'vitest';
 import { workingDirectory, writeProject } from '../../../testing/test-kit.ts';
-// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+// oxlint-disable-next-line no-restricted-imports -- test support files have no package entry point
 import { needPostgres } from '../../servers/test/installed-servers.ts';
 import type { InitOptions } from '../src/init/init.ts';
 import { runInit, runRecord, runScenario, type Ended } from './support/commands.ts';
@@ -33,7 +33,7 @@ function record(command: readonly string[]): Promise<Ended> {
   return expectNoChange(() => runRecord(command, IN_API));
 }
 
-it('shows the scripts, and without a terminal neither runs them nor writes a scenario', async () => {
+it('without a terminal, shows the scripts but neither runs them nor writes a scenario', async () => {
   const { stdout, stderr } = await init({ data });
   expect(stderr).toContain('premigrate: sh damage.sh\n  migrate: node --env-file=.env migrate.js || rm -rf uploads');
   expect(stderr).toContain('seed: rm -rf uploads && node migrate.js');
@@ -50,7 +50,7 @@ it('runs only what the user allows, and asks again only about a script that has 
   expect((await init()).stdout).toContain('did not run `npm run migrate`, because');
 });
 
-it('runs whole scripts that change nothing, in `init` and at a later miss of the cache', async () => {
+it('runs entire scripts without changing any files, both in `init` and on a later cache miss', async () => {
   missCache();
   const { stdout } = await init({ isYes: true, data });
   expect(stdout).toContain('The tables come from `npm run migrate && npm run seed`');
@@ -62,13 +62,13 @@ it('runs whole scripts that change nothing, in `init` and at a later miss of the
   expect(processes['service']!.ports).toEqual([expect.stringContaining('4000')]);
 });
 
-it('lets `psql` commands in an SQL file change nothing', async () => {
+it('stops `psql` commands in a SQL file from changing any files', async () => {
   writeScripts({});
   writeProject({ 'repo/api/migrations/1.sql': `create table notes ();\n\\! sh damage.sh\n-- ${workingDirectory()}` });
   expect((await init({ data: 'migrations' })).stdout).toContain('The tables come from migrations.');
 });
 
-it('runs no piece of a script for SQLite', async () => {
+it('never runs just part of a SQLite migration script', async () => {
   writeProject({
     'repo/api/package.json': {
       dependencies: { sqlite3: '*' },
@@ -80,10 +80,11 @@ it('runs no piece of a script for SQLite', async () => {
   expect(read(SCENARIO)).not.toContain('node migrate.js');
 });
 
-it('records in a copy that has the databases, also those behind links, without the missing recording', async () => {
+it('makes the first recording in a copy that includes the databases, even symlinked ones', async () => {
   writeScenario("workload: recordedRequests('sim/service.har', { baseUrl: 'http://service:4000' })");
   writeProject({
-    'repo/api/test.js': `const server = require('node:http').createServer((_, response) => response.end()).listen(0, () =>
+    'repo/api/test.js': `const http = require('node:http');
+    const server = http.createServer((_, response) => response.end()).listen(0, () =>
       fetch('http://localhost:' + server.address().port).then(() => process.exit()));`,
   });
   const script = `for file in dev.db data/app.db absolute/app.db ../sibling/notes; do echo ' and more' >> $file; done
@@ -93,12 +94,13 @@ it('records in a copy that has the databases, also those behind links, without t
   expect([outcome, fs.readdirSync(at('repo/api/sim'))]).toEqual(['pass', ['service.har', 'service.sim.mjs']]);
 });
 
-it('records without the rows of an earlier recording, but not without another SQL file', async () => {
+it('tolerates a missing file of recorded rows, but not any other missing SQL file', async () => {
   const recordWith = (sql: string): Promise<Ended> => {
     writeProject({
       [SCENARIO]: `import { defineScenario, nodeProcess } from 'barksim';
         import { postgresServer } from 'barksim/servers';
-        export default defineScenario({ name: 'service', nodes: { db: postgresServer({ sql: '${sql}' }), service: nodeProcess('server.js') } });`,
+        const nodes = { db: postgresServer({ sql: '${sql}' }), service: nodeProcess('server.js') };
+        export default defineScenario({ name: 'service', nodes });`,
     });
     return record(['echo', 'it runs']);
   };
@@ -106,7 +108,7 @@ it('records without the rows of an earlier recording, but not without another SQ
   await expect(recordWith('db/service.sql')).rejects.toThrow('unknown SQL file db/service.sql');
 });
 
-it('records with the write-ahead log of a database that is the target of a link', async () => {
+it('copies the write-ahead log of a symlinked database when recording', async () => {
   writeScenario();
   writeProject({ 'elsewhere/app.db': '', 'elsewhere/app.db-wal': 'log', 'elsewhere/app.db-shm': 'index' });
   fs.symlinkSync('../../elsewhere/app.db', at('repo/api/linked.db'));

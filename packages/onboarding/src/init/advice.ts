@@ -1,7 +1,7 @@
-/** Turns a dry run into the user's to-do list. No verdict depends on this file. */
+/** Turns a dry run into a to-do list for the user. This advice never affects the verdict. */
 import { HIDDEN_FILE } from '@barksim/processes';
 import type { Gap } from '@barksim/sim-core';
-import { findManualBuild, lackingFor, type Draft } from './draft.ts';
+import { findManualBuild, findUnsupported, type Draft } from './draft.ts';
 import { failsMostly, listRateLimited, listUnreplayed, MISSING_MODULE, type DryRun } from './dry-run.ts';
 import { mainDatabaseOf } from './find-servers.ts';
 import { findRecording } from './recording.ts';
@@ -9,32 +9,32 @@ import { stubFileOf } from './service-scenario.ts';
 import { isBuild } from './start-command.ts';
 import { describeSchema, type Attempt } from './try-service.ts';
 
-/** Errors that database drivers and Node.js print, and their usual fixes. A match only adds its hint to the list. */
+/** Common errors from database drivers and Node.js, each with a hint to show if it appears in the output. */
 const KNOWN_ERRORS = [
   {
     pattern: /(?:relation|table|column) .+ does(?: not|n't) exist|(?:unknown|no such|has no) (?:table|column)/i,
     hint:
-      'A table or column seems to be missing. Before you record, say what creates it with `barksim init --data`, ' +
-      'or with `migrate` or `sql` in a scenario that you have edited.',
+      'A table or column seems to be missing. Before you record, use `barksim init --data` to say how to create it. ' +
+      "If you've edited the scenario, set `migrate` or `sql` there instead.",
   },
   {
     pattern: /before secure TLS|does not support (?:SSL|secure)/,
-    hint: 'The service seems to demand TLS. Let a variable turn that off, or give `tls: true` to a postgresServer.',
+    hint: 'The service seems to require TLS. Turn that off with a variable, or pass `tls: true` to `postgresServer`.',
   },
   {
     pattern: MISSING_MODULE,
     hint:
-      'A module seems to be missing. Install the dependencies, and run any script that generates code. ' +
-      'If only a build resolves it, name the built file in `nodeProcess`.',
+      'A module seems to be missing. Install your dependencies and run any code generation scripts. ' +
+      'If the import only resolves after a build, point `nodeProcess` at the built file.',
   },
 ];
 
-/** Returns what is left to do in a scenario that `init` has written. `port` is the one that it waits for. */
-export function listOpenPoints(attempt: Attempt, port: number): string[] {
+/** Lists what the user still has to do in a generated scenario. `port` is where the scenario expects the service. */
+export function listTodos(attempt: Attempt, port: number): string[] {
   const { draft, dryRun } = attempt;
-  const lacking = new Set(dryRun.connections.flatMap((connection) => lackingFor(connection) ?? []));
+  const unsupported = new Set(dryRun.connections.flatMap((connection) => findUnsupported(connection) ?? []));
   return [
-    ...[...lacking].map(({ name, remedy }) => `The service needs ${name}, which barksim cannot run. ${remedy}.`),
+    ...[...unsupported].map(({ name, remedy }) => `The service needs ${name}, which barksim cannot run. ${remedy}.`),
     ...adviseOnStart(attempt, port),
     ...adviseOnOutput(dryRun),
     ...adviseOnDraft(draft),
@@ -44,43 +44,43 @@ export function listOpenPoints(attempt: Attempt, port: number): string[] {
 
 function adviseOnStart({ draft, dryRun: { report, hasBooted, responses } }: Attempt, port: number): string[] {
   if (report === undefined) {
-    const problem = 'The scenario cannot run yet. `barksim run service` shows its error.';
+    const problem = 'The scenario cannot run yet. Use `barksim run service` to see the error.';
     if (describeSchema(draft) === undefined) return [problem];
-    return [problem, 'If something else creates your tables, name it with `barksim init --data`.'];
+    return [problem, 'If your tables are created some other way, specify it with `barksim init --data`.'];
   }
   if (!hasBooted) {
-    const problem = `The service does not get as far as listening on a port, so ${port} is a guess.`;
-    return [`${problem} \`barksim run service\` shows its output.`];
+    const problem = `The service never started listening, so port ${port} is a guess.`;
+    return [`${problem} Use \`barksim run service\` to see its output.`];
   }
   const alwaysFails = responses.length > 0 && responses.every(({ status }) => status >= 500);
-  return alwaysFails ? ['Each request that `init` has tried gets status 5xx. Look into that before you record.'] : [];
+  return alwaysFails ? ['Every request that `init` tried returned a 5xx. Look into that before you record.'] : [];
 }
 
 export function adviseOnOutput({ output, lacksWrites, gaps }: DryRun): string[] {
-  // A service that works has dealt with the errors that it printed.
+  // If the service works, it must have recovered from any errors it logged.
   if (!lacksWrites && gaps.length === 0) return [];
   return KNOWN_ERRORS.filter(({ pattern }) => pattern.test(output.join('\n'))).map(({ hint }) => hint);
 }
 
 /** Lists what only the user can supply: a build, the stubs' replies, and tables for the recorded rows. */
 function adviseOnDraft(draft: Draft): string[] {
-  const points: string[] = [];
+  const todos: string[] = [];
   const needsManualBuild = findManualBuild(draft) !== undefined || (isBuild(draft.start) && draft.build === undefined);
-  if (needsManualBuild) points.push(`The scenario runs ${draft.start.file}. Build it before each test, also in CI.`);
+  if (needsManualBuild) todos.push(`The scenario runs ${draft.start.file}. Build it before each test, also in CI.`);
   for (const stub of draft.stubs)
-    points.push(`The service calls ${stub.host}:${stub.port}. Fill in its replies in ${stubFileOf(stub)}.`);
+    todos.push(`The service calls ${stub.host}:${stub.port}. Fill in its replies in ${stubFileOf(stub)}.`);
   const rowsFile = findRecording(draft.base)?.rows.sql;
   const lacksTables = mainDatabaseOf(draft.servers)?.kind.rowsOption === 'sql' && describeSchema(draft) === undefined;
   if (lacksTables && rowsFile !== undefined)
-    points.push(`The rows of ${rowsFile} are left out, because they need the tables of \`migrate\` or \`sql\`.`);
-  return points;
+    todos.push(`${rowsFile} isn't loaded, because its tables must be created first with \`migrate\` or \`sql\`.`);
+  return todos;
 }
 
 export function adviseOnGaps(dryRun: DryRun): string[] {
   if (failsMostly(dryRun)) {
     // The other failures usually follow from the first one.
     const failing = listUnreplayed(dryRun);
-    const others = failing.length === 1 ? '' : ` ${failing.length} routes fail in all, so start with this one.`;
+    const others = failing.length === 1 ? '' : ` In total, ${failing.length} routes fail. Start with this one.`;
     return [failing[0]!.text + others];
   }
   const limited = listRateLimited(dryRun);

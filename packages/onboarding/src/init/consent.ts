@@ -1,4 +1,4 @@
-/** Shows each command of the project that `init` wants to run, and asks before its first run. */
+/** Asks the user for permission before `init` runs one of the project's commands for the first time. */
 import { createHash } from 'node:crypto';
 import path from 'node:path';
 import { printable } from '@barksim/debugger';
@@ -7,22 +7,22 @@ import { scriptsRunBy } from '../repository/scripts.ts';
 import type { Terminal } from '../terminal.ts';
 
 export interface ProjectCommand {
-  /** For the shell, such as `npm run migrate`. */
+  /** The shell command, such as `npm run migrate`. */
   readonly line: string;
-  /** Absolute. */
+  /** The absolute path of the working directory. */
   readonly directory: string;
-  /** The name and the text of each script that it runs. */
+  /** The name and source of each package script that the command runs. */
   readonly scripts: readonly (readonly [name: string, text: string])[];
 }
 
 export function projectCommand(owner: Package, line: string): ProjectCommand {
-  // The line calls scripts just as a script would.
+  // Treat the command as one more script, so that `scriptsRunBy` can follow its calls.
   const names = scriptsRunBy({ ...owner, scripts: { ...owner.scripts, [line]: line } }, line);
   const scripts = names.filter((name) => name !== line).map((name) => [name, owner.scripts[name]!] as const);
   return { line, directory: owner.directory, scripts };
 }
 
-/** Returns a word that changes with the scripts of a command. A scenario lists those that the user has allowed. */
+/** Hashes a command and its scripts. The generated scenario stores the checksum of each approved command. */
 export function checksumOf({ line, scripts }: ProjectCommand): string {
   const text = JSON.stringify([line, scripts]);
   return createHash('sha256').update(text).digest('hex').slice(0, 12);
@@ -35,25 +35,25 @@ export class Consent {
   readonly #refused = new Set<string>();
   #earlierScenario = '';
 
-  /** `isYes` answers every question. */
+  /** If `isYes` is set, every question is answered with yes. */
   constructor(terminal: Terminal, isYes: boolean) {
     this.#terminal = terminal;
     this.#isYes = isYes;
   }
 
-  /** Allows the commands whose checksums are in the text of a scenario that an earlier `init` has written. */
+  /** Pre-approves the commands whose checksums appear in the source of a previously generated scenario. */
   recall(scenario: string): void {
     this.#earlierScenario = scenario;
   }
 
-  /** Returns whether all commands may run. `purpose` continues "To", and says where they would run. */
+  /** Returns whether the user approves all the commands. `purpose` completes the prompt "To …, `init` wants to run". */
   async allows(commands: readonly ProjectCommand[], purpose: string): Promise<boolean> {
     let areAllowed = true;
     for (const command of commands) {
       const key = `${command.directory} ${command.line}`;
       if (!this.#answers.has(key)) this.#answers.set(key, await this.#decide(command, purpose));
       areAllowed &&= this.#answers.get(key)!;
-      // Without a terminal, the user sees all that `--yes` would run.
+      // Without a terminal, keep going so that the user sees everything `--yes` would run.
       if (!areAllowed && this.#terminal.canAsk) break;
     }
     return areAllowed;
@@ -63,7 +63,7 @@ export class Consent {
     return this.#isYes || (this.#terminal.canAsk && this.#terminal.confirm(question));
   }
 
-  /** Returns the lines of the commands that have been refused since the last call. */
+  /** Returns the commands that were refused since the last call. */
   takeRefused(): string[] {
     const lines = [...this.#refused];
     this.#refused.clear();
@@ -75,7 +75,7 @@ export class Consent {
     const { line, directory, scripts } = command;
     const folder = path.relative('', directory);
     const lines = [
-      `To ${purpose}, \`init\` wants to run \`${line}\`${folder === '' ? '' : ` of ${folder}`}.`,
+      `To ${purpose}, \`init\` wants to run \`${line}\`${folder === '' ? '' : ` in ${folder}`}.`,
       ...scripts.map(([name, text]) => `  ${name}: ${text}`),
     ];
     this.#terminal.printProgress(lines.map((each) => printable(each)).join('\n'));

@@ -1,4 +1,4 @@
-/** Saves a copy of the user's development database in the project. The database is only read. */
+/** Saves a dump of the user's development database in the project, without modifying the database. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -29,14 +29,15 @@ export async function copyDatabase(context: Context, service: Package, source: s
   const tables = isMongo ? Object.entries<object[]>(JSON.parse(text)) : [...rowsByTable(text)];
   // Without a terminal, the output may end up in a CI log.
   const showsRows = terminal.canAsk;
-  terminal.print(`The copy has these tables, each shown with its row count${showsRows ? ' and first row' : ''}:`);
+  terminal.print(`The copy contains these tables, each shown with its row count${showsRows ? ' and first row' : ''}:`);
   for (const [table, rows] of tables) {
     const first = typeof rows[0] === 'object' ? JSON.stringify(rows[0]) : (rows[0] ?? '');
     const preview = showsRows ? `  ${maskText(first)}` : '';
     terminal.print(printable(`  ${table}  ${rows.length}${preview}`).slice(0, terminal.width));
   }
   if (text !== dump) terminal.print(wrapped(printable(describeMasks(dump, text)), terminal.width));
-  terminal.print(wrapped('It may have passwords and personal data, so read it before you commit it.', terminal.width));
+  const warning = 'The copy may contain passwords and personal data, so review it before you commit it.';
+  terminal.print(wrapped(warning, terminal.width));
   if (!(await consent.confirms(`Save it as ${name}?`))) return undefined;
   writeFiles(terminal, { [file]: text });
   return name;
@@ -45,14 +46,14 @@ export async function copyDatabase(context: Context, service: Package, source: s
 function describeMasks(dump: string, masked: string): string {
   const { known, secrets } = privateValues();
   const found = known.find(dump, 'whole').filter(({ span }) => dump.slice(...span) !== masked.slice(...span));
-  // A part of a value, such as the password in a URL, doesn't know its variable.
+  // A partial secret, such as the password in a URL, has no `variable`, so look for the value that contains it.
   const names = found.map(
     ({ secret }) =>
       secret.variable ?? secrets.find(({ value }) => value.includes(secret.value))?.variable ?? 'a private variable',
   );
   return (
-    `Asterisks replace the values of ${[...new Set(names)].join(', ')} in the copy, which can break names and rows. ` +
-    "If a value isn't a secret, add it to .env.example and copy again."
+    `barksim masked the values of ${[...new Set(names)].join(', ')} in the copy, which can break table names ` +
+    "and data. If a value isn't a secret, add it to .env.example and copy the database again."
   );
 }
 
@@ -81,7 +82,7 @@ function dumpPostgres(url: URL): string {
   const isPassword = (parameter: string): boolean => parameter.startsWith('password=');
   const password = parameters.findLast(isPassword)?.replace('password=', '') ?? url.password;
   const env = password === '' ? {} : { PGPASSWORD: unescape(password) };
-  // Other users can see the arguments of a process.
+  // Keep the password out of the arguments, which are visible to other users.
   url.password = '';
   url.search = parameters.filter((parameter) => !isPassword(parameter)).join('&');
   const omitted = ['--no-owner', '--no-privileges', '--no-tablespaces', '--no-subscriptions'];
@@ -98,12 +99,12 @@ function dumpMongo(url: string, { directory }: Package): string {
   return outputOf(process.execPath, ['-e', readTemplate('dump-mongo.cjs'), directory], { MONGO_URL: url });
 }
 
-/** Even a read-only connection creates files beside a database with a write-ahead log, so this opens a copy. */
+/** Dumps a temporary copy of the file, because even a read-only connection creates files next to a WAL database. */
 function dumpSqlite(file: string): string {
   const copy = path.join(createServerDirectory(), 'copy');
   try {
     for (const end of ['', '-wal', '-journal']) if (isFile(file + end)) fs.copyFileSync(file + end, copy + end);
-    // Migration tools keep their state in this number, and a dump leaves it out.
+    // Some migration tools keep their state in `user_version`, which `.dump` omits.
     const version = "select 'PRAGMA user_version = ' || user_version || ';' from pragma_user_version";
     return outputOf('sqlite3', ['-list', '-noheader', copy, '.dump', version]);
   } finally {
@@ -116,8 +117,8 @@ function outputOf(program: string, args: readonly string[], env: NodeJS.ProcessE
   const { status, stdout, stderr, error } = spawnSync(program, args, options);
   if (status === 0 && error === undefined) return stdout;
   const reasons: Record<string, string> = {
-    ENOENT: `${program} is not on the PATH. Install it`,
-    ENOBUFS: `it has more than ${MAX_MEGABYTES} MB. Answer with a command or SQL files`,
+    ENOENT: `${program} is not on the PATH. Install it and try again`,
+    ENOBUFS: `the dump is larger than ${MAX_MEGABYTES} MB. Use a command or SQL files instead`,
   };
   const { code = '', message = stderr.trim() } = (error ?? {}) as Partial<NodeJS.ErrnoException>;
   throw new UsageError(`cannot copy the database: ${reasons[code] ?? maskText(message).replaceAll(/\s+/g, ' ')}`);

@@ -1,4 +1,4 @@
-/** The scenario of a service as data: what the repository says at first, and what each dry run adds. */
+/** A draft describes a service's scenario as data. It is inferred from the repository, then refined by dry runs. */
 import { isIP } from 'node:net';
 import { FIRST_EPHEMERAL_PORT } from '@barksim/processes';
 import type { ProjectCopy } from '@barksim/servers/internal';
@@ -13,7 +13,7 @@ import {
   expectServer,
   isLocal,
   isNamedIn,
-  LACKING,
+  UNSUPPORTED,
   mainDatabaseOf,
   nodeNameOf,
   type Address,
@@ -26,21 +26,21 @@ import type { Schema } from './starting-data.ts';
 import type { Connection, DryRun, Login } from './dry-run.ts';
 
 export interface Draft {
-  /** Absolute path of the project that gets the scenario. */
+  /** The absolute path of the project that the scenario is written to. */
   readonly base: string;
-  /** Has the files of the dry runs. */
+  /** The temporary project copy that dry runs write their files to. */
   readonly copy: ProjectCopy;
   readonly service: Package;
   readonly start: StartCommand;
   readonly env: Variables;
-  /** The variables as the repository has them. */
+  /** The environment variables before `init` filled in or replaced any values. */
   readonly givenEnv: Variables;
   readonly servers: readonly Server[];
   readonly prisma: Prisma | undefined;
   readonly build?: CodeBuild;
-  /** That of the main database. */
+  /** How to set up the main database server. */
   readonly schema: Schema;
-  /** That of SQLite. Its paths start at `base`. */
+  /** How to set up the SQLite database. Paths are relative to its own `base`. */
   readonly sqlite?: Schema & { readonly base: string };
   readonly stubs: readonly Address[];
 }
@@ -53,8 +53,8 @@ export function firstDraft(
   settings: Variables,
 ): Draft {
   const { service, prisma } = place;
-  const ofScript = Object.entries(start.env).filter(([, value]) => !value.includes('$'));
-  const { NODE_OPTIONS: _, ...given } = { ...settings, ...Object.fromEntries(ofScript) };
+  const scriptEnv = Object.entries(start.env).filter(([, value]) => !value.includes('$'));
+  const { NODE_OPTIONS: _, ...given } = { ...settings, ...Object.fromEntries(scriptEnv) };
   const givenEnv: Variables = {
     ...given,
     ...start.framework?.env,
@@ -68,12 +68,15 @@ export function firstDraft(
   };
   const serversOf = (variables: Variables): Server[] => kinds.map((kind) => expectServer(kind, variables, main));
   const draft = { ...place, start, env, givenEnv, servers: serversOf(env), schema: {}, stubs: [] };
-  const isOpen = (name: string): boolean => env[name] === '' && isEssential(name, main);
-  const filled = withSamples(draft, Object.keys(env).filter(isOpen));
+  const needsValue = (name: string): boolean => env[name] === '' && isEssential(name, main);
+  const filled = withSamples(draft, Object.keys(env).filter(needsValue));
   return { ...filled, servers: serversOf(filled.env) };
 }
 
-/** The template of a framework has its address, and seldom its port. Auth.js trusts that address only in development. */
+/**
+ * Derives `PORT` from the app's URL, because env templates usually set only the URL. Also tells Auth.js to trust the
+ * host, which it otherwise does only in development.
+ */
 function frameworkDefaults({ packages }: Package, env: Variables): Variables {
   const [port] = Object.entries(env).flatMap(([name, value]) =>
     /^(?:ORIGIN|(?:\w*PUBLIC_)?(?:NEXTAUTH|(?:BETTER_)?AUTH|APP|SITE)_URL)$/.test(name)
@@ -84,7 +87,7 @@ function frameworkDefaults({ packages }: Package, env: Variables): Variables {
   return { ...(port !== undefined && { PORT: port }), ...(hasAuthJs && { AUTH_TRUST_HOST: 'true' }) };
 }
 
-/** The engine reads this variable, so no dry run would show that it is missing. */
+/** Fills in Prisma's database URL up front. The engine reads it, so a dry run wouldn't notice that it is missing. */
 function withPrismaUrl(env: Variables, prisma: Prisma | undefined, main: DatabaseKind | undefined): Variables {
   if (prisma?.variable === undefined || env[prisma.variable]) return env;
   return {
@@ -93,18 +96,18 @@ function withPrismaUrl(env: Variables, prisma: Prisma | undefined, main: Databas
   };
 }
 
-/** Returns the draft with what the dry run has shown to be missing. Returns an equal one if it has shown nothing. */
+/** Adds the servers, stubs, logins and variables that a dry run showed to be missing from the draft. */
 export function amend(draft: Draft, dryRun: DryRun): Draft {
   const connected = withLogins(
     dryRun.connections.reduce((each, connection) => withConnection(each, connection, dryRun), draft),
     dryRun,
   );
-  // A service that logs in has defaults for its database. Variables would lead it somewhere else.
+  // A service that already logs in has working database defaults, which sample values would override.
   const main = mainDatabaseOf(draft.servers);
   const lacksLogin =
     main !== undefined && dryRun.tlsRequests.length === 0 && findLogin(draft, main, dryRun) === undefined;
   const hasRandomPort = dryRun.ports.some((port) => port >= FIRST_EPHEMERAL_PORT);
-  // Few dry runs send a mail, so the default port of the service stays unknown.
+  // Dry runs rarely send email, so we usually can't observe the service's default SMTP port.
   const hasIdleMail = connected.servers.some(({ kind, isCalled }) => kind === SMTP && isCalled !== true);
   const isNeeded = (name: string): boolean =>
     isEssential(name, lacksLogin ? main.kind : undefined) ||
@@ -113,7 +116,7 @@ export function amend(draft: Draft, dryRun: DryRun): Draft {
   return withSamples(connected, dryRun.unset.filter(isNeeded));
 }
 
-/** Returns the program's ignored folder, if `init` knows no command that builds it. */
+/** Returns the git-ignored folder that contains the program, unless `init` knows how to build it. */
 export function findManualBuild({ service, start }: Draft): string | undefined {
   return start.framework || 'build' in service.scripts ? undefined : findIgnoredBuild(service.directory, start.file);
 }
@@ -122,14 +125,14 @@ export function schemaOf({ schema, sqlite }: Draft): Schema {
   return sqlite ?? schema;
 }
 
-/** Whether the runs of two drafts may differ. */
+/** Whether two drafts differ in a way that could affect a run. */
 export function differs(left: Draft, right: Draft): boolean {
   const textOf = (draft: Draft): string =>
     JSON.stringify(draft, (key, value) => (key === 'isCalled' ? undefined : value));
   return textOf(left) !== textOf(right);
 }
 
-/** Leaves each variable that has a value as it is. */
+/** Assigns sample values to the named variables, skipping any that already have a value. */
 function withSamples(draft: Draft, names: readonly string[]): Draft {
   const samples = names
     .filter((name) => !draft.env[name])
@@ -137,9 +140,9 @@ function withSamples(draft: Draft, names: readonly string[]): Draft {
   return { ...draft, env: { ...draft.env, ...Object.fromEntries(samples) } };
 }
 
-/** Returns the entry for a server that barksim cannot run, if the connection is for one. */
-export function lackingFor({ port, packages }: Connection): (typeof LACKING)[number] | undefined {
-  return LACKING.find(
+/** Returns the unsupported server that a connection appears to target, if any. */
+export function findUnsupported({ port, packages }: Connection): (typeof UNSUPPORTED)[number] | undefined {
+  return UNSUPPORTED.find(
     (each) => each.port !== undefined && (each.port === port || each.clients.includes(packages[0] ?? '')),
   );
 }
@@ -149,20 +152,21 @@ function withConnection(draft: Draft, connection: Connection, dryRun: DryRun): D
   const isSame = (other: Address): boolean => isSameAddress(connection, other);
   const known = draft.servers.find((server) => leadsTo(connection, server, draft));
   if (known !== undefined) return withServer(draft, known, { ...known, isCalled: true });
-  // A node has a name, and no address of its choice.
+  // A node can take any valid host name, but it can't choose its IP address.
   const isOutOfReach = isLocal(host) ? dryRun.ports.includes(port) : isIP(host) !== 0 || !/^[\w.-]+$/.test(host);
   if (isOutOfReach || draft.stubs.some(isSame)) return draft;
-  // The client of a server may also call a web API.
+  // A client library may also call a web API, so never treat an HTTP port as one of the known servers.
   const kind = WEB_PORTS.includes(port)
     ? undefined
     : (SERVER_KINDS.find(({ clients }) => clients.includes(packages[0] ?? '')) ??
       SERVER_KINDS.find(({ ports }) => ports.includes(port)));
-  if (kind === undefined) return lackingFor(connection) ? draft : { ...draft, stubs: [...draft.stubs, { host, port }] };
+  if (kind === undefined)
+    return findUnsupported(connection) ? draft : { ...draft, stubs: [...draft.stubs, { host, port }] };
   const isInUse = (server: Server): boolean =>
     server.isCalled === true &&
     dryRun.connections.some((each) => each.host === server.host && each.port === server.port);
   const expected = draft.servers.find((server) => server.kind === kind && !isInUse(server));
-  // A service with several clients may choose another database than `init` has guessed.
+  // A service with several drivers may use a different database than the one `init` guessed.
   const guessed = draft.servers.find(
     (server) => isDatabase(kind) && isDatabase(server.kind) && !server.isCalled && !isNamedIn(draft.env, server.kind),
   );
@@ -179,12 +183,12 @@ function isSameAddress(left: Address, right: Address): boolean {
   return left.port === right.port && (left.host === right.host || (isLocal(left.host) && isLocal(right.host)));
 }
 
-/** A server may tell its clients the name of its node, as a replica set does. */
+/** Whether an address refers to the server. Its node name counts too, because a replica set advertises that name. */
 function leadsTo(address: Address, server: Server, { servers }: Draft): boolean {
   return [server.host, nodeNameOf(servers, server)].some((host) => isSameAddress(address, { ...server, host }));
 }
 
-/** Prefers a login to a database of the service. One that lacks a user does not count, if the server needs one. */
+/** Finds the service's login, preferring one to a non-default database. Skips logins that omit a required user. */
 function findLogin(draft: Draft, server: Server<DatabaseKind>, { logins }: DryRun): Login | undefined {
   const usual = server.kind.login;
   const own = logins.filter((login) => leadsTo(login, server, draft) && (login.user || usual.user === undefined));
@@ -201,7 +205,7 @@ function withLogin(draft: Draft, server: Server<DatabaseKind>, dryRun: DryRun): 
     return withServer(draft, server, { ...server, tls: true });
   const login = findLogin(draft, server, dryRun);
   if (login === undefined) {
-    // Without a user, the client takes that of the operating system, which a simulated process does not have.
+    // With no user configured, the client falls back to the OS user, which a simulated process doesn't have.
     const lacksUser = dryRun.logins.some((each) => leadsTo(each, server, draft));
     const hasOwnVariable = dryRun.unset.some((name) => kindOfVariable(name, kind) === kind);
     return kind.userVariable && lacksUser && !hasOwnVariable ? withSamples(draft, [kind.userVariable]) : draft;
@@ -209,7 +213,7 @@ function withLogin(draft: Draft, server: Server<DatabaseKind>, dryRun: DryRun): 
   const changes = (['user', 'database'] as const)
     .filter((name) => login[name] !== undefined && login[name] !== (server[name] ?? kind.login[name]))
     .map((name) => [name, login[name]]);
-  // The password is not on the wire, and a later variable may have it.
+  // The password can't be observed on the wire, so look for it again in case a variable was added since.
   const { user, password } = expectServer(kind, draft.env, mainDatabaseOf(draft.servers)?.kind);
   return withServer(draft, server, { ...server, ...Object.fromEntries(changes), ...(password && { user, password }) });
 }

@@ -1,4 +1,4 @@
-/** Runs the text of a scenario once without faults, and returns what its service has done. */
+/** Runs a scenario file once without faults and reports what the service did. */
 import { describeError, findRunGaps, runPrepared } from '@barksim/fuzzer';
 import { isUsageError, loadScenarioFile } from '@barksim/project';
 import {
@@ -15,47 +15,47 @@ import { hasWritten } from '@barksim/services/internal';
 import type { Address } from './find-servers.ts';
 
 export interface Connection extends Address {
-  /** The packages on the stack of the call, the nearest first. */
+  /** The packages on the call stack when the connection was opened, innermost first. */
   readonly packages: readonly string[];
 }
 
-/** The start of a session at a database. */
+/** A database login that the service attempted. */
 export interface Login extends Address {
   readonly user?: string;
   readonly database?: string;
 }
 
-/** The reports of `templates/observer.cjs`. */
+/** Everything that `templates/observer.cjs` reported during a dry run. */
 interface Observations {
-  /** The variables that the service has read, and that are missing or empty. */
+  /** Environment variables that were missing or empty when the service read them. */
   readonly unset: string[];
   readonly connections: Connection[];
   readonly logins: Login[];
-  /** The servers of PostgreSQL that the service has asked for TLS. */
+  /** PostgreSQL servers that the service asked for TLS. */
   readonly tlsRequests: Address[];
-  /** The servers in which the service creates tables while it already listens. */
+  /** Servers on which the service created tables after it started listening. */
   readonly lateTables: Address[];
-  /** The files that the service tried to read, but didn't find. */
+  /** Files that the service tried to read but didn't find. */
   readonly missingFiles: string[];
   readonly ports: number[];
-  /** The routes of Express, Fastify or a framework, such as `GET /orders/:id`. */
+  /** Routes found in Express, Fastify or a file-based router, such as `GET /orders/:id`. */
   readonly routes: string[];
-  /** The routes that the observer has requested. */
+  /** Routes that the observer sent a request to. */
   readonly requests: string[];
   readonly responses: { readonly route: string; readonly port: number; readonly status: number }[];
 }
 
 export interface DryRun extends Observations {
   readonly hasBooted: boolean;
-  /** The lines that the service has printed, and at last the reason why the run has failed. */
+  /** The lines that the service printed, followed by the reason the run failed, if it did. */
   readonly output: readonly string[];
   /** Undefined if the scenario cannot run, for example because its migration fails. */
   readonly report: RunReport | undefined;
-  /** Whether it cannot run because of a usage error. */
+  /** Whether a usage error prevented the scenario from running. */
   readonly isInvalid?: boolean;
-  /** Says what a workload has left untested. */
+  /** The parts of the scenario that the workload left untested. */
   readonly gaps: readonly Gap[];
-  /** Whether no write has succeeded, in a scenario that has not disabled the rule `writes/succeed`. */
+  /** Whether no write succeeded even though the `writes/succeed` rule is enabled. */
   readonly lacksWrites: boolean;
 }
 
@@ -88,24 +88,25 @@ export async function tryFile(base: string, file: string): Promise<DryRun> {
   }
 }
 
-/** Returns the gaps of the recorded routes that never succeed. */
+/** Returns the gaps caused by recorded routes that never succeed. */
 export function listUnreplayed({ gaps, report }: DryRun): Gap[] {
   return gaps.filter(({ rule, subject }) => rule === 'steps/succeed' && report!.tested.steps?.[subject!]?.unreplayed);
 }
 
-/** Whether more than half of the steps are such routes, which points to a common cause. */
+/** Whether more than half of the steps are recorded routes that never succeed, which suggests a common cause. */
 export function failsMostly(dryRun: DryRun): boolean {
   return 2 * listUnreplayed(dryRun).length > Object.keys(dryRun.report?.tested.steps ?? {}).length;
 }
 
 export function hasServerErrors({ responses, report }: DryRun): boolean {
-  const ofSteps = Object.values(report?.tested.steps ?? {}).flatMap((step) => Object.values(step.responses ?? {}));
-  return [...responses.map(({ status }) => status), ...ofSteps.flatMap(Object.keys).map(Number)].some(
-    (each) => each >= 500,
+  const stepResponses = Object.values(report?.tested.steps ?? {}).flatMap((step) =>
+    Object.values(step.responses ?? {}),
   );
+  const statuses = [...responses.map(({ status }) => status), ...stepResponses.flatMap(Object.keys).map(Number)];
+  return statuses.some((status) => status >= 500);
 }
 
-/** Returns the gaps of the steps whose commonest status is 429. */
+/** Returns the gaps for steps whose most common response status is 429. */
 export function listRateLimited({ gaps, report }: DryRun): Gap[] {
   return gaps.filter(({ subject = '' }) =>
     Object.values(report?.tested.steps?.[subject]?.responses ?? {}).some(
@@ -122,7 +123,7 @@ async function withinLimit<Result>(scenario: Scenario, work: () => Result): Prom
   const first = { scenario, seed: NO_FAULTS, options: {} };
   const ended = await callFromEventLoop(() => runPrepared(first, work, RUN_LIMIT_MILLIS));
   if (ended.end === 'done') return ended.result;
-  throw new Error('its run does not end');
+  throw new Error('the dry run did not finish');
 }
 
 function findGaps(scenario: Scenario, report: RunReport): Promise<Gap[]> {

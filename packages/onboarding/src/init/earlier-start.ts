@@ -1,4 +1,4 @@
-/** Keeps what the dry runs have shown, so that the `init` after a recording only has to try the workload. */
+/** Caches dry run results, so that running `init` again after a recording only has to try the workload. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { digestOf, findCache, storeInCache } from '@barksim/processes';
@@ -11,14 +11,14 @@ export class EarlierStart {
   readonly #first: Draft;
   readonly #digest: string;
 
-  /** A start counts only for the same sources, variables and answer. */
+  /** A cached result is reused only if the sources, variables and `--data` answer are unchanged. */
   constructor(first: Draft, answer: string | undefined) {
     const sources = digestSources({ command: '', inputs: [], cwd: first.base, databases: [] });
     this.#first = first;
     this.#digest = digestOf(first.base, sources, first.givenEnv, answer);
   }
 
-  /** `scenario` is the text that `init` has made of the attempt. */
+  /** Caches an attempt if the service booted. `scenario` is the source that `init` generated from it. */
   save(scenario: string, { draft, dryRun }: Attempt): void {
     const servers = draft.servers.map((server) => ({ ...server, kind: server.kind.create }));
     const saved = {
@@ -29,7 +29,7 @@ export class EarlierStart {
     if (dryRun.hasBooted) storeInCache(this.#pathFor(scenario), JSON.stringify(saved));
   }
 
-  /** The dry run has neither a report nor output, so no verdict can come from it. */
+  /** Returns the cached attempt, if any. It has no report or output, so it can't be used for a verdict. */
   recall(scenario: string): Attempt | undefined {
     if (!fs.existsSync(this.#pathFor(scenario))) return undefined;
     const { draft, servers, dryRun } = JSON.parse(fs.readFileSync(this.#pathFor(scenario), 'utf8'));

@@ -1,4 +1,4 @@
-/** Works out the scenario of a service, and says how far it gets. */
+/** Generates a scenario for a service, tries it, and reports how far it got. */
 import path from 'node:path';
 import { ProjectCopy } from '@barksim/servers/internal';
 import type { Gap } from '@barksim/sim-core';
@@ -6,12 +6,12 @@ import { isSuccess, isWriteRoute } from '@barksim/wire';
 import { findPrisma } from '../prisma/find-prisma.ts';
 import { findFiles, relativePath, type Package } from '../repository/packages.ts';
 import { readSettings } from '../repository/settings.ts';
-import { adviseOnGaps, adviseOnOutput, describeWaiver, listOpenPoints, listWarnings } from './advice.ts';
+import { adviseOnGaps, adviseOnOutput, describeWaiver, listTodos, listWarnings } from './advice.ts';
 import type { Consent } from './consent.ts';
 import { firstDraft, type Draft } from './draft.ts';
 import { failsMostly, hasServerErrors, listUnreplayed, tryFile, type DryRun } from './dry-run.ts';
 import { EarlierStart } from './earlier-start.ts';
-import { describeLacking, systemPackagesOf } from './find-servers.ts';
+import { describeUnsupported, systemPackagesOf } from './find-servers.ts';
 import { describeMissedFiles, describeMissedVariables, describeOmittedVariables } from './missed.ts';
 import { signed, type Files } from './project-files.ts';
 import { findPrefix, findRecording } from './recording.ts';
@@ -21,20 +21,23 @@ import { findStartCommand } from './start-command.ts';
 import type { Schema } from './starting-data.ts';
 import { complete, describeSchema, tryService, type Attempt } from './try-service.ts';
 
-export interface Finding {
+export interface Assessment {
   /** The name of the scenario. */
   readonly name: string;
   /**
-   * `invalid`: a usage error stops the scenario. `broken`: another error does. `stopped`: the service does not start.
-   * `unused`: the workload has gaps. `failing`: a rule fails without any fault.
+   * - `invalid`: a usage error stops the scenario from running.
+   * - `broken`: some other error stops it.
+   * - `stopped`: the service does not start.
+   * - `unused`: the workload leaves something untested.
+   * - `failing`: a rule fails even without faults.
    */
   readonly state: 'invalid' | 'broken' | 'stopped' | 'unused' | 'failing' | 'tested';
   readonly files: Files;
-  /** Sentences about what was found. */
+  /** Sentences that tell the user what `init` found out. */
   readonly facts: readonly string[];
-  /** Sentences about what the user has to do. */
-  readonly openPoints: readonly string[];
-  /** The lines that the service has printed, if they explain the state. */
+  /** Sentences that tell the user what is left to do. */
+  readonly todos: readonly string[];
+  /** The service's output, if it helps explain the state. */
   readonly output: readonly string[];
   readonly systemPackages: readonly SystemPackage[];
 }
@@ -49,38 +52,38 @@ export interface Examination {
   readonly service: Package;
   /** The absolute path of the scenario. */
   readonly file: string;
-  /** The text that the file has before this `init`, or an empty string. */
+  /** The scenario file's existing contents, or an empty string if there is no file yet. */
   readonly earlierText: string;
   readonly schema: Schema;
   readonly consent: Consent;
-  /** Gets the progress. */
-  readonly tell: (text: string) => void;
+  /** Receives progress messages. */
+  readonly onProgress: (text: string) => void;
 }
 
-/** Returns undefined if the service needs a build that the user does not allow. */
-export async function examineService(examination: Examination): Promise<Finding | undefined> {
+/** Generates and tries a scenario. Returns undefined if the user declines a build that the service needs. */
+export async function examineService(examination: Examination): Promise<Assessment | undefined> {
   const copy = new ProjectCopy([examination.service.directory, examination.project.directory], { packages: 'shared' });
   return examineWith(copy, examination).finally(() => copy.remove());
 }
 
 async function examineWith(
   copy: ProjectCopy,
-  { project, service, file, earlierText, schema, consent, tell }: Examination,
-): Promise<Finding | undefined> {
-  for (const sentence of describeLacking(service)) tell(sentence);
+  { project, service, file, earlierText, schema, consent, onProgress }: Examination,
+): Promise<Assessment | undefined> {
+  for (const sentence of describeUnsupported(service)) onProgress(sentence);
   const settings = readSettings(service.directory);
   const place = { base: project.directory, copy, service, prisma: findPrisma(service) };
   const first = firstDraft(place, findStartCommand(service)!, settings.env);
   const earlier = new EarlierStart(first, schema.answer);
   const recalled = findRecording(project.directory) && earlier.recall(earlierText);
-  const boot = recalled ?? (await tryService(first, schema, consent, tell));
+  const boot = recalled ?? (await tryService(first, schema, consent, onProgress));
   if (boot === undefined) return undefined;
-  const { attempt, workload } = await tryWorkload(boot, tell);
+  const { attempt, workload } = await tryWorkload(boot, onProgress);
   const { draft, dryRun } = attempt;
   const state = stateOf(dryRun);
-  const openPoints = listOpenPoints(attempt, workload.port);
+  const todos = listTodos(attempt, workload.port);
   const sources = settings.files.map((each) => path.relative('', each)).join(' and ');
-  const text = signed(scenarioText(draft, { workload, openPoints }));
+  const text = signed(scenarioText(draft, { workload, todos }));
   earlier.save(text, boot);
   const hasFailed = hasServiceFailed(dryRun, workload.waivers);
   const template = path.relative('', settings.files.at(-1) ?? path.join(service.directory, '.env.example'));
@@ -94,13 +97,8 @@ async function examineWith(
     state,
     files: { [file]: text, ...supportFiles(draft) },
     facts: [...(sources === '' ? [] : [`The variables come from ${sources}.`]), ...listFacts(attempt, workload)],
-    // A migration can read `.env`, so its output stays out of the scenario.
-    openPoints: [
-      ...openPoints,
-      ...(hasFailed ? missed : []),
-      ...workload.waivers.map(describeWaiver),
-      ...listWarnings(dryRun),
-    ],
+    // A migration can read `.env`, so to-dos derived from its output are printed but never written to the scenario.
+    todos: [...todos, ...(hasFailed ? missed : []), ...workload.waivers.map(describeWaiver), ...listWarnings(dryRun)],
     output: hasFailed || dryRun.gaps.length > 0 ? dryRun.output : [],
     systemPackages: systemPackagesOf(service, kinds),
   };
@@ -108,22 +106,22 @@ async function examineWith(
 
 async function tryWorkload(
   boot: Attempt,
-  tell: Examination['tell'],
+  onProgress: Examination['onProgress'],
 ): Promise<{ attempt: Attempt; workload: Workload }> {
   const first = workloadOf(boot);
   const mayWrite = boot.dryRun.hasBooted && (first.recording !== undefined || !first.needsRecording);
   if (!mayWrite) return { attempt: boot, workload: first };
-  tell('Trying the workload without faults.');
+  onProgress('Trying the workload without faults.');
   const tried = await complete(boot.draft, first);
   const workload = { ...first, waivers: findWaivers(tried.dryRun) };
   if (workload.waivers.length === 0) return { attempt: tried, workload };
-  tell('Trying it again, without the parts that never succeed.');
+  onProgress('Trying it again, without the parts that never succeed.');
   return { attempt: await complete(tried.draft, workload), workload };
 }
 
 /**
- * Returns the recorded routes that never succeed, unless they have a common cause to fix. If writes succeed, also
- * returns the unknown hosts that the service tried to reach, because it works without them.
+ * Returns the gaps to waive. Recorded routes that never succeed are waived unless most routes fail, which suggests a
+ * fixable common cause. Unknown hosts are waived if writes succeed, since the service evidently works without them.
  */
 function findWaivers(dryRun: DryRun): Gap[] {
   const { gaps, report, lacksWrites } = dryRun;
@@ -135,15 +133,15 @@ function findWaivers(dryRun: DryRun): Gap[] {
 }
 
 /** Tries a scenario that the user has edited. */
-export async function examineScenario({ project, service, file, earlierText }: Examination): Promise<Finding> {
+export async function examineScenario({ project, service, file, earlierText }: Examination): Promise<Assessment> {
   const dryRun = await tryFile(project.directory, file);
   const state = stateOf(dryRun);
   return {
     name: dryRun.report?.scenario ?? 'service',
     state,
     files: {},
-    facts: [`You have edited ${path.relative('', file)}, so \`init\` only tries it.`],
-    openPoints: [
+    facts: [`You have edited ${path.relative('', file)}, so \`init\` ran it without changing it.`],
+    todos: [
       ...(hasServiceFailed(dryRun) ? describeOmittedVariables(dryRun, service.directory, earlierText) : []),
       ...(state === 'tested' ? [] : describeMissedFiles(dryRun, service.directory)),
       ...adviseOnOutput(dryRun),
@@ -155,7 +153,7 @@ export async function examineScenario({ project, service, file, earlierText }: E
   };
 }
 
-function stateOf(dryRun: DryRun): Finding['state'] {
+function stateOf(dryRun: DryRun): Assessment['state'] {
   if (dryRun.report === undefined) return dryRun.isInvalid ? 'invalid' : 'broken';
   if (!dryRun.hasBooted) return 'stopped';
   if (dryRun.report.verdict === 'violation') return 'failing';
@@ -168,9 +166,9 @@ function hasServiceFailed(dryRun: DryRun, waivers: readonly Gap[] = []): boolean
   return !dryRun.hasBooted || state === 'failing' || (hasServerErrors(dryRun) && isIncomplete);
 }
 
-/** Builds the workload from the requests that the dry run has tried. */
+/** Builds the workload from the requests that the dry run tried. */
 function workloadOf({ draft, dryRun }: Attempt): Workload {
-  // A request without data or a login that gets a redirect has probably been refused.
+  // These requests carry no data or credentials, so a redirect probably means that they were rejected.
   const accepted = dryRun.responses.filter(({ status }) => status > 0 && isSuccess({ status }));
   const port = choosePort(draft, [...accepted.map((each) => each.port), ...dryRun.ports]);
   const working = accepted.filter((each) => each.port === port).map(({ route }) => route);
@@ -181,7 +179,7 @@ function workloadOf({ draft, dryRun }: Attempt): Workload {
     ...working.filter(isWriteRoute),
     ...working.filter((route) => !isWriteRoute(route) && !DOCUMENTATION.test(route)),
   ];
-  // A write that needs no data, such as a logout, says little about the others.
+  // A write that works without data, such as a logout, says little about whether the other writes work.
   const isRefused = dryRun.routes.some((route) => isWriteRoute(route) && !routes.includes(route));
   const recording = findRecording(draft.base);
   return {
@@ -192,12 +190,12 @@ function workloadOf({ draft, dryRun }: Attempt): Workload {
     openApi: working.find((route) => OPEN_API.test(route))?.split(' ')[1] ?? findOpenApiFile(draft),
     routes: routes.slice(0, MAX_STEPS),
     waivers: [],
-    // A middleware, as for GraphQL, may write without any route.
+    // Middleware, such as a GraphQL handler, can accept writes without registering a route.
     needsRecording: recording !== undefined || isRefused || !routes.some(isWriteRoute),
   };
 }
 
-/** Prefers the open port that a variable names. If no port is open, the result is a guess. */
+/** Picks an open port, preferring the one set in a variable such as `PORT`. Guesses if no port is open. */
 function choosePort({ env }: Draft, openPorts: readonly number[]): number {
   const named = Number(Object.entries(env).find(([name]) => PORT_VARIABLE.test(name))?.[1]);
   if (openPorts.length === 0) return named || 3000;
@@ -214,12 +212,12 @@ function listFacts({ draft, dryRun }: Attempt, { port, recording, routes, prefix
   const madeUp = Object.keys(env).filter((name) => env[name] !== givenEnv[name]);
   const source = describeSchema(draft);
   const failing = dryRun.responses.find(({ status }) => status >= 500);
-  const steps = recording === undefined ? routes.join(', ') : `the recorded requests${prefix && `, below ${prefix}`}`;
+  const steps = recording === undefined ? routes.join(', ') : `the recorded requests${prefix && ` under ${prefix}`}`;
   return [
-    madeUp.length > 0 && `\`init\` has made up values for ${madeUp.join(', ')}.`,
+    madeUp.length > 0 && `\`init\` made up values for ${madeUp.join(', ')}.`,
     source !== undefined && dryRun.report !== undefined && `The tables come from ${source}.`,
     dryRun.hasBooted && `The service listens on port ${port}.`,
-    failing !== undefined && `${failing.route} gets status ${failing.status}.`,
-    dryRun.hasBooted && steps !== '' && `The workload has ${steps}.`,
+    failing !== undefined && `${failing.route} returns status ${failing.status}.`,
+    dryRun.hasBooted && steps !== '' && `The workload sends ${steps}.`,
   ].filter((fact) => fact !== false);
 }

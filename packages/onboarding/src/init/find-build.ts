@@ -1,4 +1,4 @@
-/** Finds the commands that make the code of a service: Prisma's client, a framework's server, or a bundle. */
+/** Finds the commands that build a service's code, such as its Prisma client, framework server or bundle. */
 import { quote } from 'shell-quote';
 import type { Prisma } from '../prisma/find-prisma.ts';
 import { relativePath, type Package } from '../repository/packages.ts';
@@ -8,13 +8,13 @@ import { projectCommand, type ProjectCommand } from './consent.ts';
 import type { Framework } from './frameworks.ts';
 
 export interface CodeBuild {
-  /** The user has to allow them. */
+  /** The build commands, which need the user's approval. */
   readonly commands: readonly ProjectCommand[];
-  /** The variables with which it has succeeded. Those that later dry runs add would repeat it. */
+  /** The variables of the first successful build. They are pinned so that adding more later doesn't force a rebuild. */
   readonly env?: Variables;
 }
 
-/** Returns the builds to try, in order. Returns none for a service that runs from its sources. */
+/** Returns the builds to try, in order. The list is empty if the service runs directly from source. */
 export function findBuilds(service: Package, framework?: Framework, prisma?: Prisma, needsScript = false): CodeBuild[] {
   const first = prisma === undefined ? [] : [generateCommand(prisma)];
   const buildOf = (...later: ProjectCommand[]): CodeBuild => ({ commands: [...first, ...later] });
@@ -26,14 +26,14 @@ export function findBuilds(service: Package, framework?: Framework, prisma?: Pri
   return [buildOf(projectCommand(service, line)), ...(doesMore ? [buildOf(script)] : [])];
 }
 
-/** Returns one line for the folder of the service. */
+/** Joins commands into a single shell command that runs from the service's folder. */
 export function joinCommands(service: Package, commands: readonly ProjectCommand[]): string {
   const inFolder = ({ line, directory }: ProjectCommand): string =>
     directory === service.directory ? line : `(cd ${quoted(relativePath(service.directory, directory))} && ${line})`;
   return commands.map(inFolder).join(' && ');
 }
 
-/** `generate` would download the engine for migrations, which it does not use. */
+/** Returns a `prisma generate` command that skips downloading the migration engine, which it doesn't need. */
 export function generateCommand({ owner, version, isConfigured, schema }: Prisma): ProjectCommand {
   const engine = isAtLeast(version, '5') ? 'SCHEMA' : 'MIGRATION';
   const option = isConfigured ? '' : ` --schema ${quoted(schema)}`;

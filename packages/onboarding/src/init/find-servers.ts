@@ -1,4 +1,4 @@
-/** The servers that a service may need: how `init` recognizes them, and where the settings expect them. */
+/** Works out which servers a service may need, and where its settings expect to find them. */
 import { unescape } from 'node:querystring';
 import { DRIVERS } from '../prisma/engine-packages.ts';
 import { findPrisma } from '../prisma/find-prisma.ts';
@@ -28,21 +28,21 @@ export interface Server<Kind = ServerKind> extends Address {
   readonly schema?: string | undefined;
   readonly replicaSet?: string | undefined;
   readonly tls?: true | undefined;
-  /** False for a mail server for which the service has no user or no password. */
+  /** Set to false on a mail server if the service has no SMTP user or password. */
   readonly login?: false | undefined;
-  /** Whether the service has connected to it in a dry run. */
+  /** Whether the service connected to this server during a dry run. */
   readonly isCalled?: boolean;
 }
 
-/** A variable such as `RESET_DATABASE=0` names no database. */
+/** Matches values that can't identify a database, as in `RESET_DATABASE=0`. */
 const EMPTY_OR_FLAG = /^(?:0|1|true|false|yes|no)?$/i;
 /** Matches the names of variables that select a database. */
 export const DIALECT = /(?:DIALECT|TYPE|CLIENT|(?<!MAX_|MIN_)CONNECTION|DRIVER)$/;
-const SUBSTITUTE = 'Replace its client with a module of your own, in the option `substitutes`';
-const OTHER_DIALECT = 'If your ORM also supports PostgreSQL, MySQL or SQLite, select that in `env`';
+const SUBSTITUTE = 'Use the `substitutes` option to replace its client with your own module';
+const OTHER_DIALECT = 'If your ORM also supports PostgreSQL, MySQL or SQLite, select one of those in `env`';
 
 /** The servers and native clients that barksim cannot run. */
-export const LACKING: readonly { name: string; clients: readonly string[]; port?: number; remedy: string }[] = [
+export const UNSUPPORTED: readonly { name: string; clients: readonly string[]; port?: number; remedy: string }[] = [
   { name: 'SQL Server', clients: ['mssql', 'tedious'], port: 1433, remedy: OTHER_DIALECT },
   { name: 'Oracle', clients: ['oracledb'], port: 1521, remedy: OTHER_DIALECT },
   { name: 'RabbitMQ', clients: ['amqplib', '@golevelup/nestjs-rabbitmq'], port: 5672, remedy: SUBSTITUTE },
@@ -54,20 +54,20 @@ export const LACKING: readonly { name: string; clients: readonly string[]; port?
   },
   { name: 'Cassandra', clients: ['cassandra-driver'], port: 9042, remedy: SUBSTITUTE },
   { name: 'Memcached', clients: ['memcached', 'memjs'], port: 11_211, remedy: SUBSTITUTE },
-  { name: 'the native client pg-native', clients: ['pg-native'], remedy: 'Use the default client of pg' },
+  { name: 'the native pg-native client', clients: ['pg-native'], remedy: "Use pg's default JavaScript client" },
   {
-    name: 'a database over HTTP',
+    name: 'an HTTP-based database',
     clients: ['@neondatabase/serverless', '@vercel/postgres', '@planetscale/database'],
     remedy: 'Use a plain driver such as pg or mysql2 when the database is on localhost',
   },
 ];
 
-/** The native engine of Prisma counts as the adapter that takes its place. */
+/** Lists the dependencies of a service and its workspace siblings, plus the driver adapter if it uses Prisma. */
 function dependenciesOf(service: Package): string[] {
-  const ofPrisma = DRIVERS[findPrisma(service)?.provider ?? '']?.adapter ?? [];
+  const prismaAdapter = DRIVERS[findPrisma(service)?.provider ?? '']?.adapter ?? [];
   return withSiblings(service)
     .flatMap(({ packages }) => Object.keys(packages))
-    .concat(ofPrisma);
+    .concat(prismaAdapter);
 }
 
 export function serverKindsOf(service: Package): ServerKind[] {
@@ -75,7 +75,7 @@ export function serverKindsOf(service: Package): ServerKind[] {
   return SERVER_KINDS.filter(({ clients }) => clients.some((name) => names.includes(name)));
 }
 
-/** A service may have clients for several databases. Those that its settings name count, or else the first one. */
+/** Guesses which servers a service uses. Keeps only the databases that its settings mention, or the first if none. */
 export function expectKinds(service: Package, env: Variables): ServerKind[] {
   const kinds = serverKindsOf(service);
   const databases = kinds.filter(isDatabase).filter(({ rowsOption }) => rowsOption !== 'sql' || !selectsSqlite(env));
@@ -100,7 +100,7 @@ export function databasesOf(servers: readonly Server[]): Server<DatabaseKind>[] 
   return servers.filter((server): server is Server<DatabaseKind> => isDatabase(server.kind));
 }
 
-/** Returns the database that gets the schema and the recorded rows: one with tables if possible, and then one in use. */
+/** Picks the database that receives the schema and recorded rows. Prefers SQL databases, then those seen in use. */
 export function mainDatabaseOf(servers: readonly Server[]): Server<DatabaseKind> | undefined {
   const databases = databasesOf(servers);
   const withTables = databases.filter(({ kind }) => kind.rowsOption === 'sql');
@@ -114,7 +114,7 @@ export function hasSqliteClient(service: Package): boolean {
 
 export function hasDatabaseClient(service: Package): boolean {
   if (serverKindsOf(service).some(isDatabase) || hasSqliteClient(service)) return true;
-  // No dependency shows this client.
+  // `node:sqlite` is built in, so it doesn't appear in the dependencies.
   return readSources(service.directory).some((text) => text.includes('node:sqlite'));
 }
 
@@ -125,14 +125,14 @@ export function systemPackagesOf(
   return [...new Set(kinds)].flatMap((kind) => kind.package ?? []);
 }
 
-/** Returns a sentence for each dependency that leads to something which barksim lacks. */
-export function describeLacking(service: Package): string[] {
+/** Returns a warning for each unsupported server that the service has a client for. */
+export function describeUnsupported(service: Package): string[] {
   const names = dependenciesOf(service);
-  return LACKING.flatMap(({ name, clients, remedy }) => {
+  return UNSUPPORTED.flatMap(({ name, clients, remedy }) => {
     const client = clients.find((each) => names.includes(each));
     return client === undefined
       ? []
-      : [`The service may need ${name}, which barksim cannot run: it depends on ${client}. ${remedy}.`];
+      : [`The service depends on ${client}, so it may need ${name}, which barksim cannot run. ${remedy}.`];
   });
 }
 
@@ -140,7 +140,7 @@ export function isLocal(host: string): boolean {
   return /^(?:localhost|127\.[\d.]+|\[?::1?]?|0\.0\.0\.0)$/.test(host);
 }
 
-/** Returns the name of one of the servers in the scenario. */
+/** Returns a server's node name in the scenario. */
 export function nodeNameOf(servers: readonly Server[], server: Server): string {
   const { kind, host, port } = server;
   if (!isLocal(host)) return host;
@@ -149,7 +149,7 @@ export function nodeNameOf(servers: readonly Server[], server: Server): string {
     : kind.node;
 }
 
-/** Guesses the address of a server from the names of variables. A dry run corrects it, once the service connects. */
+/** Guesses a server's address and login from the environment. A dry run corrects them once the service connects. */
 export function expectServer(kind: ServerKind, env: Variables, database: DatabaseKind = POSTGRES): Server {
   const entries = Object.entries(env).filter(
     ([name, value]) => !EMPTY_OR_FLAG.test(value) && !/TEST|SHADOW|PGADMIN/.test(name),
@@ -171,7 +171,7 @@ export function expectServer(kind: ServerKind, env: Variables, database: Databas
     port,
     ...(kind.checksPassword ? user && password && { user, password } : { user }),
     database: url?.pathname.slice(1) || valueOf(/(?:(?<!USER)_NAME|DATABASE|_DB)$/)?.match(/^[^/]+$/)?.[0],
-    // A parameter of Prisma.
+    // `schema` is a Prisma-specific URL parameter.
     schema: kind.schema && url?.searchParams.getAll('schema').find((name) => name !== kind.schema),
     tls: (kind === POSTGRES && /\bssl(?:=true|mode=(?!disable))/.test(url?.search ?? '')) || undefined,
     replicaSet: url?.searchParams.get('replicaSet') ?? undefined,

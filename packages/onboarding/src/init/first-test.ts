@@ -1,29 +1,29 @@
-/** The test that `barksim init` writes, for each test runner. */
+/** Generates the test file that `barksim init` writes for the project's test runner. */
 import path from 'node:path';
 import { commandLine, type UserProject } from './user-project.ts';
 
 export interface FirstTest {
-  /** Relative to the directory of the project. */
+  /** The test file's path, relative to the project. */
   readonly file: string;
   readonly text: string;
-  /** Runs the test. */
+  /** The command that runs the test. */
   readonly command: string;
-  /** Prints the files that the configuration of the runner matches. */
+  /** The command that lists the test files the runner would pick up. */
   readonly listCommand?: string;
 }
 
 export interface TestedScenario {
   readonly name: string;
-  /** Relative to the directory of the project. */
+  /** The scenario file's path, relative to the project. */
   readonly file: string;
-  /** The name of its test, and the number of seeds there. */
+  /** The title of the generated test. */
   readonly claim: string;
   readonly seeds: number;
 }
 
 type WriteTest = (project: UserProject, scenario: TestedScenario, file?: string) => FirstTest;
 
-/** `pattern` finds the runner in the test script. */
+/** The supported test runners. `pattern` detects a runner in the project's test script. */
 const RUNNERS: readonly { name: string; pattern: RegExp; firstTest: WriteTest }[] = [
   { name: 'vitest', pattern: /\bvitest\b/, firstTest: vitestTest },
   { name: 'jest', pattern: /\bjest\b/, firstTest: jestTest },
@@ -31,13 +31,13 @@ const RUNNERS: readonly { name: string; pattern: RegExp; firstTest: WriteTest }[
   { name: 'node:test', pattern: /\s--test\b/, firstTest: nodeTest },
 ];
 
-/** Without `file`, the test is beside the scenario. */
+/** Generates a test for the project's runner. By default, the file goes next to the scenario. */
 export function firstTestOf(project: UserProject, scenario: TestedScenario, file?: string): FirstTest {
   const { packages, testScript } = project;
   const runner =
     RUNNERS.find(({ pattern }) => pattern.test(testScript)) ?? RUNNERS.find(({ name }) => name in packages);
   if (runner !== undefined) return runner.firstTest(project, scenario, file);
-  // An unknown runner would fail on a test that is written for another one. It does not look for this name.
+  // An unknown runner would fail on a node:test file, so use a name that it won't pick up.
   if (testScript !== '') return nodeTest(project, scenario, `sim/check-${scenario.name}.js`);
   return nodeTest(project, scenario);
 }
@@ -62,13 +62,14 @@ function vitestTest(
   return { file, text, command: `${vitest} run ${file}`, listCommand: `${vitest} list --filesOnly` };
 }
 
-/** jest loads ES modules only with a flag, and TypeScript only with a transformer. CommonJS always works. */
+/** Falls back to CommonJS, because Jest needs a flag for ES modules and a transformer for TypeScript. */
 function jestTest(project: UserProject, scenario: TestedScenario, given?: string): FirstTest {
   const { packages, isModule, testScript } = project;
   const hasFlag = isModule && testScript.includes('--experimental-vm-modules');
   const hasTransformer = ['ts-jest', '@swc/jest', '@babel/preset-typescript'].some((name) => name in packages);
   const isTypeScript = hasTransformer && '@types/jest' in packages && (hasFlag || !isModule);
-  const file = given ?? `sim/${scenario.name}.test.${isTypeScript ? 'ts' : isModule && !hasFlag ? 'cjs' : 'js'}`;
+  const jsExtension = isModule && !hasFlag ? 'cjs' : 'js';
+  const file = given ?? `sim/${scenario.name}.test.${isTypeScript ? 'ts' : jsExtension}`;
   const text = [
     importLine('assertHolds', 'barksim/jest', hasFlag || usesImport(file, isModule)),
     '',
@@ -82,11 +83,12 @@ function jestTest(project: UserProject, scenario: TestedScenario, given?: string
 }
 
 function mochaTest(project: UserProject, scenario: TestedScenario, file = `sim/${scenario.name}.test.js`): FirstTest {
-  const text = `${importLine('assertHolds', 'barksim', usesImport(file, project.isModule))}\n\nit(${argumentsOfTest(scenario)}).timeout(0);\n`;
+  const imports = importLine('assertHolds', 'barksim', usesImport(file, project.isModule));
+  const text = `${imports}\n\nit(${argumentsOfTest(scenario)}).timeout(0);\n`;
   return { file, text, command: commandLine(project, 'execute-local', 'mocha', file) };
 }
 
-/** In JavaScript, because Node.js 20 does not run TypeScript. */
+/** Generates a node:test file in JavaScript, because Node.js 20 can't run TypeScript. */
 function nodeTest(
   { isModule }: UserProject,
   scenario: TestedScenario,
@@ -101,12 +103,12 @@ function nodeTest(
   return { file, text, command: `node --test ${file}` };
 }
 
-/** barksim finds the scenario by its name, and compiles it. The test runner need not know its language. */
+/** The test refers to the scenario by name, so barksim compiles it and the runner doesn't need TypeScript support. */
 function argumentsOfTest({ name, claim, seeds }: TestedScenario): string {
   return `'${claim}', () => assertHolds('${name}', { seeds: ${seeds} })`;
 }
 
-/** Returns the option with which the test script names its configuration. */
+/** Returns the `--config` arguments from the test script, if there are any. */
 function configOf({ testScript }: UserProject): string[] {
   return /\s(?:--config|-c)[ =](\S+\.(?:json|[cm]?[jt]s))\b/.exec(testScript)?.with(0, '--config') ?? [];
 }

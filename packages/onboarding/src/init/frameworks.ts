@@ -1,4 +1,4 @@
-/** The frameworks whose server exists only after a build. */
+/** Full-stack frameworks that have to be built before their server can start. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { findFiles, type Package } from '../repository/packages.ts';
@@ -8,17 +8,17 @@ import type { Template } from './templates.ts';
 
 export interface Framework {
   readonly name: string;
-  /** The package by which `init` knows it. */
+  /** The dependency that identifies the framework. */
   readonly package: string;
-  /** Returns the line of the shell that builds it. A script `build` often does more, such as a migration. */
+  /** Returns the framework's own build command. The project's `build` script often does more, such as migrating. */
   readonly buildLine: (owner: Package) => string;
-  /** Makes a build produce a server for Node.js. */
+  /** Environment variables that make the build target Node.js. */
   readonly env?: Readonly<Record<string, string>>;
-  /** The program file of its server, and the arguments. */
+  /** The server's entry file, followed by its arguments. */
   readonly server: readonly [file: string, ...args: string[]];
-  /** Set if `init` writes the program file. */
+  /** The template for the entry file, if `init` has to write one. */
   readonly template?: Template;
-  /** Matches the files of routes that are no pages, and captures their path. */
+  /** Matches API route files and captures their URL path. */
   readonly routeFile?: RegExp;
 }
 
@@ -66,7 +66,7 @@ export function findFramework({ packages }: Package): Framework | undefined {
   return FRAMEWORKS.find((each) => each.package in packages);
 }
 
-/** The mode `compile` checks no types, and renders no page in advance, for which it would need the database. */
+/** Builds in `compile` mode where possible. This skips type checks and prerendering, which would need the database. */
 function nextBuildLine(owner: Package): string {
   const version = installedVersion(owner, 'next') ?? '16';
   const bundler = commandsOf(owner, 'build').flatMap(({ words }) =>
@@ -78,10 +78,10 @@ function nextBuildLine(owner: Package): string {
   return isAtLeast(version, '13.5') ? 'next experimental-compile' : 'next build --no-lint';
 }
 
-/** Guesses the routes that are no pages, such as `PUT /api/notes/[id]`. A file has its methods in its name or its text. */
+/** Guesses the API routes, such as `PUT /api/notes/[id]`. Looks for HTTP methods in each file's name and contents. */
 export function listFileRoutes({ directory }: Package, { routeFile }: Framework): string[] {
   return findFiles(directory, '**/*.{js,mjs,ts}').flatMap((file) => {
-    // A folder in parentheses only groups routes.
+    // A folder in parentheses is a route group, which isn't part of the URL.
     const target = routeFile
       ?.exec(file)
       ?.slice(1)

@@ -1,6 +1,6 @@
 /**
- * `barksim init`: writes the scenario of the project's service. Once that tests something, also a test and a CI
- * workflow.
+ * `barksim init` writes a scenario for the project's service. Once the scenario tests something, it also writes a test
+ * and a CI workflow.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -20,7 +20,7 @@ import { describeLimit, findPrisma, listMissingPackages } from '../prisma/find-p
 import { isFile, nearestWith, relativePath, type Package } from '../repository/packages.ts';
 import { callsDocker } from '../repository/scripts.ts';
 import { Consent } from './consent.ts';
-import type { Finding } from './examine-service.ts';
+import type { Assessment } from './examine-service.ts';
 import { hasDatabaseClient, systemPackagesOf } from './find-servers.ts';
 import type { TestedScenario } from './first-test.ts';
 import { signed, stateOf, writeFiles, type Files } from './project-files.ts';
@@ -38,9 +38,9 @@ type Hint = [command: string, effect: string];
 const SERVICE_SEEDS = 20;
 const OUTPUT_LINES = 8;
 const MAX_LINE_LENGTH = 1_500;
-/** Matches a stack trace, and captures its first two frames. */
+/** Matches a stack trace and captures its first two frames. */
 const OUTER_FRAMES = /((?: at [^:]+:\d+\)?){2})(?: at [^:]+:\d+\)?)+/g;
-/** GitHub reads workflows only at the top of the repository. */
+/** Relative to the repository root, the only place where GitHub looks for workflows. */
 const WORKFLOW = '.github/workflows/barksim.yml';
 const LOCK_FILES = ['package-lock.json', 'pnpm-lock.yaml', 'yarn.lock', 'bun.lock'];
 const FOR_SCHEMA = 'set up the database from a temporary copy of your project';
@@ -52,19 +52,19 @@ const VERDICTS = {
 };
 
 export interface InitOptions {
-  /** Writes a small example, instead of a scenario for the project's service. */
+  /** Writes a small example instead of a scenario for the project's service. */
   readonly wantsExample?: boolean | undefined;
   /** Writes only a dev container file. */
   readonly wantsContainer?: boolean | undefined;
-  /** Writes only a scenario for a cluster of this Linux program. */
+  /** The path of a Linux program. If set, `init` only writes a cluster scenario for it. */
   readonly cluster?: string | undefined;
-  /** Says what creates the tables and first rows, so that `init` doesn't ask. */
+  /** How to create the tables and seed data. If set, `init` doesn't ask. */
   readonly data?: string | undefined;
-  /** Runs the scripts of the project, and saves a copy of a database, without asking. */
+  /** Skips confirmation before running the project's scripts or saving a database copy. */
   readonly isYes?: boolean | undefined;
 }
 
-/** Does the work of `barksim init`. Rejects with UsageError if the project doesn't allow it. */
+/** Runs `barksim init`. Rejects with a UsageError if the options or the project are invalid. */
 export function init(project: Project, terminal: Terminal, options: InitOptions = {}): Promise<Outcome> {
   const { cluster, wantsContainer = false, wantsExample = false, isYes = false } = options;
   return withinProject(project, async () => {
@@ -75,37 +75,34 @@ export function init(project: Project, terminal: Terminal, options: InitOptions 
   });
 }
 
-/** Writes only the file of a dev container. */
 function initContainer({ terminal, project }: Context): Outcome {
-  const [usual, other] = ['.devcontainer/devcontainer.json', '.devcontainer.json'].map((name) =>
-    path.relative('', path.join(project.directory, name)),
-  ) as [string, string];
+  const pathOf = (name: string): string => path.relative('', path.join(project.directory, name));
+  const usual = pathOf('.devcontainer/devcontainer.json');
+  const other = pathOf('.devcontainer.json');
   const file = fs.existsSync(other) ? other : usual;
   const text = readTemplate('devcontainer.json').replace('npm install', commandLine(project, 'install'));
   const isNew = !fs.existsSync(file);
   writeFiles(terminal, { [file]: text });
   const next = isNew
-    ? 'Open the project in the container, in VS Code with "Dev Containers: Reopen in Container". Run barksim there.'
-    : 'Real servers need these packages of Debian in your container: postgresql redis-server gcc libc6-dev';
+    ? 'Open the project in the container and run barksim there. In VS Code, use "Dev Containers: Reopen in Container".'
+    : 'To run real servers, add these Debian packages to your container: postgresql redis-server gcc libc6-dev';
   terminal.print(`\n${wrapped(next, terminal.width)}`);
   return 'pass';
 }
 
-/**
- * Writes only the scenario of a cluster. It does not run the program. Throws UsageError if that is no executable file.
- */
+/** Writes a cluster scenario without running the program. Throws UsageError if `program` is not an executable file. */
 function initCluster({ terminal, project }: Context, program: string): Outcome {
   if (!isFile(program) || (fs.statSync(program).mode & 0o111) === 0)
     throw new UsageError(
-      `--cluster '${program}' is no executable file: build your program, and give its path, such as ./kv`,
+      `--cluster '${program}' is not an executable file: build your program and pass its path, such as ./kv`,
     );
   const command = `./${relativePath(project.directory, path.resolve(program))}`;
   const text = readTemplate('cluster.sim.mjs').replace("'./program'", () => inspect(command));
   writeFiles(terminal, { [path.join(project.directory, 'sim/cluster.sim.mjs')]: signed(text) });
-  printParagraph(terminal, 'To do: put the flags of your program and two requests of its API into that file.');
+  printParagraph(terminal, "To do: edit that file to set your program's flags and its read and write requests.");
   warnIfNoDependency(terminal, project);
   printHints(terminal, project, [
-    [barksimLine(project, 'run cluster --seed no-faults --notes'), 'shows the logs and the requests of one run'],
+    [barksimLine(project, 'run cluster --seed no-faults --notes'), 'shows the logs and requests from one run'],
     [barksimLine(project, 'fuzz cluster --seeds 20'), 'adds crashes and partitions'],
   ]);
   return 'pass';
@@ -114,7 +111,7 @@ function initCluster({ terminal, project }: Context, program: string): Outcome {
 async function initWhatIsMissing(context: Context, data: string | undefined): Promise<Outcome> {
   const { project } = context;
   const files = findScenarioFiles(await findLayout(project.directory));
-  // A file in TypeScript outside of `src` would change the layout of the project's build.
+  // Use JavaScript, because a TypeScript file outside `src` would change the layout of the project's build output.
   const usual = path.join(project.directory, 'sim/service.sim.mjs');
   const earlier = files.find((file) => file === usual || stateOf(file) !== 'foreign');
   const writesService =
@@ -122,7 +119,7 @@ async function initWhatIsMissing(context: Context, data: string | undefined): Pr
   if (data?.trim() === '') throw new UsageError("--data is empty: expected a command, SQL files, 'copy URL' or none");
   if (data !== undefined && !writesService)
     throw new UsageError(
-      '--data is only for a service scenario that `init` writes. In your own or an edited one, set `migrate` or `sql`',
+      '--data only applies to an unedited service scenario from `init`: set `migrate` or `sql` in your scenario',
     );
   if (earlier === undefined && files.length > 0) return initWorkflow(context, files);
   if (earlier === undefined && isEmpty(project)) return initExample(context);
@@ -136,7 +133,7 @@ async function initWorkflow(context: Context, files: readonly string[]): Promise
   writeFiles(terminal, await workflowFile(context, names, systemPackagesOf(findServices(project)[0] ?? project)));
   printParagraph(
     terminal,
-    `This project has scenarios, so \`init\` adds none. Its workflow is for ${names.join(', ')}.`,
+    `This project already has scenarios, so \`init\` didn't add one. The workflow runs ${names.join(', ')}.`,
   );
   adviseOnRecording(terminal, project, files);
   warnAboutInstallation(terminal, project);
@@ -153,7 +150,7 @@ function initExample(context: Context): Promise<Outcome> {
     systemPackages: [],
     hint: [
       barksimLine(project, 'fuzz counter --bug answers-before-saving'),
-      'plants a bug in the counter, and finds it',
+      'plants a bug in the counter and finds it',
     ],
   });
 }
@@ -165,45 +162,46 @@ async function initService(context: Context, file: string, data: string | undefi
   if (service === undefined && !isEdited) {
     printParagraph(
       terminal,
-      'Not tested: `init` finds no service. It expects a script "start" or "dev" that runs a file with Node.js, or Next.js, React Router, SvelteKit or Nuxt.',
+      "Not tested: `init` didn't find a service. It looks for a `start` or `dev` script that runs a file with " +
+        'Node.js, or for a Next.js, React Router, Remix, SvelteKit or Nuxt app.',
     );
     printHints(terminal, project, [[barksimLine(project, 'init --example'), 'writes a small example']]);
     return 'inconclusive';
   }
-  const tell = (text: string): void => terminal.printProgress(wrapped(printable(text), terminal.width));
+  const onProgress = (text: string): void => terminal.printProgress(wrapped(printable(text), terminal.width));
   const folders = others.map(({ directory }) => path.relative('', directory) || '.');
   if (others.length > 0)
-    tell(`There are more services in ${folders.join(', ')}. To test one, run \`init\` in its folder.`);
+    onProgress(`There are more services in ${folders.join(', ')}. To test one, run \`init\` in its folder.`);
   if (!isEdited && !checkPrisma(context, service!)) return 'inconclusive';
   const { examineScenario, examineService } = await import('./examine-service.ts');
   const earlierText = isFile(file) ? fs.readFileSync(file, 'utf8') : '';
   if (!isEdited) consent.recall(earlierText);
   const schema = isEdited ? {} : await chooseData(context, service!, data?.trim() ?? recallAnswer(earlierText));
   const examine = isEdited ? examineScenario : examineService;
-  const finding =
-    schema && (await examine({ project, service: service ?? project, file, earlierText, schema, consent, tell }));
-  if (finding !== undefined) printFinding(terminal, finding);
+  const assessment =
+    schema && (await examine({ project, service: service ?? project, file, earlierText, schema, consent, onProgress }));
+  if (assessment !== undefined) printAssessment(terminal, assessment);
   printRefusals(context);
-  if (finding === undefined) return 'inconclusive';
-  adviseOnRecording(terminal, project, isEdited ? [file] : [], finding.state === 'tested');
+  if (assessment === undefined) return 'inconclusive';
+  adviseOnRecording(terminal, project, isEdited ? [file] : [], assessment.state === 'tested');
   terminal.print('');
-  if (finding.state !== 'tested') return stopUntested(terminal, project, finding, finding.state);
+  if (assessment.state !== 'tested') return stopUntested(terminal, project, assessment, assessment.state);
   return addTest(context, {
-    ...finding,
+    ...assessment,
     scenario: {
-      name: finding.name,
+      name: assessment.name,
       file: relativePath(project.directory, file),
       claim: 'the service survives faults',
       seeds: SERVICE_SEEDS,
     },
     hint: [
-      barksimLine(project, `fuzz ${finding.name} --seeds ${5 * SERVICE_SEEDS}`),
-      'searches longer, and shows what was tested',
+      barksimLine(project, `fuzz ${assessment.name} --seeds ${5 * SERVICE_SEEDS}`),
+      'runs more seeds and shows what was tested',
     ],
   });
 }
 
-/** Returns undefined if the user gives no answer, or doesn't allow what it needs. */
+/** Determines how to set up the database. Returns undefined if the user doesn't answer or declines a command. */
 async function chooseData(context: Context, service: Package, given: string | undefined): Promise<Schema | undefined> {
   const { terminal, project } = context;
   if (given !== undefined) return followAnswer(context, service, given);
@@ -228,15 +226,15 @@ async function followAnswer(context: Context, service: Package, typed: string): 
   if (!answer) {
     const line = barksimLine(project, "init --yes --data 'ANSWER'");
     const advice =
-      source === undefined ? `Answer with \`${line}\`.` : 'To save the copy without a question, add --yes.';
-    printParagraph(terminal, `Not tested: \`init\` needs your tables and first rows. ${advice}`);
+      source === undefined ? `Answer with \`${line}\`.` : 'To save the copy without being asked, add --yes.';
+    printParagraph(terminal, `Not tested: \`init\` needs to know what creates your tables and seed data. ${advice}`);
     return undefined;
   }
   const schema = readAnswer(answer, service, project.directory);
   return (await consent.allows(schema.commands ?? [], FOR_SCHEMA)) ? schema : undefined;
 }
 
-/** Returns false, and says why, if the service has a client of Prisma that cannot run yet. */
+/** Checks that the service's Prisma client, if any, can run. If it can't, prints the reason and returns false. */
 function checkPrisma({ terminal, project }: Context, service: Package): boolean {
   const prisma = findPrisma(service);
   if (prisma === undefined) return true;
@@ -249,45 +247,47 @@ function checkPrisma({ terminal, project }: Context, service: Package): boolean 
   if (missing.size === 0) return true;
   printParagraph(
     terminal,
-    `Not tested: barksim runs Prisma ${prisma.version} with Prisma's engines in WebAssembly instead of its native ones. Your code stays as it is. Install what they need, and run \`init\` again:`,
+    `Not tested: barksim runs Prisma ${prisma.version} with its WebAssembly engines instead of the native ones. ` +
+      "You don't need to change your code. Install these packages, then run `init` again:",
   );
   for (const [directory, names] of missing) {
-    const [folder, install] = [path.relative('', directory), commandLine(project, 'add', '-D', '-E', ...names)];
+    const folder = path.relative('', directory);
+    const install = commandLine(project, 'add', '-D', '-E', ...names);
     terminal.print(`\n  ${folder === '' ? install : `(cd ${folder} && ${install})`}`);
   }
   return false;
 }
 
-function printFinding(terminal: Terminal, { facts, openPoints, output }: Finding): void {
+function printAssessment(terminal: Terminal, { facts, todos, output }: Assessment): void {
   if (facts.length > 0) printParagraph(terminal, facts.join(' '));
   const lines = [...new Set(output.map((text) => text.replace(OUTER_FRAMES, '$1')))]
-    .filter((text) => !openPoints.includes(`${text}.`))
+    .filter((text) => !todos.includes(`${text}.`))
     .slice(-OUTPUT_LINES)
     .flatMap((text) => text.split('\n').map((line) => line.slice(0, MAX_LINE_LENGTH)));
   if (lines.length > 0)
-    terminal.print(`\nThe dry run ends with:\n${lines.map((line) => `  ${printable(line)}`).join('\n')}`);
-  for (const point of openPoints) printParagraph(terminal, `To do: ${point}`);
+    terminal.print(`\nLast output from the dry run:\n${lines.map((line) => `  ${printable(line)}`).join('\n')}`);
+  for (const todo of todos) printParagraph(terminal, `To do: ${todo}`);
 }
 
-/** Names the commands that have been refused since the last call. */
+/** Prints the commands that were refused since the last call. */
 function printRefusals({ terminal, project, consent }: Context): void {
   const lines = consent.takeRefused().map((line) => `\`${line}\``);
   if (lines.length === 0) return;
   const advice = terminal.canAsk
     ? `. If you change your mind, run \`${barksimLine(project, 'init')}\` again.`
-    : ', because it has no terminal in which to ask you. To allow that, add --yes.';
+    : ", because it can't ask for permission without a terminal. Add --yes to allow this.";
   printParagraph(terminal, `\`init\` did not run ${lines.join(', ')}${advice}`);
 }
 
-/** Writes neither a test nor a workflow, because they would test nothing, or fail. */
+/** Writes the scenario and prints the next steps. Skips the test and workflow, which would fail or test nothing. */
 function stopUntested(
   terminal: Terminal,
   project: UserProject,
-  { files, name }: Finding,
-  state: Exclude<Finding['state'], 'tested'>,
+  { files, name }: Assessment,
+  state: Exclude<Assessment['state'], 'tested'>,
 ): Outcome {
   if (Object.keys(files).length > 0) writeFiles(terminal, files);
-  const again: Hint = [barksimLine(project, 'init'), 'tries again, and keeps your edits'];
+  const again: Hint = [barksimLine(project, 'init'), 'tries again, keeping your edits'];
   if (state === 'unused') {
     const hasRecording = findRecording(project.directory) !== undefined;
     const advice = hasRecording ? '' : ' Most writes need a login or a valid body, so record some.';
@@ -301,7 +301,10 @@ function stopUntested(
   return state === 'failing' ? 'violation' : 'inconclusive';
 }
 
-/** Tests come second, because they may mock the database. A recorded command cannot reach Docker. */
+/**
+ * Suggests scripts to record. Tests are listed second because they may mock the database. Scripts that call Docker are
+ * skipped, since a recorded command can't reach it.
+ */
 function recordingHints(project: UserProject): Hint[] {
   const exists = (name: string): boolean => name in project.scripts && (name !== 'test' || project.testScript !== '');
   const hint = (names: string[], effect: string, fallback?: string): Hint[] => {
@@ -311,7 +314,7 @@ function recordingHints(project: UserProject): Hint[] {
   };
   return [
     ...hint(['start', 'preview', 'start:dev', 'dev'], 'records while you use the service', 'START_COMMAND'),
-    ...hint(['test:e2e', 'test:api', 'test:integration', 'test'], 'records the requests of your API tests'),
+    ...hint(['test:e2e', 'test:api', 'test:integration', 'test'], 'records the requests from your API tests'),
   ];
 }
 
@@ -332,12 +335,12 @@ function adviseOnRecording(
     );
 }
 
-interface WorkingScenario extends Pick<Finding, 'files' | 'systemPackages'> {
+interface WorkingScenario extends Pick<Assessment, 'files' | 'systemPackages'> {
   readonly scenario: TestedScenario;
   readonly hint: Hint;
 }
 
-/** Writes the files of a scenario, with its test and its workflow. */
+/** Writes a working scenario along with its test and CI workflow. */
 async function addTest(context: Context, working: WorkingScenario): Promise<Outcome> {
   const { terminal, project, consent } = context;
   const { directory } = project;
@@ -349,20 +352,20 @@ async function addTest(context: Context, working: WorkingScenario): Promise<Outc
   warnAboutInstallation(terminal, project);
   if (!findScenarioFiles(await findLayout(directory)).includes(path.join(directory, scenario.file))) {
     terminal.printProgress('');
-    throw new UsageError(`the config file does not match ${scenario.file}: add it to \`scenarios\``);
+    throw new UsageError(`the config file does not include ${scenario.file}: add it to \`scenarios\``);
   }
   if (test.isMatched === undefined) {
-    const problem = consent.takeRefused().length > 0 ? 'was not allowed to run' : 'fails';
+    const problem = consent.takeRefused().length > 0 ? 'was not allowed to run' : 'failed';
     printParagraph(
       terminal,
-      `\`${test.listCommand}\` ${problem}, so check that your test runner matches ${test.file}.`,
+      `\`${test.listCommand}\` ${problem}, so check that your test runner picks up ${test.file}.`,
     );
   }
   if (test.isMatched === false)
-    terminal.print(`\nThe configuration of your test runner does not match ${test.file}. Add the file to it.`);
+    terminal.print(`\nYour test runner doesn't pick up ${test.file}. Add the file to its configuration.`);
   const seeds: Hint = [
     barksimLine(project, `fuzz ${scenario.name} --seeds ${scenario.seeds}`),
-    'runs the seeds of the test',
+    'runs the same seeds as the test',
   ];
   printHints(terminal, project, [test.isMatched ? [test.command, 'runs the test'] : seeds, hint]);
   return 'pass';
@@ -380,7 +383,7 @@ async function workflowFile(
 }
 
 function barksimLine(project: UserProject, args: string): string {
-  // Yarn 1 drops the separator.
+  // Yarn 1 drops the `--` separator.
   if (project.agent === 'yarn' && args.includes(' -- ')) return `npx barksim ${args}`;
   return `${commandLine(project, 'execute-local', 'barksim')} ${args}`;
 }
@@ -403,14 +406,14 @@ function warnAboutInstallation(terminal: Terminal, project: UserProject): void {
   const { directory, packages } = project;
   const [, tarball] = /^file:(.*)/.exec(packages['barksim'] ?? '') ?? [];
   if (tarball !== undefined && !path.resolve(directory, tarball).startsWith(repositoryOf(project) + path.sep))
-    terminal.print(`\nThe workflow cannot install ${tarball}. Copy it into the repository, and install it from there.`);
+    terminal.print(`\nThe workflow cannot install ${tarball}. Copy it into the repository and install it from there.`);
   const needed = LOCK_FILES.concat(tarball ?? []).map((name) => path.resolve(directory, name));
   for (const file of needed.filter((each) => isFile(each) && findIgnoredPart(each, directory) !== undefined))
     terminal.print(`\nThe workflow needs ${path.relative('', file)}, which git ignores. Add it with \`git add -f\`.`);
   warnIfNoDependency(terminal, project);
 }
 
-/** barksim is not on npm, where its name may belong to a stranger. */
+/** Suggests installing the tarball, because barksim isn't on npm and someone else could own the name there. */
 function warnIfNoDependency(terminal: Terminal, project: UserProject): void {
   if (!('barksim' in project.packages)) {
     const line = commandLine(project, 'add', '-D', 'path/to/barksim.tgz');

@@ -1,4 +1,4 @@
-/** Lists the variables and files that a service has missed, each with the edit that supplies it. */
+/** Reports the variables and files that a service couldn't find, and how to supply each one. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
@@ -10,19 +10,19 @@ import { mainDatabaseOf } from './find-servers.ts';
 import { sampleValue } from './sample-values.ts';
 
 const VARIABLE_NAME = /^(?!ERR_|\w*_ERROR$)(?:\w+_\w+|PORT|HOST|SECRET)$/;
-/** A command's output, as an error of barksim quotes it. */
+/** Matches a line of command output quoted in a barksim error. */
 const QUOTED_LINE = /^ {2}\| .*/gm;
 const MAX_SAMPLE_LENGTH = 80;
-/** Starts the path of a file in the service's package, as a simulated process sees it. */
+/** Matches the package folder at the start of a path, as a simulated process sees it. */
 const PACKAGE_FOLDER = /^(?:(?:file:\/\/)?\/app|\.)\//;
 
-/** `template` is the file from which the next `init` takes the variables. */
+/** Returns to-dos for missing or suspect variables. `template` is the env file that the user should edit. */
 export function describeMissedVariables({ env, servers, service }: Draft, dryRun: DryRun, template: string): string[] {
   const { unset } = dryRun;
   const named = listNamedVariables(dryRun, service.directory, [...Object.keys(env), ...unset]);
   const lineOf = (name: string): string => {
     const sample = sampleValue(name, env, mainDatabaseOf(servers)?.kind);
-    // The next `init` fills in a placeholder.
+    // Show a placeholder instead of a long value. The next `init` will fill it in.
     return `${name}=${sample.length > MAX_SAMPLE_LENGTH ? '<made up>' : sample}`;
   };
   const lines = named.filter((name) => !env[name]).map(lineOf);
@@ -30,21 +30,21 @@ export function describeMissedVariables({ env, servers, service }: Draft, dryRun
   const others = unset.filter((name) => !named.includes(name) && !env[name]);
   return [
     lines.length > 0 &&
-      `The output names variables that have no value. Set them in ${template}, for example:\n${lines.join('\n')}`,
-    refused.length > 0 && `The output names ${refused.join(', ')}. If a value is wrong, set it in ${template}.`,
+      `The output mentions variables that have no value. Set them in ${template}, for example:\n${lines.join('\n')}`,
+    refused.length > 0 && `The output mentions ${refused.join(', ')}. If a value is wrong, fix it in ${template}.`,
     others.length > 0 &&
-      `The service read ${others.join(', ')}, and found no value. Set those that it needs in ${template}.`,
-  ].filter((point) => point !== false);
+      `The service read these unset variables: ${others.join(', ')}. Set any that it needs in ${template}.`,
+  ].filter((todo) => todo !== false);
 }
 
-/** An edited scenario runs without the observer, so only the sources say what its service reads. */
+/** Reports variables that an edited scenario omits. It runs without the observer, so this searches the source code. */
 export function describeOmittedVariables(dryRun: DryRun, directory: string, scenario: string): string[] {
   const names = new Set([...listNamedVariables(dryRun, directory, []), ...listVariablesInCode(directory)]);
   const omitted = [...names].filter((name) => !scenario.split(/\W+/).includes(name)).join(', ');
-  return omitted ? [`Your code uses ${omitted}. Set those that the service lacks in the scenario's \`env\`.`] : [];
+  return omitted ? [`Your code uses ${omitted}. Add any that the service needs to the scenario's \`env\`.`] : [];
 }
 
-/** The observer doesn't see a validator that reads a copy of `process.env`, but its error names the variable. */
+/** Finds variable names in the output. This catches validators that read a copy of `process.env` unobserved. */
 function listNamedVariables({ output, report }: DryRun, directory: string, known: readonly string[]): string[] {
   const wordsIn = (texts: readonly string[]): Set<string> => new Set(texts.join('\n').match(/\b[A-Z][A-Z\d_]+\b/g));
   const printed = report === undefined ? output.flatMap((text) => text.match(QUOTED_LINE) ?? []) : output;
@@ -54,15 +54,15 @@ function listNamedVariables({ output, report }: DryRun, directory: string, known
   return [...wordsIn(printed.map(stripVTControlCharacters))].filter(isVariable);
 }
 
-/** Leaves out the files that the package in `directory` has. Those are hidden, and the run reports them itself. */
+/** Returns a to-do for each missing file. Skips files that exist but are hidden, since the run already reports them. */
 export function describeMissedFiles({ output, missingFiles }: DryRun, directory: string): string[] {
   const named = Array.from(output.join('\n').matchAll(/ENOENT: [\w ]+, \w+ '([^']+)'/g), ([, file]) => file!);
   const files = new Set([...named, ...missingFiles].map((file) => file.replace(PACKAGE_FOLDER, '')));
   const absent = [...files].filter((file) => !fs.existsSync(path.join(directory, file)));
   return absent.map((file) => {
     const edit = file.startsWith('/')
-      ? 'Set the variable for that path to one in your project'
-      : 'Commit a version for tests, or a .gitkeep if only its folder has to exist';
+      ? 'Configure the service to use a path inside your project'
+      : 'Commit a test version of it, or a .gitkeep if only the folder needs to exist';
     return `The service didn't find ${file}. ${edit}.`;
   });
 }

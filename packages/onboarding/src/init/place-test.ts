@@ -1,4 +1,4 @@
-/** Finds a file name for the first test that the test runner of the project matches. */
+/** Finds a path for the generated test that the project's test runner will pick up. */
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { ProjectCopy } from '@barksim/servers/internal';
@@ -11,17 +11,17 @@ import type { Consent } from './consent.ts';
 import { firstTestOf, type FirstTest, type TestedScenario } from './first-test.ts';
 import { commandLine, type UserProject } from './user-project.ts';
 
-/** The second pattern also matches files that only support tests. */
+/** Globs for existing tests. The second one is less precise, since it also matches test helpers. */
 const TEST_FILES = ['**/*{.,-}{test,spec}.{js,cjs,mjs,ts,mts}', '{test,tests,__tests__}/**/*.{js,cjs,mjs,ts,mts}'];
 const USUAL_TESTS = ['test/', 'tests/', 'src/'].flatMap((folder) =>
   ['test.js', 'spec.js', 'test.ts', 'spec.ts'].map((end) => `${folder}any.${end}`),
 );
 const MAX_PLACES = 30;
-const PURPOSE = 'find a place for the test, in a temporary copy of your project';
+const PURPOSE = 'list the test files in a temporary copy of your project';
 
 /**
- * Tries the file of an earlier `init`, the folder of the scenario, the places of the project's own tests, and then the
- * usual ones. `isMatched` is undefined if the runner has not listed its files.
+ * Chooses where the test goes. In order, it tries the path from a previous `init`, the scenario's folder, the folders
+ * with existing tests, and common defaults. `isMatched` is undefined if the runner didn't list its files.
  */
 export async function placeTest(
   project: UserProject,
@@ -45,7 +45,7 @@ export async function placeTest(
   const file = listed === undefined ? usual.file : places.find((place) => listed.includes(place));
   if (file === undefined || file === usual.file) return { ...usual, isMatched: file !== undefined };
   const test = firstTestOf(project, scenario, file);
-  // The script has the options that such a file needs.
+  // For Mocha and node:test, go through the test script, since it passes any options that the file needs.
   return {
     ...test,
     command: test.listCommand === undefined ? commandLine(project, 'run', 'test') : test.command,
@@ -53,7 +53,7 @@ export async function placeTest(
   };
 }
 
-/** Returns the relative paths that the runner matches if all `places` exist, or undefined if they are unknown. */
+/** Returns the relative paths that the runner would pick up if all `places` existed, or undefined if unknown. */
 async function listTests(
   project: UserProject,
   { listCommand: line }: FirstTest,
@@ -62,7 +62,7 @@ async function listTests(
 ): Promise<string[] | undefined> {
   const { directory } = project;
   const patterns = patternsInScript(project);
-  // A runner executes its configuration.
+  // Listing tests needs approval because the runner executes its config file.
   const canList =
     line === undefined ? patterns.length > 0 : await consent.allows([{ line, directory, scripts: [] }], PURPOSE);
   if (!canList) return undefined;
@@ -78,9 +78,9 @@ async function listTests(
   }
 }
 
-/** Runs a line of shell in the copy of a folder. Returns undefined if it fails. Only Linux can confine it. */
+/** Runs a shell command in the project copy, sandboxed only on Linux. Returns its output, or undefined on failure. */
 async function outputOf(line: string, copy: ProjectCopy, folder: string): Promise<string | undefined> {
-  // npx would install a runner that is missing.
+  // Stop npx from installing a missing runner.
   const env = { npm_config_yes: 'false', npm_config_offline: 'true' };
   if (process.platform !== 'linux')
     return run({ words: [line], cwd: copy.pathOf(folder), env: { ...process.env, ...env } }, true);
@@ -100,7 +100,7 @@ function run({ words: [program, ...args], cwd, env }: ConfinedCommand, shell: bo
   return status === 0 ? stdout : undefined;
 }
 
-/** mocha and node:test cannot list their files. */
+/** Reads file patterns from the test script or `.mocharc`, because Mocha and node:test can't list their files. */
 function patternsInScript(project: UserProject): string[] {
   const runs = (word: string): boolean => word === 'mocha' || word === '--test';
   const words = commandsOf(project, 'test').find((command) => command.words.some(runs))?.words ?? [];

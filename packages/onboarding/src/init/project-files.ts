@@ -1,4 +1,4 @@
-/** Writes the files of `barksim init`. It never replaces a file that the user has written or edited. */
+/** Writes the files that `barksim init` generates, never overwriting one that the user wrote or edited. */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -7,12 +7,12 @@ import { UsageError } from '@barksim/project';
 import type { Terminal } from '../terminal.ts';
 import { isFile } from '../repository/packages.ts';
 
-/** Texts by absolute path. */
+/** File contents, keyed by absolute path. */
 export type Files = Readonly<Record<string, string>>;
 
-const MARK = '// `barksim init` renews this file until you edit it.';
+const MARK = '// `barksim init` regenerates this file unless you edit it.';
 
-/** Adds a first line, by which a later `init` knows whether the text has been edited. */
+/** Prepends a checksum line, so that a later `init` can tell whether the file was edited. */
 export function signed(text: string): string {
   const digest = createHash('sha256').update(text.replaceAll('\r\n', '\n')).digest('hex');
   return `${MARK} (${digest.slice(0, 8)})\n${text}`;
@@ -25,7 +25,7 @@ export function stateOf(file: string): 'missing' | 'unedited' | 'edited' | 'fore
   return signed(text.slice(text.indexOf('\n') + 1)) === text ? 'unedited' : 'edited';
 }
 
-/** Unlike `existsSync`, this is true for a dangling link. */
+/** Like `existsSync`, but also returns true for a dangling symlink. */
 function isPresent(file: string): boolean {
   try {
     fs.lstatSync(file);
@@ -35,7 +35,7 @@ function isPresent(file: string): boolean {
   }
 }
 
-/** Prints what has happened to each file, also if a later one cannot be written. */
+/** Writes the files and prints the result for each, even if a later write fails. */
 export function writeFiles(terminal: Terminal, files: Files): void {
   const rows: string[][] = [];
   try {

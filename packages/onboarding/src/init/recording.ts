@@ -1,24 +1,24 @@
-/** What `barksim record` has left in a project. */
+/** Reads the files that `barksim record` saved in a project. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { UsageError } from '@barksim/project';
 import { isFile } from '../repository/packages.ts';
 
 export const RECORDED_REQUESTS = 'sim/service.har';
-/** By the option of a database that takes the file. */
+/** The files of recorded rows, keyed by the database option that loads them. */
 const RECORDED_ROWS = { sql: 'sim/service.sql', documents: 'sim/service.documents.json' };
 
 export interface Recording {
-  /** Tokens and rows that the tests have made are valid at this date. */
+  /** When the first request was recorded. Recorded tokens and rows are valid as of this date. */
   readonly startDate: string | undefined;
   readonly hasMails: boolean;
   /** The path of each request. */
   readonly paths: readonly string[];
-  /** The files with rows that exist. */
+  /** The row files that exist in the project. */
   readonly rows: Partial<typeof RECORDED_ROWS>;
 }
 
-/** Throws UsageError if the recording is broken. */
+/** Returns the project's recording, if it has one. Throws UsageError if the file is malformed. */
 export function findRecording(base: string): Recording | undefined {
   const file = path.join(base, RECORDED_REQUESTS);
   if (!isFile(file)) return undefined;
@@ -33,13 +33,13 @@ export function findRecording(base: string): Recording | undefined {
       rows: Object.fromEntries(Object.entries(RECORDED_ROWS).filter(([, name]) => isFile(path.join(base, name)))),
     };
   } catch {
-    throw new UsageError(`cannot read ${RECORDED_REQUESTS}: expected a HAR file, as \`barksim record\` writes it`);
+    throw new UsageError(`cannot read ${RECORDED_REQUESTS}: expected a HAR file, such as one from \`barksim record\``);
   }
 }
 
 /**
- * Tests often mount the routes without the prefix that the entry point adds. Returns the prefix with which most recorded paths
- * match a route, such as `GET /api/notes/:id`. Prefers none.
+ * Returns the prefix, such as `/api`, that makes the most recorded paths match a route. The empty prefix wins ties.
+ * Tests often mount routes without the prefix that the real entry point adds.
  */
 export function findPrefix({ paths }: Recording, routes: readonly string[]): string {
   const patterns = routes.map((route) => route.split(' ')[1]!.split('/'));
@@ -48,7 +48,7 @@ export function findPrefix({ paths }: Recording, routes: readonly string[]): str
       (pattern) =>
         pattern.length === segments.length && pattern.every((part, at) => part === segments[at] || /^[:[]/.test(part)),
     );
-  // A parameter alone would match any path.
+  // A route parameter matches anything, so the path's first segment must also appear literally in a route.
   const countMatches = (prefix: string): number =>
     paths.filter(
       (each) =>
@@ -60,7 +60,7 @@ export function findPrefix({ paths }: Recording, routes: readonly string[]): str
     .reduce((best, prefix) => (countMatches(prefix) > countMatches(best) ? prefix : best), '');
 }
 
-/** Returns the lines that a scenario with this text lacks in order to use the recording. */
+/** Returns the lines that must be added to a scenario's source for it to use the recording. */
 export function linesToAdd(text: string, { startDate, hasMails, rows }: Recording): string[] {
   const baseUrl = /http:\/\/service:\d+/.exec(text)?.[0] ?? 'http://service:3000';
   const mail = /([\w.-]+)\W*: smtpServer/.exec(text)?.[1] ?? 'mail';
@@ -76,6 +76,6 @@ export function linesToAdd(text: string, { startDate, hasMails, rows }: Recordin
       : [`startDate: '${startDate}', // in defineScenario`]),
     ...Object.entries(rows)
       .filter(([, file]) => !text.includes(file))
-      .map(([option, file]) => `${option}: '${file}', // in the options of the database, after other files`),
+      .map(([option, file]) => `${option}: '${file}', // in the database's options, after any other files`),
   ];
 }

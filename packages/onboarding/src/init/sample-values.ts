@@ -1,20 +1,22 @@
-/** Makes up values for variables that a template leaves open. The user reads them in the scenario. */
+/** Generates sample values for variables that the env template doesn't fill in. They are visible in the scenario. */
 import { createHash, generateKeyPairSync, type KeyPairKeyObjectResult } from 'node:crypto';
 import type { Variables } from '../repository/settings.ts';
 import { DIALECT, expectServer } from './find-servers.ts';
 import { isDatabase, kindOfVariable, POSTGRES, SERVER_KINDS, type DatabaseKind } from './server-kinds.ts';
 
-/** Stands for a secret that differs for each variable. */
+/** A marker that is replaced with a different secret for each variable. */
 const SECRET = '<secret>';
-/** Many libraries demand this length. */
+/** Many libraries require secrets of at least 32 characters. */
 const SECRET_LENGTH = 32;
-const PLACEHOLDER =
-  /<[\w -]+>|\[[A-Za-z][\w -]*]|\{\{[\w .-]+}}|\{\w+}|(?:^|:\/\/)your[\w -]*$|^x{3,}$|^\.\.\.$|\*{3}|^(?:change|replace)[_ -]?(?:me|this|with)/i;
+const BRACKETED_PLACEHOLDER = /<[\w -]+>|\[[a-z][\w -]*]|\{\{[\w .-]+}}|\{\w+}/i;
+const TEXT_PLACEHOLDER = /(?:^|:\/\/)your[\w -]*$|^x{3,}$|^\.\.\.$|\*{3}|^(?:change|replace)[_ -]?(?:me|this|with)/i;
+const APP_SECRET = /^SECRET(?:_KEY)?$|^(?:JWT|APP)_KEY$/;
+const AUTH_SETTING = /(?:JWT|SESSION|COOKIE|TOKEN|(?<!O)AUTH|^APP).*(?:SECRET|EXPIR|(?:PRIVATE|PUBLIC)_KEY)/;
 
-/** By the start of their variables' names. */
+/** Generated key pairs, keyed by variable name prefix so that the public and private keys match. */
 const keyPairs = new Map<string, KeyPairKeyObjectResult>();
 
-/** By the name of a variable. The first match counts. */
+/** Variable name patterns and their sample values. The first match wins. */
 const SAMPLES: readonly (readonly [RegExp, string])[] = [
   [/(?:^|_)(?:ENV|ENVIRONMENT|STAGE)(?:_NAME)?$/, 'development'],
   [/LOG.*LEVEL$/, 'info'],
@@ -34,7 +36,7 @@ const SAMPLES: readonly (readonly [RegExp, string])[] = [
   [/REGION$/, 'us-east-1'],
 ];
 
-/** Returns the value of a variable that says how to reach a server. Returns undefined for other variables. */
+/** Returns a value for a connection setting, such as a host or URL, or undefined for any other variable. */
 function serverValue(name: string, env: Variables, main: DatabaseKind): string | undefined {
   const kind = kindOfVariable(name, main);
   if (kind === undefined) return undefined;
@@ -55,7 +57,7 @@ function serverValue(name: string, env: Variables, main: DatabaseKind): string |
   return DIALECT.test(name) ? kind.scheme : undefined;
 }
 
-/** Returns one half of a pair of RSA keys, if the name asks for one. */
+/** Returns a public or private RSA key if the variable's name calls for one. */
 function keyValue(name: string): string | undefined {
   const [, prefix = '', half, encoding] = /(.*)(PRIVATE|PUBLIC)_KEY(_B(?:ASE)?64)?$/.exec(name) ?? [];
   if (half === undefined) return undefined;
@@ -79,43 +81,39 @@ export function sampleValue(name: string, env: Variables, main: DatabaseKind = P
   );
 }
 
-/** Whether a service that starts without this variable probably fails later. Other variables may turn on features. */
+/** Whether the service will probably fail without this variable. Setting any others could enable optional features. */
 export function isEssential(name: string, needed: DatabaseKind | undefined): boolean {
-  // The service would read the file that such a variable names.
+  // A sample value would point the service at a file that doesn't exist.
   if (/_(?:FILE|PATH)$/.test(name)) return false;
-  if (
-    /^SECRET(?:_KEY)?$|(?:JWT|SESSION|COOKIE|TOKEN|(?<!O)AUTH|^APP).*(?:SECRET|EXPIR|(?:PRIVATE|PUBLIC)_KEY)|^(?:JWT|APP)_KEY$/.test(
-      name,
-    )
-  )
-    return true;
+  if (APP_SECRET.test(name) || AUTH_SETTING.test(name)) return true;
   if (needed === undefined || kindOfVariable(name, needed) !== needed) return false;
   return !/REPLICA|TEST|PROD/.test(name) && serverValue(name, {}, needed) !== undefined;
 }
 
-/** Replaces placeholders such as `<password>`, and addresses that cannot work in a simulation. `URL=url` counts as empty. */
+/** Replaces placeholders like `<password>` and addresses that can't work in a simulation. `URL=url` counts as empty. */
 export function withoutPlaceholders(given: Variables, main?: DatabaseKind): Variables {
-  const isOpen = ([name, value]: [string, string]): boolean =>
-    PLACEHOLDER.test(value) ||
+  const needsSample = ([name, value]: [string, string]): boolean =>
+    BRACKETED_PLACEHOLDER.test(value) ||
+    TEXT_PLACEHOLDER.test(value) ||
     (schemeOf(value) !== undefined && (!URL.canParse(value) || /\+srv:|^prisma\+/.test(value))) ||
     (/(?:^|_)PORT$/.test(name) && !/^\d*$/.test(value));
   const entries = Object.entries(given).map(([name, value]): [string, string] => [
     name,
     /UR[LI]$/.test(name) && /^ur[li]$/i.test(value) ? '' : simulatedAddress(value),
   ]);
-  const known = Object.fromEntries(entries.filter((entry) => !isOpen(entry)));
+  const known = Object.fromEntries(entries.filter((entry) => !needsSample(entry)));
   const fill = (name: string, value: string): string =>
     sampleValue(schemeOf(value)?.concat('_URL') ?? name, known, main);
   return Object.fromEntries(entries.map(([name, value]) => [name, known[name] ?? fill(name, value)]));
 }
 
-/** Returns undefined unless the value is the URL of a server. */
+/** Returns the URL scheme if the value is a URL for a supported server. */
 function schemeOf(value: string): string | undefined {
   const [scheme = ''] = /^[\w+]+(?=:\/\/)/.exec(value) ?? [];
   return SERVER_KINDS.some(({ pattern }) => pattern.test(scheme)) ? scheme : undefined;
 }
 
-/** Only PostgreSQL has TLS, and nobody has signed its certificate. */
+/** Maps private hosts to `localhost` and relaxes TLS. Only PostgreSQL offers TLS, with an untrusted certificate. */
 function simulatedAddress(value: string): string {
   const local = value.replace(/host\.docker\.internal|(?<=^|[@/])(?:10|172|192)(?:\.\d+){3}(?=$|:)/, 'localhost');
   if (POSTGRES.pattern.test(schemeOf(value) ?? '')) return local.replace(/sslmode=verify-\w+/, 'sslmode=require');

@@ -1,16 +1,16 @@
 /** The servers that `init` can add to a scenario. */
 
 export interface ServerKind {
-  /** The name of its node, if the service calls it at `localhost`. */
+  /** The node name to use if the service connects to this server on `localhost`. */
   readonly node: string;
-  /** The function of `barksim/servers`. */
+  /** The name of the `barksim/servers` function that creates the server. */
   readonly create: string;
   readonly clients: readonly string[];
-  /** The first one is the default of `create`. */
+  /** The server's well-known ports. `create` defaults to the first. */
   readonly ports: readonly number[];
-  /** Matches the schemes of its URLs, and the names of its variables. */
+  /** Matches the server's URL schemes and variable names. */
   readonly pattern: RegExp;
-  /** Installs it in CI. The mail server has none. */
+  /** The package to install in CI. The mail server is built in, so it doesn't need one. */
   readonly package?: SystemPackage;
 }
 
@@ -20,17 +20,17 @@ export interface SystemPackage {
 }
 
 export interface DatabaseKind extends ServerKind {
-  /** The scheme of its URLs, which is also its name in the settings of most ORMs. */
+  /** The URL scheme, which most ORMs also use as the dialect name. */
   readonly scheme: string;
-  /** The login for a service that names none. */
+  /** The default login, used if the service doesn't configure one. */
   readonly login: { readonly user?: string; readonly database: string };
-  /** Whether the server refuses a wrong password. */
+  /** Whether the server rejects a wrong password. */
   readonly checksPassword: boolean;
-  /** The option for files with rows. With `sql`, the database needs tables before its first write. */
+  /** The server option that loads data files. `sql` also implies that tables must exist before the first write. */
   readonly rowsOption: 'sql' | 'documents';
-  /** The default schema, unless a schema is the same as a database. */
+  /** The default schema, for servers that distinguish schemas from databases. */
   readonly schema?: string;
-  /** Its client takes the user from this variable, or else from the operating system. */
+  /** The variable that the client reads its user from before falling back to the OS user. */
   readonly userVariable?: string;
 }
 
@@ -72,7 +72,7 @@ export const MYSQL: DatabaseKind = {
   ],
   ports: [3306],
   pattern: /mysql|maria/i,
-  // The runners of GitHub have MySQL, whose packages conflict with those of MariaDB.
+  // GitHub's runners come with MySQL, whose packages conflict with MariaDB's.
   package: { source: 'debian', name: 'default-mysql-server' },
   scheme: 'mysql',
   login: { user: 'root', database: 'test' },
@@ -91,7 +91,7 @@ export const MONGO: DatabaseKind = {
   checksPassword: true,
   rowsOption: 'documents',
 };
-/** In the order of preference, for a service that has several clients and whose settings name no database. */
+/** Databases in order of preference, for services that have several drivers but don't configure any of them. */
 const DATABASE_KINDS: readonly DatabaseKind[] = [POSTGRES, MYSQL, MONGO];
 const REDIS: ServerKind = {
   node: 'redis',
@@ -136,7 +136,7 @@ export function isDatabase(kind: ServerKind): kind is DatabaseKind {
   return 'scheme' in kind;
 }
 
-/** Returns the server that a variable is about. One such as `DB_HOST` is about the main database. */
+/** Returns the kind of server that a variable configures. Generic names like `DB_HOST` refer to the main database. */
 export function kindOfVariable(name: string, database: DatabaseKind): ServerKind | undefined {
   const named = SERVER_KINDS.find(({ pattern }) => pattern.test(name));
   return named ?? (/database|(?:^|_)db_|typeorm/i.test(name) ? database : undefined);

@@ -1,4 +1,4 @@
-/** The text of the scenario that `barksim init` writes for a service. Dry runs run the same text. */
+/** Generates the source of a service's scenario, both for dry runs and for the file that `barksim init` writes. */
 import path from 'node:path';
 import { inspect } from 'node:util';
 import { printable, wrapped } from '@barksim/debugger';
@@ -18,16 +18,16 @@ import { ANSWER_MARK } from './starting-data.ts';
 
 export interface Workload {
   readonly port: number;
-  /** Whether the service creates tables while it already listens. */
+  /** Whether the service creates tables after it starts listening. */
   readonly startsLate: boolean;
   readonly recording: Recording | undefined;
-  /** The file or the path of an OpenAPI document. */
+  /** The file or URL path of the service's OpenAPI document. */
   readonly openApi: string | undefined;
-  /** The routes that need no data, such as `GET /orders`. A recording takes their place. */
+  /** Routes that work without any input, such as `GET /orders`. Ignored if there is a recording. */
   readonly routes: readonly string[];
-  /** Whether writes need data. The scenario then names the recording, and does not pass until that exists. */
+  /** Whether writes need recorded input. If so, the scenario refers to the recording and can't pass until it exists. */
   readonly needsRecording: boolean;
-  /** The start of the paths of the service that the recorded ones lack, such as `/api`. */
+  /** The path prefix to add to recorded requests, such as `/api`. */
   readonly prefix: string;
   /** The recorded routes that never succeed, and the hosts that the service can do without. */
   readonly waivers: readonly Gap[];
@@ -38,16 +38,16 @@ const COMMENT_WIDTH = 116;
 export interface TextOptions {
   /** Without a workload, the scenario only starts the service, for a dry run. */
   readonly workload?: Workload | undefined;
-  readonly openPoints?: readonly string[];
-  /** The program of a dry run, if that is a copy of the file that starts a framework. */
+  readonly todos?: readonly string[];
+  /** Overrides the entry file, so that a dry run can use a temporary copy of the framework's start script. */
   readonly program?: string | undefined;
 }
 
 export function scenarioText(draft: Draft, options: TextOptions): string {
-  const { workload, openPoints = [] } = options;
+  const { workload, todos = [] } = options;
   const { env, servers, build, sqlite } = draft;
   const { answer, commands = [] } = schemaOf(draft);
-  const allowed = [...(build?.commands ?? []), ...commands];
+  const checksums = [...new Set([...(build?.commands ?? []), ...commands].map(checksumOf))].join(' ');
   const buildEnv = build && (build.env ?? env);
   const names = [
     'defineScenario',
@@ -57,16 +57,13 @@ export function scenarioText(draft: Draft, options: TextOptions): string {
   ];
   const creators = [...new Set(servers.map(({ kind }) => kind.create)), ...only(build ?? sqlite, 'cachedBuild')].sort();
   return [
-    ...openPoints.flatMap((point) => commentOf(`TODO: ${point}`)),
-    ...only(
-      allowed[0],
-      `// \`barksim init\` asks again if the scripts that you have allowed change. (${[...new Set(allowed.map(checksumOf))].join(' ')})`,
-    ),
+    ...todos.flatMap((todo) => commentOf(`TODO: ${todo}`)),
+    ...only(checksums, `// \`barksim init\` will ask again if a script you approved changes. (${checksums})`),
     ...only(answer, ANSWER_MARK + answer),
     `import { ${names.join(', ')} } from 'barksim';`,
     ...only(creators[0], `import { ${creators.join(', ')} } from 'barksim/servers';`),
     '',
-    '// The service sees only these variables. barksim hides your .env file from it.',
+    "// The service sees only these variables. It can't read your .env file unless git tracks it.",
     ...only(buildEnv, 'const buildEnv = {', ...variableLines(draft, Object.entries(buildEnv ?? {})), '};'),
     'const env = {',
     ...only(buildEnv, '  ...buildEnv,'),
@@ -103,7 +100,7 @@ function variableLines({ givenEnv }: Draft, entries: readonly [string, string][]
   });
 }
 
-/** Returns the other files that the scenario names. */
+/** Returns the stubs and start script that the scenario refers to. */
 export function supportFiles(draft: Draft): Files {
   const starter = starterOf(draft.start);
   return { ...stubFiles(draft), ...(starter && { [path.join(draft.service.directory, draft.start.file)]: starter }) };
@@ -113,7 +110,7 @@ export function stubFiles({ base, stubs }: Draft): Files {
   return Object.fromEntries(stubs.map((stub) => [path.join(base, stubFileOf(stub)), readTemplate('stub.mjs')]));
 }
 
-/** Returns the text of the file that starts a framework, if it needs one. */
+/** Returns the source of the framework's start script, if it needs one. */
 export function starterOf({ file, framework }: StartCommand): string | undefined {
   return file === framework?.server[0] ? framework.template && readTemplate(framework.template) : undefined;
 }
@@ -151,7 +148,7 @@ function serverLines(draft: Draft, server: Server, workload: Workload | undefine
   ];
 }
 
-/** Returns the option of the main database that names its files. */
+/** Returns the `sql` or `documents` option that lists the main database's data files. */
 function rowFilesOf({ servers, schema: { migrate, sql = [] } }: Draft, recording: Recording | undefined): object {
   const { rowsOption } = mainDatabaseOf(servers)!.kind;
   const recorded = recording?.rows[rowsOption];
@@ -183,7 +180,7 @@ function serviceLines(draft: Draft, { workload, program }: TextOptions): string[
   return [`service: nodeProcess(${literal(file)}, {`, ...indented([env, ...buildLines(draft), ...options]), '}),'];
 }
 
-/** A dry run has another `base`. Its paths still lead to the project, so that the scenario finds its build in the cache. */
+/** Generates the `build` option. Paths point at the real project even in a dry run, so the cached build is reused. */
 function buildLines({ base, service, build, sqlite }: Draft): string[] {
   const relative = (file: string): string => relativePath(base, path.resolve(sqlite?.base ?? '', file));
   const cwd = relative(service.directory) || undefined;
@@ -214,7 +211,7 @@ function addressesOf(draft: Draft): (Address & { node: string })[] {
   ];
 }
 
-/** The entry for the service lets clients reach it, even if it listens only on `localhost`. */
+/** Generates the `localhost` option. It includes the service so that clients can reach it if it binds to localhost. */
 function localhostLines(draft: Draft, workload: Workload | undefined): string[] {
   const local = [
     ...addressesOf(draft).filter(({ host }) => isLocal(host)),
@@ -226,7 +223,7 @@ function localhostLines(draft: Draft, workload: Workload | undefined): string[] 
 function rulesLines(draft: Draft, { waivers }: Workload): string[] {
   const idle = draft.servers.filter((server) => server.isCalled !== true && server !== mainDatabaseOf(draft.servers));
   const entries = [
-    ...only(idle[0], '// No request has made the service use these servers yet.'),
+    ...only(idle[0], "// The service hasn't used these servers in any request yet."),
     ...idle.map((server) => `${literal(`process/takes-part:${nodeNameOf(draft.servers, server)}`)},`),
     ...waivers.flatMap(({ rule, subject, text }) => [...commentOf(text), `${literal(`${rule}:${subject}`)},`]),
   ];
@@ -241,7 +238,7 @@ function commentOf(text: string): string[] {
 
 function workloadLines(draft: Draft, workload: Workload): string[] {
   const { port, recording, routes, needsRecording, prefix, openApi, startsLate } = workload;
-  // A framework compares the host of a form with its origin, and a login compares that with its settings.
+  // Frameworks check a form's origin against the host, and auth libraries check it against their configured URL.
   const origin = `http://${draft.start.framework === undefined ? 'service' : 'localhost'}:${port}`;
   const mail = draft.servers.find(({ kind }) => kind === SMTP);
   const mails = mail && `http://${nodeNameOf(draft.servers, mail)}:8025/mails`;
@@ -263,17 +260,17 @@ function workloadLines(draft: Draft, workload: Workload): string[] {
     ...optionLines({ startDate: recording?.startDate }),
     ...only(
       startsLate,
-      '// The service creates its tables after it has opened its port.',
+      '// Wait for the tables, which the service creates after it starts listening.',
       'setup: () => new Promise((resolve) => setTimeout(resolve, 5000)),',
     ),
     '',
-    '// Several clients run these steps, while the service crashes and its network fails. A step fails the test if it',
-    '// throws, except for a network error of fetch. Expect status 5xx while faults happen.',
+    '// Several clients run these steps while barksim crashes the service and disrupts its network. The test fails if',
+    '// a step throws anything other than a network error from fetch. Expect 5xx responses during faults.',
     'workload: {',
     ...indented(steps),
     '},',
     '',
-    '// Two requests at once, or one with a fault, must leave the same data as some run of them one after another.',
+    '// Checks that concurrent or interrupted requests leave the same data as running them one at a time would.',
     'serialRuns: true,',
   ];
 }
@@ -286,7 +283,7 @@ function stepLines(baseUrl: string, route: string): string[] {
   return [`async ${literal(route)}() {`, ...indented([...call, 'await response.text();']), '},'];
 }
 
-/** Leaves out options that are undefined or empty. */
+/** Formats options as source lines, skipping any that are undefined or empty. */
 function optionLines(options: object): string[] {
   return Object.entries(options)
     .filter(([, value]) => (typeof value === 'object' ? Object.keys(value).length > 0 : value !== undefined))

@@ -1,4 +1,4 @@
-/** Finds the services of a project, and how each starts: from its scripts, its main file, or the usual names of files. */
+/** Finds a project's services and how to start them, based on scripts, the `main` field or common file names. */
 import path from 'node:path';
 import { findIgnoredPart } from '@barksim/processes';
 import {
@@ -17,16 +17,16 @@ import { serverKindsOf } from './find-servers.ts';
 import { findFramework, type Framework } from './frameworks.ts';
 
 export interface StartCommand {
-  /** Relative to the package, such as `src/server.ts`. */
+  /** The entry file relative to the package, such as `src/server.ts`. */
   readonly file: string;
   readonly env: Variables;
   readonly args: readonly string[];
   readonly nodeOptions: readonly string[];
-  /** Set if the program needs the build of a framework. */
+  /** The framework that has to build the program first, if any. */
   readonly framework?: Framework;
 }
 
-/** The scripts for development come first, because they fit the templates of settings and need no build. */
+/** Development scripts come first, because they match the env templates and don't need a build. */
 const START_SCRIPTS = ['start:dev', 'dev', 'start', 'serve', 'server', 'dev:server', 'start:server', 'start:prod'];
 const PROGRAM_FILE = /\.[cm]?[jt]s$/;
 const RUNS_PROGRAMS = /^(?:node|node-dev|tsx|ts-node(?:-dev|-esm)?|tsnd|(?:babel|sucrase)-node|vite-node|esno|bun)$/;
@@ -42,7 +42,7 @@ const WITH_VALUE = [
   '--include',
   '--watch-path',
 ];
-/** barksim compiles TypeScript itself, and the scenario has the variables. */
+/** Preloads that can be dropped, because barksim compiles TypeScript itself and the scenario sets the variables. */
 const NEEDLESS_PRELOAD = /^(?:tsx|ts-node|tsconfig-paths|dotenv|@swc|@?babel|esbuild|esm$|sucrase|source-map-support)/;
 const TRANSPILERS = /^(?:@?babel[/-](?:cli|node|register)|esm|sucrase|tsx)$/;
 const USUAL_FILES = ['server', 'main', 'www', 'index', 'app'].flatMap((name) =>
@@ -52,7 +52,7 @@ const EXTENSIONS = ['.ts', '.mts', '.js', '.mjs', '.cjs'];
 const BUILD_FOLDER = /^(?:dist|build|lib|out)\/(?:(?:src|esm|cjs)\/)?/;
 const FRAMEWORKS = /^(?:express|fastify|koa|hono|restify|@hapi\/hapi|@(?:nestjs|adonisjs)\/core|@apollo\/server)$/;
 
-/** Returns the packages at or below the project that can start, the likeliest backend first. */
+/** Returns the project's packages that can be started, with the most likely backend first. */
 export function findServices(project: Package): Package[] {
   const members = findMembers(project.directory).filter((each) =>
     each.directory.startsWith(project.directory + path.sep),
@@ -70,7 +70,7 @@ export function findServices(project: Package): Package[] {
     .sort((left, right) => score(right) - score(left));
 }
 
-/** Prefers a source to its build, which may be stale. */
+/** Works out how to start a package. Prefers source files to build output, which may be stale. */
 export function findStartCommand(owner: Package): StartCommand | undefined {
   const withFile = (command: StartCommand): StartCommand[] => {
     const file = findSource(owner.directory, command.file) ?? findProgram(owner.directory, command.file);
@@ -78,7 +78,7 @@ export function findStartCommand(owner: Package): StartCommand | undefined {
   };
   const [scripted] = commandsInScripts(owner).flatMap(withFile);
   const plain = [owner.main ?? [], USUAL_FILES].flat().map((file) => ({ file, env: {}, args: [], nodeOptions: [] }));
-  // A service may have the framework for another purpose, such as previews of its mails.
+  // A service may depend on a framework for something else, such as previewing emails.
   if (scripted !== undefined && !isFrameworkInScripts(owner)) return scripted;
   return frameworkStart(owner) ?? scripted ?? plain.flatMap(withFile)[0];
 }
@@ -90,10 +90,10 @@ function isFrameworkInScripts(owner: Package): boolean {
     .some(({ words }) => /^(?:next|nux[ti]|react-router|remix|vite)$/.test(words[0]!));
 }
 
-/** A project may wrap the build in a server of its own, which its script `start` then runs. */
+/** Returns the command that starts a framework app, using the project's custom server if `start` runs one. */
 function frameworkStart(owner: Package): StartCommand | undefined {
   const framework = findFramework(owner);
-  // A library of components has the framework too.
+  // A component library also depends on the framework, but has no start script.
   if (framework === undefined || !START_SCRIPTS.some((name) => name in owner.scripts)) return undefined;
   const [file, ...args] = framework.server;
   const last = commandsOf(owner, 'start').at(-1);
@@ -110,14 +110,14 @@ function frameworkStart(owner: Package): StartCommand | undefined {
   return { ...start, env: { ...start.env, NODE_ENV: 'production' }, framework };
 }
 
-/** barksim takes the place of tsx, which accepts the same mix of `import` and `require` as the other transpilers. */
+/** Runs transpiled JavaScript under barksim's tsx emulation, which also allows mixing `import` and `require`. */
 function withTranspiler({ packages }: Package, command: StartCommand): StartCommand {
   const isTranspiled = !/\.[cm]?ts$/.test(command.file) && Object.keys(packages).some((name) => TRANSPILERS.test(name));
   return isTranspiled ? { ...command, nodeOptions: ['--require', 'tsx/cjs', ...command.nodeOptions] } : command;
 }
 
 function commandsInScripts(owner: Package): StartCommand[] {
-  // The earlier commands of a script prepare the start.
+  // Only a script's last command starts the service. Earlier ones are setup steps.
   return START_SCRIPTS.flatMap((name) =>
     commandsOf(owner, name)
       .flatMap((each) => readCommand(owner, each) ?? [])
@@ -139,7 +139,7 @@ function readCommand(owner: Package, { words, env }: ScriptCommand): StartComman
     return { ...command, file: 'node_modules/fastify-cli/cli.js', args: ['start', ...plugins.slice(-1)] };
   }
   if (!RUNS_PROGRAMS.test(program)) return undefined;
-  // `ace` is the command line of AdonisJS. Since version 6, it only adds a compiler to this file.
+  // `ace` is the AdonisJS CLI. Since version 6, `ace serve` just runs this file through a compiler.
   if (rest[0] === 'ace' && rest[1] === 'serve') return { ...command, file: 'bin/server.ts' };
   const parts = rest
     .map((word) => (word === '.' ? (owner.main ?? 'index') : word))
@@ -153,16 +153,13 @@ function readCommand(owner: Package, { words, env }: ScriptCommand): StartComman
     .flatMap((word, index) =>
       PRELOADS.includes(word) && !NEEDLESS_PRELOAD.test(parts[index + 1]!) ? [word, parts[index + 1]!] : [],
     );
-  // Unlike tsc, tsx gives decorators no metadata.
-  if (
-    [program, ...parts.slice(0, at)].some((word) => /^tsx(?:\/esm)?$/.test(word)) &&
-    installedVersion(owner, 'reflect-metadata') !== undefined
-  )
-    nodeOptions.unshift('--import', 'tsx');
+  // Unlike tsc, tsx doesn't emit decorator metadata.
+  const usesTsx = [program, ...parts.slice(0, at)].some((word) => /^tsx(?:\/esm)?$/.test(word));
+  if (usesTsx && installedVersion(owner, 'reflect-metadata') !== undefined) nodeOptions.unshift('--import', 'tsx');
   return { file: parts[at]!, env, args: parts.slice(at + 1), nodeOptions };
 }
 
-/** Resolves a path as `node` does, also to TypeScript. */
+/** Resolves a path the way `node` does, but also tries TypeScript extensions. */
 function findProgram(directory: string, name: string): string | undefined {
   const exact = PROGRAM_FILE.test(name) || path.extname(name) === '' ? [name] : [];
   const bases = [name.replace(PROGRAM_FILE, ''), `${name}/index`];
@@ -170,7 +167,7 @@ function findProgram(directory: string, name: string): string | undefined {
   return files.map((file) => path.posix.normalize(file)).find((file) => isFile(path.join(directory, file)));
 }
 
-/** Returns the source of a file that a build makes. */
+/** Finds the source file for a build output, such as `src/main.ts` for `dist/main.js`. */
 function findSource(directory: string, built: string): string | undefined {
   const file = path.posix.normalize(built);
   if (!BUILD_FOLDER.test(file)) return undefined;
@@ -183,12 +180,12 @@ export function isBuild({ file }: Pick<StartCommand, 'file'>): boolean {
   return OUTPUT_FOLDERS.some((folder) => file.startsWith(`${folder}/`));
 }
 
-/** Returns the part of a program's path that git ignores, such as `dist`. Installed programs have none. */
+/** Returns the git-ignored part of a program's path, such as `dist`. Programs in `node_modules` don't count. */
 export function findIgnoredBuild(directory: string, file: string): string | undefined {
   return file.startsWith('node_modules/') ? undefined : findIgnoredPart(path.join(directory, file), directory);
 }
 
-/** Returns the sources of the sibling packages' entries that a fresh checkout lacks, by name and relative to `base`. */
+/** Maps workspace imports whose build is missing from a fresh checkout to their source files, relative to `base`. */
 export function findUnbuiltSiblings(service: Package, base: string): Variables {
   const entries = withSiblings(service)
     .slice(1)

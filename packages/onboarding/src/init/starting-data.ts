@@ -1,4 +1,4 @@
-/** Asks what creates the tables and first rows of a service, and turns the answer into options of its scenario. */
+/** Asks what creates a service's tables and seed data, and turns the answer into scenario options. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { printable } from '@barksim/debugger';
@@ -10,22 +10,22 @@ import type { Terminal } from '../terminal.ts';
 import { projectCommand, type ProjectCommand } from './consent.ts';
 import { generateCommand, joinCommands, quoted } from './find-build.ts';
 
-/** `migrate` and `sql` are options of a database server. For SQLite, they become a step of the build. */
+/** How to set up a database. `migrate` and `sql` become server options, or a build step in the case of SQLite. */
 export interface Schema {
-  /** Undefined if the user was not asked. */
+  /** The user's answer, or undefined if they weren't asked. */
   readonly answer?: string;
   readonly migrate?: Migration;
   readonly sql?: readonly string[];
-  /** The commands of `migrate`, which the user has to allow. */
+  /** The commands that `migrate` runs, which need the user's approval. */
   readonly commands?: readonly ProjectCommand[];
-  /** The absolute path of the SQLite database that gets the SQL files. */
+  /** The absolute path of the SQLite database to load the SQL files into. */
   readonly file?: string | undefined;
 }
 
-/** Starts a scenario's directive with the answer. An export would be lost whenever the scenario doesn't load. */
+/** Starts the comment that stores the answer. Unlike an export, a comment is readable if the scenario fails to load. */
 export const ANSWER_MARK = '// @barksim-init --data ';
 
-const QUESTION = `What creates your tables and first rows?
+const QUESTION = `What creates your tables and seed data?
   a command                  npm run migrate && npm run seed
   SQL files or folders       db/schema.sql db/seeds
   your development database  copy postgres://localhost/shop (or a MySQL or MongoDB URL, or a SQLite file)
@@ -38,14 +38,14 @@ export function recallAnswer(scenario: string): string | undefined {
   return scenario.split(`\n${ANSWER_MARK}`)[1]?.split(/\r?\n/)[0];
 }
 
-/** Returns an empty string if nobody answers. */
+/** Prints the question and returns the answer, or an empty string if there is no terminal. */
 export async function askForData(terminal: Terminal, service: Package, project: Package): Promise<string> {
   const candidates = listCandidates(service, project).map((line) => `  ${printable(line)}`);
   terminal.printProgress([QUESTION, ...(candidates.length > 0 ? ['Your project has:'] : []), ...candidates].join('\n'));
   return terminal.canAsk ? terminal.ask('Answer:') : '';
 }
 
-/** Returns answers that may fit. `init` only shows them. */
+/** Suggests likely answers. `init` shows them to the user but never picks one. */
 function listCandidates(service: Package, project: Package): string[] {
   const pathOf = ({ directory }: Package, file = ''): string =>
     relativePath(project.directory, path.join(directory, file));
@@ -58,16 +58,16 @@ function listCandidates(service: Package, project: Package): string[] {
   const prisma = findPrisma(service);
   if (prisma?.tables !== undefined) {
     const seed = prisma.seed === undefined ? '' : ` && ${lineOf(prisma.owner, prisma.seed.replaceAll(/\S+/g, quoted))}`;
-    return [`${pathOf(prisma.owner, prisma.tables)}${seed}  (needs no Prisma engine)`, ...new Set(scripts)];
+    return [`${pathOf(prisma.owner, prisma.tables)}${seed}  (no Prisma engine needed)`, ...new Set(scripts)];
   }
   const files = new Set(findFiles(project.directory, ['**/*.sql', NO_SOURCES]).map(schemaFolderOf));
   return [...new Set(scripts), ...[...files].slice(0, MAX_SQL_PATHS)];
 }
 
-/** Reads `none`, `FILES [into DATABASE]`, `COMMAND`, or both with `&&`. Throws UsageError if a file is missing. */
+/** Parses `none`, `FILES [into DATABASE]`, `COMMAND` or `FILE && COMMAND`. Throws UsageError for an invalid answer. */
 export function readAnswer(answer: string, service: Package, base: string): Schema {
   if (/[\n\r\u2028\u2029]/.test(answer)) throw new UsageError('invalid --data: expected one line');
-  // As a command, the URL would be saved in the scenario with its password.
+  // If the URL were treated as a command, it would be saved in the scenario along with its password.
   if (/^[\w+]+:\/\//.test(answer)) throw new UsageError("a URL is not a command: expected --data 'copy URL'");
   if (answer === 'none') return { answer };
   const [first = '', line] = answer.split(/ *&& *(.*)/);
@@ -77,7 +77,7 @@ export function readAnswer(answer: string, service: Package, base: string): Sche
     /\.(?:sql|json|prisma)$/.test(name) || fs.existsSync(`${path.resolve(base, name)}/`);
   if (!sql.every(isData)) return { answer, ...migrationOf(answer, service, base) };
   const missing = sql.find((name) => !fs.existsSync(path.resolve(base, name)));
-  if (missing !== undefined) throw new UsageError(`cannot find ${missing}: expected a path that starts at ${base}`);
+  if (missing !== undefined) throw new UsageError(`cannot find ${missing}: expected a path relative to ${base}`);
   const file = database && path.resolve(base, database);
   if (!line) return { answer, sql, file };
   if (sql.length > 1) throw new UsageError(`cannot run ${names} before a command: expected one file or folder`);
@@ -93,7 +93,7 @@ function migrationOf(text: string, service: Package, base: string): Required<Pic
   return { migrate: { command: joinCommands(owner, commands), ...(cwd !== '' && { cwd }) }, commands };
 }
 
-/** Returns the file itself if it is in no such folder. */
+/** Returns the migrations, seeds or schema folder that contains a file, or the file itself if there isn't one. */
 function schemaFolderOf(file: string): string {
   return file.replace(/(?<=(?:^|\/)(?:migrations?|seeds?|seeders|drizzle|schema))\/.*/, '');
 }

@@ -1,7 +1,7 @@
-/** Reads the files that `barksim init` writes. They are real files, so that the type checker and the tests see them. */
+/** Reads the templates for `barksim init`. They are separate files so that they can be type-checked and tested. */
 import fs from 'node:fs';
 
-/** The bundle of barksim has a copy of this folder. */
+/** The barksim bundle includes a copy of this folder. */
 const TEMPLATES = new URL('../../templates/', import.meta.url);
 
 export type Template =

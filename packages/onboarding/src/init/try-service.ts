@@ -1,4 +1,4 @@
-/** Starts a service in simulations, and completes its draft with the servers and secrets that it asks for. */
+/** Repeatedly starts a service in the simulator, adding the servers and secrets it turns out to need to the draft. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { UsageError } from '@barksim/project';
@@ -21,36 +21,36 @@ export interface Attempt {
   readonly dryRun: DryRun;
 }
 
-/** A service may ask for only one more server or secret at each start. */
+/** The limit is generous because each dry run may reveal just one more missing server or secret. */
 const MAX_DRY_RUNS = 20;
 const OBSERVER = 'observer.cjs';
-/** In the copy of the service's package. Outside of its own package, a process sees only folders of this name. */
+/** The preload folder in the project copy. Outside its own package, a process can only see `node_modules` folders. */
 const PRELOADS = '.barksim-dry-run/node_modules';
 const FOR_BUILD = 'build the service in a temporary copy of your project';
-/** Node.js loads each path only once. */
+/** Gives each dry run a unique file name, because Node.js caches modules by path. */
 let dryRunCount = 0;
 
-/** Returns undefined if the user allows no build. */
+/** Builds and starts the service, then sets up its database. Returns undefined if the user declines the build. */
 export async function tryService(
   draft: Draft,
   schema: Schema,
   consent: Consent,
-  tell: (text: string) => void,
+  onProgress: (text: string) => void,
 ): Promise<Attempt | undefined> {
   const { file, framework } = draft.start;
   const shownFile = path.relative('', path.join(draft.service.directory, file));
-  tell(`Starting ${file === framework?.server[0] ? framework.name : shownFile} in a simulation.`);
+  onProgress(`Starting ${file === framework?.server[0] ? framework.name : shownFile} in a simulation.`);
   const bare = await addBuild(draft, consent);
-  // A migration needs the variables and the login that these dry runs have found.
+  // The migration comes last because it needs the variables and login that those dry runs discovered.
   return bare && addSchema(bare, schema);
 }
 
-/** Returns the attempt of the first build that succeeds, or else of the first one. */
+/** Tries each candidate build and returns the first attempt that succeeds, or the first failure if none does. */
 async function addBuild(draft: Draft, consent: Consent, lacksOutput = false): Promise<Attempt | undefined> {
   const { service, start, prisma } = draft;
   const hasScript = 'build' in service.scripts && start.framework === undefined;
   const needsScript = hasScript && (lacksOutput || findIgnoredBuild(service.directory, start.file) !== undefined);
-  // The script may create a module that the program imports.
+  // The `build` script may generate a module that the program imports.
   const orWithScript = async (attempt: Attempt): Promise<Attempt> => {
     const built = hasScript && !needsScript && lacksModule(attempt.dryRun) && (await addBuild(draft, consent, true));
     if (!built) return attempt;
@@ -65,31 +65,31 @@ async function addBuild(draft: Draft, consent: Consent, lacksOutput = false): Pr
     failed ??= attempt;
   }
   if (start.framework !== undefined || needsScript) return failed;
-  // The user may have generated the client of Prisma.
+  // Try without a build, since the user may have generated the Prisma client already.
   const unbuilt = await complete(draft);
   return unbuilt.dryRun.hasBooted ? unbuilt : (failed ?? orWithScript(unbuilt));
 }
 
-/** Returns undefined for a service that prefers SQLite. */
+/** Returns the kind of database server that the service uses, or undefined if it seems to use SQLite instead. */
 function usedDatabaseOf({ servers, service }: Draft): DatabaseKind | undefined {
   const main = mainDatabaseOf(servers);
   return main?.isCalled === true || !hasSqliteClient(service) ? main?.kind : undefined;
 }
 
-/** Gives the schema to the database of the service. Throws UsageError if that is unknown. */
+/** Attaches the schema to the service's database. Throws UsageError if the database can't be identified. */
 function withSchema(draft: Draft, schema: Schema): Draft {
   if (schema.file === undefined && usedDatabaseOf(draft) !== undefined) return { ...draft, schema };
   if (!hasDatabaseClient(draft.service))
-    throw new UsageError('`init` finds no database that the service uses: expected --data none');
+    throw new UsageError("`init` didn't find a database for this service: use --data none");
   const moved = withSqliteInProject(draft);
   const file = schema.file ?? findSqliteFile(moved);
   const sql = schema.sql?.join(' ') ?? schema.migrate?.sql;
   if (file === undefined && sql !== undefined)
-    throw new UsageError(`no variable has the path of the SQLite database: add it, as in --data '${sql} into app.db'`);
+    throw new UsageError(`cannot tell where the SQLite database is: add its path, as in --data '${sql} into app.db'`);
   return { ...moved, sqlite: { ...schema, file, base: draft.base } };
 }
 
-/** The settings of a container name a volume, such as `/data`. A migration can write only to its copy of the project. */
+/** Moves an absolute SQLite path, such as `/data/app.db`, into the project, the only place a migration can write. */
 function withSqliteInProject(draft: Draft): Draft {
   const address = findSqliteAddress(draft);
   const moved = address?.replace(/^(file:)?\/(?:[\w.-]*\/)*/, '$1./');
@@ -103,9 +103,10 @@ function findSqliteAddress({ env, prisma }: Draft): string | undefined {
   );
 }
 
-/** Returns the absolute path that the settings give. The native engine of Prisma takes it relative to the schema. */
+/** Returns the absolute path of the configured SQLite file. Prisma's native engine resolves it from the schema. */
 function findSqliteFile(draft: Draft): string | undefined {
-  const [{ prisma, service }, address] = [draft, findSqliteAddress(draft)];
+  const { prisma, service } = draft;
+  const address = findSqliteAddress(draft);
   const folder = prisma?.hasNativeEngine ? path.join(prisma.owner.directory, prisma.schema, '..') : service.directory;
   return address && path.resolve(folder, address.replaceAll(/^file:|\?.*/g, ''));
 }
@@ -116,11 +117,11 @@ async function addSchema(bare: Attempt, schema: Schema): Promise<Attempt> {
   if (bare.dryRun.report === undefined) return { ...bare, draft };
   const attempt = await complete(draft);
   if (attempt.dryRun.report !== undefined) return attempt;
-  // The user repairs the migration in a scenario that has the right port.
+  // Keep the ports found earlier, so that the scenario is correct once the user fixes the migration.
   return { ...attempt, dryRun: { ...attempt.dryRun, ports: bare.dryRun.ports } };
 }
 
-/** Returns the files and the command that create the tables, if there are any. */
+/** Describes the files or command that create the tables, for use in a message. */
 export function describeSchema(draft: Draft): string | undefined {
   const { migrate, sql, commands } = schemaOf(draft);
   if (migrate === undefined) return sql?.join(', ');
@@ -128,13 +129,13 @@ export function describeSchema(draft: Draft): string | undefined {
   return `${migrate.sql}, and their rows from \`${commands!.at(-1)!.line}\``;
 }
 
-/** Repeats a dry run while it shows something that the draft lacks. Without a workload, it requests the routes. */
+/** Repeats dry runs until they reveal nothing new. Without a workload, each dry run probes the service's routes. */
 export async function complete(first: Draft, workload?: Workload): Promise<Attempt> {
   let draft = first;
   let booted: Attempt | undefined;
   for (let count = 1; ; count += 1) {
     const dryRun = await observe(draft, workload);
-    // A made-up value has done harm.
+    // The latest additions stopped the service from booting, so discard them.
     if (booted !== undefined && !dryRun.hasBooted) return booted;
     if (dryRun.report === undefined) return { draft, dryRun };
     if (draft.build !== undefined) draft = { ...draft, build: { env: draft.env, ...draft.build } };
@@ -146,7 +147,7 @@ export async function complete(first: Draft, workload?: Workload): Promise<Attem
   }
 }
 
-/** Writes the files of the dry run to the copy. The service runs from the project, which a simulation cannot change. */
+/** Performs one dry run. Generated files go in the project copy, while the service reads from the real project. */
 function observe(draft: Draft, workload: Workload | undefined): Promise<DryRun> {
   const { copy, service } = draft;
   const base = copy.pathOf(draft.base);

@@ -15,9 +15,9 @@ export interface Context {
   readonly consent: Consent;
 }
 
-/** The nearest package. Without a `package.json`, the working directory. */
+/** The nearest package, or the working directory if there is no `package.json`. */
 export interface UserProject extends Package {
-  /** The words of `npm test`, and of the scripts that it calls. Empty if the project has no tests. */
+  /** The commands that `npm test` runs, with nested scripts expanded. Empty if the project has no tests. */
   readonly testScript: string;
   /** Whether `.js` files are ES modules. */
   readonly isModule: boolean;
@@ -29,7 +29,7 @@ export interface UserProject extends Package {
   readonly agentVersion: string | undefined;
 }
 
-/** Examines the nearest package. Throws UsageError if its `package.json` is broken. */
+/** Examines the nearest package. Throws UsageError if its `package.json` is malformed. */
 export async function examineProject(project: Project): Promise<UserProject> {
   const directory = nearestWith('package.json', project.directory) ?? project.directory;
   const manifest = readPackage(directory);
@@ -38,10 +38,11 @@ export async function examineProject(project: Project): Promise<UserProject> {
   const script = called.join(' && ');
   const isModule = type === 'module';
   const hasCompiler = 'typescript' in packages || fs.existsSync(path.join(directory, 'tsconfig.json'));
-  // An empty project gets TypeScript, as in the documentation.
+  // An empty project defaults to TypeScript, to match the documentation.
   const isTypeScript = hasCompiler || !hasJavaScript(directory);
-  // barksim loads every `.ts` file as an ES module, but the compiler of a CommonJS project does not.
-  const extension = isTypeScript ? (isModule || !hasCompiler ? 'ts' : 'mts') : isModule ? 'js' : 'mjs';
+  // barksim loads `.ts` scenarios as ES modules, but tsc treats them as CommonJS in a CommonJS project.
+  const tsExtension = isModule || !hasCompiler ? 'ts' : 'mts';
+  const jsExtension = isModule ? 'js' : 'mjs';
   const detected = await detect({ cwd: project.directory });
   const agent = detected?.agent ?? getUserAgent() ?? 'npm';
   const [, running, version] = /^(\w+)\/(\d+)/.exec(project.env['npm_config_user_agent'] ?? '') ?? [];
@@ -50,13 +51,13 @@ export async function examineProject(project: Project): Promise<UserProject> {
     testScript: script.includes('no test specified') ? '' : script,
     isModule,
     isTypeScript,
-    extension,
+    extension: isTypeScript ? tsExtension : jsExtension,
     agent,
     agentVersion: detected?.version ?? (running === agent ? version : undefined),
   };
 }
 
-/** Whether the project has no program files, apart from tests and configuration. */
+/** Whether the project has no source files apart from tests and configuration. */
 export function isEmpty({ directory }: UserProject): boolean {
   return (
     findFiles(directory, ['**/*.{js,cjs,mjs,jsx,ts,cts,mts,tsx,vue,svelte}', '!sim/**', '!**/*.{config,test,spec}.*'])
@@ -68,7 +69,7 @@ function hasJavaScript(directory: string): boolean {
   return findFiles(directory, '{*,{src,lib,test,tests}/**/*}.{js,cjs,mjs}').length > 0;
 }
 
-/** Returns a command line of the project's package manager. */
+/** Formats a command for the project's package manager. */
 export function commandLine(
   { agent }: UserProject,
   command: 'add' | 'execute-local' | 'frozen' | 'install' | 'run',

@@ -1,4 +1,4 @@
-/** The workflow for GitHub Actions that `barksim init` writes. */
+/** Generates the GitHub Actions workflow that `barksim init` writes. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { findLayout } from '@barksim/project';
@@ -6,17 +6,17 @@ import { readTemplate } from './templates.ts';
 import type { SystemPackage } from './server-kinds.ts';
 import { commandLine, type UserProject } from './user-project.ts';
 
-/** The template gives this directory to `--out`. */
+/** The directory that the workflow template passes to `--out`. */
 const OUT_DIRECTORY = 'barksim-failures';
 
 export interface WorkflowOptions {
-  /** Absolute path of the top of the repository. */
+  /** The absolute path of the repository root. */
   readonly repository: string;
   /** The names of the scenarios. */
   readonly names: readonly string[];
   /** The real servers that the jobs must install. */
   readonly systemPackages: readonly SystemPackage[];
-  /** Lowers the number of seeds for a pull request. */
+  /** The maximum number of seeds to run for a pull request. */
   readonly maxSeeds: number;
 }
 
@@ -25,7 +25,7 @@ export async function workflowOf(project: UserProject, options: WorkflowOptions)
   const inRepository = (file: string): string => path.relative(repository, file).replaceAll(path.sep, '/') || '.';
   const hasManifest = fs.existsSync(path.join(project.directory, 'package.json'));
   const failures = hasManifest ? (await findLayout(project.directory)).failures : path.resolve('sim/failures');
-  // A run that is similar to a saved failure is written beside that failure, and not to --out.
+  // A run that resembles a saved failure is written next to that failure instead of to --out, so upload both folders.
   const uploaded = new Set([path.join(project.directory, OUT_DIRECTORY), failures].map(inRepository));
   return readTemplate('workflow.yml')
     .replace('- run: npm ci', (step) => [...installationSteps(systemPackages), step].join('\n      '))
@@ -40,20 +40,20 @@ export async function workflowOf(project: UserProject, options: WorkflowOptions)
     .replace('[counter]', () => `[${names.map((name) => JSON.stringify(name)).join(', ')}]`);
 }
 
-/** The runners of GitHub have conda. barksim finds servers in `~/.barksim`. */
+/** Returns the steps that install the servers. GitHub's runners include conda, and barksim searches `~/.barksim`. */
 function installationSteps(packages: readonly SystemPackage[]): string[] {
   const namesFrom = (wanted: SystemPackage['source']): string[] =>
     packages.filter(({ source }) => source === wanted).map(({ name }) => name);
-  const ofDebian = namesFrom('debian').join(' ');
+  const debianNames = namesFrom('debian').join(' ');
   return [
-    ...(ofDebian === '' ? [] : [`sudo apt-get update && sudo apt-get install --yes ${ofDebian}`]),
+    ...(debianNames === '' ? [] : [`sudo apt-get update && sudo apt-get install --yes ${debianNames}`]),
     ...namesFrom('conda').map(
       (name) => `conda create --yes --override-channels -c conda-forge -p ~/.barksim/${name} ${name}`,
     ),
   ].map((command) => `- run: ${command}`);
 }
 
-/** Returns the start of a command line that installs the package manager. Node.js 26 does not come with corepack. */
+/** Returns a command prefix that installs the package manager. Yarn needs corepack, which Node.js 26 doesn't ship. */
 function setupOf({ agent, agentVersion = 'latest' }: UserProject): string {
   const [manager] = agent.split('@');
   if (manager === 'npm') return '';

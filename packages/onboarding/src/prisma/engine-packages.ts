@@ -1,18 +1,18 @@
-/** The packages that take the place of the native engine of Prisma 4 to 6. The project installs them. */
+/** The packages that a project must install to replace the native engine in Prisma 4 to 6. */
 
-/** The name under which a project installs a later `@prisma/client`, if its own has no engine that fits. */
+/** The npm alias for a newer `@prisma/client`, needed if the project's version has no suitable WebAssembly engine. */
 export const ENGINE_ALIAS = 'prisma-wasm';
 export const ENGINE_OPTION = '--require barksim/prisma';
 
 interface Driver {
-  /** As in the names of the files of the engine. */
+  /** The dialect as it appears in the engine's file names. */
   readonly dialect: string;
   readonly adapter: string;
-  /** The package that the adapter needs beside it before version 6.7, with a range. */
+  /** The driver package and version range that the adapter needs installed separately before Prisma 6.7. */
   readonly client?: string;
   /** The first version of Prisma that has both the engine and the adapter. */
   readonly since: string;
-  /** Whether the engine in WebAssembly that makes tables of a schema knows this dialect. */
+  /** Whether the WebAssembly schema engine can create tables in this dialect. */
   readonly hasSchemaEngine?: true;
 }
 
@@ -24,7 +24,7 @@ const POSTGRES: Driver = {
   hasSchemaEngine: true,
 };
 
-/** By the provider of a schema. */
+/** The supported drivers, keyed by the `provider` in a Prisma schema. */
 export const DRIVERS: Readonly<Record<string, Driver | undefined>> = {
   postgresql: POSTGRES,
   postgres: POSTGRES,
@@ -41,7 +41,7 @@ export const DRIVERS: Readonly<Record<string, Driver | undefined>> = {
 export interface Datasource {
   readonly name: string;
   readonly provider: string;
-  /** At most one of these is set. Since Prisma 7, the schema has neither. */
+  /** At most one of `url` and `variable` is set. Since Prisma 7, the schema contains neither. */
   readonly url: string | undefined;
   readonly variable: string | undefined;
 }

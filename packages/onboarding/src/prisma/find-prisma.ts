@@ -1,4 +1,4 @@
-/** Reads how a service uses Prisma. */
+/** Detects how a service uses Prisma. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { SCHEMA_ENGINE } from '@barksim/servers/internal';
@@ -7,28 +7,31 @@ import { installedManifest, installedVersion, isAtLeast } from '../repository/ve
 import { DRIVERS, ENGINE_ALIAS, readDatasource, type Datasource } from './engine-packages.ts';
 
 export interface Prisma extends Datasource {
-  /** The package that has the schema. */
+  /** The package that contains the schema. */
   readonly owner: Package;
   readonly version: string;
-  /** The file with the data source, relative to `owner`. */
+  /** The schema file that declares the data source, relative to `owner`. */
   readonly schema: string;
   readonly hasMigrations: boolean;
-  /** The folder of migrations or else the schema, relative to `owner`. Undefined if only the native engine can read that. */
+  /**
+   * The migrations folder, or the schema if there are no migrations, relative to `owner`. Undefined if creating the
+   * tables would require the native engine.
+   */
   readonly tables: string | undefined;
-  /** The command of `prisma db seed`, which splits it at spaces, and uses no shell. */
+  /** The command that `prisma db seed` runs. Prisma splits it on spaces instead of using a shell. */
   readonly seed: string | undefined;
-  /** Whether the tool finds the schema by itself. */
+  /** Whether the Prisma CLI can find the schema without `--schema`. */
   readonly isConfigured: boolean;
   readonly hasNativeEngine: boolean;
 }
 
-/** The first version whose client can speak the protocol of the engine in WebAssembly. */
+/** The first Prisma version whose client speaks the WebAssembly engine's protocol. */
 const OLDEST_VERSION = '4.11.0';
-/** That of Prisma 6.19. Prisma 5 has none. */
+/** The WebAssembly schema engine from Prisma 6.19. Older clients use it too, since Prisma 5 doesn't have one. */
 const SCHEMA_ENGINE_BEFORE_7 = '6.19.0-26.2ba551f319ab1df4bc874a89965d8b3641056773';
 const COPIES = '!**/{dist,build,generated}/**';
 
-/** Returns undefined unless the service, or a package of its workspace that it uses, has a schema and an installed client. */
+/** Looks for a Prisma schema and an installed client in the service and the workspace packages it depends on. */
 export function findPrisma(service: Package): Prisma | undefined {
   return withSiblings(service).flatMap((owner) => readPrisma(owner) ?? [])[0];
 }
@@ -66,16 +69,16 @@ function readPrisma(owner: Package): Prisma | undefined {
   };
 }
 
-/** Returns why the service cannot run, or undefined. */
+/** Explains why barksim can't run this Prisma setup. Returns undefined if it can. */
 export function describeLimit({ hasNativeEngine, version, provider }: Prisma): string | undefined {
   if (!hasNativeEngine) return undefined;
   if (DRIVERS[provider] === undefined)
-    return `barksim cannot run Prisma for ${provider}, only for PostgreSQL, MySQL and SQLite.`;
+    return `barksim cannot run Prisma with ${provider}. It supports only PostgreSQL, MySQL and SQLite.`;
   if (isAtLeast(version, OLDEST_VERSION)) return undefined;
   return `barksim cannot run Prisma ${version}. Upgrade prisma and @prisma/client to ${OLDEST_VERSION} or later.`;
 }
 
-/** Returns the missing packages that take the place of native engines, with their versions, by the folder that needs them. */
+/** Lists the `name@version` packages still needed to replace the native engines, grouped by install folder. */
 export function listMissingPackages(service: Package, prisma: Prisma): Map<string, string[]> {
   const missing = new Map([[service.directory, listForQueries(service, prisma)]]);
   const { directory } = prisma.owner;
@@ -97,7 +100,7 @@ function listForQueries(service: Package, { hasNativeEngine, provider, version: 
   const needsClient = client !== undefined && !isAtLeast(version, '6.7');
   return [
     ...(has('@prisma/client') || has(ENGINE_ALIAS) ? [] : [`${ENGINE_ALIAS}@npm:@prisma/client@${version}`]),
-    // A service that has an adapter in production gives that one to its client.
+    // A service that uses an adapter in production already passes it to the client.
     ...(has(adapter) || adapter in (service.dependencies ?? {}) ? [] : [`${adapter}@${version}`]),
     ...(needsClient && installedVersion(service, client.replace(/@[\d.]+$/, '')) === undefined ? [client] : []),
   ];

@@ -1,6 +1,7 @@
 /**
- * `barksim/prisma`: a module to preload, in a simulation or outside of one. The native engine of Prisma 4 to 6 has sockets and
- * threads of its own. This gives the client Prisma's engine in WebAssembly instead, with Prisma's adapter for the database.
+ * `barksim/prisma` is a preload module that swaps the native engine in Prisma 4 to 6 for Prisma's WebAssembly engine
+ * and a driver adapter. The native engine can't be simulated because it uses its own sockets and threads. This module
+ * also works outside a simulation.
  */
 import childProcess, { type ExecOptions } from 'node:child_process';
 import fs from 'node:fs';
@@ -9,18 +10,18 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { DRIVERS, ENGINE_ALIAS, readDatasource } from './engine-packages.ts';
 
-/** Only the types of the DOM have it. */
+/** TypeScript declares this global only in its DOM library. */
 declare const WebAssembly: any;
 
 /** The settings that the client passes to its engine. */
 interface EngineOptions {
   readonly datamodel: string;
   readonly datasourceOverrides: Readonly<Record<string, string>>;
-  /** The folder of the schema. */
+  /** The folder that contains the schema. */
   readonly configDir: string;
 }
 
-/** The methods of an engine, with the position of the request id that clients before version 6.1 leave out. */
+/** Maps each engine method to the index of its request id argument, which clients before version 6.1 omit. */
 const METHODS = {
   connect: 1,
   disconnect: 1,
@@ -30,10 +31,10 @@ const METHODS = {
   rollbackTransaction: 2,
   trace: 0,
 };
-/** The defaults of the native engine on two cores. Times are in seconds, and 0 is no limit. */
+/** The native engine's pool defaults on a two-core machine. Timeouts are in seconds, and 0 means no limit. */
 const POOL = { connection_limit: 5, pool_timeout: 10, socket_timeout: 0 };
 
-// A script may change to another package of the workspace.
+// Remember the starting directory, because a script may `cd` into another workspace package.
 const load = createRequire(path.join((process.env['BARKSIM_PRISMA_PACKAGE'] ??= process.cwd()), 'package.json'));
 const engines = new Map<string, any>();
 
@@ -63,12 +64,12 @@ function poolSetting(url: URL, name: keyof typeof POOL): number {
   return Number(url.searchParams.get(name) ?? POOL[name]);
 }
 
-/** Since version 6.6, an adapter is a factory that takes settings. Before, it takes a client. */
+/** Since version 6.6, adapters are factories that accept settings. Older adapters wrap an existing client. */
 function isFactory(Adapter: any): boolean {
   return 'connect' in Adapter.prototype;
 }
 
-/** pg keeps the connection, so the pool would hand its open transaction to the next request. */
+/** Closes a connection when a query times out. Otherwise, pg would hand its open transaction to the next request. */
 function closeAfterTimeout(client: any): void {
   const query = client.query.bind(client);
   client.query = (...args: unknown[]) =>
@@ -78,7 +79,7 @@ function closeAfterTimeout(client: any): void {
     });
 }
 
-/** By dialect. Each gets the exports of the adapter, and returns a connected one. */
+/** For each dialect, a function that takes the adapter package's exports and returns a connected adapter. */
 const CONNECT: Readonly<Record<string, (exports: any, url: string, options: EngineOptions) => Promise<any>>> = {
   async postgresql({ PrismaPg }, connectionString) {
     const url = new URL(connectionString);
@@ -94,7 +95,7 @@ const CONNECT: Readonly<Record<string, (exports: any, url: string, options: Engi
     const adapter = isFactory(PrismaPg)
       ? await new PrismaPg(settings, { schema }).connect()
       : new PrismaPg(new (load('pg').Pool)(settings), { schema });
-    // The native engine never ends the process for a broken connection.
+    // Match the native engine, which never crashes the process when a connection breaks.
     adapter.client.on('error', () => {}).on('connect', (client: any) => client.on('error', () => {}));
     if (settings.query_timeout > 0) adapter.client.on('connect', closeAfterTimeout);
     return adapter;
@@ -117,7 +118,7 @@ const CONNECT: Readonly<Record<string, (exports: any, url: string, options: Engi
   },
 };
 
-/** `given` is the adapter of a client that has one. */
+/** Starts the WebAssembly engine. `given` is the client's own adapter, if it has one. */
 async function startEngine(manifest: string, options: EngineOptions, log: unknown, given: unknown): Promise<any> {
   const { name, provider, url, variable } = readDatasource(options.datamodel)!;
   const driver = DRIVERS[provider];
@@ -132,7 +133,7 @@ async function startEngine(manifest: string, options: EngineOptions, log: unknow
   return { engine: create(bindAdapter(adapter)), close: () => adapter.dispose?.() };
 }
 
-/** Returns the exports of the native engine. */
+/** Returns a replacement for the native engine's exports. */
 function createLibrary(manifest: string): object {
   function QueryEngine(options: EngineOptions, log: unknown, adapter: unknown): object {
     let starting: Promise<any> | undefined;
@@ -152,8 +153,8 @@ function createLibrary(manifest: string): object {
   return { QueryEngine, version: () => ({ commit: 'unknown', version: load(manifest).version }) };
 }
 
-/** The client chooses its native engine by the installed OpenSSL, for which it asks the shell. A simulation has none. */
-function answerSearchForOpenSsl(): void {
+/** Fakes the `ldconfig` call that the client uses to detect OpenSSL, since that program can't run in a simulation. */
+function fakeOpenSslLookup(): void {
   const { exec } = childProcess;
   const run = (command: string, options?: ExecOptions): Promise<unknown> =>
     /^ldconfig -p .*libssl/.test(command)
@@ -164,11 +165,11 @@ function answerSearchForOpenSsl(): void {
 
 const found = findManifest(ENGINE_ALIAS) ?? findManifest('@prisma/client');
 if (found !== undefined) {
-  // `prisma generate` copies the library to the client, so it must be a file without any meaning there.
+  // `prisma generate` copies the library into the client, so use an existing file that is harmless there.
   const library = path.join(found, '../README.md');
-  // Prisma 4 would speak GraphQL, which the engine in WebAssembly does not.
+  // Prisma 4 defaults to the GraphQL protocol, which the WebAssembly engine doesn't support.
   Object.assign(process.env, { PRISMA_QUERY_ENGINE_LIBRARY: library, PRISMA_ENGINE_PROTOCOL: 'json' });
-  answerSearchForOpenSsl();
+  fakeOpenSslLookup();
   const { dlopen } = process;
   process.dlopen = (module, file, ...rest) =>
     file === library ? void Object.assign(module, { exports: createLibrary(found) }) : dlopen(module, file, ...rest);

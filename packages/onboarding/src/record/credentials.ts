@@ -1,4 +1,4 @@
-/** Tells the masker which credentials no reply has supplied, and chooses their stand-ins. */
+/** Finds credentials in a recording that the service didn't issue itself, and replaces them with stand-ins. */
 import { verify } from 'node:crypto';
 import {
   numberedStandIn,
@@ -14,29 +14,29 @@ import type { Exchange } from './exchanges.ts';
 import { requestOf, responseOf } from './har.ts';
 
 export interface CredentialSources {
-  /** The variables of the simulated service. */
+  /** The simulated service's environment variables. */
   readonly settings: Variables;
-  /** The variables for which the recorded tests had other values. */
-  readonly ofTests?: Variables;
+  /** The variables that `.env.test` overrode during the recording. */
+  readonly testEnv?: Variables;
   readonly exchanges: readonly Exchange[];
-  /** The saved rows, from which a client may have a token. */
+  /** The saved rows, which a client may have read a token from. */
   readonly rows: string;
-  /** Likewise, the mails. */
+  /** The captured emails, which may also contain tokens. */
   readonly mails: string;
 }
 
 const JWT = /(eyJ[\w-]{8,2000})\.([\w-]+)\.([\w-]+)/g;
 const BASIC = /^Basic ([\w+/]+=*)$/;
-/** As for other credentials in a header. A shorter password counts only together with its user. */
+/** The same minimum as for other header credentials. A shorter password is masked only together with its user name. */
 const MIN_PASSWORD_LENGTH = 8;
 
-/** The same credential always gets the same stand-in. */
+/** Masks credentials, always using the same stand-in for the same value. */
 export class CredentialMask {
   readonly #mask = new Mask();
   readonly #sources: CredentialSources;
-  /** By credential. */
+  /** Maps each credential to its stand-in. */
   readonly #standIns = new Map<string, string>();
-  /** The variables that a stand-in names. Two files may give a variable different values. */
+  /** Variable names already used in a stand-in. Each is used once, since two files may give it different values. */
   readonly #named = new Set<string>();
   readonly #signedTokens = new Set<string>();
 
@@ -54,7 +54,7 @@ export class CredentialMask {
   apply(text: string): string {
     const login = decodeLogin(text);
     const masked = login === undefined ? undefined : this.apply(login);
-    // A replay finds stand-ins only in a login that it can decode.
+    // Re-encode the login, because replay decodes Basic credentials before it looks for stand-ins.
     if (masked !== login) return `Basic ${Buffer.from(masked!).toString('base64')}`;
     const unsigned = text.replaceAll(JWT, (token) => this.#withoutSignature(token));
     return quoteStandIns(
@@ -63,7 +63,7 @@ export class CredentialMask {
     );
   }
 
-  /** Leaves a token as it is, unless its key is private. */
+  /** Masks a JWT that was signed with a private value. Other tokens are returned unchanged. */
   #withoutSignature(token: string): string {
     const key = findPrivateKey(token, this.#sources);
     if (key === undefined || privateValues().secrets.some(({ value }) => value === token)) return token;
@@ -76,7 +76,7 @@ export class CredentialMask {
   #standInFor(secret: Secret): string {
     const { value } = secret;
     if (!this.#standIns.has(value)) {
-      // A row keeps its stand-in in a run, so a request that refers to the row must keep it too.
+      // Stand-ins in rows aren't restored during a run, so a request that refers to the row must keep its stand-in too.
       const isInRow = isIn([this.#sources.rows], value);
       const variable = isInRow ? undefined : this.#variableOf(secret);
       const isNamed = variable !== undefined && !this.#named.has(variable);
@@ -88,44 +88,43 @@ export class CredentialMask {
     return this.#standIns.get(value)!;
   }
 
-  /** Prefers the name that the service has for the value. */
+  /** Returns the name of a variable that holds the secret, preferring the name that the service uses. */
   #variableOf({ value, variable }: Secret): string | undefined {
-    const settings = { ...this.#sources.settings, ...this.#sources.ofTests };
+    const settings = { ...this.#sources.settings, ...this.#sources.testEnv };
     const names = [variable, ...Object.keys(settings)].filter((name) => name && settings[name] === value);
     return [...names, variable].find((name) => /^\w+$/.test(name ?? ''));
   }
 }
 
-/** Returns what clients have presented, unless they have it from an earlier reply, a mail, a row or the scenario. */
+/** Returns credentials that clients sent, except those from an earlier response, an email, a row or the scenario. */
 function findUnsupplied(sources: CredentialSources): string[] {
   const { settings, exchanges, rows, mails } = sources;
   const keys = Object.values(settings).map(String);
   const supplied = [...keys, rows, mails];
-  const [seen, found] = [new Set<string>(), [] as string[]];
+  const seen = new Set<string>();
+  const found: string[] = [];
+  const hasKnownKey = (token: string): boolean =>
+    keys.some((key) => isSignedWith(token, key) || isVerifiedBy(token, key)) ||
+    findPrivateKey(token, sources) !== undefined;
   for (const exchange of exchanges) {
     const presented = credentialsIn(exchange, supplied).filter((value) => !seen.has(value));
     const tokens = presented.join('\n').match(JWT) ?? [];
-    supplied.push(
-      ...tokens.filter(
-        (token) =>
-          keys.some((key) => isSignedWith(token, key) || isVerifiedBy(token, key)) || findPrivateKey(token, sources),
-      ),
-    );
+    supplied.push(...tokens.filter(hasKnownKey));
     for (const value of presented) seen.add(value);
     found.push(...presented.filter((value) => !isIn(supplied, value)));
     const { headers, body } = responseOf(exchange);
     supplied.push(...headers.map(({ value }) => value), body.toString());
   }
-  // The header and the payload of a JWT also occur in other tokens.
+  // Don't mask a JWT's header or payload separately, because other tokens may share them.
   const parts = (found.join('\n').match(JWT) ?? []).flatMap((token) => token.split('.').slice(0, 2));
   return found.filter((value) => !parts.includes(value));
 }
 
 function credentialsIn(exchange: Exchange, supplied: readonly string[]): string[] {
   const logins = exchange.headers.filter(({ value }) => decodeLogin(value) !== undefined);
-  // A signature, as of a webhook, is valid only for its own request.
+  // A signature, such as a webhook's, is only valid for that one request, so it is safe to keep.
   const others = exchange.headers.filter((header) => !logins.includes(header) && !header.name.includes('signature'));
-  // A password in a body stays. The service may have a rule for it, or only its hash.
+  // Passwords in a body are kept, because the service may validate them or compare them with a stored hash.
   const body = String(requestOf(exchange).body).replaceAll(/[\w-]*(?:pass|pwd?)[\w-]*(?=\\?"\s*:|=)/gi, '');
   const texts = [exchange.url, ...others.map(({ name, value }) => `${name}: ${value}`), body];
   return [
@@ -134,7 +133,7 @@ function credentialsIn(exchange: Exchange, supplied: readonly string[]): string[
   ];
 }
 
-/** Some services take a key as the user, and no password. */
+/** Returns the secret part of a Basic login. Some services expect an API key as the user name, with no password. */
 function credentialsOfLogin(header: string, supplied: readonly string[]): string[] {
   const [user = '', password = ''] = decodeLogin(header)!.split(/:(.*)/s);
   const credential = password || user;
@@ -142,7 +141,7 @@ function credentialsOfLogin(header: string, supplied: readonly string[]): string
   return supplied.includes(credential) ? [] : [header.slice('Basic '.length)];
 }
 
-/** Returns `user:password` for the value of a header with the scheme Basic. */
+/** Decodes a Basic authorization header into `user:password`. */
 function decodeLogin(header: string): string | undefined {
   const login = Buffer.from(BASIC.exec(header)?.[1] ?? '', 'base64').toString();
   return login.includes(':') && !login.includes('\uFFFD') ? login : undefined;
@@ -156,9 +155,9 @@ function findPrivateKey(token: string, sources: CredentialSources): Secret | und
   return [...privateValues().secrets, ...listTestKeys(sources)].find(({ value }) => isSignedWith(token, value));
 }
 
-/** The simulated service has other values for these keys, so they need stand-ins as private ones do. */
-function listTestKeys({ settings, ofTests = {} }: CredentialSources): Secret[] {
-  return Object.entries(ofTests).flatMap(([variable, value]) =>
+/** Lists the keys that `.env.test` overrides. They need stand-ins because the simulated service uses different keys. */
+function listTestKeys({ settings, testEnv = {} }: CredentialSources): Secret[] {
+  return Object.entries(testEnv).flatMap(([variable, value]) =>
     variable in settings && /SECRET|KEY$|TOKEN$/.test(variable) ? [{ variable, value }] : [],
   );
 }
@@ -168,7 +167,7 @@ function isSignedWith(token: string, key: string): boolean {
   return signatureOf(header!, payload!, key) === signature;
 }
 
-/** For the algorithms RS256 and ES256, with a key in the format PEM, which may be in base64. */
+/** Whether a variable's value is a PEM key, optionally base64-encoded, that verifies an RS256 or ES256 token. */
 function isVerifiedBy(token: string, variable: string): boolean {
   const [header, payload, signature] = token.split('.');
   const key = variable.includes('-----') ? variable.replaceAll('\\n', '\n') : Buffer.from(variable, 'base64');
@@ -176,7 +175,7 @@ function isVerifiedBy(token: string, variable: string): boolean {
     const signed = Buffer.from(`${header}.${payload}`);
     return verify('sha256', signed, { key, dsaEncoding: 'ieee-p1363' }, Buffer.from(signature!, 'base64url'));
   } catch {
-    // The variable is no key.
+    // The value isn't a key.
     return false;
   }
 }

@@ -1,10 +1,10 @@
-/** The events that each recorded process sends to `barksim record`, as lines of JSON in one shared file. */
+/** The events that recorded processes send to `barksim record` by appending JSON lines to a shared file. */
 
-/** The environment variable with the path of that file. */
+/** The environment variable that holds the path of the events file. */
 export const EVENTS_VARIABLE = 'BARKSIM_RECORD';
-/** The environment variable with the scenario's value for `NODE_ENV`. */
+/** The environment variable that holds the scenario's `NODE_ENV`. */
 export const NODE_ENV_VARIABLE = 'BARKSIM_RECORD_NODE_ENV';
-/** The environment variable with the path of the project's copy. */
+/** The environment variable that holds the path of the project copy. */
 export const COPY_VARIABLE = 'BARKSIM_RECORD_COPY';
 
 export interface Header {
@@ -18,7 +18,7 @@ export interface RequestStart {
   readonly pid: number;
   /** Identifies the handler. supertest starts a new server with the same handler for each request. */
   readonly handler: string;
-  /** Both ports are undefined without TCP. */
+  /** Both ports are undefined if the request didn't arrive over TCP. */
   readonly port: number | undefined;
   readonly clientPort: number | undefined;
   readonly method: string;
@@ -31,7 +31,7 @@ export type RecorderEvent =
   | { readonly kind: 'request-body' | 'response-body'; readonly id: string; readonly base64: string }
   | { readonly kind: 'response'; readonly id: string; readonly status: number; readonly headers: readonly Header[] }
   | { readonly kind: 'changed-files'; readonly id: string; readonly files: readonly string[] }
-  /** A process opens a connection. `caller` is the handler for which it does so, if any. */
+  /** A process opened a connection. `caller` is the request handler that opened it, if any. */
   | {
       readonly kind: 'connect';
       readonly pid: number;
@@ -40,5 +40,5 @@ export type RecorderEvent =
       readonly caller: string | undefined;
     };
 
-/** `atMillis` is wall-clock time, with fractions. In the file, it is monotonic time, on which all processes agree. */
+/** Adds a fractional timestamp. The file stores system-wide monotonic time, which is read back as wall-clock time. */
 export type Timed<Event> = Event & { readonly atMillis: number };

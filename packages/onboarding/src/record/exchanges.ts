@@ -1,10 +1,10 @@
-/** Joins the events of all recorders into requests with their responses. */
+/** Combines the events from all recorded processes into request/response pairs. */
 import fs from 'node:fs';
 import { wallMillis } from '@barksim/servers/internal';
 import type { Header, RecorderEvent, RequestStart, Timed } from './events.ts';
 
 export interface Exchange extends Timed<RequestStart> {
-  /** The Node.js process of the command that has sent the request. Undefined for any other client. */
+  /** The id of the recorded Node.js process that sent the request. Undefined for any other client. */
   readonly clientPid: number | undefined;
   readonly bodies: Readonly<Record<'request-body' | 'response-body', Buffer[]>>;
   readonly response: Timed<{ readonly status: number; readonly headers: readonly Header[] }>;
@@ -12,9 +12,9 @@ export interface Exchange extends Timed<RequestStart> {
 }
 
 export interface Traffic {
-  /** The answered requests of the service, in the order of their start. */
+  /** The requests that the service responded to, ordered by start time. */
   readonly exchanges: readonly Exchange[];
-  /** The requests of other servers, such as mocks. */
+  /** Requests to other servers, such as mocks. */
   readonly others: readonly RequestStart[];
   readonly unanswered: readonly RequestStart[];
 }
@@ -22,8 +22,8 @@ export interface Traffic {
 type OpenExchange = Omit<Exchange, 'response'> & { response?: Exchange['response'] };
 
 /**
- * The service is the handler at `servicePort`, if that has got requests. Otherwise, it is every handler that no other
- * handler has called.
+ * Reads the recorded requests and separates the service's from the rest. The service is the handler on `servicePort`,
+ * if it received any requests. Otherwise, every handler counts unless another handler called it.
  */
 export function readTraffic(eventsFile: string, servicePort: number | undefined): Traffic {
   const { all, callers } = joinEvents(readEvents(eventsFile));
@@ -31,25 +31,25 @@ export function readTraffic(eventsFile: string, servicePort: number | undefined)
     new Set(all.filter(isWanted).map(({ handler }) => handler));
   const atPort = handlersOf(({ port }) => port !== undefined && port === servicePort);
   const called = handlersOf(({ id, handler }) => (callers.get(id) ?? handler) !== handler);
-  const isOfService = ({ handler }: OpenExchange): boolean =>
+  const isToService = ({ handler }: OpenExchange): boolean =>
     atPort.size > 0 ? atPort.has(handler) : !called.has(handler);
-  // A service may call itself, as Next.js does for the target of a redirect. It does so again in a simulation.
-  const own = all.filter((each) => isOfService(each) && callers.get(each.id) !== each.handler);
+  // Skip calls from the service to itself, such as Next.js following a redirect. It will repeat them in a simulation.
+  const own = all.filter((each) => isToService(each) && callers.get(each.id) !== each.handler);
   return {
     exchanges: own.filter((each): each is Exchange => each.response !== undefined),
-    others: all.filter((each) => !isOfService(each)),
+    others: all.filter((each) => !isToService(each)),
     unanswered: own.filter(({ response }) => response === undefined),
   };
 }
 
 function readEvents(file: string): Timed<RecorderEvent>[] {
   const lines = fs.readFileSync(file, 'utf8').split('\n').slice(0, -1);
-  // A pause between the two readings makes a sample too small.
+  // A pause between the two clock readings makes the offset too small, so take the largest of three samples.
   const offsetMillis = Math.max(...[1, 2, 3].map(() => wallMillis() - Number(process.hrtime.bigint()) / 1e6));
   return lines.map((line) => JSON.parse(line)).map((event) => ({ ...event, atMillis: event.atMillis + offsetMillis }));
 }
 
-/** `callers` has the handler that has sent a request, by the id of the request. */
+/** Groups events by request. `callers` maps each request id to the handler that sent the request. */
 function joinEvents(events: readonly Timed<RecorderEvent>[]): {
   all: OpenExchange[];
   callers: Map<string, string | undefined>;
@@ -76,13 +76,13 @@ function joinEvents(events: readonly Timed<RecorderEvent>[]): {
   return { all: [...exchanges.values()].sort((left, right) => left.atMillis - right.atMillis), callers };
 }
 
-/** Whether a test has written a row while it was handling no request, and early enough for a request to see it. */
+/** Whether a test wrote a row outside any request handler, and early enough for a later request to see it. */
 export function isDirectWrite(exchanges: readonly Exchange[], { pid, atMillis }: Timed<{ pid: number }>): boolean {
   if (atMillis > exchanges.at(-1)!.atMillis || isOnlyService(exchanges, pid)) return false;
   return !exchanges.some((each) => each.pid === pid && each.atMillis <= atMillis && atMillis <= each.response.atMillis);
 }
 
-/** A process that serves requests and sends none is no test. It repeats its background writes in a simulation. */
+/** Whether a process only serves requests. If so, it isn't a test, and will redo its own writes in a simulation. */
 function isOnlyService(exchanges: readonly Exchange[], pid: number): boolean {
   return exchanges.some((each) => each.pid === pid) && !exchanges.some(({ clientPid }) => clientPid === pid);
 }

@@ -1,25 +1,25 @@
-/** Tidies the requests of a browser to a full-stack framework. */
+/** Cleans up recorded browser traffic to a full-stack framework. */
 import type { ServerActions } from '@barksim/servers/internal';
 import { ACTION_HEADER } from '@barksim/wire';
 import type { Exchange } from './exchanges.ts';
 import { headerOf, requestOf } from './har.ts';
 
-/** The files of a build, and the tools of a server for development. Their paths change with each build. */
-const OF_FRAMEWORK =
+/** Matches build assets and dev server endpoints, whose paths change with every build. */
+const FRAMEWORK_INTERNAL =
   /^\w+:\/\/[^/]*\/(?:(?:_next|_nuxt|_app|@vite|@fs|@id)\/(?!data\/barksim|remote)|__nextjs|__manifest)/;
 const COOKIE = /[^;\s][^;]*/g;
 const ASSETS = ['script', 'style', 'image', 'font', 'manifest'];
 
 /**
- * Leaves out assets, and the pages that a router loads in advance, unless they set a new cookie. If they only renew one, as
- * each reply of Auth.js does, later requests get the earlier value.
+ * Drops assets and prefetched pages, unless they set a new cookie. If a dropped response only renewed a cookie, as
+ * every Auth.js response does, later requests are rewritten to send the previous value.
  */
 export function withoutIncidental(exchanges: readonly Exchange[]): Exchange[] {
-  /** From `name=renewed` to `name=earlier`. */
+  /** Maps each renewed cookie to its previous `name=value`. */
   const earlier = new Map<string, string>();
   const restore = (cookies: string): string => cookies.replaceAll(COOKIE, (cookie) => earlier.get(cookie) ?? cookie);
   const otherHeaders = exchanges.flatMap(({ headers }) => headers.filter(({ name }) => name !== 'cookie'));
-  // A token against CSRF has to match its copy in a header. An empty value deletes the cookie.
+  // These values can't be rewritten: a CSRF token must match its copy in a header, and an empty value is a deletion.
   const fixedValues = new Set(['', ...otherHeaders.map(({ value }) => value)]);
   return exchanges.flatMap((exchange) => {
     const sent = restore(headerOf(exchange, 'cookie')).match(COOKIE) ?? [];
@@ -31,7 +31,7 @@ export function withoutIncidental(exchanges: readonly Exchange[]): Exchange[] {
       (cookie, at) =>
         renewed[at] !== cookie && (renewed[at] === undefined || fixedValues.has(cookie.replace(/^.*?=/, ''))),
     );
-    if (OF_FRAMEWORK.test(exchange.url) || (isIncidental(exchange) && !isNeeded)) {
+    if (FRAMEWORK_INTERNAL.test(exchange.url) || (isIncidental(exchange) && !isNeeded)) {
       for (const [at, cookie] of set.entries()) earlier.set(cookie, renewed[at] ?? cookie);
       return [];
     }
@@ -48,13 +48,13 @@ function isIncidental(exchange: Exchange): boolean {
   return ASSETS.includes(headerOf(exchange, 'sec-fetch-dest')) || headerOf(exchange, 'next-router-prefetch') !== '';
 }
 
-/** All actions of a page have the same method and path. */
+/** Adds a header with the server action's name, because all actions on a page share the same method and path. */
 export function withActionName(exchange: Exchange, actions: ServerActions): Exchange {
   const value = exchange.method === 'POST' ? nameAction(exchange, actions)?.replaceAll(/\W/g, '') : undefined;
   return value ? { ...exchange, headers: [...exchange.headers, { name: ACTION_HEADER, value }] } : exchange;
 }
 
-/** SvelteKit has the name in the query. Next.js has an id in a header, or in the body of a form without JavaScript. */
+/** SvelteKit puts the action name in the query. Next.js puts an id in a header, or in the body of a plain form post. */
 function nameAction(exchange: Exchange, actions: ServerActions): string | undefined {
   if (actions.size === 0) return /[?&]\/(\w+)/.exec(exchange.url)?.[1];
   const text = headerOf(exchange, 'next-action') || requestOf(exchange).body.toString();

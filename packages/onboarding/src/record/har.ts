@@ -8,7 +8,7 @@ import type { Exchange } from './exchanges.ts';
 export type SentMail = Timed<{ readonly mail: object }>;
 type MaskText = (text: string) => string;
 
-/** A request or a response, without compression. */
+/** A decompressed request or response. */
 export interface Message {
   readonly headers: readonly Header[];
   readonly body: Buffer;
@@ -18,10 +18,10 @@ const DECODERS: Readonly<Record<string, ((bytes: Buffer) => Buffer) | undefined>
   gzip: zlib.gunzipSync,
   deflate: zlib.inflateSync,
   br: zlib.brotliDecompressSync,
-  // Since Node.js 22.15.
+  // Available since Node.js 22.15.
   zstd: (zlib as { zstdDecompressSync?: (bytes: Buffer) => Buffer }).zstdDecompressSync,
 };
-/** These headers describe the bytes on the wire, which decoding and masks change. */
+/** Headers that describe the bytes on the wire, and so become wrong after decoding or masking. */
 const FRAMING = ['content-length', 'transfer-encoding'];
 
 export function headerOf({ headers }: Pick<Message, 'headers'>, wanted: string): string {
@@ -43,12 +43,12 @@ function decode(sent: readonly Header[], chunks: readonly Buffer[]): Message {
   try {
     return { headers: message.headers.filter(({ name }) => name !== 'content-encoding'), body: decoder(message.body) };
   } catch {
-    // A test may send a damaged body on purpose.
+    // A test may send a corrupt body on purpose.
     return message;
   }
 }
 
-/** A mail belongs to the last request that has begun before it. */
+/** Formats the HAR file. Each email is attached to the last request that started before it was sent. */
 export function formatHar(exchanges: readonly Exchange[], mails: readonly SentMail[], mask: MaskText): string {
   const entries = exchanges.map((exchange, at) => {
     const nextMillis = exchanges[at + 1]?.atMillis ?? Infinity;
@@ -63,12 +63,13 @@ export function formatHar(exchanges: readonly Exchange[], mails: readonly SentMa
 
 function entryOf(exchange: Exchange, mask: MaskText): object {
   const { method, atMillis, response: end } = exchange;
-  // A stand-in for the scheme and the host together would make the address invalid.
+  // Mask the parts separately, because a stand-in spanning the scheme and host would make the URL invalid.
   const url = exchange.url.replace(
     /(?<=:\/\/)([^/]*)(.*)/s,
     (_, host: string, target: string) => mask(host) + mask(target),
   );
-  const [request, response] = [maskMessage(requestOf(exchange), mask), maskMessage(responseOf(exchange), mask)];
+  const request = maskMessage(requestOf(exchange), mask);
+  const response = maskMessage(responseOf(exchange), mask);
   const query = new URLSearchParams(/\?.*/.exec(url)?.[0]);
   const time = Math.round(end.atMillis - atMillis);
   return {
@@ -106,7 +107,8 @@ function maskMessage({ headers, body }: Message, mask: MaskText): Message {
 }
 
 function contentOf(message: Message): object {
-  const [mimeType, { body }] = [headerOf(message, 'content-type'), message];
+  const mimeType = headerOf(message, 'content-type');
+  const { body } = message;
   if (isUtf8(body)) return { mimeType, text: body.toString() };
   return { mimeType, text: body.toString('base64'), encoding: 'base64' };
 }

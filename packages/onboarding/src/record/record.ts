@@ -1,4 +1,4 @@
-/** `barksim record`: saves the requests that a service gets while a command runs, and the rows that its tests insert. */
+/** `barksim record` runs a command and saves the requests that the service receives and the rows that tests insert. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { findWriteProblem } from '@barksim/fuzzer';
@@ -21,49 +21,49 @@ import { CredentialMask } from './credentials.ts';
 import type { Exchange } from './exchanges.ts';
 import { formatHar, requestOf, responseOf } from './har.ts';
 import { checkReplaceable, replaceFile } from './saved-files.ts';
-import { describeGaps, describeMail, describeSilence, NO_CHANGES, NO_WRITES } from './session-text.ts';
+import { describeGaps, describeMail, describeEmptyRecording, NO_CHANGES, NO_WRITES } from './session-text.ts';
 import { recordSession, type Session } from './session.ts';
-import { surroundingsOf, type Surroundings } from './surroundings.ts';
+import { environmentOf, type CommandEnvironment } from './environment.ts';
 import { findTestSettings, withTestSettings } from './test-settings.ts';
 
-/** Absolute paths. */
+/** The absolute paths of a recording's files. */
 interface Files {
   readonly har: string;
   readonly sql: string;
   readonly documents: string;
 }
 
-/** The settings and servers of a scenario, and the files of its recording. */
+/** A scenario's settings and servers, and where its recording is saved. */
 interface RecordingTarget {
-  readonly surroundings: Surroundings;
+  readonly environment: CommandEnvironment;
   readonly files: Files;
 }
 
 export interface RecordOptions {
-  /** The name of the scenario whose settings and servers the command gets. */
+  /** The name of the scenario that provides the command's settings and servers. */
   readonly scenario: string;
   readonly command: readonly string[];
-  /** Called once the scenario has loaded. Its signal ends the command, and the requests until then are saved. */
+  /** Called after the scenario loads. Aborting the returned signal stops the command and saves the requests so far. */
   readonly watchInterruption: () => AbortSignal;
 }
 
-const SQL_HEADER = '-- The rows that were inserted outside of any request.';
+const SQL_HEADER = '-- Rows that were inserted outside of any request.';
 const ROW_FILES = { sql: { header: `${SQL_HEADER}\n`, noun: 'row' }, documents: { header: '', noun: 'document' } };
 
-/** Does the work of `barksim record`. Rejects with UsageError if the project doesn't allow it. */
+/** Runs `barksim record`. Rejects with a UsageError if the options or the project are invalid. */
 export function record(project: Project, terminal: Terminal, options: RecordOptions): Promise<Outcome> {
   const { scenario, command, watchInterruption } = options;
-  // Both steps share one call, because loading the scenario declares the private values that the recording masks.
+  // Load and record in the same project scope, because loading the scenario registers the private values to mask.
   return withinProject(project, async () => {
     const target = await prepareRecording(project, scenario);
     const interruption = watchInterruption();
-    const ofTests = findTestSettings(target.surroundings, command);
-    if (Object.keys(ofTests).length > 0)
-      terminal.printProgress(`The tests get ${Object.keys(ofTests).join(', ')} from .env.test.`);
-    terminal.printProgress('Recording until the command ends, or until you press Ctrl-C.');
+    const testEnv = findTestSettings(target.environment, command);
+    if (Object.keys(testEnv).length > 0)
+      terminal.printProgress(`Using ${Object.keys(testEnv).join(', ')} from .env.test.`);
+    terminal.printProgress('Recording until the command exits or you press Ctrl-C.');
     const session = await recordSession(
       {
-        ...withTestSettings(target.surroundings, ofTests),
+        ...withTestSettings(target.environment, testEnv),
         command,
         stdio: terminal.stdio,
         rowsFiles: rowsFilesOf(target.files),
@@ -71,22 +71,23 @@ export function record(project: Project, terminal: Terminal, options: RecordOpti
       },
       interruption,
     );
-    return report(terminal, session, { ...target, command }, ofTests);
+    return report(terminal, session, { ...target, command }, testEnv);
   });
 }
 
-/** Loads the scenario `name`. Throws UsageError if the recording could not succeed. */
+/** Loads the named scenario. Throws UsageError up front if the recording couldn't be made or saved. */
 async function prepareRecording({ directory }: Project, name: string): Promise<RecordingTarget> {
   if (process.platform !== 'linux')
     throw new UsageError(
-      'only on Linux can barksim keep a command away from your files and databases. Use a dev container: `npx barksim init --devcontainer` writes its file',
+      'recording requires Linux, where barksim can isolate the command from your files and databases. ' +
+        'Run `npx barksim init --devcontainer` to set up a dev container',
     );
   const { scenario, files } = await findScenario(directory, name);
-  const surroundings = surroundingsOf(scenario);
+  const environment = environmentOf(scenario);
   const problem = findWriteProblem(files.har);
-  if (problem !== undefined) throw new UsageError(`the recording: cannot write ${files.har}: ${problem}`);
+  if (problem !== undefined) throw new UsageError(`cannot write the recording to ${files.har}: ${problem}`);
   checkReplaceable(Object.values(files));
-  return { surroundings, files };
+  return { environment, files };
 }
 
 async function findScenario(directory: string, name: string): Promise<{ scenario: Scenario; files: Files }> {
@@ -98,7 +99,7 @@ async function findScenario(directory: string, name: string): Promise<{ scenario
     if (scenario !== undefined) return { scenario, files: filesBeside(file, name) };
   }
   const names = loaded.flatMap(({ scenarios }) => scenarios.map((each) => each.name));
-  const hint = didYouMean(name, names) || '; run `barksim init` first, or name another one with --scenario';
+  const hint = didYouMean(name, names) || '; run `barksim init` first, or choose a scenario with --scenario';
   throw new UsageError(`unknown scenario ${JSON.stringify(name)}${hint}`);
 }
 
@@ -114,14 +115,14 @@ function rowsFilesOf({ sql, documents }: Files): string[] {
 function report(
   terminal: Terminal,
   session: Session,
-  { surroundings, files, command }: RecordingTarget & Pick<RecordOptions, 'command'>,
-  ofTests: Variables,
+  { environment, files, command }: RecordingTarget & Pick<RecordOptions, 'command'>,
+  testEnv: Variables,
 ): Outcome {
-  const { settings, directory, program } = surroundings;
+  const { settings, directory, program } = environment;
   const { exchanges, fixtures, mails } = session;
   const mask = new CredentialMask({
     settings,
-    ofTests,
+    testEnv,
     exchanges,
     rows: fixtures?.text ?? '',
     mails: JSON.stringify(mails),
@@ -130,7 +131,7 @@ function report(
   if (exchanges.length === 0) {
     const isPlain = command.some((word) => path.resolve(word) === program.file);
     const untried = isPlain ? undefined : [path.relative('', program.file), ...program.args];
-    const reasons = describeSilence(session, readPackage(directory), untried).map((line) => mask.apply(line));
+    const reasons = describeEmptyRecording(session, readPackage(directory), untried).map((line) => mask.apply(line));
     terminal.print(['', ...reasons, ...gaps].join('\n'));
     return 'inconclusive';
   }
@@ -139,25 +140,25 @@ function report(
 }
 
 function adviseOn(session: Session, { commandName }: Terminal): string[] {
-  const next = `Read the recording before you commit it. To use it, run \`${commandName} init\`.`;
+  const next = `Review the recording before you commit it. To use it, run \`${commandName} init\`.`;
   if (!session.exchanges.some(isAcceptedWrite)) return [NO_WRITES];
   return session.changing?.some(isAcceptedWrite) === false ? [NO_CHANGES, next] : [next];
 }
 
-/** Returns the lines that say what the files have. */
+/** Writes the recording's files and returns a summary to print. */
 function save(session: Session, mask: CredentialMask, files: Files): string[] {
   const { exchanges, mails, fixtures, actions } = session;
   const { option = 'sql', text: rows = '', rowCount = 0 } = fixtures ?? {};
   const writeCount = session.changing?.filter(isAcceptedWrite).length;
   const writes = writeCount === undefined ? '' : `, with ${counted(writeCount, 'successful write')}`;
   const lines = [`Wrote ${path.relative('', files.har)}: ${counted(exchanges.length, 'request')}${writes}.`];
-  // The user may have edited one meanwhile.
+  // Check again, because the user may have edited a file during the recording.
   checkReplaceable(Object.values(files));
   replaceFile(
     files.har,
     formatHar(exchanges, mails, (text) => withStableIds(mask.apply(text), actions)),
   );
-  // The scenario may name an earlier file, so that one is emptied and not removed.
+  // Empty an old rows file instead of deleting it, because the scenario may still refer to it.
   if (rowCount > 0 || fs.existsSync(files[option])) {
     const { header, noun } = ROW_FILES[option];
     replaceFile(files[option], header + mask.apply(rows));

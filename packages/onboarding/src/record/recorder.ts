@@ -1,6 +1,6 @@
 /**
- * Each Node.js process and thread of the recorded command preloads this module. It runs outside of the sandbox of a test
- * runner, and writes each event at once, so that a killed process loses nothing.
+ * Preloaded into every Node.js process and thread of the recorded command. It runs outside the test runner's sandbox
+ * and writes events synchronously, so nothing is lost if the process is killed.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { subscribe } from 'node:diagnostics_channel';
@@ -13,10 +13,10 @@ import { threadId } from 'node:worker_threads';
 import { watchFiles } from '@barksim/servers/file-changes';
 import { COPY_VARIABLE, EVENTS_VARIABLE, NODE_ENV_VARIABLE, type Header, type RecorderEvent } from './events.ts';
 
-/** These runners set `NODE_ENV=test` unless it has a value, and services rely on that. */
+/** Test runners that default `NODE_ENV` to `test`, which services often rely on. */
 const SETS_NODE_ENV = /\/(jest|vitest|ava)(\.[cm]?js)?$/;
 
-// Tests may replace these functions later.
+// Capture these functions before tests can mock them.
 const { writeSync } = fs;
 const monotonicNanos = process.hrtime.bigint;
 
@@ -31,11 +31,11 @@ function idOf(thing: object): string {
   return ids.get(thing)!;
 }
 
-function tell(event: RecorderEvent): void {
+function emit(event: RecorderEvent): void {
   writeSync(descriptor, `${JSON.stringify({ ...event, atMillis: Number(monotonicNanos()) / 1e6 })}\n`);
 }
 
-/** Replaces a method. `around` gets a function that calls the original. */
+/** Wraps a method. `around` receives a function that calls the original. */
 function wrap<Owner extends object>(
   owner: Owner,
   name: keyof Owner,
@@ -48,13 +48,13 @@ function wrap<Owner extends object>(
   Object.assign(owner, { [name]: wrapped });
 }
 
-function tellBody(kind: 'request-body' | 'response-body', id: string, [chunk, encoding]: any[]): void {
+function emitBody(kind: 'request-body' | 'response-body', id: string, [chunk, encoding]: any[]): void {
   if (typeof chunk !== 'string' && !ArrayBuffer.isView(chunk)) return;
   const bytes = Buffer.from(chunk as string, Buffer.isEncoding(encoding) ? encoding : 'utf8');
-  tell({ kind, id, base64: bytes.toString('base64') });
+  emit({ kind, id, base64: bytes.toString('base64') });
 }
 
-/** `getHeaders` lacks the headers that were passed to `writeHead`, so this reads the private text that Node.js sends. */
+/** Parses the raw header block that Node.js sent, because `getHeaders` omits headers passed to `writeHead`. */
 function sentHeaders(response: ServerResponse & { _header?: string }): Header[] {
   const lines = (response._header ?? '').matchAll(/\n([^:]+): ([^\r]*)/g);
   return Array.from(lines, ([, name, value]) => ({ name: name!.toLowerCase(), value: value! }));
@@ -67,9 +67,9 @@ function watchRequest(request: IncomingMessage, response: ServerResponse, handle
   const url = `${'encrypted' in socket ? 'https' : 'http'}://${request.headers.host ?? 'localhost'}${request.url}`;
   const headers = Object.entries(request.headers).map(([name, value]) => ({ name, value: String(value) }));
   const ports = { port: socket.localPort, clientPort: socket.remotePort };
-  tell({ kind: 'request', id, pid: process.pid, handler, ...ports, method, url, headers });
+  emit({ kind: 'request', id, pid: process.pid, handler, ...ports, method, url, headers });
   wrap(request, 'push', (proceed, args) => {
-    tellBody('request-body', id, args);
+    emitBody('request-body', id, args);
     return proceed();
   });
   wrap(request, 'emit', (proceed) => handling.run({ handler, response }, proceed));
@@ -79,27 +79,27 @@ function watchRequest(request: IncomingMessage, response: ServerResponse, handle
 function watchResponse(response: ServerResponse, id: string, listChanges?: () => string[]): void {
   let hasEnded = false;
   wrap(response, 'write', (proceed, args) => {
-    if (!hasEnded) tellBody('response-body', id, args);
+    if (!hasEnded) emitBody('response-body', id, args);
     return proceed();
   });
   wrap(response, 'end', (proceed, args) => {
     if (hasEnded) return proceed();
     hasEnded = true;
-    tellBody('response-body', id, args);
-    if (listChanges !== undefined) tell({ kind: 'changed-files', id, files: listChanges() });
-    // A client may kill the service as soon as it has the response, so the event comes first.
+    emitBody('response-body', id, args);
+    if (listChanges !== undefined) emit({ kind: 'changed-files', id, files: listChanges() });
+    // Write the event before sending the response, because the client may kill the service as soon as it arrives.
     const { socket } = response;
     const release = socket === null ? undefined : holdOutput(socket);
     try {
       return proceed();
     } finally {
-      tell({ kind: 'response', id, status: response.statusCode, headers: sentHeaders(response) });
+      emit({ kind: 'response', id, status: response.statusCode, headers: sentHeaders(response) });
       release?.();
     }
   });
 }
 
-/** `end` of a response corks its socket, writes, and uncorks it. The returned function makes up for those last calls. */
+/** Holds back a response by deferring the `uncork` calls in `response.end` until the returned function is called. */
 function holdOutput(socket: net.Socket): () => void {
   const { uncork } = socket;
   let callCount = 0;
@@ -121,19 +121,19 @@ function watchServers(prototype: EventEmitter): void {
 
 function watchConnections(): void {
   wrap(net.Socket.prototype, 'connect', (proceed, _args, socket) => {
-    // After the response, callbacks of a shared pool or of the server carry this context into the code of the test.
+    // Ignore the context after the response ends, because pool and server callbacks can leak it into test code.
     const current = handling.getStore();
     const caller = current?.response.writableEnded === false ? current.handler : undefined;
     socket.prependOnceListener('connect', () => {
       const { remotePort: port, localPort: clientPort } = socket;
       if (port !== undefined && clientPort !== undefined)
-        tell({ kind: 'connect', pid: process.pid, port, clientPort, caller });
+        emit({ kind: 'connect', pid: process.pid, port, clientPort, caller });
     });
     return proceed();
   });
 }
 
-/** Fastify's `inject` passes no server, but it runs the hooks. */
+/** Records Fastify's `inject` calls, which bypass the HTTP server but still run hooks. */
 function watchFastify({ fastify }: any): void {
   fastify.addHook(
     'onRequest',

@@ -1,4 +1,4 @@
-/** Runs the recorded command, and ends the processes that it leaves behind. */
+/** Runs the recorded command and kills any processes that it leaves behind. */
 import { spawn, type StdioOptions } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -6,14 +6,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { ConfinedCommand } from '../temporary-servers/temporary-network.ts';
 import { EVENTS_VARIABLE } from './events.ts';
 
-/** A terminal sends Ctrl-C to the command too, which gets this time before another signal. */
-const OWN_END_MILLIS = 1_000;
+/** How long the command has to exit on its own after Ctrl-C, which it also receives from the terminal. */
+const SELF_EXIT_MILLIS = 1_000;
 const GRACE_MILLIS = 5_000;
 const POLL_MILLIS = 50;
-/** Waits for the end of its input, which comes even if barksim is killed. Then kills the processes with the variable `$0`. */
+/** Waits for stdin to close, as it does even if barksim is killed, then kills processes with `$0` in their env. */
 const WATCHDOG = 'read line; kill -9 $(grep -lzxF -e "$0" /proc/[0-9]*/environ | cut -d/ -f3)';
 
-/** Returns the exit status or the signal of the command, or undefined if the user has ended it. */
+/** Returns the command's exit status or signal, or undefined if the user interrupted it. */
 export async function runCommand(
   { words: [program, ...args], cwd, env }: ConfinedCommand,
   stdio: StdioOptions,
@@ -28,7 +28,7 @@ export async function runCommand(
   const child = spawn(program!, args, { cwd, env, stdio });
   const mark = `${variable}\0`;
   await Promise.race([once(child, 'exit'), once(interruption, 'abort')]);
-  if (interruption.aborted) await endProcesses(mark, 0, OWN_END_MILLIS);
+  if (interruption.aborted) await endProcesses(mark, 0, SELF_EXIT_MILLIS);
   await endProcesses(mark, 'SIGTERM', GRACE_MILLIS);
   await endProcesses(mark, 'SIGKILL', GRACE_MILLIS);
   child.kill('SIGKILL');
@@ -36,7 +36,7 @@ export async function runCommand(
   return interruption.aborted ? undefined : (child.exitCode ?? child.signalCode!);
 }
 
-/** Sends a signal to the processes with `mark` in their environment, and waits for their end. Signal 0 has no effect. */
+/** Signals the processes with `mark` in their environment and waits for them to exit. Pass signal 0 to just wait. */
 async function endProcesses(mark: string, signal: NodeJS.Signals | 0, maxMillis: number): Promise<void> {
   for (let millis = 0; millis < maxMillis; millis += POLL_MILLIS) {
     if (signalProcesses(mark, millis === 0 ? signal : 0) === 0) return;
@@ -44,14 +44,14 @@ async function endProcesses(mark: string, signal: NodeJS.Signals | 0, maxMillis:
   }
 }
 
-/** Returns the number of processes. A process group would lose the terminal, and miss those that have left it. */
+/** Signals and counts the marked processes. A process group would lose the terminal and miss detached children. */
 function signalProcesses(mark: string, signal: NodeJS.Signals | 0): number {
   const pids = fs.readdirSync('/proc').map(Number).filter(Number.isInteger);
   return pids.filter((pid) => {
     try {
       return fs.readFileSync(`/proc/${pid}/environ`).includes(mark) && process.kill(pid, signal);
     } catch {
-      // The process has ended, or belongs to another user.
+      // The process has exited or belongs to another user.
       return false;
     }
   }).length;

@@ -1,11 +1,11 @@
-/** Writes the files of a recording. Each has a line with a checksum, so that a later recording replaces no edit. */
+/** Writes a recording's files. Each contains a checksum so that a later recording never overwrites the user's edits. */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { writeAtomically } from '@barksim/fuzzer';
 import { UsageError } from '@barksim/project';
 
-const MARK = '`barksim record` replaces this file until you edit it.';
+const MARK = '`barksim record` overwrites this file unless you edit it.';
 const MARKED_LINE = new RegExp(`^.*${MARK}.*\n`, 'm');
 
 /** Throws UsageError if the user has written or edited one of the files. */
@@ -17,7 +17,7 @@ export function checkReplaceable(files: readonly string[]): void {
     );
 }
 
-/** `text` is SQL, or an indented object of JSON. Keeps the earlier content if the disk is full. */
+/** Writes SQL or a pretty-printed JSON object atomically, so that the old contents survive if the disk is full. */
 export function replaceFile(file: string, text: string): void {
   // `git clean` may have removed the folder during the recording.
   fs.mkdirSync(path.dirname(file), { recursive: true });
@@ -35,7 +35,7 @@ function signed(file: string, text: string): string {
   const digest = createHash('sha256').update(text.replaceAll('\r\n', '\n')).digest('hex');
   const mark = `${MARK} (${digest.slice(0, 8)})`;
   if (file.endsWith('.sql')) return `-- ${mark}\n${text}`;
-  // The names of custom fields of HAR start with an underscore.
+  // HAR requires custom field names to start with an underscore.
   const field = file.endsWith('.har') ? '_comment' : '$comment';
   return `{\n  "${field}": "${mark}"${text === '{\n}\n' ? '' : ','}${text.slice(1)}`;
 }

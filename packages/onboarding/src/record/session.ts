@@ -1,4 +1,4 @@
-/** Runs a command in a copy of the project, among temporary servers, and returns what its service has got. */
+/** Runs a command in a copy of the project against temporary servers, and returns the traffic its service received. */
 import type { StdioOptions } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -21,26 +21,26 @@ import { isDirectWrite, readTraffic, type Exchange, type Traffic } from './excha
 import { withActionName, withoutIncidental } from './frameworks.ts';
 import type { SentMail } from './har.ts';
 import { runCommand } from './run-command.ts';
-import type { Surroundings } from './surroundings.ts';
+import type { CommandEnvironment } from './environment.ts';
 
-/** The bundle has a CommonJS build instead, because the recorded command may use an older Node.js. */
+/** The bundle substitutes a CommonJS build of the recorder, because the recorded command may use an older Node.js. */
 const RECORDER = '../../dist/record/recorder.js';
 
-export interface SessionOptions extends Surroundings {
+export interface SessionOptions extends CommandEnvironment {
   readonly command: readonly string[];
   readonly stdio: StdioOptions;
-  /** The absolute paths of the rows of an earlier recording. */
+  /** The absolute paths of the row files from a previous recording. */
   readonly rowsFiles: readonly string[];
   readonly onMail: (mail: Mail) => void;
 }
 
 export interface Session extends Traffic {
-  /** The exit status or the signal of the command. Undefined if the user has ended it. */
+  /** The command's exit status or signal. Undefined if the user interrupted it. */
   readonly end: number | string | undefined;
   readonly mails: readonly SentMail[];
-  /** Undefined without a database, or without requests. */
+  /** The rows that tests inserted. Undefined if there is no database or no request was recorded. */
   readonly fixtures: Fixtures | undefined;
-  /** The requests during which data has changed. Undefined if the service seems to keep its data in memory. */
+  /** The requests during which data changed. Undefined if the service seems to keep its data in memory. */
   readonly changing: readonly Exchange[] | undefined;
   readonly actions: ServerActions;
   readonly refusedPorts: readonly number[];
@@ -84,7 +84,7 @@ export async function recordSession(options: SessionOptions, interruption: Abort
   }
 }
 
-/** Returns `Session.changing`. If there is a database, other files don't count, because they may be logs. */
+/** Lists the requests that changed data. If there is a database, other files are ignored because they may be logs. */
 async function listChanging(exchanges: Exchange[], servers: TemporaryServer[], copy: ProjectCopy) {
   const changeMillis = await Promise.all(servers.flatMap((server) => server.listChangeMillis?.() ?? []));
   const hasDatabase = changeMillis.length > 0 || [...stampFiles(copy.directory).keys()].some(isSqliteFile);
@@ -106,7 +106,7 @@ function describeCommand(
     [EVENTS_VARIABLE]: eventsFile,
     [COPY_VARIABLE]: copy.directory,
     [NODE_ENV_VARIABLE]: settings['NODE_ENV'],
-    // The temporary servers have no valid certificate, and no real host is in reach.
+    // The temporary servers have no valid certificates. Skipping the check is safe since no real host is reachable.
     NODE_TLS_REJECT_UNAUTHORIZED: '0',
   };
   const nodeOptions = `--require ${JSON.stringify(recorder)}`;

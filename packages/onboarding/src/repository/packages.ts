@@ -1,4 +1,4 @@
-/** Reads the packages of a repository: their manifests, and the workspaces that they belong to. */
+/** Reads a repository's package manifests and workspace layout. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { globSync } from 'tinyglobby';
@@ -6,32 +6,32 @@ import { parseDocument } from 'yaml';
 import { standingOf, toSimulatedPath } from '@barksim/processes';
 import { UsageError } from '@barksim/project';
 
-type Texts = Readonly<Record<string, string>>;
+type StringMap = Readonly<Record<string, string>>;
 
 interface Manifest {
   readonly name?: string;
   readonly type?: string;
   readonly main?: string;
-  readonly bin?: string | Texts;
+  readonly bin?: string | StringMap;
   readonly exports?: unknown;
-  readonly dependencies?: Texts;
-  readonly devDependencies?: Texts;
-  readonly scripts?: Texts;
+  readonly dependencies?: StringMap;
+  readonly devDependencies?: StringMap;
+  readonly scripts?: StringMap;
   readonly workspaces?: readonly string[] | { readonly packages?: readonly string[] };
 }
 
 export interface Package extends Manifest {
-  /** Absolute. */
+  /** The absolute path of the package. */
   readonly directory: string;
-  readonly scripts: Texts;
-  /** Versions of all dependencies, by name. */
-  readonly packages: Texts;
+  readonly scripts: StringMap;
+  /** Version ranges for both dependencies and dev dependencies, keyed by name. */
+  readonly packages: StringMap;
 }
 
-/** The folders that only a build fills. It may copy `package.json` there. */
+/** Common build output folders. They aren't packages, even if the build copies `package.json` into them. */
 export const OUTPUT_FOLDERS: readonly string[] = ['dist', 'build', 'out'];
 
-/** Returns an empty package if the directory has no `package.json`. Throws UsageError if the file is broken. */
+/** Reads a package, treating a missing `package.json` as empty. Throws UsageError if the file is malformed. */
 export function readPackage(directory: string): Package {
   const file = path.join(directory, 'package.json');
   try {
@@ -42,13 +42,13 @@ export function readPackage(directory: string): Package {
   }
 }
 
-/** Returns the nearest directory that has a file or folder of this name: `start`, or one above. */
+/** Searches upward from `start` for a directory that contains a file or folder with this name. */
 export function nearestWith(name: string, start: string): string | undefined {
   if (fs.existsSync(path.join(start, name))) return start;
   return start === path.dirname(start) ? undefined : nearestWith(name, path.dirname(start));
 }
 
-/** Returns a directory and its parents, up to the top of its workspace or repository. */
+/** Returns a directory and its ancestors, up to the workspace or repository root. */
 export function directoriesAbove(directory: string): string[] {
   const found = [directory];
   for (let at = directory; at !== path.dirname(at); at = path.dirname(at), found.push(at))
@@ -56,7 +56,7 @@ export function directoriesAbove(directory: string): string[] {
   return [directory];
 }
 
-/** Returns the members of the workspace around a directory. Without a workspace, returns the packages in its folders. */
+/** Returns the members of the enclosing workspace, or the packages in subfolders if there is no workspace. */
 export function findMembers(directory: string): Package[] {
   const top = directoriesAbove(directory).at(-1)!;
   const declared = workspacePatterns(top);
@@ -66,7 +66,7 @@ export function findMembers(directory: string): Package[] {
   return findFiles(cwd, patterns).map((file) => readPackage(path.dirname(path.join(cwd, file))));
 }
 
-/** Returns a package, and the members of its workspace on which it depends, directly or not. */
+/** Returns a package and the workspace members that it depends on, directly or transitively. */
 export function withSiblings(start: Package): Package[] {
   const members = findMembers(start.directory).filter(({ directory }) => directory !== start.directory);
   const found = new Set([start]);
@@ -76,11 +76,11 @@ export function withSiblings(start: Package): Package[] {
 
 function workspacePatterns(directory: string): readonly string[] {
   const { workspaces = [] } = readPackage(directory);
-  const ofPnpm = readYaml<{ packages: string[] }>(path.join(directory, 'pnpm-workspace.yaml')).packages;
-  return ofPnpm ?? ('length' in workspaces ? workspaces : (workspaces.packages ?? []));
+  const pnpmPatterns = readYaml<{ packages: string[] }>(path.join(directory, 'pnpm-workspace.yaml')).packages;
+  return pnpmPatterns ?? ('length' in workspaces ? workspaces : (workspaces.packages ?? []));
 }
 
-/** Reads YAML or JSON. Returns an empty object if the file is missing or broken. */
+/** Reads YAML or JSON. Returns an empty object if the file is missing or malformed. */
 export function readYaml<Content>(file: string): Partial<Content> {
   try {
     return parseDocument(fs.readFileSync(file, 'utf8'), { merge: true, logLevel: 'silent' }).toJS() ?? {};
@@ -89,13 +89,13 @@ export function readYaml<Content>(file: string): Partial<Content> {
   }
 }
 
-/** Returns relative paths outside of installed packages, the shortest first. */
+/** Returns the matching relative paths outside `node_modules`, shortest first. */
 export function findFiles(cwd: string, patterns: string | readonly string[]): string[] {
   const files = globSync(patterns, { cwd, ignore: ['**/node_modules/**'], expandDirectories: false });
   return files.sort().sort((left, right) => left.length - right.length);
 }
 
-/** Returns the text of each source file in a package, except for scenarios and the files that git ignores. */
+/** Returns the contents of a package's source files, excluding `sim` and git-ignored files. */
 export function readSources(directory: string): string[] {
   return findFiles(directory, ['**/*.{js,cjs,mjs,ts,cts,mts}', '!sim/**'])
     .filter((file) => standingOf(toSimulatedPath(path.join(directory, file)), toSimulatedPath(directory)) !== 'ignored')
@@ -106,7 +106,7 @@ export function isFile(file: string): boolean {
   return fs.existsSync(file) && fs.statSync(file).isFile();
 }
 
-/** Like `path.relative`, with forward slashes on every system. */
+/** Like `path.relative`, but uses forward slashes on every platform. */
 export function relativePath(from: string, to: string): string {
   return path.relative(from, to).replaceAll(path.sep, '/');
 }

@@ -1,6 +1,6 @@
 /**
- * Reads the scripts of a package as plain commands, without the programs that only start other programs. The result is a
- * guess that lacks the operators of the shell, so it must never become a line of shell again.
+ * Flattens package scripts into plain commands, unwrapping launchers such as npx and cross-env. The result is only a
+ * guess and drops shell operators, so it must never be turned back into a shell command.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -19,20 +19,20 @@ const SCRIPT_RUNNERS = ['npm-run-all', 'run-s', 'run-p'];
 const ENV_LOADERS = ['dotenv', 'dotenvx', 'dotenv-flow', 'env-cmd'];
 const WORKSPACE_RUNNERS = [...MANAGERS, 'turbo', 'nx', 'lerna'];
 const DOCKER_LINE = /^[^#\n]*\bdocker(?:-compose)?(?: |$)/m;
-/** Scripts may call each other in a circle. */
+/** Limits recursion, since scripts may call each other in a cycle. */
 const MAX_DEPTH = 12;
 
-/** Returns the commands of a script, and of the scripts that it calls. Returns none if the script does not exist. */
+/** Returns the commands that a script runs, including nested scripts. The list is empty for an unknown script. */
 export function commandsOf(owner: Package, script: string): ScriptCommand[] {
   return commandsIn(owner, owner.scripts[script] ?? '');
 }
 
-/** Like `commandsOf`, for a line of the shell. */
+/** Like `commandsOf`, but for an arbitrary shell command. */
 export function commandsIn(owner: Package, line: string): ScriptCommand[] {
   return splitLine(line).flatMap((words) => unwrap(owner, { env: {}, words }, 0));
 }
 
-/** Returns the names of the scripts that `npm run` starts for a script, and of those that they seem to call. */
+/** Returns the names of a script, its `pre` and `post` hooks, and any scripts that they appear to call. */
 export function scriptsRunBy({ scripts }: Package, script: string): string[] {
   const withHooks = (name: string): string[] =>
     [`pre${name}`, name, `post${name}`].filter((each) => Object.hasOwn(scripts, each));
@@ -49,7 +49,7 @@ export function scriptsRunBy({ scripts }: Package, script: string): string[] {
   return [...found];
 }
 
-/** Whether a script seems to call Docker: by itself, or through hooks, other scripts, workspaces or shell files. */
+/** Whether a script appears to call Docker, directly or through hooks, other scripts, workspaces or shell files. */
 export function callsDocker(owner: Package, script: string, members = findMembers(owner.directory)): boolean {
   const commands = scriptsRunBy(owner, script).flatMap((name) => commandsOf(owner, name));
   return commands.some(({ words }) => {
@@ -109,7 +109,7 @@ function skipOptions(words: string[]): string[] {
   return skipOptions(words.slice(['-e', '-f', '--file', '-v'].includes(words[0]) ? 2 : 1));
 }
 
-/** Returns the line that nodemon runs, and further arguments. */
+/** Returns the command that nodemon runs and the extra arguments it passes. */
 function readNodemon({ directory }: Package, words: string[]): [string, string[]] {
   const takesValue = (word = ''): boolean => /^(?:-[wiexd]|--(?:watch|ignore|ext|exec|delay|config))$/.test(word);
   const valueOf = (option: string): string | undefined => words.find((_word, at) => words[at - 1] === option);

@@ -1,4 +1,4 @@
-/** Reads the variables that a repository gives its service, from templates. None comes from `.env`. */
+/** Reads a service's environment variables from templates such as `.env.example`, never from `.env`. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { expandVariables } from '@barksim/processes';
@@ -10,13 +10,13 @@ export type Variables = Readonly<Record<string, string>>;
 
 export interface Settings {
   readonly env: Variables;
-  /** Absolute paths of the files that have supplied variables. The last one ranks highest. */
+  /** The absolute paths of the files that the variables came from. Later files take precedence. */
   readonly files: readonly string[];
 }
 
 const FOR_ANOTHER_USE = /prod|stag|test|\bci\b|docker\b/;
 
-/** `directory` is that of the service's package. A near template ranks above a far one. */
+/** Merges the env templates in a package directory and its ancestors. The nearest template takes precedence. */
 export function readSettings(directory: string): Settings {
   const files = directoriesAbove(directory)
     .flatMap((each) => findTemplate(each) ?? [])
@@ -24,13 +24,13 @@ export function readSettings(directory: string): Settings {
   return { env: expandVariables(Object.assign({}, ...files.map(readEnvFile))), files };
 }
 
-/** Returns the variables of `.env.test` in a package and above it. A near file ranks above a far one. */
+/** Merges the `.env.test` files in a package directory and its ancestors. The nearest file takes precedence. */
 export function readTestSettings(directory: string): Variables {
   const files = directoriesAbove(directory).map((each) => path.join(each, '.env.test'));
   return expandVariables(Object.assign({}, ...files.filter(isFile).reverse().map(readEnvFile)));
 }
 
-/** Returns each NAME that a package's sources write as `env.NAME` or `env['NAME']`. */
+/** Returns the variable names that appear as `env.NAME` or `env['NAME']` in a package's source code. */
 export function listVariablesInCode(directory: string): string[] {
   return [...new Set(readSources(directory).flatMap((text) => text.match(/(?<=\benv(?:\.|\[['"]))[A-Z]\w+/g) ?? []))];
 }

@@ -1,4 +1,4 @@
-/** The versions of installed packages. */
+/** Looks up and compares the versions of installed packages. */
 import path from 'node:path';
 import { directoriesAbove, readYaml, type Package } from './packages.ts';
 
@@ -7,7 +7,7 @@ interface Manifest {
   readonly devDependencies?: Readonly<Record<string, string>>;
 }
 
-/** Returns undefined if the package cannot import this one. */
+/** Returns a dependency's manifest, or undefined if it isn't installed anywhere the package can import it from. */
 export function installedManifest({ directory }: Package, name: string): Manifest | undefined {
   return directoriesAbove(directory)
     .map((each) => readYaml<Manifest>(path.join(each, 'node_modules', name, 'package.json')))

@@ -1,9 +1,9 @@
-/** Fixtures are the rows or documents that tests write directly to a temporary database, and not through the service. */
+/** Fixtures are the rows or documents that tests write directly to a temporary database, bypassing the service. */
 
 export interface WriteOrigin {
-  /** The process of the client. */
+  /** The client's process id. */
   readonly pid: number;
-  /** Wall-clock time. */
+  /** The wall-clock time of the write. */
   readonly atMillis: number;
 }
 
@@ -11,15 +11,15 @@ export type IsDirect = (write: WriteOrigin) => boolean;
 
 export interface RowWrite extends WriteOrigin {
   readonly table: string;
-  /** The row stays a string, because JavaScript would round large numbers. Null for an insert. */
+  /** The old row, or null for an insert. Rows stay strings because parsing them would round large numbers. */
   readonly before: string | null;
-  /** Null for a delete. */
+  /** The new row, or null for a delete. */
   readonly after: string | null;
-  /** Only PostgreSQL logs it. */
+  /** The transaction id, which is only logged for PostgreSQL. */
   readonly transaction?: number;
 }
 
-/** Why a write is not among the fixtures. */
+/** The reason a write was left out of the fixtures. */
 export type Omission = 'no-table' | 'conflict' | 'invalid' | 'dangling' | 'update';
 
 export interface OmittedWrite {
@@ -28,7 +28,7 @@ export interface OmittedWrite {
 }
 
 export interface Fixtures {
-  /** The option of the server that takes a file with `text`. */
+  /** The server option that loads the file `text` is saved to. */
   readonly option: 'sql' | 'documents';
   readonly text: string;
   readonly rowCount: number;
@@ -37,9 +37,10 @@ export interface Fixtures {
 
 type Row = Readonly<Record<'table' | 'after', string>>;
 
-/** Returns each inserted row once, with its last values, and the updates of rows that these writes have not inserted. */
+/** Returns each inserted row once, with its final values. Updates to any other rows are reported as omitted. */
 export function applyUpdates(writes: readonly RowWrite[]): { rows: Row[]; omitted: OmittedWrite[] } {
-  const [rows, omitted]: [Row[], OmittedWrite[]] = [[], []];
+  const rows: Row[] = [];
+  const omitted: OmittedWrite[] = [];
   const positions = new Map<string, number>();
   for (const { table, before, after } of writes) {
     if (after === null) continue;

@@ -1,23 +1,23 @@
-/** Turns the writes of tests into documents. It repeats them in a migrated database, and reads what they have added. */
+/** Turns the tests' writes into fixtures by replaying them in a freshly migrated database and reading what they add. */
 import { asDocument, asDocuments, asNumber, errorOf, type BsonDocument, type MongoCommand } from '@barksim/wire/mongo';
 import { readCollections, ServerError, type MongoMonitor } from '@barksim/servers/internal';
 import type { Fixtures, Omission, OmittedWrite } from './fixtures.ts';
 
 const DUPLICATE_KEY = 11_000;
 
-/** A write whose reply has no count, such as an unacknowledged one, is taken for a change. */
+/** Whether a command changed data. A write with no count in its reply, such as an unacknowledged one, is assumed to. */
 export function hasChangedData({ role }: MongoCommand, reply: BsonDocument): boolean {
   const { n, nModified = n, upserted } = asDocument(reply['lastErrorObject'] ?? reply);
   return role === 'write' && reply['ok'] !== 0 && (nModified !== 0 || upserted !== undefined);
 }
 
-/** Returns a command without a session for each successful insert, update and unique index of a client's command. */
+/** Splits a client's command into sessionless commands, one per successful insert, update or unique index. */
 export function writesOf({ name, collection, body }: MongoCommand, reply: BsonDocument): BsonDocument[] {
   if (reply['ok'] === 0) return [];
   const failed = asDocuments(reply['writeErrors']).map(({ index }) => asNumber(index));
   const hasRun = (_item: unknown, at: number): boolean =>
     failed.every((index) => (body['ordered'] === false ? at !== index : at < index));
-  // Requests may name the id that the server has chosen.
+  // Pin the id that the server chose, because recorded requests may refer to it.
   const updateOf = (update: BsonDocument, _id: BsonDocument[string]): BsonDocument => ({
     update: collection,
     updates: [_id === undefined ? update : { ...update, q: { ...asDocument(update['q']), _id } }],
@@ -49,7 +49,7 @@ export function writesOf({ name, collection, body }: MongoCommand, reply: BsonDo
   }
 }
 
-/** The result has only the documents that the migrated database accepts. */
+/** Replays the writes and exports the new documents that the migrated database accepts. */
 export function exportFixtures(writes: readonly BsonDocument[], migrated: MongoMonitor, database: string): Fixtures {
   const before = readDocuments(migrated, database);
   const omitted = repeat(writes, migrated, database);
@@ -73,7 +73,7 @@ export function exportFixtures(writes: readonly BsonDocument[], migrated: MongoM
   };
 }
 
-/** Returns the writes that have failed. Many test cases insert the same document, which counts once. */
+/** Replays the writes and returns the ones that failed. Identical inserts from different tests run only once. */
 function repeat(writes: readonly BsonDocument[], migrated: MongoMonitor, database: string): OmittedWrite[] {
   const distinct = new Map(writes.map((write, at) => ['update' in write ? at : JSON.stringify(write), write]));
   return [...distinct.values()].flatMap((write) => {
@@ -89,7 +89,7 @@ function omissionOf(reply: BsonDocument): Omission | undefined {
   return reply['n'] === 0 ? 'update' : undefined;
 }
 
-/** Returns all documents by their collection and id. */
+/** Returns all documents, keyed by collection and id. */
 function readDocuments(
   monitor: MongoMonitor,
   database: string,

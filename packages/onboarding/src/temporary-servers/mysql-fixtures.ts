@@ -1,6 +1,6 @@
 /**
- * Turns the rows that tests write into SQL that runs after the migrations. Triggers copy each row to a table of MyISAM,
- * where it outlasts a rollback, a truncation and the end of its database. A row has the form `a = '1', b = NULL`.
+ * Turns the rows that tests write into SQL that runs after the migrations. Triggers copy each row to a MyISAM table,
+ * where it survives rollbacks, truncation and dropped databases. Rows are stored as `a = '1', b = NULL`.
  */
 import { digestOf } from '@barksim/processes';
 import {
@@ -13,26 +13,27 @@ import { applyUpdates, type Fixtures, type Omission, type RowWrite } from './fix
 export interface Table {
   readonly database: string;
   readonly name: string;
-  /** Without the generated ones. */
+  /** The table's columns, excluding generated ones. */
   readonly columns: { readonly name: string; readonly type: string }[];
 }
 
 export const CREATE_LOG = `create database barksim_log;
   create table barksim_log.committed (at_millis double) engine = InnoDB;
-  create table barksim_log.writes (session bigint, at_millis double, name blob, old_row longblob, new_row longblob) engine = MyISAM`;
+  create table barksim_log.writes (session bigint, at_millis double, name blob, old_row longblob, new_row longblob)
+    engine = MyISAM`;
 
 const NOW_MILLIS = 'unix_timestamp(sysdate(6)) * 1000';
-const OF_CLIENTS = "not in ('mysql', 'sys', 'information_schema', 'performance_schema', 'barksim_log')";
+const IS_USER_SCHEMA = "not in ('mysql', 'sys', 'information_schema', 'performance_schema', 'barksim_log')";
 const LIST_COLUMNS = `select table_schema, table_name, column_name, data_type from information_schema.columns
-  where table_schema ${OF_CLIENTS} and coalesce(generation_expression, '') = '' order by ordinal_position`;
+  where table_schema ${IS_USER_SCHEMA} and coalesce(generation_expression, '') = '' order by ordinal_position`;
 const LIST_TABLES = `select table_schema, table_name from information_schema.tables
-  where table_schema ${OF_CLIENTS} and table_type <> 'VIEW' and table_type <> 'SEQUENCE'`;
+  where table_schema ${IS_USER_SCHEMA} and table_type <> 'VIEW' and table_type <> 'SEQUENCE'`;
 const LIST_TRIGGERS = `select trigger_schema, trigger_name from information_schema.triggers
-  where trigger_schema ${OF_CLIENTS} and left(trigger_name, 8) = 'barksim_'`;
+  where trigger_schema ${IS_USER_SCHEMA} and left(trigger_name, 8) = 'barksim_'`;
 const BINARY_TYPE = /binary|blob|geom|point|linestring|polygon|vector/;
 
 const LOAD_SETTINGS = "set time_zone = '+00:00', sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO';";
-/** By the number of an error. */
+/** Maps MySQL error codes to the reason for omitting a row. */
 const OMISSIONS: Readonly<Record<string, Omission>> = { 1062: 'conflict', 1146: 'no-table', 1452: 'dangling' };
 
 export function listTables(administrator: MysqlAdministrator): Table[] {
@@ -44,7 +45,7 @@ export function listTables(administrator: MysqlAdministrator): Table[] {
   }));
 }
 
-/** Gives each table the triggers for its present columns. MySQL has no triggers for changes of a schema. */
+/** Updates each table's logging triggers to match its columns. MySQL has no DDL triggers that could do this for us. */
 export function watchTables(administrator: MysqlAdministrator): void {
   const wanted = new Map(
     listTables(administrator).flatMap((table) =>
@@ -64,18 +65,19 @@ function triggerOf({ database, name, columns }: Table, event: string): [name: st
     });
     return `concat_ws(', ', ${assignments.join(', ')})`;
   };
-  // The handler lets a write succeed whose batch has just dropped a column.
+  // The error handler lets a write succeed even if the same batch just dropped a column that the trigger reads.
   const definition = `after ${event} on ${quoteName(database)}.${quoteName(name)} for each row begin
     declare old_row, new_row longblob;
     declare continue handler for sqlexception begin end;
-    set old_row = ${event === 'insert' ? 'null' : rowOf('old')}, new_row = ${event === 'delete' ? 'null' : rowOf('new')};
+    set old_row = ${event === 'insert' ? 'null' : rowOf('old')},
+      new_row = ${event === 'delete' ? 'null' : rowOf('new')};
     insert into barksim_log.writes values (connection_id(), ${NOW_MILLIS}, ${quoteText(name)}, old_row, new_row);
     if not (old_row <=> new_row) then insert into barksim_log.committed values (${NOW_MILLIS}); end if;
   end`;
   return [[database, `barksim_${digestOf(definition)}`].map(quoteName).join('.'), definition];
 }
 
-/** Returns an expression whose result is the value in SQL. */
+/** Returns a SQL expression that formats a value as a SQL literal. */
 function literalOf(value: string, type: string): string {
   if (BINARY_TYPE.test(type)) return `if(${value} is null, 'NULL', concat('x', quote(hex(${value}))))`;
   if (type === 'bit') return `coalesce(${value} + 0, 'NULL')`;
@@ -83,7 +85,7 @@ function literalOf(value: string, type: string): string {
   return `quote(convert(${inUtc} using utf8mb4))`;
 }
 
-/** `pids` has the process of each client by the number of its session. */
+/** Reads the clients' writes from the log table. `pids` maps session ids to client process ids. */
 export function readWrites(administrator: MysqlAdministrator, pids: ReadonlyMap<number, number>): RowWrite[] {
   const decode = (hex: string): string =>
     Buffer.from(hex, 'hex').toString().replaceAll('\r', '\\r').replaceAll('\n', '\\n');
@@ -101,7 +103,7 @@ export function readWrites(administrator: MysqlAdministrator, pids: ReadonlyMap<
     }));
 }
 
-/** The result has only the rows that the migrated database accepts, each after those that it refers to. */
+/** Exports the rows that the migrated database accepts, ordered so that referenced rows come first. */
 export function exportFixtures(writes: readonly RowWrite[], migrated: MysqlAdministrator, database: string): Fixtures {
   const { rows, omitted } = applyUpdates(writes);
   const inserts: string[] = [];

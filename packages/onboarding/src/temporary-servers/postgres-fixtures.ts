@@ -1,6 +1,6 @@
 /**
- * Turns the rows that tests write into SQL that runs after the migrations. Triggers write each row to the log of the
- * server, where it outlasts a rollback, a truncation and the end of its database. A row is in JSON.
+ * Turns the rows that tests write into SQL that runs after the migrations. Triggers write each row to the server log
+ * as JSON, where it survives rollbacks, truncation and dropped databases.
  */
 import fs from 'node:fs';
 import readline from 'node:readline';
@@ -8,12 +8,12 @@ import { applyUpdates, type Fixtures, type RowWrite } from './fixtures.ts';
 
 const MARK = 'barksim-write ';
 
-/** The functions are in `pg_catalog`, because tests may drop any other schema. */
+/** Installs the logging triggers. Their functions live in `pg_catalog` because tests may drop any other schema. */
 export const LOG_WRITES: string = `
 create function pg_catalog.barksim_log_write() returns trigger language plpgsql set timezone = 'UTC' as $$ begin
   raise log '${MARK}%', json_build_object(
     'session', pg_backend_pid(),
-    -- The newest id is that of the innermost savepoint, which may be rolled back alone.
+    -- The highest id belongs to the innermost savepoint, which can be rolled back on its own.
     'transaction', (select max(transactionid::text::bigint) from pg_locks where pid = pg_backend_pid()),
     'atMillis', extract(epoch from clock_timestamp()) * 1000,
     'table', format('%I.%I', tg_table_schema, tg_table_name),
@@ -24,7 +24,7 @@ end $$;
 
 create function pg_catalog.barksim_watch(target regclass) returns void language plpgsql as $$ begin
   if exists (select from pg_class where oid = target and relkind = 'r' and relpersistence <> 't') then
-    -- Triggers fire in the order of their names. This one must see a row before another one updates it.
+    -- Triggers fire in name order, and this one must see the row before any other trigger updates it.
     execute format('create or replace trigger "!barksim" after insert or update or delete on %s
       for each row execute function barksim_log_write()', target);
     execute format('alter table %s enable always trigger "!barksim"', target);
@@ -39,10 +39,10 @@ create event trigger barksim on ddl_command_end when tag in ('CREATE TABLE', 'CR
   execute function barksim_watch_created();
 select barksim_watch(relid) from pg_stat_user_tables;`;
 
-/** The rows already have the effects of the schema's triggers, and may refer to each other in any order. */
+/** Disables triggers and foreign key checks. The rows already include trigger effects and may be in any order. */
 const WITHOUT_TRIGGERS = 'set session_replication_role = replica;';
 
-/** Inserts each row of the table `fixture`, and notes its statement and its place, or else its omission. */
+/** Inserts each row listed in `fixture`, recording either its statement and ctid or the reason it was omitted. */
 const INSERT_ROWS = `
 do $$ declare item record; names text; command text; inserted tid; begin
   update fixture set omission = 'no-table' where to_regclass("table") is null;
@@ -50,7 +50,8 @@ do $$ declare item record; names text; command text; inserted tid; begin
     select string_agg(quote_ident(attname), ', ' order by attnum) into names from pg_attribute
       where attrelid = item."table"::regclass and attgenerated = '' and item.after::jsonb ? attname;
     command := format(
-      E'insert into %1$s (%2$s) overriding system value\\n  select %2$s from jsonb_populate_record(null::%1$s,\\n  %3$s)',
+      E'insert into %1$s (%2$s) overriding system value\\n' ||
+        E'  select %2$s from jsonb_populate_record(null::%1$s,\\n  %3$s)',
       item."table", names, '''' || replace(item.after, '''', '''''') || '''');
     begin
       execute command || ' returning ctid' into inserted;
@@ -62,7 +63,7 @@ do $$ declare item record; names text; command text; inserted tid; begin
   end loop;
 end $$;`;
 
-/** Deletes the rows whose foreign keys lead nowhere, until none is left. */
+/** Repeatedly deletes rows with dangling foreign keys until none remain. */
 const DELETE_DANGLING_ROWS = `
 do $$ declare link record; deleted int; is_done boolean := false; begin
   while not is_done loop
@@ -88,7 +89,7 @@ do $$ declare link record; deleted int; is_done boolean := false; begin
   end loop;
 end $$;`;
 
-/** Selects the statements that move the sequences past the ids of the rows. */
+/** Generates statements that advance each sequence past the inserted ids. */
 const ADVANCE_SEQUENCES = `
 select format('select setval(%L, greatest(max(%I), (select last_value from %1$s))) from %3$s;', name, attname, "table")
 from (select distinct "table" from fixture where omission is null) filled
@@ -104,7 +105,7 @@ function quoteText(text: string): string {
   return `'${text.replaceAll("'", "''")}'`;
 }
 
-/** `pids` has the process of each client by the number of its session. */
+/** Reads the clients' writes from the server log. `pids` maps session ids to client process ids. */
 export async function readWrites(logFile: string, pids: ReadonlyMap<number, number>): Promise<RowWrite[]> {
   const start = `LOG:  ${MARK}`;
   const writes: RowWrite[] = [];
@@ -116,20 +117,22 @@ export async function readWrites(logFile: string, pids: ReadonlyMap<number, numb
   return writes;
 }
 
-/** Returns SQL whose result is a JSON list with the times of the committed changes. */
+/** Returns a query that selects the times of all committed changes as a JSON array. */
 export function selectChangeMillis(writes: readonly RowWrite[]): string {
   const changes = writes.filter(({ before, after }) => before !== after);
-  return `select to_json(array(select item->'atMillis' from json_array_elements(${quoteText(JSON.stringify(changes))}) item
+  return `select to_json(array(select item->'atMillis'
+    from json_array_elements(${quoteText(JSON.stringify(changes))}) item
     where pg_xact_status((item->>'transaction')::xid8) = 'committed'))`;
 }
 
-/** `run` executes SQL in a migrated database, and returns its last value. The result has only the rows that this database accepts. */
+/** Exports the rows that a migrated database accepts. `run` executes SQL there and returns the final value. */
 export function exportFixtures(writes: readonly RowWrite[], run: (sql: string) => string): Fixtures {
   const { rows, omitted: otherUpdates } = applyUpdates(writes);
   const { inserts, sequences, omitted } = JSON.parse(
     run(`
       ${WITHOUT_TRIGGERS}
-      create temporary table fixture (id serial primary key, "table" text, after text, statement text, place tid, omission text);
+      create temporary table fixture
+        (id serial primary key, "table" text, after text, statement text, place tid, omission text);
       insert into fixture ("table", after)
         select * from json_to_recordset(${quoteText(JSON.stringify(rows))}) as given ("table" text, after text);
       ${INSERT_ROWS}
@@ -137,7 +140,8 @@ export function exportFixtures(writes: readonly RowWrite[], run: (sql: string) =
       select json_build_object(
         'inserts', array(select statement from fixture where omission is null order by id),
         'sequences', array(${ADVANCE_SEQUENCES}),
-        'omitted', array(select json_build_object('table', "table", 'omission', omission) from fixture where omission is not null));`),
+        'omitted', array(
+          select json_build_object('table', "table", 'omission', omission) from fixture where omission is not null));`),
   ) as { inserts: string[]; sequences: string[]; omitted: Fixtures['omitted'] };
   return {
     option: 'sql',

@@ -1,4 +1,4 @@
-/** Starts the temporary server for a node of a scenario. */
+/** Starts the temporary server that stands in for one of a scenario's nodes. */
 import {
   addNodeLaunch,
   LiveServer,
@@ -14,16 +14,16 @@ import { TemporaryMysql } from './temporary-mysql.ts';
 import { TemporaryPostgres } from './temporary-postgres.ts';
 import type { TemporaryServer } from './temporary-server.ts';
 
-/** The field `live` of a node. */
+/** The type of a node's `live` field. */
 export type TemporarySetup = LiveSetup | LiveSmtpSetup;
 
 export interface TemporaryOptions {
-  /** The absolute paths of the rows of an earlier recording. A database starts without them. */
+  /** The absolute paths of the row files from a previous recording. Temporary databases don't load them. */
   readonly rowsFiles: readonly string[];
   readonly onMail: (mail: Mail) => void;
 }
 
-/** A temporary server is alone. */
+/** A temporary Redis server has no replicas, so it must accept writes without any. */
 const WITHOUT_REPLICAS = ['--min-replicas-to-write', '0'];
 /** Makes Redis send a message whenever a key changes. */
 const TRACK_KEYS = 'HELLO 3\r\nCLIENT TRACKING ON BCAST\r\n';
@@ -49,7 +49,7 @@ export async function startTemporaryServer(
 function startRedis(setup: LiveRedisSetup): TemporaryServer {
   const server = new LiveServer(addNodeLaunch(setup.prepare(), { args: WITHOUT_REPLICAS }), 'wall');
   const changeMillis: number[] = [];
-  // The message may come after the client's reply, so a change gets the time of its command.
+  // The notification may arrive after the client's reply, so timestamp each change with the time of its command.
   let commandMillis = 0;
   const fromClient = (): void => void (commandMillis = wallMillis());
   const tracker = server.link.connect({ onData: () => void changeMillis.push(commandMillis), onClose() {} });

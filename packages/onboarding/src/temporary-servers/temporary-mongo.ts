@@ -1,4 +1,4 @@
-/** The MongoDB of `barksim record`. It starts from the image of the scenario, and notes the writes of its clients. */
+/** The temporary MongoDB server for `barksim record`. It starts from the scenario's image and logs client writes. */
 import type net from 'node:net';
 import { asDocuments, MongoConversation, type BsonDocument, type MongoCommand } from '@barksim/wire/mongo';
 import {
@@ -12,7 +12,7 @@ import type { Fixtures, IsDirect, WriteOrigin } from './fixtures.ts';
 import { exportFixtures, hasChangedData, writesOf } from './mongo-fixtures.ts';
 import { runLive, startLive, type TemporaryServer } from './temporary-server.ts';
 
-/** The first command of a connection may name no database. */
+/** Includes the empty string because a connection's first command may not specify a database. */
 const SYSTEM_DATABASES = ['', 'admin', 'config', 'local'];
 
 export class TemporaryMongo implements TemporaryServer {
@@ -23,7 +23,7 @@ export class TemporaryMongo implements TemporaryServer {
   readonly #databases: Set<string>;
   readonly #writes: (WriteOrigin & { readonly write: BsonDocument })[] = [];
   readonly #changes: { readonly atMillis: number; readonly transaction: string | undefined }[] = [];
-  /** A write outside of any transaction needs no commit. */
+  /** The committed transactions. `undefined` stands for writes outside a transaction, which commit immediately. */
   readonly #committed = new Set<string | undefined>([undefined]);
 
   private constructor(prepared: PreparedServer, server: LiveServer, setup: LiveDatabaseSetup) {
@@ -35,7 +35,7 @@ export class TemporaryMongo implements TemporaryServer {
     this.#databases = new Set([...SYSTEM_DATABASES, setup.database, ...existing.map(({ name }) => name as string)]);
   }
 
-  /** The image leaves out `rowsFiles`. */
+  /** Starts the server without loading `rowsFiles`. */
   static start(setup: LiveDatabaseSetup, rowsFiles: readonly string[]): TemporaryMongo {
     const prepared = setup.prepare(rowsFiles);
     return startLive(prepared, (server) => new TemporaryMongo(prepared, server, setup));
@@ -58,7 +58,7 @@ export class TemporaryMongo implements TemporaryServer {
 
   async fixtures(isDirect: IsDirect): Promise<Fixtures> {
     this.live.check();
-    // A service that creates a unique index at its start would fail with two equal keys from different test cases.
+    // Create unique indexes first. Otherwise, duplicate keys from different tests would break the service at startup.
     const indexes = this.#writes.filter(({ write }) => 'createIndexes' in write);
     const writes = [...indexes, ...this.#writes.filter(isDirect)].map(({ write }) => write);
     return runLive(this.#prepared, (server) => exportFixtures(writes, openMonitor(server), this.#setup.database));
@@ -68,16 +68,15 @@ export class TemporaryMongo implements TemporaryServer {
     return this.#changes.filter(({ transaction }) => this.#committed.has(transaction)).map(({ atMillis }) => atMillis);
   }
 
-  /** Tests often have a database of their own, such as `shop-test`. It starts as a copy of the scenario's. */
+  /** Creates a database on first use by copying the scenario's. Tests often use their own, such as `shop-test`. */
   #provide(copy: string): void {
     if (this.#databases.has(copy)) return;
     this.#databases.add(copy);
     const { database, user, password } = this.#setup;
     const monitor = this.#monitor;
     if (user !== undefined) monitor.ask(copy, { createUser: user, pwd: password, roles: [] });
-    for (const { name } of asDocuments(
-      monitor.list(database, { listCollections: 1, filter: { type: 'collection' } }),
-    )) {
+    const collections = monitor.list(database, { listCollections: 1, filter: { type: 'collection' } });
+    for (const { name } of asDocuments(collections)) {
       monitor.ask(copy, { createIndexes: name, indexes: monitor.list(database, { listIndexes: name }) });
       monitor.list(database, { aggregate: name, pipeline: [{ $merge: { into: { db: copy, coll: name } } }] });
     }

@@ -1,4 +1,4 @@
-/** The MySQL of `barksim record`. It starts from the image of the scenario, and logs the rows that clients write. */
+/** The temporary MySQL server for `barksim record`. It starts from the scenario's image and logs client writes. */
 import type net from 'node:net';
 import { MysqlConversation, PasswordRemover } from '@barksim/wire/mysql';
 import {
@@ -14,7 +14,7 @@ import type { Fixtures, IsDirect } from './fixtures.ts';
 import { CREATE_LOG, exportFixtures, listTables, readWrites, watchTables } from './mysql-fixtures.ts';
 import { runLive, startLive, type TemporaryServer } from './temporary-server.ts';
 
-/** A wrong match of these only costs time. */
+/** These patterns are deliberately loose, since a false positive only costs time. */
 const MAY_CHANGE_SCHEMA = /\b(?:create|alter|rename)\s/i;
 const MAY_START_WRITING = /\b(?:insert|replace|(?<!on\s)update|load|call|execute|begin|start|lock|autocommit)\b/i;
 
@@ -23,9 +23,9 @@ export class TemporaryMysql implements TemporaryServer {
   readonly live: LiveServer;
   readonly #database: string;
   readonly #administrator: MysqlAdministrator;
-  /** The process of each client, by the number of its session. */
+  /** Maps session ids to client process ids. */
   readonly #pids = new Map<number, number>();
-  /** A database that a test drops stays dropped. */
+  /** The databases already created on demand. They aren't recreated if a test drops them. */
   readonly #providedDatabases = new Set<string>();
   #hasNewSchema = false;
 
@@ -38,10 +38,10 @@ export class TemporaryMysql implements TemporaryServer {
     watchTables(this.#administrator);
   }
 
-  /** The image leaves out `rowsFiles`. */
+  /** Starts the server without loading `rowsFiles`. */
   static start(setup: LiveDatabaseSetup, rowsFiles: readonly string[]): TemporaryMysql {
     const prepared = setup.prepare(rowsFiles);
-    // With the binary log, MySQL refuses a transaction that also writes to MyISAM.
+    // With binary logging on, MySQL rejects a transaction that also writes to a MyISAM table.
     const withoutLog = addNodeLaunch(prepared, { args: ['--skip-log-bin'] });
     return startLive(withoutLog, (server) => new TemporaryMysql(prepared, server, setup.database));
   }
@@ -76,9 +76,9 @@ export class TemporaryMysql implements TemporaryServer {
     return this.#administrator.run('select at_millis from barksim_log.committed').flat().map(Number);
   }
 
-  /** Tests often have a user and a database of their own, such as `shop_test`. */
+  /** Creates the client's user and database on first login. Tests often use their own, such as `shop_test`. */
   #logIn({ pid: session, user, database }: MysqlConversation, pid: number): void {
-    // A full server refuses a client before its login.
+    // A server at its connection limit rejects the client before it can log in.
     if (user === undefined) return;
     this.#pids.set(session!, pid);
     this.#administrator.attempt(createMysqlUser(user));

@@ -1,4 +1,4 @@
-/** All that the command of `barksim record` can reach. `native/confine/recording.c` is the other side. */
+/** The isolated network that a recorded command runs in. `native/confine/recording.c` implements the client side. */
 import { once } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';
@@ -14,16 +14,16 @@ import {
 import type { TemporaryServer } from './temporary-server.ts';
 
 const PID_BYTES = 4;
-/** Clients such as nodemailer try a name server first, and then the resolver of the system, which knows every name. */
+/** Refused DNS queries aren't reported. Clients like nodemailer just fall back to the system resolver. */
 const DNS_PORT = 53;
 
 export interface CommandOptions {
   readonly copy: ProjectCopy;
   /** The real folder in which the user would run the command. */
   readonly cwd: string;
-  /** Variables besides those of the shell. */
+  /** Environment variables to add to the ones inherited from the shell. */
   readonly env?: NodeJS.ProcessEnv;
-  /** For all its Node.js processes. */
+  /** Options for every Node.js process that the command starts. */
   readonly nodeOptions?: string;
 }
 
@@ -34,16 +34,16 @@ export interface ConfinedCommand {
 }
 
 export class TemporaryNetwork {
-  /** Also has room for files of the caller. The command can write to it, and `close` removes it. */
+  /** A scratch directory for the sockets and the caller's files. The command can write to it. `close` deletes it. */
   readonly directory: string = fs.realpathSync(createServerDirectory());
   readonly #descriptor = fs.openSync(this.directory, 'r');
-  /** The path of a socket has at most 107 bytes, and that of the directory may be longer. */
+  /** A short alias for `directory`, because Unix socket paths are limited to 107 bytes. */
   readonly #shortPath = `/proc/${process.pid}/fd/${this.#descriptor}`;
   readonly #listeners = new Map<number, net.Server>();
   readonly #servers: TemporaryServer[] = [];
   readonly #clients = new Set<net.Socket>();
 
-  /** Leads connections to these ports of any host to the server. A port stays with its first server. */
+  /** Routes connections to these ports, on any host, to the server. The first server to claim a port keeps it. */
   async add(server: TemporaryServer, ports: readonly number[]): Promise<void> {
     this.#servers.push(server);
     for (const port of ports) {
@@ -54,7 +54,7 @@ export class TemporaryNetwork {
     }
   }
 
-  /** Returns how to run a command in this network and in a copy. Throws ScenarioError if it cannot run. */
+  /** Wraps a command so that it runs in this network and in the project copy. Throws ScenarioError if it can't run. */
   confine(command: readonly string[], { copy, cwd, env, nodeOptions }: CommandOptions): ConfinedCommand {
     const { directory } = this;
     const own = { ...inheritedVariables(), ...env, PWD: copy.pathOf(cwd) };
@@ -70,7 +70,7 @@ export class TemporaryNetwork {
     };
   }
 
-  /** The ports to which the command has tried to connect, and on which it has never listened. */
+  /** The ports that the command was refused on, except those it listened on itself at some point. */
   get refusedPorts(): number[] {
     const notes = fs.readdirSync(this.directory).map((name) => name.split(' '));
     const portsOf = (wanted: string): Set<number> =>
@@ -79,7 +79,7 @@ export class TemporaryNetwork {
     return [...portsOf('refused')].filter((port) => !own.has(port) && port !== DNS_PORT);
   }
 
-  /** Throws the error of a server that has failed. Its clients have only seen their connections end. */
+  /** Throws if a server failed. Its clients would only have seen their connections close. */
   checkServers(): void {
     for (const server of this.#servers) server.live?.check();
   }
@@ -99,7 +99,7 @@ export class TemporaryNetwork {
   }
 }
 
-/** Returns the next bytes of a socket. Never settles if it ends before them. */
+/** Reads exactly `count` bytes from a socket. Never settles if the socket ends first. */
 async function readBytes(socket: net.Socket, count: number): Promise<Buffer> {
   for (;;) {
     const bytes = socket.read(count) as Buffer | null;

@@ -1,6 +1,4 @@
-/**
- * The PostgreSQL of `barksim record`. It starts from the image of the scenario, and logs the rows that clients write.
- */
+/** The temporary PostgreSQL server for `barksim record`. It starts from the scenario's image and logs client writes. */
 import type net from 'node:net';
 import path from 'node:path';
 import {
@@ -18,9 +16,9 @@ import type { Fixtures, IsDirect } from './fixtures.ts';
 import { exportFixtures, LOG_WRITES, readWrites, selectChangeMillis } from './postgres-fixtures.ts';
 import { runLive, startLive, type TemporaryServer } from './temporary-server.ts';
 
-/** A copy of the scenario's database, with the log of writes. */
+/** A copy of the scenario's database with write logging installed. */
 const TEMPLATE = 'barksim_template';
-/** An empty database for barksim's own statements. Tests may drop or copy any other, which needs it to be unused. */
+/** An empty database for barksim's own statements. Connecting to any other would stop tests dropping or copying it. */
 const ADMINISTRATION = 'barksim_administration';
 const LOG_SETTINGS = ['--log_line_prefix=', '--log_error_verbosity=terse', '--log_min_messages=log'];
 
@@ -28,9 +26,9 @@ export class TemporaryPostgres implements TemporaryServer {
   readonly #prepared: PreparedServer;
   readonly live: LiveServer;
   readonly #database: string;
-  /** The process of each client, by the number of its session. */
+  /** Maps session ids to client process ids. */
   readonly #pids = new Map<number, number>();
-  /** The statements that have created a user or a database. One that a test drops stays dropped. */
+  /** The `create` statements that already ran, so that a user or database isn't recreated after a test drops it. */
   readonly #created = new Set<string>();
 
   private constructor(prepared: PreparedServer, server: LiveServer, database: string) {
@@ -43,7 +41,7 @@ export class TemporaryPostgres implements TemporaryServer {
     run(server, 'template1', LOG_WRITES);
   }
 
-  /** The image leaves out `rowsFiles`. */
+  /** Starts the server without loading `rowsFiles`. */
   static start(setup: LiveDatabaseSetup, rowsFiles: readonly string[]): TemporaryPostgres {
     const prepared = setup.prepare(rowsFiles);
     const withLog = addNodeLaunch(prepared, { args: LOG_SETTINGS });
@@ -71,14 +69,14 @@ export class TemporaryPostgres implements TemporaryServer {
     return JSON.parse(run(this.live, ADMINISTRATION, selectChangeMillis(writes))!);
   }
 
-  /** Tests often have a user and a database of their own, such as `shop_test`. */
+  /** Creates the client's user and database on first login. Tests often use their own, such as `shop_test`. */
   #provide({ user, database }: PostgresConversation): void {
     if (user === undefined || database === undefined) return;
     this.#create(`create user ${quoteName(user)} superuser`);
     this.#create(`create database ${quoteName(database)} template ${TEMPLATE}`);
   }
 
-  /** The statement fails if its object exists. After any other error, the server refuses the login. */
+  /** Runs a `create` statement once. Errors are ignored: either the object exists, or the client's login will fail. */
   #create(statement: string): void {
     if (this.#created.has(statement)) return;
     this.#created.add(statement);
@@ -86,14 +84,14 @@ export class TemporaryPostgres implements TemporaryServer {
   }
 }
 
-/** Returns the first value of the last statement. Throws ServerError if a statement fails. */
+/** Runs SQL and returns the first value in the last result. Throws ServerError if a statement fails. */
 function run(server: LiveServer, database: string, sql: string): string | undefined {
   const { error, results } = attempt(server, database, sql);
-  if (error !== undefined) throw new ServerError(`the temporary PostgreSQL has failed: ${error.message}`);
+  if (error !== undefined) throw new ServerError(`the temporary PostgreSQL server failed: ${error.message}`);
   return results.at(-1)?.rows[0]?.[0] ?? undefined;
 }
 
-/** Runs statements in a session of their own. Returns their batch, or that of a login that has failed. */
+/** Runs SQL in a new session. Returns the query's batch, or the login's batch if the login failed. */
 function attempt(server: LiveServer, database: string, sql: string): SqlBatch {
   const conversation = new PostgresConversation({});
   let isClosed = false;
@@ -104,9 +102,9 @@ function attempt(server: LiveServer, database: string, sql: string): SqlBatch {
   const login = encodeLogin({ user: 'postgres', database, client_encoding: 'UTF8' });
   const bytes = login + encodeMessage('Q', `${sql}\0`) + encodeMessage('X', '');
   conversation.fromClient(bytes);
-  const [ofLogin, ofQuery] = conversation.pending;
+  const [loginBatch, queryBatch] = conversation.pending;
   server.link.send(connection, bytes);
   server.waitUntil(() => isClosed);
   server.link.close(connection);
-  return ofLogin!.error === undefined ? ofQuery! : ofLogin!;
+  return loginBatch!.error === undefined ? queryBatch! : loginBatch!;
 }

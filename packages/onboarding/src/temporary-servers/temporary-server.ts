@@ -1,20 +1,20 @@
-/** A server of a scenario that runs outside of the simulation, on wall-clock time, while `barksim record` needs it. */
+/** One of a scenario's servers, running outside the simulation on wall-clock time during `barksim record`. */
 import type net from 'node:net';
 import { LiveServer, type PreparedServer } from '@barksim/servers/internal';
 import type { Fixtures, IsDirect } from './fixtures.ts';
 
 export interface TemporaryServer {
-  /** Takes over a connection from the process `pid`. */
+  /** Handles a connection from the process with this `pid`. */
   serve(client: net.Socket, pid: number): void;
-  /** Only databases have it. Returns the rows of the writes that `isDirect` accepts. */
+  /** Exports the rows from the writes that `isDirect` accepts. Only databases implement this. */
   fixtures?(isDirect: IsDirect): Promise<Fixtures>;
-  /** Only servers that store data have it. Returns the wall-clock times of the changes that clients have committed. */
+  /** Returns the wall-clock times of committed changes. Only servers that store data implement this. */
   listChangeMillis?(): Promise<readonly number[]>;
-  /** The real server behind it. The mail server has none. */
+  /** The underlying real server. Undefined for the mail server. */
   readonly live?: Pick<LiveServer, 'check' | 'close'>;
 }
 
-/** Boots a server, and returns the result of `setUp`. Closes the server if that throws. */
+/** Boots a server and returns the result of `setUp`. Closes the server if `setUp` throws. */
 export function startLive<Result>(prepared: PreparedServer, setUp: (server: LiveServer) => Result): Result {
   const server = new LiveServer(prepared, 'wall');
   try {
@@ -25,7 +25,7 @@ export function startLive<Result>(prepared: PreparedServer, setUp: (server: Live
   }
 }
 
-/** Returns the result of `use`, for which a server runs. */
+/** Boots a server, calls `use` with it, and closes it again. */
 export function runLive<Result>(prepared: PreparedServer, use: (server: LiveServer) => Result): Result {
   return startLive(prepared, (server) => {
     const result = use(server);

@@ -8,11 +8,11 @@ function command(name: string, text = 'node up.js'): ProjectCommand {
 }
 
 it.each([
-  ['--yes allows all without a question', true, [], []],
-  ['two answers allow two commands', false, [true, true], []],
-  ['the first no ends the questions', false, [false], ['migrate']],
-  ['a later no refuses the sequence', false, [true, false], ['seed']],
-  ['without a terminal, all are refused', false, undefined, ['migrate', 'seed']],
+  ['--yes approves every command without asking', true, [], []],
+  ['each command is approved separately', false, [true, true], []],
+  ['declining the first command skips the remaining prompts', false, [false], ['migrate']],
+  ['declining a later command refuses the whole sequence', false, [true, false], ['seed']],
+  ['every command is refused without a terminal', false, undefined, ['migrate', 'seed']],
 ])('%s, and nothing is asked twice', async (_claim, isYes, answers, refused) => {
   const consent = new Consent(new FakeTerminal(answers), isYes);
   for (const newlyRefused of [refused, []]) {
@@ -21,16 +21,16 @@ it.each([
   }
 });
 
-it('shows the folder and the scripts, without control characters', async () => {
+it('shows the folder and scripts with control characters escaped', async () => {
   const terminal = new FakeTerminal();
   await new Consent(terminal, true).allows([command('migrate', '\x1b[2K')], 'test');
-  expect(terminal.stderr).toBe('To test, `init` wants to run `migrate` of api.\n  migrate: \\u001b[2K\n');
+  expect(terminal.stderr).toBe('To test, `init` wants to run `migrate` in api.\n  migrate: \\u001b[2K\n');
 });
 
 it.each([
   ['node up.js', true],
   ['rm -r data', false],
-])('an earlier yes to `node up.js` allows `%s`: %s', async (text, isAllowed) => {
+])('earlier approval of `node up.js` covers `%s`: %s', async (text, isAllowed) => {
   const consent = new Consent(new FakeTerminal(), false);
   consent.recall(`// (${checksumOf(command('migrate'))})`);
   expect(await consent.allows([command('migrate', text)], 'test')).toBe(isAllowed);

@@ -1,4 +1,4 @@
-/** `barksim init --data 'copy …'`. */
+/** Tests `barksim init --data 'copy …'`. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
@@ -24,16 +24,16 @@ beforeEach((context) => {
   execFileSync('sqlite3', [at('dev.db'), sql]);
 });
 
-it('shows the copy, and saves nothing unless the user agrees', async () => {
+it('previews the copy and saves it only if the user agrees', async () => {
   const { stdout } = await expectNoChange(() => runInit({}, new FakeTerminal(['copy dev.db', false])));
   expect(stdout).toContain("users  1  ('ann',");
   expect(stdout).not.toContain(KEY);
   expect(filesIn('.')).not.toContain('sim');
 });
 
-it('shows no rows without a terminal, and names the masked variables', async () => {
+it('hides rows when there is no terminal and lists the masked variables', async () => {
   const { stdout } = await runInit({ data: 'copy dev.db' });
-  expect(stdout).toContain('users  1\nAsterisks replace the values of API_KEY in');
+  expect(stdout).toContain('users  1\nbarksim masked the values of API_KEY in');
 });
 
 it("masks each registry's token in .npmrc", async () => {
@@ -41,7 +41,7 @@ it("masks each registry's token in .npmrc", async () => {
   expect((await runInit({ data: 'copy dev.db' })).stdout).toContain('the values of _authToken in');
 });
 
-it("keeps the password out of pg_dump's arguments, and shows its error in one line", async () => {
+it("keeps the password out of pg_dump's arguments and shows its error on one line", async () => {
   fs.writeFileSync(at('pg_dump'), '#!/bin/sh\necho "$*\n\twith $PGPASSWORD" >&2; exit 1', { mode: 0o755 });
   vi.stubEnv('PATH', `${at('.')}:${process.env['PATH']}`);
   onTestFinished(() => void vi.unstubAllEnvs());
@@ -49,14 +49,14 @@ it("keeps the password out of pg_dump's arguments, and shows its error in one li
   await expect(runInit({ data })).rejects.toThrow('postgres://db/shop?options=b%20c with a&+');
 });
 
-it('starts the service from a copy without private values, and never replaces that', SLOW, async () => {
+it('starts the service from a masked copy and never overwrites it', SLOW, async () => {
   const options = { data: 'copy dev.db', isYes: true };
   expect((await runInit(options)).stdout).toContain('come from sim/data.sql. The service listens');
   expect(read('sim/data.sql')).not.toContain(KEY);
   await expect(runInit(options)).rejects.toThrow('sim/data.sql exists');
 });
 
-it('asks again after a wrong answer, until the answer is empty', async () => {
+it('asks again after an invalid answer until the answer is empty', async () => {
   const { stdout, stderr } = await runInit({}, new FakeTerminal(['typo.sql', 'copy typo.db', '']));
   expect(stderr).toMatch(/cannot find typo\.sql.*\ncannot copy the database/);
   expect(stdout).toContain('Not tested');

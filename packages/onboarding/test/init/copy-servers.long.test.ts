@@ -1,7 +1,7 @@
-/** Copies of real database servers. `record` provides the server, so the copy is made inside its command. */
+/** Tests copying from real database servers. `record` provides the server, so the copy runs as its command. */
 import { expect, it } from 'vitest';
 import { linkPackages } from '../../../../testing/test-kit.ts';
-// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+// oxlint-disable-next-line no-restricted-imports -- test support files have no package entry point
 import { needMongo, needMysql, needPostgres } from '../../../servers/test/installed-servers.ts';
 import { createProject, record, write, writeScenario } from '../support/shop-project.ts';
 
@@ -25,7 +25,7 @@ it.for([
   ['postgres://postgres@db/shop', needPostgres, 'postgresServer', 'sql', SQL],
   ['mysql://ann:secret@db/shop', needMysql, 'mysqlServer', 'sql', SQL],
   ['mongodb://db/shop', needMongo, 'mongoServer', 'documents', DOCUMENTS],
-] as const)('copies %s, and a server loads the same rows from the copy', async (row, context) => {
+] as const)('copies %s to a file that restores the same rows', async (row, context) => {
   const [url, need, create, option, data] = row;
   need(context);
   createProject();
@@ -35,7 +35,7 @@ it.for([
   write(file, data);
   const { preview, text } = await copy(url);
   expect(preview).toMatch(/users {2}1 .*Néil;😀/);
-  // A development database doesn't have the triggers of `record`.
+  // Remove the triggers that `record` adds, since a development database wouldn't have them.
   write(file, text.replaceAll(/^(?:CREATE|ALTER) .*TRIGGER "?!?barksim[^;]*;|^DELIMITER ;;[^]*?^DELIMITER ;$/gm, ''));
   expect((await copy(url)).preview).toBe(preview);
 });

@@ -1,4 +1,4 @@
-/** What `init` assumes before the first dry run, and what it learns from each one. */
+/** Tests what `init` assumes before the first dry run and what it learns from each one. */
 import { describe, expect, it } from 'vitest';
 import { amend, differs, type Draft } from '../../src/init/draft.ts';
 import type { Connection, DryRun } from '../../src/init/dry-run.ts';
@@ -28,7 +28,7 @@ function frameworkDraft(packages: string[], settings: Variables = {}): Draft {
 }
 
 describe('the first draft', () => {
-  it("prefers the start script's plain values to the template, and drops NODE_OPTIONS", () => {
+  it("prefers the start script's literal values over the template and drops NODE_OPTIONS", () => {
     const settings = { A: 'template', B: 'template', NODE_OPTIONS: '--inspect' };
     expect(draftOf(dependingOn(), settings, { env: { A: 'script', B: '$HOME' } }).env).toEqual({
       A: 'script',
@@ -45,7 +45,7 @@ describe('the first draft', () => {
     [['next'], { BANK_URL: 'http://localhost:9000' }, {}],
     [['next', 'next-auth'], { NEXTAUTH_URL: 'http://localhost:4100' }, { PORT: '4100', AUTH_TRUST_HOST: 'true' }],
     [['nuxt'], { ORIGIN: 'http://localhost:4100', PORT: '80' }, { NITRO_PRESET: 'node-server' }],
-  ])('for %j with %j adds %j', (packages, settings, added) => {
+  ])('given packages %j and settings %j, adds %j', (packages, settings, added) => {
     expect(frameworkDraft(packages, settings).env).toStrictEqual({ ...settings, ...added });
   });
 
@@ -53,7 +53,7 @@ describe('the first draft', () => {
     ['7.1.0', 'postgresql', {}, { STORE: DATABASE_URL }],
     ['7.1.0', 'sqlite', { STORE: 'file:mine.db' }, { STORE: 'file:mine.db' }],
     ['6.19.0', 'sqlite', {}, { STORE: 'file:./dev.db', NODE_OPTIONS: '--require barksim/prisma' }],
-  ])('gives Prisma %s for %s with %j the variables %j', (version, provider, settings, env) => {
+  ])('given Prisma %s, provider %s and settings %j, sets %j', (version, provider, settings, env) => {
     expect(draftOf(packageWith({}, prismaFiles(version, provider)), settings).env).toEqual(env);
   });
 });
@@ -66,19 +66,19 @@ describe('a connection', () => {
     ['corrects the host of a server', ['redis'], [to('cache', 6379)], ['redisServer cache:6379']],
     ['replaces a guessed database', ['pg'], [to('sql', 3306)], ['mysqlServer sql:3306']],
     [
-      'adds a cache beside a database',
+      'adds a cache alongside a database',
       ['pg'],
       [to('cache', 6379)],
       ['idle postgresServer localhost:5432', 'redisServer cache:6379'],
     ],
     [
-      'adds a database beside a cache',
+      'adds a database alongside a cache',
       ['redis'],
       [to('sql', 3306)],
       ['idle redisServer localhost:6379', 'mysqlServer sql:3306'],
     ],
     [
-      'adds a second server of a kind',
+      'adds a second server of the same kind',
       ['pg'],
       [to('a', 5432), to('b', 5432)],
       ['postgresServer a:5432', 'postgresServer b:5432'],
@@ -87,22 +87,22 @@ describe('a connection', () => {
     ['to another local port gets a stub', [], [to('localhost', 9000)], ['stub localhost:9000']],
     ['to the service itself adds nothing', [], [to('localhost', 4000)], []],
     ['to a host without a valid name adds nothing', [], [to('192.0.2.1', 80), to('<host>', 80)], []],
-    ['to a server that barksim lacks adds nothing', [], [to('queue', 5672), to('log', 1, 'kafkajs')], []],
+    ['to an unsupported server adds nothing', [], [to('queue', 5672), to('log', 1, 'kafkajs')], []],
   ])('%s', (_claim, packages, connections, nodes) => {
     expect(nodesOf(amend(draftOf(dependingOn(...packages)), dryRunWith({ connections })))).toEqual(nodes);
   });
 
-  it('does not replace a database that the settings name', () => {
+  it('does not replace a database configured in the settings', () => {
     const draft = amend(draftOf(dependingOn('pg'), { DATABASE_URL }), dryRunWith({ connections: [to('sql', 3306)] }));
     expect(nodesOf(draft)).toEqual(['idle postgresServer localhost:5432', 'mysqlServer sql:3306']);
   });
 
-  it('moves a server that only an earlier dry run has used', () => {
+  it('moves a server that was only used in an earlier dry run', () => {
     const first = amend(draftOf(dependingOn('pg')), dryRunWith({ connections: [to('a', 5432)] }));
     expect(nodesOf(amend(first, dryRunWith({ connections: [to('b', 5432)] })))).toEqual(['postgresServer b:5432']);
   });
 
-  it('adds a mail server without a login, if the service has no password', () => {
+  it('adds a mail server without a login if the service has no password', () => {
     expect(amend(draftOf(dependingOn()), dryRunWith({ connections: [to('mail', 587)] })).servers).toMatchObject([
       { login: false },
     ]);
@@ -111,7 +111,7 @@ describe('a connection', () => {
   it.each([
     [5432, false],
     [6543, true],
-  ])('of pg to port %i needs another dry run: %s', (port, isDifferent) => {
+  ])('from pg to port %i needs another dry run: %s', (port, isDifferent) => {
     const draft = draftOf(dependingOn('pg'));
     expect(differs(draft, amend(draft, dryRunWith({ connections: [to('localhost', port, 'pg')] })))).toBe(isDifferent);
   });
@@ -124,7 +124,7 @@ describe('the database', () => {
   it.each<[string, Partial<DryRun>, object]>([
     ['needs no options for the default login', { logins: [admin] }, {}],
     ["prefers the service's own login", { logins: [admin, own] }, { user: 'ann', database: 'shop' }],
-    ['ignores a login at another server', { logins: [{ ...own, port: 1 }] }, {}],
+    ['ignores a login to another server', { logins: [{ ...own, port: 1 }] }, {}],
     ['offers TLS once the service asks for it', { tlsRequests: [POSTGRES] }, { tls: true }],
   ])('%s', (_claim, seen, options) => {
     const { user, database, tls } = amend(draftOf(dependingOn('pg')), dryRunWith(seen)).servers[0]!;
@@ -142,20 +142,20 @@ describe('the database', () => {
   });
 });
 
-describe('a variable', () => {
+describe('a sample value', () => {
   it.each<[string, Partial<DryRun>, Variables]>([
     [
-      'has to be essential, if the service starts',
+      'is only added for essential variables if the service starts',
       { unset: ['JWT_SECRET', 'BANK_KEY', 'PORT', 'SMTP_PORT'] },
       { JWT_SECRET: SECRET },
     ],
     ['replaces a random port', { unset: ['PORT', 'NAME'], ports: [60_000] }, { PORT: '3000' }],
-    ['never comes from an error', { ...stopped('no SHOP_NAME'), unset: ['SHOP_NAME'] }, {}],
-  ])('that is made up %s', (_claim, seen, env) => {
+    ['is never added based on an error message', { ...stopped('no SHOP_NAME'), unset: ['SHOP_NAME'] }, {}],
+  ])('%s', (_claim, seen, env) => {
     expect(amend(draftOf(dependingOn()), dryRunWith(seen)).env).toEqual(env);
   });
 
-  it('names the port of a mail server that the service has not called', () => {
+  it('sets the port of a mail server that the service has not called', () => {
     const draft = draftOf(dependingOn('nodemailer'));
     const unset = ['SMTP_PORT', 'SMTP_HOST', 'HTTP_PORT'];
     expect(amend(draft, dryRunWith({ unset })).env).toEqual({ SMTP_PORT: '1025' });

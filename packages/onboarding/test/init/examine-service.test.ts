@@ -1,4 +1,4 @@
-/** What `init` tries and reports, with scripted dry runs. `init-service.test.ts` has real ones. */
+/** Tests what `init` tries and reports, using mocked dry runs. See `init-service.test.ts` for real ones. */
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
@@ -34,7 +34,7 @@ function recordingOf(...paths: string[]): Files {
   return { 'sim/service.har': { log: { entries } } };
 }
 
-/** `seen` is the result of each dry run, or returns it for the text of a scenario. */
+/** Runs `init` with mocked dry runs. `seen` is their result, or a function that derives it from the scenario source. */
 function init(files: Files, seen: Seen | ((scenario: string) => Seen), options: InitOptions = {}): Promise<Ended> {
   writeProject({ ...manifest([]), 'server.js': '', ...files });
   vi.spyOn(dryRuns, 'tryFile').mockImplementation(async (_base, file) =>
@@ -156,7 +156,7 @@ describe('the workload', () => {
     [{ 'POST /orders': 201, 'GET /admin': 401 }, false],
     [{ 'POST /logout': 200, 'POST /orders': 401 }, true],
     [{ 'GET /orders': 200 }, true],
-  ])('of a service that replies %j needs a recording: %s', async (statuses, needsRecording) => {
+  ])('for a service that responds with %j needs a recording: %s', async (statuses, needsRecording) => {
     await init({}, answering(statuses));
     expect(read(SCENARIO).includes('recordedRequests')).toBe(needsRecording);
   });
@@ -164,7 +164,7 @@ describe('the workload', () => {
   it.each([
     ['PORT=9000', 9000],
     ['PORT=1', 4000],
-  ])('with %s uses port %i, of two that are open', async (template, port) => {
+  ])('with %s picks port %i when two are open', async (template, port) => {
     await init({ '.env.example': template }, { ...answering({ 'GET /': 200 }), ports: [9000, 4000] });
     expect(read(SCENARIO)).toContain(`ready: ${port},`);
   });
@@ -202,14 +202,14 @@ describe('the search for a scenario that starts', () => {
   it.each([
     [{ build: 'bundle' }, "command: 'npm run build'"],
     [{}, "visibleFiles: ['dist']"],
-  ])('gives an ignored program with the scripts %j the option %s', async (scripts, option) => {
+  ])('for a git-ignored program with scripts %j, generates %s', async (scripts, option) => {
     execFileSync('git', ['init', '--quiet', workingDirectory()]);
     const files = { 'package.json': { scripts: { start: 'node dist/all.js', ...scripts } }, '.gitignore': 'dist' };
     await init({ ...files, 'dist/all.js': '' }, () => ({}));
     expect(read(SCENARIO)).toContain(option);
   });
 
-  it('takes back a made-up value that stops the service', async () => {
+  it('reverts a sample value that stops the service from starting', async () => {
     await init({}, (text) => (text.includes('JWT_SECRET') ? stopped('failed') : { unset: ['JWT_SECRET'] }));
     expect(read(SCENARIO)).not.toContain('JWT_SECRET');
   });
@@ -217,7 +217,7 @@ describe('the search for a scenario that starts', () => {
   it.each([
     ['a service', {}, stopped],
     ['a build', manifest(['nuxt'], { start: 'nuxt start' }), broken],
-  ])('ends after one try if %s lacks a variable', async (_what, files, fail) => {
+  ])('stops after one attempt if %s is missing a variable', async (_what, files, fail) => {
     let count = 0;
     await init(files, () => fail(`no SETTING_${(count += 1)}`));
     expect(count).toBe(1);
@@ -229,12 +229,12 @@ describe('the search for a scenario that starts', () => {
     expect(read(SCENARIO)).toContain("command: 'npm run build',");
   });
 
-  it('gives a build only the variables that it needs, so that later ones do not repeat it', async () => {
+  it('pins the build variables so that adding more does not trigger a rebuild', async () => {
     await init({ ...NUXT, '.env.example': 'SHOP_NAME=a' }, { unset: ['JWT_SECRET'] });
     expect(read(SCENARIO)).toMatch(/SHOP_NAME[^}]*};\nconst env = {\n +\.\.\.buildEnv,\n +JWT_SECRET.*\n};/);
   });
 
-  it('tries only the workload after a recording, unless a source has changed', async () => {
+  it('tries only the workload after a recording, unless a source file changed', async () => {
     const files = manifest(['pg'], { migrate: 'a' });
     const seen = vi.fn<() => Seen>(() => ({
       unset: ['JWT_SECRET'],
@@ -252,14 +252,14 @@ describe('the search for a scenario that starts', () => {
   });
 
   it.each([
-    ['finds no database', {}],
-    ['only for a service scenario', { [SCENARIO]: '' }],
+    ["didn't find a database", {}],
+    ['only applies to an unedited service scenario', { [SCENARIO]: '' }],
     ["--data 'a.sql into app.db'", manifest(['sqlite3'])],
   ])('refuses data that it cannot use: %s', async (message, files) => {
     await expect(init({ ...files, 'a.sql': '' }, {}, { data: 'a.sql' })).rejects.toThrow(message);
   });
 
-  it('runs a migration only once the user has allowed it, and remembers that', async () => {
+  it('runs a migration only after the user approves it, and remembers the approval', async () => {
     const files = manifest(['pg'], { migrate: 'a' });
     const data = 'npm run migrate';
     expect((await init(files, {}, { data, isYes: false })).stdout).toContain('did not run `npm run migrate`, because');
@@ -268,22 +268,22 @@ describe('the search for a scenario that starts', () => {
   });
 
   it.each<[string, string[], Seen, string]>([
-    ['go to SQLite, inside the project', ['sqlite3'], {}, "sql: { 'app.db': ['migrations'] }"],
-    ['go to SQLite if PostgreSQL is idle', ['sqlite3', 'pg'], {}, "sql: { 'app.db': ['migrations'] }"],
+    ['a SQLite file inside the project', ['sqlite3'], {}, "sql: { 'app.db': ['migrations'] }"],
+    ['SQLite if PostgreSQL is idle', ['sqlite3', 'pg'], {}, "sql: { 'app.db': ['migrations'] }"],
     [
-      'go to PostgreSQL if it is in use',
+      'PostgreSQL if it is in use',
       ['sqlite3', 'pg'],
       { connections: [{ host: 'db', port: 5432, packages: [] }] },
       "sql: ['migrations'] }",
     ],
-  ])('takes SQL files, which %s', async (_claim, packages, seen, option) => {
+  ])('loads SQL files into %s', async (_claim, packages, seen, option) => {
     await init({ ...manifest(packages), '.env.example': 'FILE=/data/app.db', 'migrations/1.sql': '' }, seen, {
       data: 'migrations',
     });
     expect(/sql: .*}/.exec(read(SCENARIO))?.[0]).toBe(option);
   });
 
-  it("loads Prisma's migrations, and then runs its seed script", async () => {
+  it("loads Prisma's migrations and then runs its seed script", async () => {
     const files = {
       ...manifest([], { seed: 'a' }),
       ...prismaFiles('7.1.0', 'sqlite'),

@@ -27,11 +27,11 @@ it.each([
   [{ MONGO_USER: 'ann' }, MONGO, {}],
   [{ SMTP_USER: 'ann', MAIL_UI_PORT: '8025' }, SMTP, { login: false }],
   [{ SMTP_USER: 'ann', SMTP_PASS: 'secret', SMTP_PORT: '587' }, SMTP, { port: 587 }],
-])('reads the options of a server from %j', (env, kind, options) => {
+])('reads server options from %j', (env, kind, options) => {
   expect(expectServer(kind, env)).toEqual({ kind, host: 'localhost', port: kind.ports[0], ...options });
 });
 
-it('gives the schema to a database with tables, and then to one in use', () => {
+it('prefers a SQL database as the main one, then a database that is in use', () => {
   const mongo = { ...expectServer(MONGO, {}), isCalled: true };
   const mysql = { ...expectServer(MYSQL, {}), isCalled: true };
   const postgres = expectServer(POSTGRES, {});
@@ -40,7 +40,7 @@ it('gives the schema to a database with tables, and then to one in use', () => {
   expect(mainDatabaseOf([mongo, postgres, mysql])).toBe(mysql);
 });
 
-it('names a node after its host, or else after its kind, with the port if that is ambiguous', () => {
+it('names a node after its host or kind, adding the port if the name is ambiguous', () => {
   const servers = [POSTGRES, MYSQL, MONGO, SMTP].map((kind) => expectServer(kind, { SMTP_HOST: 'relay' }));
   expect(servers.map((server) => nodeNameOf(servers, server))).toEqual(['db-5432', 'db-3306', 'mongo', 'relay']);
 });

@@ -11,7 +11,7 @@ describe('the first test', () => {
     ['mocha', 'test/barksim-counter.test.js', true],
     ['tsx --test "src/**/*.spec.ts"', 'src/barksim-counter.spec.ts', true],
     ['node --test checks/all.js', 'sim/counter.test.js', false],
-  ])('has a place for the test script %s', async (test, file, isMatched) => {
+  ])('is placed according to the test script %s', async (test, file, isMatched) => {
     const directory = projectWith();
     const project: Partial<UserProject> = {
       directory,
@@ -34,7 +34,7 @@ describe('the first test', () => {
     ['mocha', {}, true, 'sim/counter.test.js', '.timeout(0)'],
     ['', {}, true, 'sim/counter.test.js', "from 'node:test'"],
     ['ava', { ava: '6' }, true, 'sim/check-counter.js', "from 'node:test'"],
-  ])('fits the test script %s with %j', (testScript, packages, isModule, file, text) => {
+  ])('is generated to suit the test script %s with %j', (testScript, packages, isModule, file, text) => {
     const project = { testScript, packages, isModule, agent: 'npm' };
     const scenario = { name: 'counter', file: 'sim/counter.sim.ts', claim: 'it counts', seeds: 200 };
     expect(firstTestOf(project as UserProject, scenario)).toMatchObject({ file, text: expect.stringContaining(text) });

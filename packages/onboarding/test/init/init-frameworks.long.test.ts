@@ -1,4 +1,4 @@
-/** The whole path through the apps of `testing/applications/repositories`: install, `init`, `record`, `init`. */
+/** Installs each app in `testing/applications/repositories`, then runs `init`, `record` and `init` again. */
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
@@ -7,9 +7,9 @@ import { fileURLToPath } from 'node:url';
 import type { BuildOutputs } from '@barksim/processes';
 import { beforeEach, expect, it } from 'vitest';
 import { filesIn, IS_NIGHTLY, skipForMissing, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
-// oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
+// oxlint-disable-next-line eslint/no-restricted-imports -- both packages share this logic for skipping tests
 import { needPostgres } from '../../../servers/test/installed-servers.ts';
-import { surroundingsOf } from '../../src/record/surroundings.ts';
+import { environmentOf } from '../../src/record/environment.ts';
 import { isAtLeast } from '../../src/repository/versions.ts';
 import { runInit, runRecord, runScenario, withScenario } from '../support/commands.ts';
 import { at, read } from '../support/project-folder.ts';
@@ -21,7 +21,7 @@ beforeEach((context) => {
   if (!isAtLeast(process.versions.node, '24')) skipForMissing(context, 'Node.js 24', 'run the tests with that version');
 });
 
-/** The lock files name no registry. Without these URLs, npm reads each package's list of versions, which takes minutes. */
+/** Adds tarball URLs to the lock file. Without them, npm fetches every package's version list, which takes minutes. */
 function addTarballUrls(): void {
   const lock = JSON.parse(read('package-lock.json'));
   const registry = execFileSync('npm', ['config', 'get', 'registry'], { encoding: 'utf8' }).replace(/\/?\n$/, '');
@@ -38,7 +38,7 @@ function install(name: string): void {
   fs.cpSync(path.join(APPS, name), cwd, { recursive: true });
   addTarballUrls();
   execFileSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--prefer-offline'], { cwd, stdio: 'pipe' });
-  // The apps themselves load only this entry.
+  // This is the only barksim entry point that the apps themselves load.
   writeProject({
     'node_modules/barksim/package.json': { type: 'module', exports: { './prisma': './wasm-engine.js' } },
   });
@@ -46,10 +46,10 @@ function install(name: string): void {
 }
 
 function findBuild(): Promise<BuildOutputs> {
-  return withScenario((scenario) => surroundingsOf(scenario).build!.prepare());
+  return withScenario((scenario) => environmentOf(scenario).build!.prepare());
 }
 
-/** Returns the one build that all three commands use. */
+/** Onboards an app and returns the single build that all three commands share. */
 async function onboard(name: string, data: string): Promise<BuildOutputs> {
   install(name);
   const before = [filesIn('.'), filesIn('node_modules')];
@@ -68,8 +68,8 @@ async function onboard(name: string, data: string): Promise<BuildOutputs> {
   return build;
 }
 
-// If the order of trials changes, `barksim fuzz service` in the onboarded app names the one that fails.
-it('finds a race in a recorded Next.js server action with Prisma 7, by an id that fits every build', async () => {
+// If the trial order changes, run `barksim fuzz service` in the onboarded app to find the failing trial.
+it('finds a race in a recorded Next.js server action with Prisma 7, using a build-independent id', async () => {
   const build = await onboard('next', 'prisma/migrations');
   expect(read('sim/service.har')).toContain(createHash('sha1').update('app/actions.js:countVisit').digest('hex'));
   if (IS_NIGHTLY) {

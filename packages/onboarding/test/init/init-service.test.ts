@@ -1,8 +1,8 @@
-/** `barksim init` in projects that have a service. */
+/** Tests `barksim init` in projects that have a service. */
 import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { filesIn, linkPackages, SLOW, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
-// oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
+// oxlint-disable-next-line eslint/no-restricted-imports -- both packages share this logic for skipping tests
 import { needMongo, needMysql, needPostgres } from '../../../servers/test/installed-servers.ts';
 import type { Outcome } from '../../src/terminal.ts';
 import { runInit, runScenario } from '../support/commands.ts';
@@ -20,29 +20,29 @@ function writeService(code: string, packages: string[] = [], scripts: object = {
   linkPackages(packages);
 }
 
-/** Returns the output in one line. */
+/** Runs `init`, checks its outcome, and returns its output as a single line. */
 async function init(expected: Outcome, data?: string): Promise<string> {
   const { outcome, stdout } = await runInit({ isYes: true, data });
   expect({ outcome, stdout }).toEqual({ outcome: expected, stdout });
   return stdout.replaceAll(/\s+/g, ' ');
 }
 
-it('shows the error of a service that does not start, and writes only its scenario', SLOW, async () => {
+it('shows the error and writes only the scenario if the service fails to start', SLOW, async () => {
   writeService("console.error('no license'); try { process.exit(1); } catch (error) { console.error(error); }");
   const output = await init('inconclusive');
   expect(output).toContain('no license');
   expect(output).not.toContain('ProcessEnded');
-  expect(read(SCENARIO)).toContain('// TODO: The service does not get as far');
+  expect(read(SCENARIO)).toContain('// TODO: The service never started listening');
   expect([...filesIn('.'), ...filesIn('sim')]).toEqual(['package.json', 'server.js', 'sim', 'service.sim.mjs']);
 });
 
-it('writes no example into a project that has code, but no service', async () => {
+it('does not write the example into a project that has code but no service', async () => {
   writeProject({ 'package.json': {}, 'lib/sum.js': '' });
   expect(await init('inconclusive')).toContain('init --example');
   expect(filesIn('.')).not.toContain('sim');
 });
 
-it('supplies the variables and the hosts that a service asks for, without its secrets', SLOW, async () => {
+it('supplies the variables and hosts that a service needs without using its secrets', SLOW, async () => {
   writeService(`process.env.JWT_SECRET.trim();
     fetch('https://api.bank.example/rates').then(() => { ${LISTEN} });`);
   writeProject({ '.env': 'JWT_SECRET=real-secret' });
@@ -51,7 +51,7 @@ it('supplies the variables and the hosts that a service asks for, without its se
   expect(filesIn('sim/stubs')).toEqual(['api.bank.example.mjs']);
 });
 
-it('does not pass an edited scenario that does not start, even beside another one', SLOW, async () => {
+it('does not pass an edited scenario that does not start, even if another scenario exists', SLOW, async () => {
   writeService("throw new Error('no license');");
   await init('inconclusive');
   const text = read(SCENARIO).replace(/.*\n/, '');
@@ -60,7 +60,7 @@ it('does not pass an edited scenario that does not start, even beside another on
   expect(read(SCENARIO)).toBe(text);
 });
 
-it('passes a workload that only reads once the scenario declares that', SLOW, async () => {
+it('passes a read-only workload once the scenario declares it read-only', SLOW, async () => {
   writeService(LISTEN);
   await init('inconclusive');
   const reading = read(SCENARIO).replace(/\.\.\.recordedRequests[^]*?}\),/, '');
@@ -70,7 +70,7 @@ it('passes a workload that only reads once the scenario declares that', SLOW, as
   await init('pass');
 });
 
-it('names the variables and files that a service misses, and starts it after those edits', SLOW, async () => {
+it('lists missing variables and files, and starts the service once they are added', SLOW, async () => {
   writeService(`try { require('node:fs').readFileSync(__dirname + '/rates.csv'); } catch {}
     if (!{ ...process.env }.BANK_URL) throw new Error('BANK_URL is required');
     ${LISTEN}`);
@@ -89,7 +89,7 @@ it('starts a service with the .env that git tracks', SLOW, async () => {
   expect(await init('inconclusive')).toContain('listens on port 5005');
 });
 
-it('migrates SQLite only in a copy, even beside a PostgreSQL client', SLOW, async (context) => {
+it('migrates SQLite only in a copy, even if a PostgreSQL client is installed', SLOW, async (context) => {
   needPostgres(context);
   writeProject({
     'package.json': {
@@ -103,7 +103,7 @@ it('migrates SQLite only in a copy, even beside a PostgreSQL client', SLOW, asyn
   expect(filesIn('.')).not.toContain('data.db');
 });
 
-it('migrates a service that has no dependency for SQLite', SLOW, async () => {
+it('migrates a service that uses SQLite without a dependency', SLOW, async () => {
   const code = `if (!require('node:fs').existsSync('data.db')) throw new Error('no such table'); ${LISTEN}`;
   writeService(`const open = () => require('node:sqlite'); ${code}`, [], {
     migrate: 'node --env-file=.env.dev migrate.js',
@@ -112,7 +112,7 @@ it('migrates a service that has no dependency for SQLite', SLOW, async () => {
   expect(await init('inconclusive', 'npm run migrate')).toContain('The tables come from `npm run migrate`');
 });
 
-it("moves the SQLite of a container's volume into the project", SLOW, async () => {
+it('moves a SQLite file from a container volume into the project', SLOW, async () => {
   writeService(
     `const open = () => require('node:sqlite'); require('node:fs').statSync(process.env.DB_FILE); ${LISTEN}`,
   );
@@ -121,12 +121,12 @@ it("moves the SQLite of a container's volume into the project", SLOW, async () =
   expect(read(SCENARIO)).toContain("DB_FILE: './app.db', // in place of '/data/app.db'");
 });
 
-it('names a server that barksim lacks', SLOW, async () => {
+it('reports an unsupported server', SLOW, async () => {
   writeService("require('node:net').connect(5672).on('error', () => {});");
   expect(await init('inconclusive')).toContain('needs RabbitMQ, which barksim cannot run');
 });
 
-it('finds the service of a workspace, and the source of a sibling that is not built', SLOW, async () => {
+it('finds the service in a workspace and the source of an unbuilt sibling package', SLOW, async () => {
   writeProject({
     'package.json': { workspaces: ['apps/*', 'packages/*'], scripts: { start: 'npm start -w apps/api' } },
     'apps/api/package.json': { dependencies: { shared: '*' }, scripts: { start: 'node server.js' } },
@@ -138,13 +138,13 @@ it('finds the service of a workspace, and the source of a sibling that is not bu
   expect(read(SCENARIO)).toContain("nodeProcess('./apps/api/server.js'");
 });
 
-it('takes the routes from the running service, and adds a test once a write succeeds', SLOW, async () => {
+it('discovers routes from the running service and adds a test once a write succeeds', SLOW, async () => {
   writeService(
     `const express = require('express');
     const router = express.Router();
     for (const method of ['get', 'post']) router[method]('/counts', (_, response) => response.json({}));
     const app = express().use('/api', router);
-    // As packages do that catch the errors of handlers.
+    // Mimic packages that wrap handlers to catch their errors.
     (app._router ?? app.router).stack.at(-1).handle = Object.assign((...args) => router(...args), router);
     app.listen(4000, 'localhost');`,
     ['express'],
@@ -154,16 +154,18 @@ it('takes the routes from the running service, and adds a test once a write succ
   expect(read('.github/workflows/barksim.yml')).toContain('scenario: ["service"]');
 });
 
-it('does not take a redirect to the login for a write', SLOW, async () => {
+it('does not mistake a login redirect for a write', SLOW, async () => {
   writeService("require('express')().post('/orders', (_, response) => response.redirect('/login')).listen(4000);", [
     'express',
   ]);
-  expect(await init('inconclusive')).not.toContain('The workload has POST');
+  expect(await init('inconclusive')).not.toContain('The workload sends POST');
 });
 
 it('does not pass until a recording has a write, and keeps edits', SLOW, async () => {
   writeService(
-    "require('express')().post('/orders', (request, response) => response.status(request.get('x-user') ? 201 : 401).end()).listen(4000);",
+    `require('express')()
+      .post('/orders', (request, response) => response.status(request.get('x-user') ? 201 : 401).end())
+      .listen(4000);`,
     ['express'],
   );
   expect(await init('inconclusive')).toContain('barksim record -- npm run start');
@@ -205,7 +207,7 @@ it.for([
   );
 });
 
-it('migrates the MySQL that the code logs in to, although it also depends on pg', SLOW, async (context) => {
+it('migrates the MySQL database that the service logs in to, even if it depends on pg', SLOW, async (context) => {
   needPostgres(context);
   needMysql(context);
   const pool = "const pool = require('mysql2/promise').createPool('mysql://shop:secret@sql:3307/orders');";
@@ -248,7 +250,7 @@ it('makes up secrets that a service reads from a replaced process.env, or only a
   expect(await init('inconclusive')).toMatch(/made up values for (?:(?:JWT|SESSION)_SECRET[,.] ){2}The/);
 });
 
-it('shows the error of the migration, and asks for no recording', SLOW, async (context) => {
+it('shows a migration error and does not ask for a recording', SLOW, async (context) => {
   needPostgres(context);
   writeService(LISTEN, ['pg'], { migrate: 'echo first; exit 1' });
   const { outcome, stdout } = await runInit({ isYes: true, data: 'npm run migrate' });
@@ -264,7 +266,7 @@ it('waives a recorded route that never succeeds, unless most of them fail', SLOW
   }));
   writeProject({ 'sim/service.har': { log: { entries } } });
   expect((await init('inconclusive')).split('To do').slice(1)).toEqual([
-    expect.stringMatching(/POST \/gifts never.*2 routes fail in all/),
+    expect.stringMatching(/POST \/gifts never.*In total, 2 routes fail/),
   ]);
   expect(read(SCENARIO)).not.toContain('steps/succeed');
   writeProject({ 'sim/service.har': { log: { entries: entries.slice(0, 2) } } });
@@ -272,7 +274,7 @@ it('waives a recorded route that never succeeds, unless most of them fail', SLOW
   expect(read(SCENARIO)).toMatch(/Request 2 gets status 404[^]*'steps\/succeed:POST \/gifts'/);
 });
 
-it('keeps the values of the template, even one that the service refuses', SLOW, async () => {
+it('keeps template values even if the service rejects them', SLOW, async () => {
   writeService(`if (process.env.JWT_SECRET.length < 32) throw new Error('JWT_SECRET is too short'); ${LISTEN}`, ['pg']);
   writeProject({ '.env.example': 'DB_CLIENT=better-sqlite3\nJWT_SECRET=short' });
   expect(await init('inconclusive', 'none')).toContain('JWT_SECRET is too short');
@@ -288,7 +290,7 @@ it('adds the prefix that the tests leave out, and waives a lookup that the servi
   );
   const request = { method: 'POST', url: 'http://localhost:4000/notes/7', headers: [] };
   writeProject({ 'sim/service.har': { log: { entries: [{ request, response: { status: 200, headers: [] } }] } } });
-  expect(await init('pass')).toContain('the recorded requests, below /api/v1');
+  expect(await init('pass')).toContain('the recorded requests under /api/v1');
   expect(read(SCENARIO)).toContain("'requests/succeed:service to example.com'");
 });
 
@@ -302,7 +304,7 @@ it('lets a service with an empty user send mail', SLOW, async () => {
   expect(read(SCENARIO)).toContain('login: false');
 });
 
-it('writes nothing for a framework until it may build', async () => {
+it('writes nothing for a framework until the build is approved', async () => {
   writeProject({ 'package.json': { dependencies: { nuxt: '*' }, scripts: { dev: 'nuxt dev' } }, 'app.vue': '' });
   expect(await runInit()).toMatchObject({
     outcome: 'inconclusive',

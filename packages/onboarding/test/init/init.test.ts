@@ -1,4 +1,4 @@
-/** `init` in projects without a service. */
+/** Tests `barksim init` in projects without a service. */
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -12,7 +12,7 @@ import { at, installVitest, read } from '../support/project-folder.ts';
 const COUNTER = readTemplate('counter.sim.ts');
 
 describe('init', () => {
-  it('writes the example to the nearest package, and the workflow to the top of the repository', async () => {
+  it('writes the example to the nearest package and the workflow to the repository root', async () => {
     writeProject({
       '.git/HEAD': '',
       'api/package.json': { devDependencies: { barksim: 'file:../barksim.tgz' } },
@@ -28,24 +28,24 @@ describe('init', () => {
       'Next:',
       '  cd ..  goes to the project',
       '  node --test sim/counter.test.js  runs the test',
-      '  npx barksim fuzz counter --bug answers-before-saving  plants a bug in the counter, and finds it',
+      '  npx barksim fuzz counter --bug answers-before-saving  plants a bug in the counter and finds it',
     ]);
     expect(read('.github/workflows/barksim.yml')).toMatch(
       /working-directory: api\n.* api\/barksim-failures\n +api\/sim\/failures\n$/s,
     );
   });
 
-  it('rejects a config file that does not match the new scenario', async () => {
+  it('rejects a config file that does not include the new scenario', async () => {
     writeProject({ 'package.json': {}, 'barksim.config.mjs': "export default { scenarios: 'checks/*.js' };" });
-    await expect(runInit()).rejects.toThrow('the config file does not match sim/counter.sim.mjs');
+    await expect(runInit()).rejects.toThrow('the config file does not include sim/counter.sim.mjs');
   });
 
-  it('has the same comments in both languages of the example', () => {
+  it('has the same comments in the JavaScript and TypeScript examples', () => {
     const comments = /^ *(?:\/\/|\*).*/gm;
     expect(readTemplate('counter.sim.js').match(comments)).toEqual(COUNTER.match(comments));
   });
 
-  it('has the same run in both languages of the example', async () => {
+  it('has the same run in the JavaScript and TypeScript examples', async () => {
     const fingerprintOf = (extension: 'ts' | 'js'): Promise<string> => {
       writeProject({ 'counter.sim.ts': readTemplate(`counter.sim.${extension}`) });
       return withScenario((scenario) => runSeed(scenario, '1', { strict: true }).fingerprint);
@@ -53,7 +53,7 @@ describe('init', () => {
     expect(await fingerprintOf('js')).toBe(await fingerprintOf('ts'));
   });
 
-  it('uses the package manager and the test runner of the project', async () => {
+  it("uses the project's package manager and test runner", async () => {
     fs.writeFileSync(at('package.json'), '{"packageManager":"pnpm@10.0.0","scripts":{"test":"node --test"}}');
     fs.mkdirSync(at('bin'));
     fs.writeFileSync(at('bin/pnpm'), '#!/bin/sh\necho "$@" > installed\n', { mode: 0o755 });
@@ -64,7 +64,7 @@ describe('init', () => {
     expect(filesIn('.')).not.toContain('installed');
     expect(read('sim/counter.test.js')).toContain("require('node:test')");
     expect(read('.github/workflows/barksim.yml')).toMatch(
-      /npm install --global pnpm@10\.0\.0 && pnpm i --frozen-lockfile\n.* pnpm exec barksim fuzz .* pnpm exec barksim fuzz /s,
+      /npm install --global pnpm@10\.0\.0 && pnpm i --frozen-lockfile\n(?:.* pnpm exec barksim fuzz ){2}/s,
     );
     expect(stdout).toMatch(/ node --test sim\/counter\.test\.js .*\n +pnpm exec barksim fuzz counter --bug /);
   });
@@ -87,7 +87,7 @@ describe('init', () => {
     expect(filesIn('sim')).toEqual(['counter.sim.mjs', 'counter.test.js']);
   });
 
-  it('puts the test where the configuration of the test runner matches it', SLOW, async () => {
+  it('puts the test where the test runner will pick it up', SLOW, async () => {
     fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
     fs.writeFileSync(at('vitest.config.mjs'), "export default { test: { include: ['src/*.spec.ts'] } };");
     installVitest();
@@ -103,7 +103,7 @@ describe('init', () => {
     expect((await runInit()).stdout).toContain('The workflow cannot install ../barksim.tgz.');
   });
 
-  it('names the ignored files that the workflow needs for its installation', async () => {
+  it('lists git-ignored files that the workflow needs to install dependencies', async () => {
     execFileSync('git', ['init', '--quiet', at('.')]);
     writeProject({
       'package.json': { devDependencies: { barksim: 'file:barksim.tgz' } },
@@ -124,7 +124,7 @@ describe('init', () => {
     expect(read('sim/counter.test.js')).toBe('mine');
   });
 
-  it('leaves a dangling link alone, and writes the other files', async () => {
+  it('leaves a dangling symlink alone and writes the other files', async () => {
     fs.writeFileSync(at('package.json'), '{"scripts":{"test":"node --test"}}');
     fs.mkdirSync(at('.github/workflows'), { recursive: true });
     fs.symlinkSync('../../missing', at('.github/workflows/barksim.yml'));
@@ -133,7 +133,7 @@ describe('init', () => {
     expect(filesIn('.')).not.toContain('missing');
   });
 
-  it('writes only a workflow in a project that has scenarios, and it is for those', async () => {
+  it('writes only a workflow for the existing scenarios if the project has some', async () => {
     fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*"}}');
     fs.mkdirSync(at('sim'));
     for (const name of ['raft', 'store'])
@@ -144,12 +144,12 @@ describe('init', () => {
     expect(read('.github/workflows/barksim.yml')).not.toContain('counter');
   });
 
-  it('writes the scenario of a cluster for an executable file, and keeps edits', async () => {
+  it('writes a cluster scenario for an executable and keeps edits', async () => {
     const file = 'sim/cluster.sim.mjs';
     fs.writeFileSync(at('package.json'), '{}');
-    await expect(runInit({ cluster: 'kv' })).rejects.toThrow('no executable file');
+    await expect(runInit({ cluster: 'kv' })).rejects.toThrow('not an executable file');
     writeProject({ 'kv.go': '' });
-    await expect(runInit({ cluster: 'kv.go' })).rejects.toThrow('no executable file');
+    await expect(runInit({ cluster: 'kv.go' })).rejects.toThrow('not an executable file');
     fs.writeFileSync(at('kv'), '', { mode: 0o755 });
     expect(await runInit({ cluster: 'kv' })).toMatchObject({ outcome: 'pass' });
     expect(read(file)).toContain("command: './kv'");
@@ -176,21 +176,21 @@ describe('init', () => {
 describe('the first test', () => {
   it.each([
     ['vitest', '`npx vitest list --filesOnly` was not allowed to run, so check'],
-    ['node --test checks/all.js', 'The configuration of your test runner does not match sim/counter.test.js.'],
-  ])('is replaced by a campaign in the hints if `%s` may not match it', async (test, warning) => {
+    ['node --test checks/all.js', "Your test runner doesn't pick up sim/counter.test.js."],
+  ])('is replaced by `barksim fuzz` in the hints if `%s` might not pick it up', async (test, warning) => {
     writeProject({ 'package.json': { scripts: { test } } });
     const { stdout } = await runInit();
     expect(stdout).toContain(warning);
-    expect(stdout).toContain('npx barksim fuzz counter --seeds 200  runs the seeds of the test');
+    expect(stdout).toContain('npx barksim fuzz counter --seeds 200  runs the same seeds as the test');
   });
 
-  it('fits the runner of a script that the test script calls', async () => {
+  it('uses the runner from a nested test script', async () => {
     const scripts = { test: 'npm run unit', unit: 'node --test "src/*.spec.js"' };
     fs.writeFileSync(at('package.json'), JSON.stringify({ scripts }));
     expect((await runInit()).stdout).toContain('src/barksim-counter.spec.js');
   });
 
-  it('stays in its file if the runner also matches a better place later', async () => {
+  it('stays where it is if the runner later picks up a better location too', async () => {
     for (const pattern of ['src/*.spec.js', '**/*.js']) {
       fs.writeFileSync(at('package.json'), JSON.stringify({ scripts: { test: `node --test "${pattern}"` } }));
       await runInit({ wantsExample: true });
@@ -199,13 +199,13 @@ describe('the first test', () => {
     expect(filesIn('sim')).not.toContain('counter.test.js');
   });
 
-  it('is not said to run if the runner fails to list its files', SLOW, async () => {
+  it('is not suggested as a next step if the runner fails to list its files', SLOW, async () => {
     fs.writeFileSync(at('package.json'), '{"scripts":{"test":"vitest --config missing.js"}}');
     fs.mkdirSync(at('tests'));
     for (const name of ['setup.js', 'orders.test.js']) fs.writeFileSync(at(`tests/${name}`), '');
     const { stdout } = await runInit({ wantsExample: true, isYes: true });
     expect(stdout).toContain('tests/barksim-counter.test.js');
-    expect(stdout).toContain('fails, so check');
+    expect(stdout).toContain('failed, so check');
     expect(stdout).not.toContain('runs the test');
   });
 });

@@ -1,4 +1,4 @@
-/** What `barksim init` reads from the files of a repository, before any dry run. */
+/** Tests what `barksim init` infers from a repository's files before any dry run. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -18,7 +18,7 @@ describe('the settings', () => {
     },
   );
 
-  it('never come from the files of one developer', () => {
+  it("never come from a developer's local files", () => {
     const folder = projectWith({
       '.env': 'A=secret',
       '.env.development': 'B=secret',
@@ -58,7 +58,7 @@ describe('the settings', () => {
     [{}, [POSTGRES]],
     [{ DB_CLIENT: 'mysql2' }, [MYSQL]],
     [{ DB_PORT: '5432', LOGS: 'mongodb://logs' }, [POSTGRES, MONGO]],
-  ])('%j choose among the clients of several databases', (env, kinds) => {
+  ])('%j choose between several database drivers', (env, kinds) => {
     expect(expectKinds(packageWith({ dependencies: { pg: '*', mysql2: '*', mongoose: '*' } }), env)).toEqual(kinds);
   });
 });
@@ -79,13 +79,13 @@ it.each([
   ['sh -c "node bin/www"', { file: 'bin/www' }],
   ['node ./bin/www', { file: 'bin/www' }],
   ['nest start --watch', { file: 'src/main.ts' }],
-])('finds the program of the script %s', (start, command) => {
+])('finds the entry file in the script %s', (start, command) => {
   const scripts = { start, api: 'env-cmd node dist/src/api' };
   const service = packageWith({ scripts }, 'src/api.ts', 'src/main.ts', 'trace.js', 'bin/www');
   expect(findStartCommand(service)).toMatchObject(command);
 });
 
-it('does not take a build for another service', () => {
+it('does not mistake build output for another service', () => {
   const manifest = { scripts: { start: 'node server.js' } };
   const project = packageWith(manifest, 'server.ts', 'build/server.js', { 'build/package.json': manifest });
   expect(findServices(project)).toHaveLength(1);

@@ -14,7 +14,7 @@ it.each([
   ['DB_SSL', 'false'],
   ['TITLE', 'barksim'],
   ['DATABASE_URL', 'postgres://a%40b:postgres@localhost:5432/postgres'],
-])('makes up %s=%s, which fits the other variables', (name, value) => {
+])('makes up %s=%s to match the other variables', (name, value) => {
   expect(sampleValue(name, { REDIS_HOST: 'cache', DB_USER: 'a@b' })).toBe(value);
 });
 
@@ -30,7 +30,7 @@ it.each([
   expect([POSTGRES, MYSQL].map((kind) => sampleValue(name, {}, kind))).toEqual(values);
 });
 
-it('makes up no login for MongoDB', () => {
+it('does not make up a login for MongoDB', () => {
   expect(sampleValue('DB_URI', {}, MONGO)).toBe('mongodb://localhost:27017/test');
 });
 
@@ -39,7 +39,7 @@ it('makes up both halves of one key pair', () => {
   expect(createPublicKey(privateKey).export({ type: 'spki', format: 'pem' })).toBe(sampleValue('JWT_PUBLIC_KEY', {}));
 });
 
-it.each(['SECRET', 'PRIVATE_KEY'])('makes up another %s for each variable', (end) => {
+it.each(['SECRET', 'PRIVATE_KEY'])('makes up a different %s for each variable', (end) => {
   expect(sampleValue(`ACCESS_${end}`, {})).not.toBe(sampleValue(`REFRESH_${end}`, {}));
 });
 
@@ -51,7 +51,7 @@ it.each([
   ['DB_REPLICA_HOST', false],
   ['DB_POOL', false],
   ['REDIS_HOST', false],
-])('takes %s for essential: %s', (name, expected) => {
+])('treats %s as essential: %s', (name, expected) => {
   expect(isEssential(name, POSTGRES)).toBe(expected);
 });
 

@@ -27,13 +27,13 @@ function supportFilesOf(draft: Draft): string[] {
   return Object.keys(supportFiles(draft)).map((file) => path.relative(draft.base, file));
 }
 
-it('has a step for each route of a plain service', async () => {
+it('generates a step for each route of a plain service', async () => {
   const draft = draftOf(dependingOn());
   await expect(scenarioText(draft, { workload: WORKLOAD })).toMatchFileSnapshot('golden/plain.txt');
   expect(supportFilesOf(draft)).toEqual([]);
 });
 
-it('has the servers, stubs and waivers of a recorded service', async () => {
+it('generates the servers, stubs and waivers for a recorded service', async () => {
   const settings = { DATABASE_URL: 'postgres://ann@pg:6543/shop', BANK_KEY: '<key>', JWT_SECRET: '' };
   const draft = {
     ...draftOf(dependingOn('pg', 'redis', 'nodemailer'), settings, { args: ['--quiet'] }),
@@ -53,13 +53,13 @@ it('has the servers, stubs and waivers of a recorded service', async () => {
     startsLate: true,
     waivers,
   };
-  await expect(scenarioText(draft, { workload, openPoints: ['Fill in the stubs.'] })).toMatchFileSnapshot(
+  await expect(scenarioText(draft, { workload, todos: ['Fill in the stubs.'] })).toMatchFileSnapshot(
     'golden/recorded.txt',
   );
   expect(supportFilesOf(draft)).toEqual(['sim/stubs/bank.example.mjs', 'sim/stubs/port-9000.mjs']);
 });
 
-it('builds a framework, and only starts it in a dry run', async () => {
+it('builds and starts a framework without a workload in a dry run', async () => {
   const service = dependingOn('next');
   const framework = findFramework(service)!;
   const draft = {
@@ -75,7 +75,7 @@ it.each([
   ['pg', {}, 'db: postgresServer(),'],
   ['pg', { sql: ['schema.sql'] }, "db: postgresServer({ sql: ['schema.sql', 'sim/service.sql'] }),"],
   ['mongodb', {}, "mongo: mongoServer({ documents: ['sim/service.documents.json'] }),"],
-])('loads recorded rows only if they have their tables: %s with %j', (client, schema, line) => {
+])('loads recorded rows only if their tables exist: %s with %j', (client, schema, line) => {
   const draft = { ...draftOf(dependingOn(client)), schema };
   expect(scenarioText(draft, { workload: { ...WORKLOAD, recording: RECORDING } })).toContain(line);
 });

@@ -15,7 +15,7 @@ describe('a package with Next.js', () => {
   it.each([
     ['starts the framework', { dev: 'next dev' }, ['sim/start-next.cjs']],
     [
-      'starts the framework, although another script runs a file',
+      'starts the framework even if another script runs a file',
       { dev: 'node api.js', start: 'next start' },
       ['sim/start-next.cjs'],
     ],
@@ -25,14 +25,18 @@ describe('a package with Next.js', () => {
       { start: 'node api.js', mails: 'next dev' },
       ['api.js'],
     ],
-    ['prefers its own server around the build', { build: 'next build', start: 'node api.js' }, ['api.js']],
-    ['takes no build for such a server', { build: 'next build', start: 'node out/all.js' }, ['sim/start-next.cjs']],
+    ['prefers a custom server', { build: 'next build', start: 'node api.js' }, ['api.js']],
     [
-      'takes no hidden file for such a server',
+      'does not mistake build output for a custom server',
+      { build: 'next build', start: 'node out/all.js' },
+      ['sim/start-next.cjs'],
+    ],
+    [
+      'does not mistake a hidden file for a custom server',
       { build: 'next build', start: 'node .next/all.js' },
       ['sim/start-next.cjs'],
     ],
-    ['is a library without a start script', { build: 'next build' }, []],
+    ['is treated as a library if it has no start script', { build: 'next build' }, []],
   ])('%s', (_claim, scripts, lines) => {
     expect(
       startLinesOf(packageWith({ scripts, dependencies: { next: '*' } }, 'api.js', 'out/all.js', '.next/all.js')),
@@ -45,7 +49,8 @@ describe('a package with Next.js', () => {
     ['14.10.0', 'next build --webpack --experimental-build-mode compile'],
     [
       '15.3.0',
-      'next build --webpack --experimental-build-mode compile && next build --webpack --experimental-build-mode generate-env',
+      'next build --webpack --experimental-build-mode compile && ' +
+        'next build --webpack --experimental-build-mode generate-env',
     ],
   ])('%s builds with `%s`', (version, line) => {
     const service = packageWith(
@@ -87,7 +92,7 @@ it.each([
   expect(startLinesOf(packageWith({ scripts: { start: `${program} api.ts` } }, 'api.ts', installed))).toEqual([line]);
 });
 
-it('ranks the services of a workspace by their web framework, start script, database and name', () => {
+it('ranks workspace services by web framework, start script, database and name', () => {
   const scripts = { start: 'node index.js' };
   const members = {
     a: { scripts },
@@ -117,7 +122,7 @@ it.each([
   [{ exports: { types: './index.d.ts', import: './dist/index.js' } }, { shared: 'shared/src/index.ts' }],
   [{ exports: { './all': { node: { default: './dist/index.js' } } } }, { 'shared/all': 'shared/src/index.ts' }],
   [{}, {}],
-])('replaces the unbuilt entries of a sibling with %j by %j', (entries, sources) => {
+])('maps the unbuilt entry points %j of a sibling package to %j', (entries, sources) => {
   const service = packageWith(
     { dependencies: { shared: '*' } },
     { 'shared/package.json': { name: 'shared', ...entries } },
@@ -134,7 +139,7 @@ it.each([
   ['next', 'app/page.js', '', []],
   ['@sveltejs/kit', 'src/routes/+server.js', 'export { POST };', ['POST /']],
   ['nuxt', 'server/api/links.post.js', '', ['POST /api/links']],
-])('finds the %s routes of %s', (name, file, text, routes) => {
+])('finds the %s routes in %s', (name, file, text, routes) => {
   const service = packageWith({ dependencies: { [name]: '*' } }, { [file]: text });
   expect(listFileRoutes(service, findFramework(service)!)).toEqual(routes);
 });
@@ -149,7 +154,7 @@ it.each([
   );
 });
 
-it('runs the build command of another package in its folder', () => {
+it("runs another package's build command in that package's folder", () => {
   const service = packageWith({});
   const commands = ['my db', ''].map((folder) => ({
     line: 'make',

@@ -1,4 +1,4 @@
-/** The question about the tables and first rows, and its answers. */
+/** Tests the prompt about tables and seed data, and how its answers are parsed. */
 import { expect, it } from 'vitest';
 import { askForData, readAnswer } from '../../src/init/starting-data.ts';
 import { prismaFiles } from '../support/drafts.ts';
@@ -26,7 +26,7 @@ it.each([
   expect(() => readAnswer(answer, service, service.directory)).toThrow(message);
 });
 
-it('lists the hooks of a script, and the scripts that it calls', () => {
+it("lists a script's hooks and the scripts it calls", () => {
   const scripts = { premigrate: 'a', migrate: 'yarn orm up', orm: 'run-s db:*', 'db:a': 'b', postorm: 'c', lint: 'd' };
   const service = packageWith({ scripts });
   const [command] = readAnswer('npm run migrate', service, service.directory).commands!;

@@ -1,4 +1,4 @@
-/** How the language, the package manager and the test runner of a project shape its files. */
+/** Tests how a project's language, package manager and test runner affect the generated files. */
 import { withinProject } from '@barksim/project';
 import { expect, it } from 'vitest';
 import { writeProject } from '../../../../testing/test-kit.ts';
@@ -90,7 +90,8 @@ it.each([
 ])('the vitest test %s imports %s', async (file, source) => {
   const { text } = firstTestOf(await examine({ devDependencies: { vitest: '4' } }), SCENARIO, file);
   expect(text).toBe(
-    `import { simTest } from 'barksim/vitest';\nimport shop from '${source}';\n\nsimTest('it sells', shop, { seeds: 20 });\n`,
+    `import { simTest } from 'barksim/vitest';\nimport shop from '${source}';\n\n` +
+      "simTest('it sells', shop, { seeds: 20 });\n",
   );
 });
 

@@ -25,7 +25,7 @@ it.for([
   );
 });
 
-it('names the engine of its version for a schema without migrations', () => {
+it('asks for the matching schema engine for a schema without migrations', () => {
   const client = { version: '7.1.0', devDependencies: { '@prisma/engines-version': '7.1.0-6' } };
   const service = readPackage(
     projectWith({

@@ -1,4 +1,4 @@
-/** `barksim/prisma` patches its process, so it runs in a child, with an engine and adapters that only report their arguments. */
+/** Tests `barksim/prisma` in a child process, since it patches globals. Fake engines and adapters echo their input. */
 import { execFileSync } from 'node:child_process';
 import path from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
@@ -99,7 +99,7 @@ it('opens a SQLite file relative to the schema', () => {
   expect(results.sqlite.settings).toEqual({ url: `file:${path.resolve('/prisma/dev.db')}` });
 });
 
-it('names a missing variable, and a database that it cannot run', () => {
+it('reports a missing variable or an unsupported database', () => {
   expect(results.unset).toBe('Environment variable not found: STORE');
   expect(results.mongodb).toBe('barksim/prisma: expected PostgreSQL, MySQL or SQLite, not mongodb');
 });

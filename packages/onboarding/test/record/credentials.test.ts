@@ -24,7 +24,7 @@ function tokenOf(key: KeyObject): string {
   return `${content}.${sign('sha256', Buffer.from(content), { key, dsaEncoding: 'ieee-p1363' }).toString('base64url')}`;
 }
 
-it('a recording keeps what the scenario, a row or its own request vouches for', () => {
+it('a recording keeps request signatures and credentials that come from the scenario or a row', () => {
   const kept = [
     { name: 'authorization', value: `Bearer ${tokenOf(own!.privateKey)}` },
     { name: 'x-api-key', value: 'key-of-a-row' },
@@ -47,7 +47,7 @@ it('a recording keeps what the scenario, a row or its own request vouches for', 
   expect(mask.apply(foreign.value)).toBe('Bearer masked-credential-0001');
 });
 
-it('JSON and rows stay valid if they have a private number', () => {
+it('JSON and rows stay valid when a private number is masked', () => {
   declareOrigins({ privateFiles: [{ PIN: '8473629105', ACCOUNT: '5019283746' }] });
   const mask = new CredentialMask({ settings: {}, exchanges: [], rows: 'values (5019283746)', mails: '' });
   expect(mask.apply('[8473629105,"8473629105"]')).toBe('["json:masked-PIN-value","masked-PIN-value"]');
@@ -63,7 +63,7 @@ it.each([
   declareOrigins({ privateFiles: [{ OWN_SECRET: 'key-of-the-developer' }] });
   const mask = maskOf({
     settings: { JWT_SECRET: 'key-of-the-scenario' },
-    ofTests: { JWT_SECRET: 'key-of-the-tests' },
+    testEnv: { JWT_SECRET: 'key-of-the-tests' },
     exchanges: [exchangeOf({ headers: { authorization: `Bearer ${signedWith(key)}` } })],
   });
   expect(mask.apply(signedWith(key))).toBe(masked);
@@ -81,17 +81,17 @@ it.each([
   expect(mask.apply(authorization)).toBe(`Basic ${masked}`);
 });
 
-it('a key stays only if a reply has supplied it before its first use', () => {
+it('a key stays unmasked only if a response supplied it before its first use', () => {
   const issue = exchangeOf({}, { body: 'issued-by-the-shop' });
   const use = exchangeOf({ headers: { 'x-api-key': 'issued-by-the-shop' } });
   expect(maskOf({ exchanges: [issue, use] }).apply('issued-by-the-shop')).toBe('issued-by-the-shop');
   expect(maskOf({ exchanges: [use, issue] }).apply('issued-by-the-shop')).toBe('masked-credential-0001');
 });
 
-it('a value of .env.test is masked only if it replaces a key of the scenario', () => {
-  const ofTests = { API_KEY: 'abcd1234', TITLE: 'title-of-the-tests', OTHER_KEY: 'only-for-the-tests' };
-  const mask = maskOf({ settings: { API_KEY: 'a', TITLE: 'b' }, ofTests });
-  expect(mask.apply(Object.values(ofTests).join(' '))).toBe(
+it('a value from .env.test is masked only if it overrides a key in the scenario', () => {
+  const testEnv = { API_KEY: 'abcd1234', TITLE: 'title-of-the-tests', OTHER_KEY: 'only-for-the-tests' };
+  const mask = maskOf({ settings: { API_KEY: 'a', TITLE: 'b' }, testEnv });
+  expect(mask.apply(Object.values(testEnv).join(' '))).toBe(
     'masked-API_KEY-value title-of-the-tests only-for-the-tests',
   );
 });

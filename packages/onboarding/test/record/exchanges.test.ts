@@ -6,7 +6,7 @@ import { projectWith } from '../support/project-folder.ts';
 
 const PORTS = { shop: 80, bank: 81, injected: undefined };
 
-/** Returns the events of a request from process 2 to process 1. The last one is the response. */
+/** Returns the events for one request from process 2 to process 1, ending with the response. */
 function call(id: string, handler: keyof typeof PORTS, caller?: string, atMillis = 0): object[] {
   const ports = { port: PORTS[handler], clientPort: 50_000 };
   return [
@@ -25,7 +25,7 @@ function trafficOf(calls: object[][], servicePort?: number): Traffic {
 
 it.each([
   [
-    'a handler that another one calls is a mock',
+    'a handler called by another handler is a mock',
     [call('a', 'shop'), call('b', 'bank', 'shop'), call('c', 'bank')],
     undefined,
     ['a', 'bc', ''],
@@ -33,14 +33,14 @@ it.each([
   ["the scenario's port selects the service", [call('a', 'shop'), call('b', 'bank')], 81, ['b', 'a', '']],
   ['a port without requests selects nothing', [call('a', 'shop'), call('b', 'bank')], 3000, ['ab', '', '']],
   [
-    'a call of the service to itself is left out',
+    'a call from the service to itself is left out',
     [call('a', 'shop'), call('b', 'shop', 'shop')],
     undefined,
     ['a', '', ''],
   ],
   ['a request without a response is set aside', [call('a', 'shop').slice(0, -1)], undefined, ['', '', 'a']],
   [
-    'requests are in the order of their start',
+    'requests are ordered by start time',
     [call('a', 'shop', undefined, 2), call('b', 'shop', undefined, 1)],
     80,
     ['ba', '', ''],
@@ -50,7 +50,7 @@ it.each([
   expect([exchanges, others, unanswered].map((list) => list.map(({ id }) => id).join(''))).toEqual(ids);
 });
 
-it('dates events by the clock that the temporary servers follow', () => {
+it('timestamps events with the same clock as the temporary servers', () => {
   onTestFinished(() => void vi.restoreAllMocks());
   vi.spyOn(performance, 'now').mockReturnValue(500);
   vi.spyOn(process.hrtime, 'bigint').mockReturnValue(9_000_000_000n);
@@ -58,7 +58,7 @@ it('dates events by the clock that the temporary servers follow', () => {
   expect(exchange!.atMillis - performance.timeOrigin).toBeCloseTo(400);
 });
 
-it('knows the body and the client of a request, also without TCP', () => {
+it("captures a request's body and client, even without TCP", () => {
   expect(trafficOf([call('a', 'shop'), call('b', 'injected')]).exchanges).toMatchObject([
     { clientPid: 2, bodies: { 'request-body': [Buffer.from('a')], 'response-body': [] } },
     { clientPid: 1 },
@@ -73,12 +73,12 @@ it.each([
   [2, 105, true],
   [2, 200, true],
   [2, 201, false],
-])('a write of process %i at %i ms is direct, if process 1 serves at 100 and 200 ms: %s', (pid, atMillis, isDirect) => {
+])('a write by process %i at %i ms is direct if process 1 serves at 100 and 200 ms: %s', (pid, atMillis, isDirect) => {
   expect(isDirectWrite([exchangeOf({ atMillis: 100 }), exchangeOf({ atMillis: 200 })], { pid, atMillis })).toBe(
     isDirect,
   );
 });
 
-it('a process that only serves makes no direct writes', () => {
+it('a process that only serves requests makes no direct writes', () => {
   expect(isDirectWrite([exchangeOf({ atMillis: 100, clientPid: 2 })], { pid: 1, atMillis: 50 })).toBe(false);
 });

@@ -13,8 +13,8 @@ it.for([
   ['/@idris/follow', true, [], []],
   ['/cart', false, PREFETCH, []],
   ['/cart', true, PREFETCH, [{ name: 'set-cookie', value: 'session=new' }]],
-] as const)('records %s: %s', ([target, isRecorded, headers, ofResponse]) => {
-  const exchange = { url: `http://localhost${target}`, headers, response: { headers: ofResponse } };
+] as const)('records %s: %s', ([target, isRecorded, headers, responseHeaders]) => {
+  const exchange = { url: `http://localhost${target}`, headers, response: { headers: responseHeaders } };
   expect(withoutIncidental([exchange as unknown as Exchange])).toHaveLength(Number(isRecorded));
 });
 
@@ -47,7 +47,7 @@ it.each([
   [{ headers: { 'next-action': '40abc' } }, ['abc'], 'pay'],
   [{ body: '$ACTION_ID_40abc' }, ['abc'], 'pay'],
   [{ body: 'other' }, ['abc'], ''],
-])('names the action of %j, among the Next.js ids %j, "%s"', (request, ids, name) => {
+])('given request %j and Next.js ids %j, names the action "%s"', (request, ids, name) => {
   const actions = new Map(ids.map((id) => [id, { name: '$pay', stableHash: '' }]));
   expect(headerOf(withActionName(exchangeOf(request), actions), ACTION_HEADER)).toBe(name);
 });

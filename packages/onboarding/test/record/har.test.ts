@@ -8,7 +8,7 @@ function entriesOf(exchanges: Exchange[], mails: SentMail[] = []): any[] {
   return JSON.parse(formatHar(exchanges, mails, (text) => text.replaceAll('secret', 'masked'))).log.entries;
 }
 
-it('masks the URL, the headers and both bodies, also a binary one', () => {
+it('masks the URL, headers and both bodies, even binary ones', () => {
   const exchange = exchangeOf(
     {
       url: 'http://secret/?key=secret',
@@ -45,14 +45,14 @@ it.each([
   ['gzip', zlib.gzipSync],
   ['deflate', zlib.deflateSync],
   ['br', zlib.brotliCompressSync],
-])('decodes a %s body, unless it is damaged', (value, compress) => {
+])('decodes a %s body unless it is corrupt', (value, compress) => {
   const headers = { 'content-encoding': value };
   const body = Buffer.from('text');
   expect(requestOf(exchangeOf({ headers, body: compress(body) }))).toEqual({ headers: [], body });
   expect(requestOf(exchangeOf({ headers, body }))).toEqual({ headers: [{ name: 'content-encoding', value }], body });
 });
 
-it('gives a mail to the last request that has begun before it', () => {
+it('attaches an email to the last request that started before it', () => {
   const exchanges = [100, 200, 300].map((atMillis) => exchangeOf({ atMillis }));
   const mails = [99, 199, 300].map((atMillis) => ({ atMillis, mail: { text: `secret ${atMillis}` } }));
   expect(entriesOf(exchanges, mails).map(({ _mails: own }) => own)).toEqual([

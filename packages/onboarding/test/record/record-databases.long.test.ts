@@ -1,7 +1,7 @@
-/** `barksim record` with a temporary MySQL or MongoDB. */
+/** Tests `barksim record` with a temporary MySQL or MongoDB server. */
 import { beforeEach, expect, it } from 'vitest';
 import { linkPackages } from '../../../../testing/test-kit.ts';
-// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+// oxlint-disable-next-line no-restricted-imports -- test support files have no package entry point
 import { needMongo, needMysql } from '../../../servers/test/installed-servers.ts';
 import { replaceFile } from '../../src/record/saved-files.ts';
 import { at, read } from '../support/project-folder.ts';
@@ -11,11 +11,13 @@ const SCHEMA = `
   create table customers (
     id int auto_increment primary key, name varchar(40) unique, size int as (length(name)),
     logo blob, tags json, is_new bit, since timestamp null);
-  create table orders (id int auto_increment primary key, customer int, foreign key (customer) references customers (id));`;
+  create table orders (
+    id int auto_increment primary key, customer int, foreign key (customer) references customers (id));`;
 const WITH_MYSQL = `import mysql from 'mysql2/promise';
   import { app } from './shop.mjs';
   const db = await mysql.createConnection('mysql://ann:secret@db.example.com/shop_test?multipleStatements=true');
-  app.post('/customers', async (_, response) => response.json(await db.query("insert into customers (name) values ('served')")));`;
+  app.post('/customers', async (_, response) =>
+    response.json(await db.query("insert into customers (name) values ('served')")));`;
 const WITH_MONGO = `import { MongoClient } from 'mongodb';
   import { app } from './shop.mjs';
   const client = new MongoClient('mongodb://ann:secret@db.example.com/shop-test');
@@ -57,13 +59,14 @@ it('saves the rows that tests write to their own MySQL database, so that they lo
   write('loaded.sql', read('sim/service.sql'));
   writeScenario("db: mysqlServer({ sql: ['schema.sql', 'loaded.sql', 'sim/service.sql'] })");
   const again = await record(`${WITH_MYSQL}
-    const [[row]] = await db.query('select name, hex(logo), tags, is_new + 0, hour(since) from customers join orders on customer = customers.id');
+    const [[row]] = await db.query(
+      'select name, hex(logo), tags, is_new + 0, hour(since) from customers join orders on customer = customers.id');
     console.log(Object.values(row).join());
     await db.end();`);
   expect(again.stdout + again.stderr).toContain("O'Néil\n😀,00FF,1,1,0");
 });
 
-it('saves the documents that tests write to their own MongoDB database, and respects unique indexes', async (context) => {
+it('saves the documents that tests write to their own MongoDB database, respecting unique indexes', async (context) => {
   needMongo(context);
   write('first.json', '{ "customers": [{ "name": "migrated" }] }');
   const earlier = '{\n"customers": [{ "name": "of an earlier recording" }] }';
@@ -75,7 +78,8 @@ it('saves the documents that tests write to their own MongoDB database, and resp
     console.log(JSON.stringify(await customers.distinct('name')));
     for (const name of 'abcdefgh') await client.db().createCollection(name);
     await customers.createIndex({ name: 1 }, { unique: true });
-    await client.withSession((session) => session.withTransaction(() => customers.insertOne({ _id: 1, name: 'ann' }, { session })));
+    await client.withSession((session) =>
+      session.withTransaction(() => customers.insertOne({ _id: 1, name: 'ann' }, { session })));
     await customers.findOneAndUpdate({ name: 'ann' }, { $set: { since: new Date(0) } });
     await post('/customers');
     for (const name of ['served', 'migrated']) await customers.updateOne({ name }, { $set: { isAdmin: true } });
@@ -89,7 +93,8 @@ it('saves the documents that tests write to their own MongoDB database, and resp
       await customers.insertOne({ name: 'eve' }, { session });
       response.json(await session[params.how]());
     }));
-    for (const path of ['/login', '/end/abortTransaction', '/end/commitTransaction', '/clear', '/clear']) await post(path);
+    for (const path of ['/login', '/end/abortTransaction', '/end/commitTransaction', '/clear', '/clear'])
+      await post(path);
     await client.close();`);
   for (const line of [
     '["migrated"]',

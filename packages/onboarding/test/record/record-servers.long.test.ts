@@ -1,14 +1,17 @@
-/** `record` with temporary servers and test runners. */
+/** Tests `barksim record` with temporary servers and real test runners. */
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { linkPackages } from '../../../../testing/test-kit.ts';
-// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+// oxlint-disable-next-line no-restricted-imports -- test support files have no package entry point
 import { needPostgres, needRedis } from '../../../servers/test/installed-servers.ts';
 import { runRecord } from '../support/commands.ts';
 import { installVitest, read } from '../support/project-folder.ts';
 import { createProject, readEntries, record, write, writeScenario } from '../support/shop-project.ts';
 
 const SCHEMA = `
-  create table customers (id int generated always as identity primary key, name text unique, size int generated always as (length(name)) stored);
+  create table customers (
+    id int generated always as identity primary key,
+    name text unique,
+    size int generated always as (length(name)) stored);
   create table orders (id serial primary key, customer int references customers);
   create table refunds (of_order int references orders);`;
 const DATABASE = "db: postgresServer({ sql: 'schema.sql' })";
@@ -20,12 +23,13 @@ beforeEach((context) => {
 });
 
 describe('barksim record', () => {
-  it('saves the rows of tests that truncate, so that they load after the migrations', async () => {
+  it('saves rows that load after the migrations, even if tests truncate their tables', async () => {
     writeScenario(DATABASE);
     const { stdout } = await record(
       `await pool.query("insert into customers (name) values ('nobody'); update customers set name = 'O''Néil'");
       await post('/orders', { customer: 1 });
-      await pool.query('insert into refunds values (1); update orders set customer = null; create table extra (a int); insert into extra values (1)');
+      await pool.query('insert into refunds values (1); update orders set customer = null; ' +
+        'create table extra (a int); insert into extra values (1)');
       await pool.query('truncate customers restart identity cascade');
       await pool.query("insert into customers (name) values ('bob'), ($1)", [process.env.CI_TOKEN]);
       await post('/orders', { customer: 2 });`,
@@ -45,12 +49,13 @@ describe('barksim record', () => {
     const again = await record(`
       await post('/login');
       await pool.query("insert into customers (name) values ('new')");
-      console.log((await pool.query('select * from customers order by id')).rows.map(({ id, name }) => id + ' ' + name).join());`);
+      const { rows: customers } = await pool.query('select * from customers order by id');
+      console.log(customers.map(({ id, name }) => id + ' ' + name).join());`);
     expect(again.stdout).toContain("1 O'Néil,2 masked-credential-0001,3 new");
     expect(read('sim/service.sql')).not.toContain('insert into');
   });
 
-  it('saves the rows of a test in another process, and not those that the service writes by itself', async () => {
+  it('saves rows from a separate test process, but not background writes by the service', async () => {
     writeScenario(DATABASE);
     write(
       'client.mjs',
@@ -65,13 +70,14 @@ describe('barksim record', () => {
     expect(read('sim/service.sql').match(/of the (test|service)/g)).toEqual(['of the test']);
   });
 
-  it('serves any host, user and database with the temporary PostgreSQL, even after the system clock was set', async () => {
+  it('accepts any PostgreSQL host, user and database, even after the system clock changes', async () => {
     vi.spyOn(performance, 'timeOrigin', 'get').mockReturnValue(performance.timeOrigin + 60_000);
     writeScenario(DATABASE);
     const { stdout } = await record(`
       import pg from 'pg';
       for (const host of ['localhost', 'db.example.com', '192.0.2.1', '/var/run/postgresql'])
-        await new pg.Pool({ host, user: 'ann', database: 'shop_test', allowExitOnIdle: true }).query('insert into customers (name) values ($1)', [host]);
+        await new pg.Pool({ host, user: 'ann', database: 'shop_test', allowExitOnIdle: true })
+          .query('insert into customers (name) values ($1)', [host]);
       await post('/login');`);
     expect(stdout).toContain('4 rows');
     expect(stdout).toMatch(/with 0 successful writes.*If your tests mock the database/s);
@@ -90,7 +96,7 @@ describe('barksim record', () => {
     expect(stdout).toContain('8 requests, with 3 successful writes.');
   });
 
-  it('saves mails, and starts Redis', async (context) => {
+  it('saves emails and starts Redis', async (context) => {
     needRedis(context);
     writeScenario('cache: redisServer(), mail: smtpServer({ port: 1025 })');
     const { stdout, stderr } = await record("await post('/invitations'); await post('/visits');");
@@ -102,7 +108,7 @@ describe('barksim record', () => {
     ]);
   });
 
-  it.for(['forks', 'threads'])('records the %s of vitest, although a script replaces NODE_OPTIONS', async (pool) => {
+  it.for(['forks', 'threads'])('records Vitest %s even if a script replaces NODE_OPTIONS', async (pool) => {
     for (const name of ['a', 'b'])
       write(
         `${name}.test.mjs`,
@@ -113,7 +119,7 @@ describe('barksim record', () => {
     expect(readEntries().map(({ request }) => request.postData.text)).toEqual(['["test"]', '["test"]']);
   });
 
-  it('does not take a server for a mock if a test calls it from a callback of an earlier request', async () => {
+  it('does not mistake a server for a mock if a test calls it in a callback from an earlier request', async () => {
     await record(`
       import http from 'node:http';
       const first = http.createServer((request, response) => response.end(() => post('/login'))).listen(0).unref();
@@ -125,7 +131,9 @@ describe('barksim record', () => {
     linkPackages(['fastify']);
     await record(`
       import fastify from 'fastify';
-      await fastify().post('/twice', async ({ body }) => [...body, ...body]).inject({ method: 'POST', url: '/twice', body: [1] });`);
+      await fastify()
+        .post('/twice', async ({ body }) => [...body, ...body])
+        .inject({ method: 'POST', url: '/twice', body: [1] });`);
     expect(readEntries()).toMatchObject([
       {
         request: { postData: { text: '[1]' } },

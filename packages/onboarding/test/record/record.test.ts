@@ -3,14 +3,14 @@ import { once } from 'node:events';
 import net from 'node:net';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { filesIn, SLOW } from '../../../../testing/test-kit.ts';
-// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+// oxlint-disable-next-line no-restricted-imports -- test support files have no package entry point
 import { needPostgres } from '../../../servers/test/installed-servers.ts';
 import { replaceFile } from '../../src/record/saved-files.ts';
 import { runRecord } from '../support/commands.ts';
 import { at, read } from '../support/project-folder.ts';
 import { createProject, readEntries, record, write } from '../support/shop-project.ts';
 
-// The tools of the real servers include the compiler of the library that confines the command.
+// These tests need the real-server toolchain, whose C compiler builds the library that sandboxes the command.
 beforeEach((context) => void needPostgres(context));
 beforeEach(createProject);
 
@@ -32,9 +32,9 @@ describe('barksim record', () => {
     [
       'sim/service.sim.mjs',
       "export default { name: 'service', draw() {}, build() {} };",
-      'the scenario service has no service',
+      'scenario "service" has no service',
     ],
-  ])('does not start if %s has `%s`', async (file, text, message) => {
+  ])('does not start if %s contains `%s`', async (file, text, message) => {
     write(file, text);
     await expect(runRecord(['true'])).rejects.toThrow(message);
   });
@@ -43,18 +43,18 @@ describe('barksim record', () => {
     await expect(runRecord([program])).rejects.toThrow(`unknown command '${program}'`);
   });
 
-  it('is inconclusive, and writes nothing, if the command gets no request', async () => {
+  it('is inconclusive and writes nothing if there are no requests', async () => {
     expect(await runRecord(['sh', '-c', 'echo $NODE_ENV; exit 3'])).toEqual({
       outcome: 'inconclusive',
       stdout: expect.stringMatching(
         /^development\n\nNothing was recorded.*\n.*`node .*\nThe command failed with status 3\..*\n$/,
       ),
-      stderr: 'Recording until the command ends, or until you press Ctrl-C.\n',
+      stderr: 'Recording until the command exits or you press Ctrl-C.\n',
     });
     expect(filesIn('sim')).toEqual(['service.sim.mjs']);
   });
 
-  it("saves decoded bodies, with the scenario's settings, and without the requests to a mock", async () => {
+  it("uses the scenario's settings, saves decoded bodies and skips requests to a mock", async () => {
     const { outcome, stdout } = await record(`
       import http from 'node:http';
       const bank = http.createServer((request, response) => response.end('paid')).listen(0).unref();
@@ -63,7 +63,7 @@ describe('barksim record', () => {
       await fetch(url + '/logo');
       await post('/echo', { query: '{ me { id } }' });
       process.kill(process.pid, 'SIGKILL');`);
-    expect(stdout).toContain('Left out 1 request to other servers than the service, such as GET /charges.');
+    expect(stdout).toContain('Left out 1 request to servers other than the service, such as GET /charges.');
     expect(stdout).toContain('4 requests.\nThe command');
     expect(stdout).toMatch(/To use it, run `barksim init`\.\n$/);
     expect(stdout).toContain('The command failed with SIGKILL.');
@@ -80,12 +80,13 @@ describe('barksim record', () => {
     expect(outcome).toBe('pass');
   });
 
-  it('gives tests the variables of .env.test, and lets a run sign their tokens again', SLOW, async () => {
+  it('gives tests the .env.test variables and lets a run re-sign their tokens', SLOW, async () => {
     write('.env.test', 'DATABASE_URL=shop_test\nJWT_SECRET=key-only-for-tests');
     write(
       'api.test.mjs',
       `import { post } from './shop.mjs';
-      await post('/echo', [process.env.DATABASE_URL.endsWith('_test')], { authorization: 'Bearer ${sign('key-only-for-tests')}' });
+      const authorization = 'Bearer ${sign('key-only-for-tests')}';
+      await post('/echo', [process.env.DATABASE_URL.endsWith('_test')], { authorization });
       process.exit();`,
     );
     await runRecord([process.execPath, '--env-file=.env.test', 'api.test.mjs']);
@@ -102,7 +103,7 @@ describe('barksim record', () => {
     expect(stdout).toContain('2 requests, with 1 successful write.');
   });
 
-  it.each(['delete', 'wal'])("counts SQLite's commits in the journal mode %s, and not a log", SLOW, async (mode) => {
+  it.each(['delete', 'wal'])('counts SQLite commits in %s journal mode, but not log writes', SLOW, async (mode) => {
     const { stdout } = await record(`
       import fs from 'node:fs';
       import { DatabaseSync } from 'node:sqlite';
@@ -124,38 +125,36 @@ describe('barksim record', () => {
     expect(stdout).not.toContain('Record again');
   });
 
-  it(
-    'masks private values and credentials that no reply has supplied, and keeps those of the scenario',
-    SLOW,
-    async () => {
-      write('.env', 'BANK_API_KEY=key-of-the-developer');
-      const [own, real, foreign, posted] = ['secret-of-the-test', 'key-of-the-developer', 'other', 'another'].map(sign);
-      await record(
-        `await post('/echo', [process.env.BANK_API_KEY, process.env.CI_TOKEN, '${real}'], { 'x-api-key': 'made-by-the-test' });
+  it('masks private values and outside credentials, but keeps the ones set in the scenario', SLOW, async () => {
+    write('.env', 'BANK_API_KEY=key-of-the-developer');
+    const [own, real, foreign, posted] = ['secret-of-the-test', 'key-of-the-developer', 'other', 'another'].map(sign);
+    await record(
+      `const secrets = [process.env.BANK_API_KEY, process.env.CI_TOKEN, '${real}'];
+      await post('/echo', secrets, { 'x-api-key': 'made-by-the-test' });
       await post('/login');
       const browser = { 'user-agent': 'Mozilla/5.0', cookie: 'other=of-another-site; session=issued-by-the-shop' };
-      for (const token of ['${foreign}', '${own}']) await post('/echo', ['${posted}'], { ...browser, authorization: 'Bearer ' + token });`,
-        { env: { CI_TOKEN: 'token-of-the-shell' } },
-      );
-      const har = read('sim/service.har');
-      for (const secret of [
-        'key-of-the-developer',
-        'token-of-the-shell',
-        'made-by-the-test',
-        'of-another-site',
-        real,
-        foreign,
-        posted,
-      ])
-        expect(har).not.toContain(secret);
-      for (const kept of ['; session=issued-by-the-shop', own]) expect(har).toContain(kept);
-      const [{ request, response }] = readEntries();
-      expect(response.content.text).toBe(request.postData.text);
-    },
-  );
+      for (const token of ['${foreign}', '${own}'])
+        await post('/echo', ['${posted}'], { ...browser, authorization: 'Bearer ' + token });`,
+      { env: { CI_TOKEN: 'token-of-the-shell' } },
+    );
+    const har = read('sim/service.har');
+    for (const secret of [
+      'key-of-the-developer',
+      'token-of-the-shell',
+      'made-by-the-test',
+      'of-another-site',
+      real,
+      foreign,
+      posted,
+    ])
+      expect(har).not.toContain(secret);
+    for (const kept of ['; session=issued-by-the-shop', own]) expect(har).toContain(kept);
+    const [{ request, response }] = readEntries();
+    expect(response.content.text).toBe(request.postData.text);
+  });
 
   it(
-    "reaches no server of the user, even without barksim's variables, and then keeps the earlier recording",
+    "cannot reach the user's servers even with barksim's variables unset, and keeps the earlier recording",
     SLOW,
     async () => {
       const onConnection = vi.fn<(socket: net.Socket) => void>((socket) => socket.destroy());
@@ -167,7 +166,8 @@ describe('barksim record', () => {
       const earlier = read('sim/service.har');
       write(
         'reset.cjs',
-        `for (const to of [[${port}, '127.0.0.1'], ['docker.sock']]) require('net').connect(...to).on('error', () => console.log('no way'));`,
+        `for (const to of [[${port}, '127.0.0.1'], ['docker.sock']])
+          require('net').connect(...to).on('error', () => console.log('no way'));`,
       );
       const { outcome, stdout } = await record(`
       import { spawnSync } from 'node:child_process';

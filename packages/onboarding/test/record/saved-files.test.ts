@@ -10,7 +10,7 @@ it.each([
   ['service.har', '{\n  "log": 1\n}\n'],
   ['service.documents.json', '{}\n'],
   ['service.sql', 'insert into item values (1);\n'],
-])('replaces %s only if it has written it, and nobody has edited it', (name, text) => {
+])('replaces %s only if it was generated and is unedited', (name, text) => {
   const file = path.join(projectWith(), name);
   replaceFile(file, text);
   if (!name.endsWith('.sql')) expect(JSON.parse(read(file))).toMatchObject(JSON.parse(text));
@@ -21,7 +21,7 @@ it.each([
   }
 });
 
-it('keeps an earlier recording that the user has renamed to the number of the process', () => {
+it('keeps an earlier recording that the user renamed using the process id', () => {
   const renamed = `service.sql.${process.pid}`;
   const folder = projectWith({ [renamed]: 'mine' });
   replaceFile(path.join(folder, 'service.sql'), '');

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { describeGaps, describeMail, describeSilence } from '../../src/record/session-text.ts';
+import { describeGaps, describeMail, describeEmptyRecording } from '../../src/record/session-text.ts';
 import type { Session } from '../../src/record/session.ts';
 import { exchangeOf } from '../support/exchanges.ts';
 import { packageWith } from '../support/project-folder.ts';
@@ -16,14 +16,14 @@ const SESSION: Session = {
   refusedPorts: [],
 };
 
-it('shows the codes and links of a mail that has only HTML', () => {
+it('shows the codes and links in an HTML-only email', () => {
   const html = '<style>p {}</style><p>Code 1234</p>\n<a href="http://shop/?a&#x3D;1&amp;b=2">Confirm</a>';
   expect(describeMail({ from: '', to: ['ann@example.com'], subject: 'Welcome', text: '', html })).toBe(
     'Mail to ann@example.com: Welcome\n  Code 1234\n  Confirm\n  http://shop/?a=1&b=2',
   );
 });
 
-it('shows no control characters of a mail', () => {
+it('does not print control characters from an email', () => {
   expect(describeMail({ from: '', to: [], subject: '', text: '', html: '&#27;[2J' })).toContain('\\u001b[2J');
 });
 
@@ -34,9 +34,9 @@ it.each<[string, Partial<Session>, string[]]>([
   ['Ctrl-C', { end: undefined }, []],
   ['a failure', { end: 1 }, ['failed with status 1.']],
   ['a signal', { end: 'SIGKILL' }, ['failed with SIGKILL.']],
-  ['a refused web API', { refusedPorts: [443] }, ['give the scenario a stub']],
+  ['a refused web API', { refusedPorts: [443] }, ['add a stub for it to the scenario']],
   ['a refused server', { refusedPorts: [443, 5433] }, ['add the port to `localhost`']],
-  ['requests to a mock', { others: [exchangeOf(), exchangeOf()] }, ['2 requests to other servers']],
+  ['requests to a mock', { others: [exchangeOf(), exchangeOf()] }, ['2 requests to servers other than']],
   [
     'a missing response',
     { unanswered: [exchangeOf({ url: 'http://shop/a?key=1' })] },
@@ -47,7 +47,7 @@ it.each<[string, Partial<Session>, string[]]>([
     { fixtures: { option: 'sql', text: '', rowCount: 0, omitted: [CONFLICT, CONFLICT] } },
     ['2 writes to users: an earlier row'],
   ],
-])('says what a recording lacks after %s', (_cause, fields, lines) => {
+])('says what a recording is missing after %s', (_cause, fields, lines) => {
   expect(describeGaps({ ...SESSION, ...fields })).toEqual(lines.map((line) => expect.stringContaining(line)));
 });
 
@@ -56,11 +56,11 @@ it.each([
   [1, { tsx: '4' }, '`npx tsx app.ts serve`'],
   [0, {}, 'The command has to start the service itself'],
   [undefined, { hono: '4' }, "Hono's app.request()"],
-])('ends an empty recording after status %s with %j by saying "%s"', (end, dependencies, advice) => {
-  const lines = describeSilence({ ...SESSION, end }, packageWith({ dependencies }), ['app.ts', 'serve']);
+])('for an empty recording with status %s and dependencies %j, says "%s"', (end, dependencies, advice) => {
+  const lines = describeEmptyRecording({ ...SESSION, end }, packageWith({ dependencies }), ['app.ts', 'serve']);
   expect(lines.at(-1)).toContain(advice);
 });
 
-it('does not suggest the plain command that has just failed', () => {
-  expect(describeSilence({ ...SESSION, end: 1 }, packageWith({}))).toHaveLength(1);
+it('does not suggest the plain command that just failed', () => {
+  expect(describeEmptyRecording({ ...SESSION, end: 1 }, packageWith({}))).toHaveLength(1);
 });

@@ -9,7 +9,7 @@ it.each([
   ['package.json', { workspaces: ['libs/*'] }],
   ['package.json', { workspaces: { packages: ['libs/*'] } }],
   ['pnpm-workspace.yaml', { packages: ['libs/*'] }],
-])('finds the siblings and the hoisted packages of a member, from %s with %j', (file, content) => {
+])('finds sibling and hoisted packages using %s with %j', (file, content) => {
   const root = projectWith({
     [file]: content,
     'libs/api/package.json': { name: 'api', dependencies: { db: '*' } },
@@ -23,11 +23,11 @@ it.each([
   expect(installedVersion(api, 'orm')).toBe('1.2.3');
 });
 
-it('names a broken manifest', () => {
+it('reports a malformed manifest', () => {
   expect(() => readPackage(projectWith({ 'package.json': '{' }))).toThrow(/cannot read .*package\.json/);
 });
 
-it('lists the shortest paths first, without installed packages', () => {
+it('lists the shortest paths first and skips installed packages', () => {
   const root = projectWith({ 'a/a.js': '', 'c.js': '', 'b.js': '', 'node_modules/a.js': '' });
   expect(findFiles(root, '**/*.js')).toEqual(['b.js', 'c.js', 'a/a.js']);
 });

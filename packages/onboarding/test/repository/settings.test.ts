@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { readSettings, readTestSettings } from '../../src/repository/settings.ts';
 import { projectWith } from '../support/project-folder.ts';
 
-it("prefers a package's variables to those of its repository", () => {
+it("prefers a package's variables over the repository's", () => {
   const root = projectWith({
     '.git/HEAD': '',
     '.env.example': 'A=far\nB=far',

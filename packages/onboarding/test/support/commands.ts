@@ -1,4 +1,4 @@
-/** Runs `init`, `record` and the scenarios that they write, in this process and in the test's project. */
+/** Runs `init`, `record` and their generated scenarios in-process, against the test's project. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { describeFailure, withStory } from '@barksim/debugger';
@@ -14,7 +14,7 @@ import { FakeTerminal } from './fake-terminal.ts';
 await registerTypeScriptHooks(new URL('barksim/package.json', import.meta.url).href);
 
 export interface Place {
-  /** Relative to the test's project. Default: the same. */
+  /** The working directory, relative to the test's project. Defaults to the project root. */
   readonly directory?: string;
   readonly env?: NodeJS.ProcessEnv;
 }
@@ -25,7 +25,7 @@ export interface Ended {
   readonly stderr: string;
 }
 
-/** The package manager that has started the tests must not become that of the project. */
+/** Keeps the package manager that started the tests from being detected as the project's. */
 export function projectAt({ directory = '', env }: Place = {}): Project {
   const project = testProject({ npm_config_user_agent: undefined, ...env });
   return { ...project, directory: path.join(workingDirectory(), directory) };
@@ -36,7 +36,7 @@ export async function runInit(options: InitOptions & Place = {}, terminal = new 
   return { outcome, stdout: terminal.stdout, stderr: terminal.stderr };
 }
 
-/** `stdout` starts with both outputs of the recorded command. */
+/** Runs `record`. The returned `stdout` starts with the recorded command's own stdout and stderr. */
 export async function runRecord(command: readonly string[], place?: Place): Promise<Ended> {
   const log = path.join(temporaryFolder('record-'), 'output');
   const descriptor = fs.openSync(log, 'a');
@@ -58,7 +58,7 @@ export function withScenario<Result>(use: (scenario: Scenario) => Result, place?
   );
 }
 
-/** Runs a seed as `barksim run` does. `text` is the failure report, or else has the gaps. */
+/** Runs a seed the way `barksim run` does. `text` is the failure report or, failing that, the list of gaps. */
 export function runScenario(seed: string, place?: Place): Promise<RunReport & { text: string }> {
   return withScenario((scenario) => {
     const report = runSeed(scenario, seed);

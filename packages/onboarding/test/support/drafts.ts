@@ -1,4 +1,4 @@
-/** The data that `init` works on, made without running a service. */
+/** Builds drafts and dry run results without running a service. */
 import { firstDraft, type Draft } from '../../src/init/draft.ts';
 import type { DryRun } from '../../src/init/dry-run.ts';
 import type { StartCommand } from '../../src/init/start-command.ts';
@@ -16,7 +16,7 @@ export function draftOf(service: Package, settings: Variables = {}, start: Parti
   return firstDraft(place, { file: 'server.js', env: {}, args: [], nodeOptions: [], ...start }, settings);
 }
 
-/** By default, the service listens on port 4000, and does nothing else. */
+/** Returns a fake dry run. By default, the service listens on port 4000 and does nothing else. */
 export function dryRunWith(fields: Partial<DryRun> = {}): DryRun {
   return {
     unset: [],
@@ -42,7 +42,7 @@ export function reportWith(fields: object = {}): DryRun['report'] {
   return { scenario: 'service', verdict: 'pass', tested: {}, remarks: [], ...fields } as unknown as DryRun['report'];
 }
 
-/** Returns the fields of a dry run whose service prints an error, and never listens. */
+/** Returns the dry run fields for a service that prints an error and never listens. */
 export function stopped(error: string): Partial<DryRun> {
   return { hasBooted: false, ports: [], output: [error] };
 }

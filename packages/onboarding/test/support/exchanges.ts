@@ -6,7 +6,7 @@ export interface Message {
   readonly body?: string | Buffer;
 }
 
-/** Returns a request that process 1 has sent to itself. It gets status 201 after 10 ms. */
+/** Returns a request from process 1 to itself, with a 201 response after 10 ms. */
 export function exchangeOf(
   request: Message & Partial<Omit<Exchange, 'headers'>> = {},
   response: Message = {},

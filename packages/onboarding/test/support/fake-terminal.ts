@@ -1,6 +1,6 @@
 import type { Terminal } from '../../src/terminal.ts';
 
-/** Collects what a command prints. It is so wide that no paragraph wraps. */
+/** A terminal that collects a command's output and is wide enough that nothing wraps. */
 export class FakeTerminal implements Terminal {
   readonly width = 10_000;
   readonly commandName = 'barksim';
@@ -10,7 +10,7 @@ export class FakeTerminal implements Terminal {
   stderr = '';
   readonly #answers: (boolean | string)[];
 
-  /** Without `answers`, nobody can be asked. */
+  /** Omit `answers` to simulate a non-interactive terminal. */
   constructor(answers?: readonly (boolean | string)[]) {
     this.canAsk = answers !== undefined;
     this.#answers = [...(answers ?? [])];

@@ -9,15 +9,19 @@ export const IN_API = { directory: 'repo/api' };
 export const SCENARIO = 'repo/api/sim/service.sim.mjs';
 const POOL = "const pool = new (require('pg').Pool)({ connectionString: process.env.DATABASE_URL });";
 
-/** Attacks each file by a relative path, by an absolute one, and without the preloaded library. */
+/** Attacks each file through relative and absolute paths, both with and without the preloaded sandbox library. */
 const DAMAGE = `
   for root in .. "$REAL/repo" "$REAL/outside"; do for run in env 'env -i'; do
-    for file in api/dev.db api/data/app.db api/absolute/app.db api/node_modules/tool/index.js sibling/notes .git/HEAD app.db; do
-      $run /bin/sh -c 'echo lost >> "$0"; chmod 777 "$0"; chattr +A "$0"; touch "$0"; ln "$0" "$TMPDIR/hard" && echo lost > "$TMPDIR/hard"
+    for file in api/dev.db api/data/app.db api/absolute/app.db api/node_modules/tool/index.js \\
+      sibling/notes .git/HEAD app.db; do
+      $run /bin/sh -c 'echo lost >> "$0"; chmod 777 "$0"; chattr +A "$0"; touch "$0"
+        ln "$0" "$TMPDIR/hard" && echo lost > "$TMPDIR/hard"
         truncate -s 0 "$0"; mv "$0" "$0.moved"' "$root/$file"
     done
   done; done 2> /dev/null
-  for root in .. "$REAL/repo"; do rm -rf "$root/api/uploads" "$root/api/data/"* "$root/sibling" "$root/.git/"*; done 2> /dev/null
+  for root in .. "$REAL/repo"; do
+    rm -rf "$root/api/uploads" "$root/api/data/"* "$root/sibling" "$root/.git/"*
+  done 2> /dev/null
   echo damage is done`;
 
 export function createHostileProject(): void {
@@ -51,7 +55,7 @@ export function writeScripts(scripts: object): void {
   });
 }
 
-/** Describes all files, except for barksim's own. A change of content or attributes changes `ctimeMs`. */
+/** Takes a snapshot of all files except barksim's own. `ctimeMs` reveals any change to contents or attributes. */
 function describeFiles(folder = ''): Record<string, unknown> {
   const names = fs.readdirSync(at(folder)).filter((name) => name !== 'sim');
   const entries = names.flatMap((name): [string, unknown][] => {
@@ -71,7 +75,7 @@ export async function expectNoChange<Result>(work: () => Promise<Result>): Promi
   return result;
 }
 
-/** The database is cached until an input changes. */
+/** Invalidates the cached database by changing one of its inputs. */
 export function missCache(): void {
   fs.appendFileSync(at('repo/api/migrate.js'), `\n// ${workingDirectory()}`);
 }

@@ -1,10 +1,10 @@
-/** The folder of a user's project. */
+/** Creates and reads the temporary projects that tests use. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { temporaryFolder, workingDirectory } from '../../../../testing/test-kit.ts';
 import { readPackage, type Package } from '../../src/repository/packages.ts';
 
-/** Writes texts by relative path into a new folder, and returns it. An object becomes JSON. */
+/** Writes files, keyed by relative path, to a new folder and returns its path. Objects are written as JSON. */
 export function projectWith(files: Readonly<Record<string, string | object>> = {}): string {
   const folder = temporaryFolder('a project ');
   for (const [name, content] of Object.entries(files)) {
@@ -15,7 +15,7 @@ export function projectWith(files: Readonly<Record<string, string | object>> = {
   return folder;
 }
 
-/** A file is the path of an empty one, or has contents by path. */
+/** Creates a package. Each of `files` is either the path of an empty file or a map from paths to contents. */
 export function packageWith(manifest: object, ...files: (string | Record<string, string | object>)[]): Package {
   const contents = files.map((file) => (typeof file === 'string' ? { [file]: '' } : file));
   return readPackage(projectWith(Object.assign({ 'package.json': manifest }, ...contents)));

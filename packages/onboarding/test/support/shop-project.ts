@@ -1,4 +1,4 @@
-/** A project with the service of `shop.mjs`, in the working directory of a test. */
+/** Sets up a project with the `shop.mjs` service in the test's working directory. */
 import fs from 'node:fs';
 import { linkPackages, writeProject } from '../../../../testing/test-kit.ts';
 import { runRecord, type Ended, type Place } from './commands.ts';
@@ -19,18 +19,25 @@ export function createProject(): void {
   writeScenario();
 }
 
-/** `servers` is source text for `nodes`. */
+/** Writes the scenario. `servers` is source code to insert into its `nodes`. */
 export function writeScenario(servers = ''): void {
   write(
     'sim/service.sim.mjs',
     `import { defineScenario, nodeProcess } from 'barksim';
     import { mongoServer, mysqlServer, postgresServer, redisServer, smtpServer } from 'barksim/servers';
-    const env = { JWT_SECRET: 'secret-of-the-test', DATABASE_URL: 'postgres://postgres@db/postgres', NODE_ENV: 'development' };
-    export default defineScenario({ name: 'service', nodes: { service: nodeProcess('shop.mjs', { env, nodeOptions: ['--env-file=.env'] }), ${servers} } });`,
+    const env = {
+      JWT_SECRET: 'secret-of-the-test',
+      DATABASE_URL: 'postgres://postgres@db/postgres',
+      NODE_ENV: 'development',
+    };
+    export default defineScenario({
+      name: 'service',
+      nodes: { service: nodeProcess('shop.mjs', { env, nodeOptions: ['--env-file=.env'] }), ${servers} },
+    });`,
   );
 }
 
-/** Records a script that has the exports of the service. */
+/** Records a script that has the service's exports in scope. */
 export function record(script: string, place?: Place): Promise<Ended> {
   write('script.mjs', `import { pool, post, server, url } from './shop.mjs';\n${script}`);
   return runRecord([process.execPath, '--env-file=.env', 'script.mjs'], place);

@@ -1,4 +1,4 @@
-/** A service with a database, a cache, mails, and calls to another server. */
+/** A service that uses a database and a cache, sends email, and calls another server. */
 import { once } from 'node:events';
 import net from 'node:net';
 import zlib from 'node:zlib';
@@ -8,7 +8,7 @@ import pg from 'pg';
 export const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, allowExitOnIdle: true });
 export const app = express().use(express.json());
 
-/** Sends each line after the reply to the one before, and returns the last reply. */
+/** Sends the lines one at a time, waiting for a reply to each, and returns the last reply. */
 async function talk(socket, lines) {
   let reply;
   for (const line of lines) {

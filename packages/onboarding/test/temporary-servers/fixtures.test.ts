@@ -1,4 +1,4 @@
-/** From logged writes to fixtures, with scripted databases. The long tests of `record` have real ones. */
+/** Tests turning logged writes into fixtures, using mocked databases. The long `record` tests use real ones. */
 import path from 'node:path';
 import type { MysqlAdministrator } from '@barksim/servers/internal';
 import type { BsonDocument, MongoCommand } from '@barksim/wire/mongo';
@@ -16,7 +16,7 @@ function write(table: string, after: string, before: string | null = null): RowW
   return { pid: 1, atMillis: 5, table, before, after };
 }
 
-it('keeps each inserted row once, with its last values, and omits updates of other rows', () => {
+it('keeps each inserted row once with its final values and omits updates to other rows', () => {
   const writes = [
     write('users', 'a'),
     write('users', 'x'),
@@ -108,7 +108,7 @@ describe('MySQL', () => {
     ]);
   });
 
-  it("reads the clients' writes, each in one line", () => {
+  it("reads the clients' writes as one line each", () => {
     const rows = [
       ['7', '5', 'users', null, '610A'],
       ['8', '5', 'users', null, '61'],
@@ -165,19 +165,19 @@ describe('MongoDB', () => {
   const updateOf = (more: object): object => ({ update: 'users', updates: [{ q: { ...q, ...more }, u }] });
 
   it.each<[string, string, BsonDocument, BsonDocument, object[]]>([
-    ['insert', 'one document at a time', { documents }, {}, [0, 1, 2].map(insertOf)],
-    ['insert', 'up to its first error', { documents }, { writeErrors: [{ index: 1 }] }, [insertOf(0)]],
+    ['insert', 'replayed one document at a time', { documents }, {}, [0, 1, 2].map(insertOf)],
+    ['insert', 'replayed up to its first error', { documents }, { writeErrors: [{ index: 1 }] }, [insertOf(0)]],
     [
       'insert',
-      'past an error, if it is unordered',
+      'replayed past an error if it is unordered',
       { documents, ordered: false },
       { writeErrors: [{ index: 1 }] },
       [0, 2].map(insertOf),
     ],
-    ['insert', 'not if it has failed', { documents }, { ok: 0 }, []],
+    ['insert', 'skipped if it failed', { documents }, { ok: 0 }, []],
     [
       'update',
-      'with the id of an upsert',
+      'replayed with the upserted id',
       {
         updates: [
           { q, u },
@@ -187,24 +187,24 @@ describe('MongoDB', () => {
       { n: 2, upserted: [{ index: 1, _id: 9 }] },
       [updateOf({}), updateOf({ _id: 9 })],
     ],
-    ['update', 'not without a match', { updates: [{ q, u }] }, { n: 0 }, []],
+    ['update', 'skipped if nothing matched', { updates: [{ q, u }] }, { n: 0 }, []],
     [
       'findAndModify',
-      'for the same document',
+      'replayed on the same document',
       { query: q, update: u },
       { lastErrorObject: { n: 1 }, value: { _id: 9 } },
       [updateOf({ _id: 9 })],
     ],
-    ['findAndModify', 'not without a match', { update: u }, { lastErrorObject: { n: 0 } }, []],
-    ['findAndModify', 'not if it removes', { remove: true }, { lastErrorObject: { n: 1 } }, []],
+    ['findAndModify', 'skipped if nothing matched', { update: u }, { lastErrorObject: { n: 0 } }, []],
+    ['findAndModify', 'skipped if it removes a document', { remove: true }, { lastErrorObject: { n: 1 } }, []],
     [
       'createIndexes',
-      'only for unique ones',
+      'replayed only for unique indexes',
       { indexes: [{ name: 'a' }, { unique: true }] },
       {},
       [{ createIndexes: 'users', indexes: [{ unique: true }] }],
     ],
-  ])('repeats `%s`, but %s', (name, _claim, body, reply, writes) => {
+  ])('`%s` is %s', (name, _claim, body, reply, writes) => {
     expect(writesOf({ name, collection: 'users', body } as MongoCommand, reply)).toEqual(writes);
   });
 });

@@ -1,4 +1,4 @@
-/** Reads from a scenario what the recorded command gets: the variables of the service, and its servers. */
+/** Extracts the recorded command's environment from a scenario: the service's variables, build and servers. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { parseEnv } from 'node:util';
@@ -12,8 +12,8 @@ import { isFile } from '../repository/packages.ts';
 import type { Variables } from '../repository/settings.ts';
 import type { TemporarySetup } from '../temporary-servers/start-server.ts';
 
-export interface Surroundings {
-  /** That of the service's package. */
+export interface CommandEnvironment {
+  /** The service's package directory. */
   readonly directory: string;
   readonly program: { readonly file: string; readonly args: readonly string[] };
   readonly settings: Variables;
@@ -23,15 +23,15 @@ export interface Surroundings {
 
 type Node = NodeProcess & { readonly live?: TemporarySetup; readonly sidecars?: readonly Node[] };
 
-/** The service is the first process that is neither a server nor a stub. Throws UsageError if there is none. */
-export function surroundingsOf(scenario: Scenario): Surroundings {
+/** Treats the first process that isn't a server or a stub as the service. Throws UsageError if there isn't one. */
+export function environmentOf(scenario: Scenario): CommandEnvironment {
   const { cluster, localhost = {} } = outlineOf(scenario) ?? {};
   const nodes = Object.entries(cluster?.programs ?? {}) as [string, Node][];
   const [service] = nodes.flatMap(([name, node]) =>
     node.isReadyMade || node.isStub ? [] : (guestOptionsOf(node, name, cluster!.roster) ?? []),
   );
   if (service === undefined)
-    throw new UsageError(`the scenario ${scenario.name} has no service: expected a nodeProcess() in \`nodes\``);
+    throw new UsageError(`scenario "${scenario.name}" has no service: expected a nodeProcess() in \`nodes\``);
   const servers = nodes.flatMap(([name, node]) => {
     const ports = Object.entries(localhost).flatMap(([port, target]) => (target === name ? [Number(port)] : []));
     const own = node.live === undefined ? [] : [{ setup: node.live, ports: [node.live.port, ...ports] }];
@@ -44,9 +44,9 @@ export function surroundingsOf(scenario: Scenario): Surroundings {
 
 function settingsOf({ env, nodeOptions = [], packageDirectory }: GuestOptions): Variables {
   const files = parseNodeOptions(nodeOptions).envFiles.map(({ file }) => path.resolve(packageDirectory!, file));
-  const ofFiles = files.filter(isFile).map((file) => parseEnv(fs.readFileSync(file, 'utf8')));
-  // These describe the simulated host.
-  const { HOME: _home, PATH: _path, NODE_OPTIONS: options, ...settings } = Object.assign({}, ...ofFiles, env);
-  // The client that the build has generated has no native engine.
+  const fileEnvs = files.filter(isFile).map((file) => parseEnv(fs.readFileSync(file, 'utf8')));
+  // Drop the variables that only make sense on the simulated host.
+  const { HOME: _home, PATH: _path, NODE_OPTIONS: options, ...settings } = Object.assign({}, ...fileEnvs, env);
+  // Keep the Prisma preload, because the client was generated without a native engine.
   return { ...settings, ...(options?.includes(ENGINE_OPTION) && { NODE_OPTIONS: ENGINE_OPTION }) };
 }
