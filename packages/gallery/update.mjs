@@ -1,6 +1,6 @@
-// Updates entries of the gallery: `node update.mjs NAME...`. Writes the failure file, the picture, and the parts of the
-// page between `<!-- run -->` and `<!-- /run -->`, and between `<!-- try -->` and `<!-- /try -->`.
-// With `--keep`, the failure files stay as they are.
+// Regenerates gallery entries: `node update.mjs NAME...`. Writes each entry's failure file, its diagram, and the
+// `<!-- run -->` and `<!-- try -->` sections of its page.
+// Pass `--keep` to reuse the existing failure files.
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -15,12 +15,12 @@ const FAILURES = 'sim/failures';
 
 const { values, positionals } = parseArgs({ options: { keep: { type: 'boolean' } }, allowPositionals: true });
 
-/** Runs a command, and returns its output. Status 1 means a violation. */
+/** Runs a barksim command and returns its output. Exit status 1 means a violation, which is expected here. */
 function barksim(...args) {
   const options = { encoding: 'utf8', maxBuffer: Infinity };
   const { status, stdout, stderr } = spawnSync(process.execPath, [MAIN, ...args], options);
-  if ((status !== 0 && status !== 1) || stdout === '')
-    throw new Error(`barksim ${args.join(' ')} failed:\n${stdout}${stderr}`);
+  const hasVerdict = status === 0 || status === 1;
+  if (!hasVerdict || stdout === '') throw new Error(`barksim ${args.join(' ')} failed:\n${stdout}${stderr}`);
   return stdout;
 }
 
@@ -28,10 +28,10 @@ function readJson(file) {
   return JSON.parse(fs.readFileSync(file, 'utf8'));
 }
 
-/** Returns the file of the first failure of a campaign. */
+/** Fuzzes until a seed fails and returns the path to the failure file. */
 function findFailure(...args) {
   const output = barksim('fuzz', ...args, '--bail', '--no-shrink', '--workers', '1');
-  if (!fs.existsSync(FAILURES)) throw new Error(`no seed fails:\n${output}`);
+  if (!fs.existsSync(FAILURES)) throw new Error(`found no failing seed:\n${output}`);
   return path.join(FAILURES, fs.readdirSync(FAILURES)[0]);
 }
 
@@ -53,7 +53,7 @@ function saveIncident(id) {
 function replacePart(file, name, text) {
   const part = new RegExp(`<!-- ${name} -->.*<!-- /${name} -->`, 's');
   const page = fs.readFileSync(file, 'utf8');
-  if (!part.test(page)) throw new Error(`${file} has no <!-- ${name} --> and <!-- /${name} -->`);
+  if (!part.test(page)) throw new Error(`${file} is missing a <!-- ${name} --> or <!-- /${name} --> marker`);
   fs.writeFileSync(
     file,
     page.replace(part, () => `<!-- ${name} -->\n${text}\n<!-- /${name} -->`),
@@ -65,19 +65,20 @@ function describeStory({ story, violation }) {
   return [...lines, '', `expected: ${violation.expected}`, `seen: ${violation.seen}`].join('\n');
 }
 
-/** Explains the kinds of faults of the run. */
+/** Describes each kind of fault in the run, using the summaries from the fault reference. */
 function describeFaults({ plan }) {
   const kinds = [...new Set(plan.faults.map(({ kind }) => kind))];
   const reference = fs.readFileSync(path.join(PAGES, '../reference/faults.md'), 'utf8').split('\n');
   const summaryOf = (kind) => reference.find((line) => line.startsWith(`| \`${kind}\` |`)).split(' | ')[1];
-  return kinds.map((kind) => `The fault \`${kind}\` means: ${summaryOf(kind)}.\n\n`).join('');
+  return kinds.map((kind) => `With the \`${kind}\` fault, ${summaryOf(kind)}.\n\n`).join('');
 }
 
 function describeRun(id, failure) {
-  return `The picture shows a run in [barksim](../../../README.md), which simulates machines, networks and disks. Time runs down. Each
-vertical line is a machine, or "node". An arrow is a message, and a diamond is a fault that the simulator causes.
+  return `This diagram shows the failure in [barksim](../../../README.md), which simulates machines, networks and
+disks. Time flows from top to bottom. Each vertical line is a machine (a *node*), arrows are messages, and diamonds are
+injected faults.
 
-![Timeline of the run. The same text follows.](pictures/${id}.svg)
+![Timeline of the run. A text version follows.](pictures/${id}.svg)
 
 ${describeFaults(failure)}<details><summary>The run as text</summary>
 
@@ -93,10 +94,10 @@ function describeDefect(id) {
 npx barksim gallery ${id}
 \`\`\`
 
-The picture shows the shortest failing run that barksim has found. With the fix, that run passes.
-\`npx barksim gallery --check\` repeats both.
+The diagram above shows the shortest failing run that barksim found. The same run passes once the fix is applied, and
+\`npx barksim gallery --check\` verifies both results.
 
-[Source of the scenario](../../../packages/gallery/entries/${id}) · [All entries](../README.md)`;
+[Scenario source](../../../packages/gallery/entries/${id}) · [All entries](../README.md)`;
 }
 
 function describeIncident(id, { scenario, options }) {
@@ -105,15 +106,16 @@ npx barksim gallery ${id}
 npx barksim debug ${scenario} --bug ${options.bug}
 \`\`\`
 
-The first command runs the same faults twice: with the mistake, and without it. The second steps through the run.
+The first command runs the scenario twice with the same faults, once with the bug and once without. The second lets you
+step through the failing run.
 
-[Source of the scenario](../../../packages/scenarios/src/incidents/${id}.ts) · [All entries](../README.md)`;
+[Scenario source](../../../packages/scenarios/src/incidents/${id}.ts) · [All entries](../README.md)`;
 }
 
 for (const id of positionals) {
   const isDefect = fs.existsSync(path.join(ENTRIES, id));
   const pages = path.join(PAGES, isDefect ? 'defects' : 'incidents');
-  // Stories name files relative to the working directory.
+  // File paths in stories are relative to the working directory.
   process.chdir(isDefect ? path.join(ENTRIES, id) : import.meta.dirname);
   fs.rmSync('sim', { recursive: true, force: true });
   try {

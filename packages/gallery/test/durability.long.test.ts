@@ -1,4 +1,4 @@
-/** Ordinary scenarios find the mistakes of stores that keep their data in files. */
+/** Checks that ordinary scenarios find durability bugs in file-backed stores. */
 import { runSeed, type Scenario } from 'barksim';
 import { expect, it } from 'vitest';
 import { sized } from '../../../testing/test-kit.ts';
@@ -9,14 +9,14 @@ const EMPTY = /corrupt: SyntaxError: Unexpected end/;
 const CUT = /corrupt: SyntaxError: Unterminated string/;
 const LOST = /a confirmed value is lost/;
 
-/** If runs have changed on purpose, `barksim fuzz` on the scenario's file finds a new seed. */
+/** If a seed stops failing after an intentional change, run `barksim fuzz` on the scenario file to find a new one. */
 const BUGS: readonly (readonly [claim: string, Scenario, RegExp, seed: number])[] = [
-  ['a store that overwrites its only copy loses it in a kill', stores.overwrite, EMPTY, 14],
-  ['a rename survives a power loss without its data', stores.noSync, EMPTY, 0],
+  ['a store that overwrites its only copy loses it when killed', stores.overwrite, EMPTY, 14],
+  ['a power loss can keep a rename but lose the unsynced data', stores.noSync, EMPTY, 0],
   ['a power loss undoes a rename if the directory is not synced', stores.noDirectorySync, LOST, 1],
-  ['a store that ignores how much a write has written keeps a part', stores.shortWrite, CUT, 28],
-  ['fast-write-atomic writes a part twice after a short write', fastWriteAtomic, /bytes instead of 10000/, 0],
-  ['NeDB loses a document that it has confirmed after a failed one', stores.nedb, LOST, 19],
+  ['a store that ignores short writes saves a truncated file', stores.shortWrite, CUT, 28],
+  ['fast-write-atomic duplicates data after a short write', fastWriteAtomic, /bytes instead of 10000/, 0],
+  ['NeDB loses an acknowledged document that follows a failed insert', stores.nedb, LOST, 19],
 ];
 
 async function seenIn(scenario: Scenario, seed: number): Promise<string[]> {

@@ -1,4 +1,4 @@
-// POST unpacks an archive with a file of 50,000 bytes. GET returns the size of the unpacked file.
+// POST extracts an archive that contains one 50,000-byte file. GET returns the extracted file's size.
 import fs from 'node:fs/promises';
 import http from 'node:http';
 import AdmZip from 'adm-zip';

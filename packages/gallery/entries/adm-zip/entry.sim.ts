@@ -1,4 +1,4 @@
-// Unpacking may fail, but after a success the file must be complete.
+// Extraction may fail, but if it succeeds, the file must be complete.
 import assert from 'node:assert/strict';
 import { defineScenario, nodeProcess, type ProcessOptions, type Scenario } from 'barksim';
 

@@ -1,5 +1,5 @@
 // npm install adm-zip@0.6.1 && node reproduce.mjs
-// Needs Linux. A limit on the size of files makes writes fail, as a nearly full disk does.
+// Requires Linux. Uses a file size limit to simulate a nearly full disk.
 import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import fs from 'node:fs';

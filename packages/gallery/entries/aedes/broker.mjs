@@ -1,4 +1,4 @@
-// An MQTT broker. After a subscription, it publishes three messages with QoS 2: exactly once.
+// An MQTT broker that publishes three QoS 2 (exactly once) messages after a client subscribes.
 import { createServer } from 'node:net';
 import { Aedes } from 'aedes';
 

@@ -1,5 +1,5 @@
 // npm install aedes@1.2.0 aedes-persistence@11.0.0 mqtt@5.17.0 && node reproduce.mjs
-// A subscriber gets two messages with QoS 2. Its connection breaks before it confirms them with PUBCOMP.
+// A subscriber receives two QoS 2 messages, but the connection drops before its PUBCOMP packets reach the broker.
 import { once } from 'node:events';
 import net from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -17,7 +17,10 @@ const proxy = net.createServer((down) => {
   const up = net.connect(server.address().port, '127.0.0.1');
   for (const socket of [up, down]) socket.on('error', () => {});
   up.pipe(down);
-  down.on('data', (data) => (isBreaking && data[0] === PUBCOMP) || up.write(data));
+  down.on('data', (data) => {
+    const isDropped = isBreaking && data[0] === PUBCOMP;
+    if (!isDropped) up.write(data);
+  });
 });
 await once(proxy.listen(0, '127.0.0.1'), 'listening');
 

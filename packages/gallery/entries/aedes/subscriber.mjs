@@ -1,4 +1,4 @@
-// Subscribes with a session that outlasts its connections.
+// Subscribes with a persistent session and checks that no message arrives twice.
 import { always } from 'barksim/inside';
 import mqtt from 'mqtt';
 
@@ -6,7 +6,7 @@ const received = new Set();
 
 const client = mqtt.connect('mqtt://broker', { clientId: 'subscriber', clean: false });
 client.on('error', () => {});
-client.on('connect', ({ sessionPresent }) => console.log(sessionPresent ? 'is connected again' : 'is connected'));
+client.on('connect', ({ sessionPresent }) => console.log(sessionPresent ? 'reconnects' : 'connects'));
 client.subscribe('payments', { qos: 2 });
 client.on('message', (_topic, payload) => {
   const payment = `payment ${payload}`;

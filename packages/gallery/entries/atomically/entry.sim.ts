@@ -1,4 +1,4 @@
-// A save may fail, but the file must stay complete.
+// A save may fail, but it must never leave a truncated file.
 import assert from 'node:assert/strict';
 import { defineScenario, nodeProcess, type ProcessOptions, type Scenario } from 'barksim';
 

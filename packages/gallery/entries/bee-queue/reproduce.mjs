@@ -1,5 +1,5 @@
 // npm install bee-queue@2.0.0 && node reproduce.mjs
-// Needs a Redis on port 6379, or on REDIS_PORT. A proxy closes one connection, once.
+// Requires Redis on port 6379 or REDIS_PORT. A proxy drops one connection just as the worker starts.
 import { once } from 'node:events';
 import net from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,4 +1,4 @@
-// Uses a cache in the usual way: if an entry cannot be read, it gets the data again and stores it.
+// Reads a cache entry. If that fails, it fetches the data again and stores it, as a typical application would.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { always } from 'barksim/inside';
 import cacache from 'cacache';
@@ -19,5 +19,5 @@ if (problem !== undefined) {
   console.log(code === undefined ? 'get() returns the data' : `get() fails with ${code}`);
   always(code === undefined, 'get() works after put()', `get() still fails with ${code}`);
 }
-// A service keeps running.
+// Keep running, as a real service would.
 await sleep(60_000);

@@ -1,5 +1,5 @@
 // npm install cacache@20.0.4 && node reproduce.mjs
-// Empties a content file, as a power failure can, and stores the same data again.
+// Truncates a content file to simulate a power failure, then stores the same data again.
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';

@@ -4,7 +4,7 @@ const scenario = (name: string, options?: ProcessOptions): Scenario =>
   defineScenario({
     name,
     nodes: { app: nodeProcess(new URL('app.mjs', import.meta.url), options) },
-    // The disk is small in every run. The seed decides the order of the system calls.
+    // Every run uses the same small disk. The seed determines the order of the system calls.
     faults: [{ kind: 'disk-full', nodes: ['app'], capacityBytes: 26_000, at: 0 }],
   });
 

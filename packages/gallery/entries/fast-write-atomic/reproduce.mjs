@@ -1,5 +1,5 @@
 // npm install fast-write-atomic@0.4.0 && node reproduce.mjs
-// Needs Linux. A limit on the size of files cuts a write short, as a nearly full disk does.
+// Requires Linux. Uses a file size limit to simulate a nearly full disk.
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -12,7 +12,7 @@ process.on('exit', () => fs.rmSync(directory, { recursive: true }));
 process.on('SIGXFSZ', () => {});
 const limitFiles = (bytes) => execFileSync('prlimit', [`--pid=${process.pid}`, `--fsize=${bytes}:`]);
 
-// There is space again after the first write.
+// Limit only the first write, as if space were freed right after it.
 const { write } = fs;
 let writes = 0;
 fs.write = (...args) => {

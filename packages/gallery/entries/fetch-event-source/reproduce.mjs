@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import http from 'node:http';
 import { fetchEventSource } from '@microsoft/fetch-event-source';
 
-// The package is written for browsers.
+// The package is written for browsers, so it expects `window`.
 globalThis.window = globalThis;
 
 const event = (id) => `id: ${id}\ndata: order ${id}\n\n`;

@@ -1,4 +1,4 @@
-// Sends numbered events. A client that reconnects gets those after the last one that it names.
+// Streams numbered events. When a client reconnects, the stream resumes after its Last-Event-ID.
 import http from 'node:http';
 
 http

@@ -1,4 +1,4 @@
-// Types a word, waits for the confirmation, and closes the document. Later it opens the document again.
+// Types a word, waits for the server to acknowledge it, then closes and reopens the document.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HocuspocusProvider } from '@hocuspocus/provider';
 import { always } from 'barksim/inside';
@@ -13,12 +13,12 @@ async function open() {
 const first = await open();
 first.document.getText().insert(0, 'hello');
 while (first.hasUnsyncedChanges) await sleep(10);
-console.log('has typed "hello", and the server has confirmed it');
+console.log('types "hello", and the server acknowledges it');
 await sleep(7000);
 console.log('closes the document');
 first.destroy();
 
 await sleep(1000);
 const text = (await open()).document.getText().toString();
-console.log(`opens the document again, and reads "${text}"`);
+console.log(`reopens the document and reads "${text}"`);
 always(text === 'hello', 'confirmed edits are kept', 'the document is empty');

@@ -1,5 +1,5 @@
 // npm install @hocuspocus/provider@4.8.0 @hocuspocus/server@4.8.0 ws@8.23.3 yjs@13.6.33 && node reproduce.mjs
-// The database fails for one write. Then the user closes the document, and opens it again.
+// One database write fails, and then the user closes and reopens the document.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HocuspocusProvider } from '@hocuspocus/provider';
 import { Server } from '@hocuspocus/server';
@@ -18,7 +18,7 @@ const server = new Server({
   },
   async onStoreDocument({ document }) {
     attempts += 1;
-    if (attempts === 1) throw new Error('the database is away');
+    if (attempts === 1) throw new Error('the database is unavailable');
     saved = Y.encodeStateAsUpdate(document);
   },
 });
@@ -38,5 +38,5 @@ first.destroy();
 await sleep(1000);
 
 const text = (await open()).document.getText().toString();
-console.log(`"hello" was confirmed, and the document has "${text}"; calls of onStoreDocument: ${attempts}`);
+console.log(`"hello" was confirmed, and the document has "${text}"; onStoreDocument calls: ${attempts}`);
 process.exit(text === 'hello' ? 0 : 1);

@@ -1,9 +1,9 @@
-// Keeps each document in a file.
+// A Hocuspocus server that stores each document in a file.
 import fs from 'node:fs';
 import { Server } from '@hocuspocus/server';
 import * as Y from 'yjs';
 
-// Keeps the messages of Hocuspocus short.
+// Shorten Hocuspocus's error output to keep the story readable.
 console.error = (text) => text.includes('memory') && console.log(`Hocuspocus logs "${text.split('. ')[1]}"`);
 
 await new Server({

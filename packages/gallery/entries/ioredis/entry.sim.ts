@@ -1,4 +1,4 @@
-// Counts visits, and never repeats a command itself.
+// Counts visits with INCR. The workload never retries, so any duplicate comes from ioredis.
 import assert from 'node:assert/strict';
 import { defineScenario, type Scenario } from 'barksim';
 import { redisServer } from 'barksim/servers';

@@ -1,5 +1,5 @@
-// As much of a Kafka broker as consumer.mjs needs: one topic with one partition, and a group with one member.
-// It keeps its messages in memory, and stores no offsets of consumers.
+// A minimal Kafka broker for consumer.mjs, with one single-partition topic and one single-member consumer group.
+// It keeps messages in memory and doesn't store consumer offsets.
 import net from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { bytes, HEADER, MESSAGES } from './protocol.mjs';
@@ -7,29 +7,29 @@ import { bytes, HEADER, MESSAGES } from './protocol.mjs';
 const ADDRESS = { host: 'kafka', port: 9092 };
 const MEMBER = 'consumer';
 
-/** The record batches by their offset. Each has one message. */
+/** Record batches, indexed by offset. Each batch holds one message. */
 const log = [];
 let generation = 0;
 
-const ofPartition = (fields) => ({ topics: [{ topic: 'orders', partitions: [fields] }] });
+const partitionReply = (fields) => ({ topics: [{ topic: 'orders', partitions: [fields] }] });
 
 const handlers = {
   apiVersions: () => ({
     versions: Object.values(MESSAGES).map(({ key, version }) => ({ key, min: version, max: version })),
   }),
-  metadata: () => ({ brokers: [ADDRESS], ...ofPartition({ replicas: [0], inSync: [0] }) }),
+  metadata: () => ({ brokers: [ADDRESS], ...partitionReply({ replicas: [0], inSync: [0] }) }),
   produce({ topics }) {
     const batch = Buffer.from(topics[0].partitions[0].records);
     batch.writeBigInt64BE(BigInt(log.length));
-    return ofPartition({ baseOffset: log.push(batch) - 1, appendTime: -1 });
+    return partitionReply({ baseOffset: log.push(batch) - 1, appendTime: -1 });
   },
   async fetch({ topics, maxWaitMillis }) {
     const { offset } = topics[0].partitions[0];
     if (offset >= log.length) await sleep(maxWaitMillis);
-    return ofPartition({ end: log.length, stableEnd: log.length, records: log[offset] });
+    return partitionReply({ end: log.length, stableEnd: log.length, records: log[offset] });
   },
-  offsetFetch: () => ofPartition({ offset: -1 }),
-  listOffsets: () => ofPartition({ timestamp: -1, offset: 0 }),
+  offsetFetch: () => partitionReply({ offset: -1 }),
+  listOffsets: () => partitionReply({ timestamp: -1, offset: 0 }),
   findCoordinator: () => ADDRESS,
   joinGroup({ protocols: [{ name, metadata }] }) {
     generation += 1;
@@ -48,7 +48,7 @@ async function respond(frame) {
   return bytes.write(response.write({ correlationId, ...(await handlers[name](request.read(take))) }));
 }
 
-/** Responds in the order of the requests, as Kafka does. Each starts with its length. */
+/** Reads length-prefixed requests and responds to them in order, as Kafka does. */
 function serve(socket) {
   let input = Buffer.alloc(0);
   let responded = Promise.resolve();

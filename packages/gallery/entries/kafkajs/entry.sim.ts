@@ -1,14 +1,14 @@
 import { defineScenario, nodeProcess, stub, type ProcessOptions, type Scenario } from 'barksim';
 
-// An idle kafkajs checks its empty queue every millisecond. Both scenarios do without that, which saves most events.
+// When idle, kafkajs polls its empty queue every millisecond. Disabling that eliminates most of a run's events.
 const IDLE = {
   'kafkajs/src/network/requestQueue/index.js': {
     '(!this.throttleCheckTimeoutId)': '(!this.throttleCheckTimeoutId && this.pending.length > 0)',
   },
 };
 
-/** Only replies of Kafka break. A broken request does no harm, and would distract from the story. */
-const breakingReplies = (base: Scenario): Scenario => ({
+/** Moves every fault to the broker. Truncated requests are harmless and would only clutter the story. */
+const withBrokerFaultsOnly = (base: Scenario): Scenario => ({
   ...base,
   draw(streams) {
     const plan = base.draw(streams);
@@ -20,7 +20,7 @@ const scenario = (name: string, patch?: ProcessOptions['patch']): Scenario =>
   defineScenario({
     name,
     nodes: {
-      // The same defect can also end the process. This scenario looks for a consumer that hangs.
+      // The same bug can also crash the process, but this scenario is looking for a consumer that hangs.
       consumer: nodeProcess(new URL('consumer.mjs', import.meta.url), {
         waitFor: ['kafka:9092'],
         onError: 'restart',
@@ -33,9 +33,9 @@ const scenario = (name: string, patch?: ProcessOptions['patch']): Scenario =>
     network: { fifo: true },
   });
 
-export const published = breakingReplies(scenario('kafkajs'));
+export const published = withBrokerFaultsOnly(scenario('kafkajs'));
 
-export const control = breakingReplies(
+export const control = withBrokerFaultsOnly(
   scenario('kafkajs/control', {
     'kafkajs/src/network/connection.js': {
       'onConnect = () => {': 'onConnect = () => { this.chunks = []; this.bytesBuffered = 0; this.bytesNeeded = 4;',

@@ -1,5 +1,5 @@
-// The requests of Kafka that this entry needs, each in one version: https://kafka.apache.org/protocol.html.
-// A type reads a value with `take`, which returns the next bytes of a request, and writes one as a buffer.
+// Codecs for the Kafka APIs that this entry uses, one version of each. See https://kafka.apache.org/protocol.html.
+// `read(take)` decodes a value, calling `take(n)` to consume the next n bytes. `write(value)` returns a Buffer.
 
 const integer = (length) => ({
   read: (take) => take(length).readIntBE(0, length),
@@ -20,7 +20,7 @@ const int64 = {
   },
 };
 
-/** A length of -1 stands for null, which is read as empty. */
+/** A codec for length-prefixed bytes. Null, which has length -1, is read as an empty buffer. */
 const withLength = (length) => ({
   read: (take) => take(Math.max(length.read(take), 0)),
   write: (value = Buffer.alloc(0)) => Buffer.concat([length.write(value.length), value]),
@@ -37,7 +37,7 @@ const array = (item) => ({
   write: (values = []) => Buffer.concat([int32.write(values.length), ...values.map((value) => item.write(value))]),
 });
 
-/** A missing field is written as zero, or as empty. A request may have more fields at its end. */
+/** A codec for a sequence of fields. Writes missing fields as zero or empty, and ignores trailing input. */
 const struct = (fields) => ({
   read: (take) => Object.fromEntries(Object.entries(fields).map(([name, type]) => [name, type.read(take)])),
   write: (value) => Buffer.concat(Object.entries(fields).map(([name, type]) => type.write(value[name]))),
@@ -52,7 +52,8 @@ const message = (key, version, request, response) => ({
   response: struct({ correlationId: int32, ...response }),
 });
 
-const [error, throttleMillis] = [int16, int32];
+const error = int16;
+const throttleMillis = int32;
 const address = { nodeId: int32, host: text, port: int32 };
 const partitions = list({ error, partition: int32, leader: int32, replicas: array(int32), inSync: array(int32) });
 

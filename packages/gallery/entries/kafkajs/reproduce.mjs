@@ -1,5 +1,5 @@
 // npm install kafkajs@2.2.4 && node reproduce.mjs
-// A small broker cuts off one reply, and is healthy afterwards. Consumers use the same connections as this admin client.
+// A fake broker truncates one response, then behaves normally. Consumers share this admin client's connection code.
 import { once } from 'node:events';
 import net from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -11,7 +11,7 @@ const int = (value, bytes = 4) => Buffer.from(value.toString(16).padStart(2 * by
 const sized = (...parts) => Buffer.concat([int(Buffer.concat(parts).length), ...parts]);
 const text = (value) => Buffer.concat([int(value.length, 2), Buffer.from(value)]);
 
-/** Replies to ApiVersions, and to version 0 of Metadata. The reply that breaks is larger than the others. */
+/** Builds an ApiVersions or Metadata v0 response. The response that will be truncated is larger than the others. */
 function replyTo(request) {
   const id = request.subarray(8, 12);
   if (request.readInt16BE(4) !== METADATA) return sized(id, int(0, 2), int(1), int(METADATA, 2), int(0), int(0));
@@ -22,7 +22,7 @@ function replyTo(request) {
 let breaksNext = false;
 const server = net.createServer((socket) => {
   socket.on('error', () => {});
-  // The requests are small, and arrive one by one.
+  // Requests are small and sent one at a time, so each chunk is a whole request.
   socket.on('data', (request) => {
     const reply = replyTo(request);
     if (breaksNext) socket.end(reply.subarray(0, 100));

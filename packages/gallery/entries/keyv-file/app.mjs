@@ -1,4 +1,4 @@
-// PUT /name stores a value. GET /name opens the file again, as a restart does, and returns the value.
+// PUT /name stores a value. GET /name reopens the file to simulate a restart, then returns the value.
 import http from 'node:http';
 import { text } from 'node:stream/consumers';
 import { KeyvFile } from 'keyv-file';

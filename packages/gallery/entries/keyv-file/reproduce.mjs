@@ -10,7 +10,7 @@ process.on('exit', () => fs.rmSync(directory, { recursive: true }));
 
 const store = new KeyvFile({ filename: 'store.json', writeDelay: 100 });
 const first = store.set('a', 1);
-// The write of the first value starts just before this timer ends.
+// keyv-file starts writing the first value just before this timer fires.
 await sleep(100);
 await Promise.all([first, store.set('b', 2)]);
 await store.disconnect();

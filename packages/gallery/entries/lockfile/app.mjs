@@ -1,4 +1,4 @@
-// Two jobs want the same lock. They stand for two processes on one machine.
+// Two jobs compete for the same lock. They stand in for two processes on one machine.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { always } from 'barksim/inside';
@@ -10,7 +10,7 @@ const holders = new Set();
 async function job(name) {
   console.log(`job ${name} asks for the lock`);
   await promisify(lockfile.lock)('data.lock', { stale, wait: 60_000 });
-  console.log(`job ${name} gets the lock, and starts one second of work`);
+  console.log(`job ${name} acquires the lock and starts one second of work`);
   holders.add(name);
   always(holders.size === 1, 'one job holds the lock', 'jobs A and B both hold it');
   for (let step = 0; step < 10; step += 1) await sleep(100);

@@ -1,4 +1,4 @@
-// Knows two servers, and publishes a large message to the first one.
+// A NATS client that is configured with two servers and publishes a large message to the first one.
 import { connect } from '@nats-io/transport-node';
 import { always } from 'barksim/inside';
 
@@ -8,23 +8,23 @@ const connection = await connect({
   pingInterval: 1000,
   timeout: 1000,
 });
-console.log('is connected to the first server');
+console.log('connects to the first server');
 
 setTimeout(() => {
   console.log('publishes 200 KB');
   connection.publish('images', Buffer.alloc(200_000));
 }, 3000);
 
-function complain() {
+function reportNoFailover() {
   console.log('has not tried the second server, which is healthy');
-  always(false, 'the client leaves a hanging server', 'still with the first server 10 seconds after noticing');
+  always(false, 'the client leaves a hanging server', 'no failover within 10 seconds of detecting the hang');
 }
 
-let patience;
+let watchdog;
 for await (const { type } of connection.status()) {
-  if (type === 'reconnect') clearTimeout(patience);
+  if (type === 'reconnect') clearTimeout(watchdog);
   if (type === 'staleConnection') {
-    console.log('notices that its pings get no reply');
-    patience ??= setTimeout(complain, 10_000);
+    console.log('notices that its pings are going unanswered');
+    watchdog ??= setTimeout(reportNoFailover, 10_000);
   }
 }

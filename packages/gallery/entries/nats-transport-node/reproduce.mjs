@@ -1,5 +1,5 @@
 // npm install @nats-io/transport-node@3.4.0 && node reproduce.mjs
-// The first of two servers stops reading. The client has more to send than the buffers of the system hold.
+// The first of two servers stops reading while the client sends more data than the socket buffers can hold.
 import { once } from 'node:events';
 import net from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -20,7 +20,8 @@ async function startServer() {
   return Object.assign(state, { address: `127.0.0.1:${server.address().port}` });
 }
 
-const [first, second] = [await startServer(), await startServer()];
+const first = await startServer();
+const second = await startServer();
 const servers = [first.address, second.address];
 const client = await connect({ servers, noRandomize: true, pingInterval: 500, timeout: 1000 });
 

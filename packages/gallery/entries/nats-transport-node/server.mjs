@@ -1,4 +1,4 @@
-// As much of a NATS server as this client needs: a greeting, and replies to pings.
+// A minimal NATS server that sends the INFO greeting and answers pings.
 import net from 'node:net';
 import readline from 'node:readline';
 

@@ -1,4 +1,4 @@
-// Inserts orders. Then it loads the database again, as after a restart, and looks for those that were confirmed.
+// Inserts orders, reloads the database to simulate a restart, and checks that every acknowledged order is there.
 import { setTimeout as sleep } from 'node:timers/promises';
 import Datastore from '@seald-io/nedb';
 import { always } from 'barksim/inside';
@@ -10,7 +10,7 @@ async function load() {
 }
 
 const database = await load();
-// NeDB refuses to load a file in which more than a tenth of the lines are damaged.
+// Pad the database, because NeDB refuses to load a file if more than 10% of its lines are corrupt.
 await database.insertAsync(Array.from({ length: 50 }, () => ({})));
 
 const confirmed = [];
@@ -19,13 +19,13 @@ for (let order = 1; order <= 6; order += 1) {
   try {
     await database.insertAsync({ order, text: 'x'.repeat(6000) });
     confirmed.push(order);
-    console.log(`NeDB confirms order ${order}`);
+    console.log(`NeDB acknowledges order ${order}`);
   } catch (error) {
-    console.log(`NeDB refuses order ${order} with ${error.code}`);
+    console.log(`NeDB rejects order ${order} with ${error.code}`);
   }
 }
 
 const reloaded = await load();
-console.log('has loaded the database from the disk again');
+console.log('reloads the database from disk');
 for (const order of confirmed)
   always((await reloaded.countAsync({ order })) === 1, 'confirmed orders are kept', `order ${order} is gone`);

@@ -1,5 +1,5 @@
 // npm install node-downloader-helper@2.1.11 && node reproduce.mjs
-// Needs Linux. A limit on the size of files makes writes fail, as a nearly full disk does.
+// Requires Linux. Uses a file size limit to simulate a nearly full disk.
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';

@@ -1,4 +1,4 @@
-// Serves a file slowly, from the position that the client asks for.
+// Serves a file slowly, starting at the offset in the Range header.
 import http from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 

@@ -1,9 +1,9 @@
-// Reads a value every second, and leaves reconnecting to the library.
+// Reads a value every second, relying on the library to reconnect.
 import { always } from 'barksim/inside';
 import zookeeper from 'node-zookeeper-client';
 
-const silence = setTimeout(() => {
-  console.log('still waits, although the server is healthy');
+const watchdog = setTimeout(() => {
+  console.log('is still waiting, although the server is healthy');
   always(false, 'the client recovers', 'no read has succeeded for 30 seconds');
 }, 30_000);
 
@@ -14,7 +14,7 @@ client.connect();
 setInterval(() => {
   client.getData('/settings', (error) => {
     if (error) return;
-    console.log('has read the value');
-    silence.refresh();
+    console.log('reads the value');
+    watchdog.refresh();
   });
 }, 1000);

@@ -4,7 +4,7 @@ const scenario = (name: string, options?: ProcessOptions): Scenario =>
   defineScenario({
     name,
     nodes: {
-      // The same defect can also end the process. This scenario looks for a client that hangs.
+      // The same bug can also crash the process, but this scenario is looking for a client that hangs.
       client: nodeProcess(new URL('client.mjs', import.meta.url), {
         waitFor: ['zookeeper:2181'],
         onError: 'restart',

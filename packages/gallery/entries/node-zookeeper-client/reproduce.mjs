@@ -1,5 +1,5 @@
 // npm install node-zookeeper-client@1.1.3 && node reproduce.mjs
-// A small server cuts off one reply, and is healthy afterwards.
+// A fake server truncates one response, then behaves normally.
 import { once } from 'node:events';
 import net from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -8,7 +8,7 @@ import zookeeper from 'node-zookeeper-client';
 const int = (value, bytes = 4) => Buffer.from(value.toString(16).padStart(2 * bytes, '0'), 'hex');
 const sized = (...parts) => Buffer.concat([int(Buffer.concat(parts).length), ...parts]);
 
-/** Replies to a request for a session, and to getData. */
+/** Builds the response to a connect or getData request. */
 function replyTo(request) {
   if (!request.includes('/settings')) return sized(int(0), int(300_000), Buffer.alloc(8, 1), sized(Buffer.alloc(16)));
   return sized(request.subarray(4, 8), Buffer.alloc(12), sized(Buffer.alloc(5000)), Buffer.alloc(68));
@@ -17,7 +17,7 @@ function replyTo(request) {
 let breaksNext = false;
 const server = net.createServer((socket) => {
   socket.on('error', () => {});
-  // The requests are small, and arrive one by one.
+  // Requests are small and sent one at a time, so each chunk is a whole request.
   socket.on('data', (request) => {
     const reply = replyTo(request);
     if (breaksNext) socket.end(reply.subarray(0, 100));

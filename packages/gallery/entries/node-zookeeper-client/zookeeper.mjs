@@ -1,4 +1,4 @@
-// Speaks enough of the protocol of ZooKeeper for sessions, pings and `getData`.
+// A minimal ZooKeeper server that supports sessions, pings and `getData`.
 import net from 'node:net';
 
 const GET_DATA = 4;
@@ -6,9 +6,9 @@ const GET_DATA = 4;
 const int = (value) => Buffer.from(value.toString(16).padStart(8, '0'), 'hex');
 const sized = (...parts) => Buffer.concat([int(Buffer.concat(parts).length), ...parts]);
 
-/** Version, timeout, id and password. */
+/** The connect response: protocol version, timeout, session ID and password. */
 const SESSION = sized(int(0), int(10_000), Buffer.alloc(8, 1), sized(Buffer.alloc(16)));
-/** The value and its statistics. */
+/** The body of a `getData` response: the value, followed by its Stat structure. */
 const DATA = [sized(Buffer.alloc(5000, 'x')), Buffer.alloc(68)];
 
 const replyTo = (request) =>
@@ -23,7 +23,7 @@ function serve(socket) {
   socket.on('data', (data) => {
     input = Buffer.concat([input, data]);
     while (input.length >= 4 && input.length >= 4 + input.readInt32BE(0)) {
-      if (!hasSession) console.log(`accepts connection ${(connections += 1)}, and confirms the session`);
+      if (!hasSession) console.log(`accepts connection ${(connections += 1)} and confirms the session`);
       socket.write(hasSession ? replyTo(input) : SESSION);
       hasSession = true;
       input = input.subarray(4 + input.readInt32BE(0));

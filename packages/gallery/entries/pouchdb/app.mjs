@@ -1,4 +1,4 @@
-// Keeps a local copy of a remote database. It asks for retries, and listens for errors.
+// Replicates a remote database, with retries enabled and an error listener attached.
 import httpAdapter from 'pouchdb-adapter-http';
 import memoryAdapter from 'pouchdb-adapter-memory';
 import PouchDB from 'pouchdb-core';
@@ -9,5 +9,5 @@ PouchDB.plugin(httpAdapter).plugin(memoryAdapter).plugin(replication);
 const remote = new PouchDB('http://couchdb:5984/db', { skip_setup: true });
 new PouchDB('local', { adapter: 'memory' }).replicate
   .from(remote, { live: true, retry: true, checkpoint: 'target' })
-  .on('change', () => console.log('has copied a document'))
+  .on('change', () => console.log('replicates a document'))
   .on('error', (error) => console.log(`handles the error ${error.message}`));

@@ -1,4 +1,4 @@
-// Speaks enough of the protocol of CouchDB to hand out one document.
+// A minimal CouchDB server that serves a single document.
 import { createServer } from 'node:http';
 
 const REPLIES = {

@@ -1,6 +1,6 @@
 // npm install pouchdb-adapter-http@9.0.0 pouchdb-adapter-memory@9.0.0 pouchdb-core@9.0.0 pouchdb-replication@9.0.0
 // node reproduce.mjs
-// A small CouchDB hands out one document. Then it drops one request for the state of the database.
+// A fake CouchDB server serves one document, then drops the next request for database info.
 import { once } from 'node:events';
 import http from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,4 +1,4 @@
-// Two jobs want the same lock. They stand for two processes on one machine.
+// Two jobs compete for the same lock. They stand in for two processes on one machine.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { always } from 'barksim/inside';
 import lockfile from 'proper-lockfile';
@@ -10,7 +10,7 @@ async function job(name) {
   const retries = { retries: 20, factor: 1, minTimeout: 500 };
   console.log(`job ${name} asks for the lock`);
   const release = await lockfile.lock('data', { stale, retries, realpath: false });
-  console.log(`job ${name} gets the lock, and starts four seconds of work`);
+  console.log(`job ${name} acquires the lock and starts four seconds of work`);
   holders.add(name);
   always(holders.size === 1, 'one job holds the lock', 'jobs A and B both hold it');
   await sleep(4000);

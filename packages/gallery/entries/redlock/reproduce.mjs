@@ -1,5 +1,5 @@
 // npm install @sesamecare-oss/redlock@1.4.0 ioredis@5.11.1 && node reproduce.mjs
-// Needs a Redis on port 6379, or on REDIS_PORT. A proxy cuts the first holder off, as a network partition does.
+// Requires Redis on port 6379 or REDIS_PORT. A proxy cuts off the first lock holder to simulate a network partition.
 import { once } from 'node:events';
 import net from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';

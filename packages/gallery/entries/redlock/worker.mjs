@@ -1,4 +1,4 @@
-// Works for five seconds under a lock that is extended automatically. Stops at once if the signal says so.
+// Works for five seconds while holding an automatically extended lock. Stops as soon as the signal is aborted.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redlock } from '@sesamecare-oss/redlock';
 import { expose } from 'barksim/inside';
@@ -10,7 +10,7 @@ expose('hasLock', () => hasLock);
 
 async function work(signal) {
   if (signal.aborted) return;
-  console.log('gets the lock, and starts to work');
+  console.log('acquires the lock and starts working');
   hasLock = true;
   await sleep(5000, undefined, { signal }).catch(() => console.log('is told to stop'));
   hasLock = false;

@@ -1,5 +1,5 @@
 // npm install rhea@3.0.5 && node reproduce.mjs
-// A proxy cuts off one message. The broker and the proxy are healthy afterwards.
+// A proxy drops the connection in the middle of one message. After that, the broker and proxy behave normally.
 import { once } from 'node:events';
 import net from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';

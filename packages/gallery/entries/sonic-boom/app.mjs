@@ -1,4 +1,4 @@
-// Logs, reopens its file and shuts down. The seed decides which steps follow each other at once.
+// Writes to a log, reopens it and shuts down. The seed determines which steps run back to back.
 import { once } from 'node:events';
 import fs from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -6,12 +6,12 @@ import { always } from 'barksim/inside';
 import SonicBoom from 'sonic-boom';
 
 const log = new SonicBoom({ dest: 'app.log' });
-log.on('write', () => console.log('a write to the file ends'));
+log.on('write', () => console.log('a write to the file finishes'));
 await once(log, 'ready');
 
 const steps = {
   'logs the first line': () => log.write('first\n'),
-  'calls reopen(), as after a log rotation': () => log.reopen(),
+  'calls reopen() to rotate the log': () => log.reopen(),
   'logs the last line': () => log.write('last\n'),
   'calls end() to shut down': () => log.end(),
 };

@@ -1,10 +1,10 @@
-// Keeps its database in a file. PUT replaces it, and GET returns it.
+// A service that stores its database in a file. PUT replaces the contents, and GET returns them.
 import fs from 'node:fs';
 import http from 'node:http';
 import { text } from 'node:stream/consumers';
 import { Writer } from 'steno';
 
-// The first version is safely on the disk.
+// Make sure that the initial contents are durable.
 if (!fs.existsSync('db')) {
   fs.writeFileSync('db', 'old', { flush: true });
   fs.fsyncSync(fs.openSync('.'));
@@ -23,6 +23,6 @@ const server = http.createServer((request, response) => {
     (error) => response.writeHead(500).end(error.code),
   );
 });
-// Keeps the resets of old connections out of the story.
+// Don't reuse connections, because their resets would clutter the story.
 server.maxRequestsPerSocket = 1;
 server.listen(80);

@@ -1,4 +1,4 @@
-// After a power failure, the file may be old, but it must be complete.
+// After a power failure, the file may be out of date, but it must not be truncated.
 import assert from 'node:assert/strict';
 import { defineScenario, nodeProcess, type ProcessOptions, type Scenario } from 'barksim';
 

@@ -27,7 +27,7 @@ await sleep(150);
 log('B\n');
 await sleep(Math.random() * 100);
 await fs.promises.rename('app.log', 'old.log');
-console.log('has renamed the log, and starts a new one');
+console.log('renames the log and starts a new one');
 log('C\nD\n');
 await sleep(500);
 always(delivered === written, 'the lines are A B C D', `the lines are ${words(delivered)}`);

@@ -1,5 +1,5 @@
 // npm install @logdna/tail-file@4.0.2 && node reproduce.mjs
-// This is a race, so the program rotates up to 500 times. Each rotation waits until the one before was noticed.
+// The bug is a race, so this tries up to 500 rotations, waiting for tail-file to notice each one.
 import { once } from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';

@@ -16,7 +16,7 @@ const upload = new Upload(Buffer.alloc(500, 'x'), {
 upload.start();
 await sleep(50 + Math.random() * 1000);
 if (successes === 0) {
-  console.log('pauses upload 1 with abort(), and resumes it with start()');
+  console.log('pauses upload 1 with abort() and resumes it with start()');
   await upload.abort();
   upload.start();
 }

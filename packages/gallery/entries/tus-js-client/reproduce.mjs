@@ -24,5 +24,5 @@ await upload.abort();
 upload.start();
 
 await sleep(3000);
-console.log(`requests after resuming: ${methods.sort().join(', ')}; calls of onSuccess: ${successes}`);
+console.log(`requests after resuming: ${methods.sort().join(', ')}; onSuccess calls: ${successes}`);
 process.exit(successes === 1 ? 0 : 1);

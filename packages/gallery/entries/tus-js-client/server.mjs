@@ -1,4 +1,4 @@
-// A tus server for one upload. It needs half a second to store a piece, and drops the piece if the client leaves.
+// A tus server for a single upload. It takes 500 ms to store a chunk and discards it if the client disconnects.
 import { createServer } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';

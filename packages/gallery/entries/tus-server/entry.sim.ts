@@ -1,4 +1,4 @@
-// A phone changes its network during an upload. The old connection goes silent, and the phone resumes on a new one.
+// A phone switches networks during an upload. The old connection goes silent, and the phone resumes on a new one.
 import assert from 'node:assert/strict';
 import { request } from 'node:http';
 import { defineScenario, nodeProcess, type ProcessOptions, type Scenario } from 'barksim';
@@ -20,7 +20,7 @@ const scenario = (name: string, options?: ProcessOptions): Scenario =>
     },
     workload: {
       async resume() {
-        console.log('asks on a new connection where to resume');
+        console.log('opens a new connection and asks where to resume');
         assert.equal((await fetch('http://server/files/video', { method: 'HEAD', headers: TUS })).status, 200);
       },
     },

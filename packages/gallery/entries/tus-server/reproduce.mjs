@@ -1,5 +1,5 @@
 // npm install @tus/file-store@2.1.1 @tus/server@2.4.5 && node reproduce.mjs
-// An upload goes silent, and the client asks on a new connection where to resume.
+// An upload stalls, and the client opens a new connection to ask where it should resume.
 import { once } from 'node:events';
 import fs from 'node:fs';
 import http from 'node:http';

@@ -1,9 +1,9 @@
-// A tus server with its default kind of lock. It counts the attempts to get a lock.
+// A tus server that uses the default locker and counts attempts to acquire a lock.
 import { FileStore } from '@tus/file-store';
 import { MemoryLocker, Server } from '@tus/server';
 import { always } from 'barksim/inside';
 
-// barksim would report the loop by itself, but only after 100,000 turns.
+// barksim would detect the busy loop without this limit, but only after 100,000 iterations.
 const MAX_ATTEMPTS = 1000;
 
 let attempts = 0;
@@ -12,7 +12,7 @@ setInterval(() => (attempts = 0), 1000);
 class CountedLocks extends Map {
   get(id) {
     attempts += 1;
-    if (attempts === MAX_ATTEMPTS) console.log(`has tried ${attempts} times to get the lock of the upload`);
+    if (attempts === MAX_ATTEMPTS) console.log(`has tried ${attempts} times to lock the upload`);
     always(attempts < MAX_ATTEMPTS, 'a waiting server is idle', `${attempts} attempts within a second`);
     return super.get(id);
   }

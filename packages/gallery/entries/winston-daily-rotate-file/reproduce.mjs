@@ -1,5 +1,5 @@
 // npm install winston-daily-rotate-file@5.0.0 winston@3.19.0 && node reproduce.mjs
-// This is a race between threads, so the program rotates up to 2,000 times. The result varies.
+// The bug is a race between threads, so this rotates the log up to 2,000 times. Results vary from run to run.
 import fs from 'node:fs';
 import os from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';

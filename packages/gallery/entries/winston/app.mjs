@@ -1,4 +1,4 @@
-// POST logs its body. A file has room for two lines. GET counts the lines in all log files.
+// POST logs the request body, and GET counts the lines in all log files. Each file holds two lines.
 import fs from 'node:fs';
 import http from 'node:http';
 import { text } from 'node:stream/consumers';

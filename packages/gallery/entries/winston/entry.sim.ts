@@ -1,4 +1,4 @@
-// Each logged line must be in a file soon.
+// Checks that every logged line ends up in a file.
 import assert from 'node:assert/strict';
 import { defineScenario, nodeProcess, type ProcessOptions, type Scenario } from 'barksim';
 

@@ -1,5 +1,5 @@
 // npm install winston@3.19.0 && node reproduce.mjs
-// Logs five lines. A file has room for two of them.
+// Logs five lines to files that hold two lines each.
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';

@@ -1,4 +1,4 @@
-// Keeps its settings in a file. PUT saves them, and GET returns the size of the file.
+// A service that stores its settings in a file. PUT saves them, and GET returns the file size.
 import fs from 'node:fs/promises';
 import http from 'node:http';
 import { text } from 'node:stream/consumers';

@@ -1,5 +1,5 @@
 // npm install write-file-atomic@7.0.1 && node reproduce.mjs
-// Needs Linux. A limit on the size of files cuts a write short, as a nearly full disk does.
+// Requires Linux. Uses a file size limit to simulate a nearly full disk.
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';

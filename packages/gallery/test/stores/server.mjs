@@ -1,4 +1,4 @@
-// Keeps one number in the store that `STORE` names. PUT /7 saves 7, and GET / returns the number.
+// Keeps one number in the store selected by the `STORE` environment variable. PUT /7 saves 7, and GET / returns it.
 import http from 'node:http';
 import { STORES } from './stores.mjs';
 

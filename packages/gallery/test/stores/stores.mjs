@@ -1,8 +1,8 @@
-// Ways to keep a number. `read` returns 0 if there is none.
+// Several ways to persist a number, most of them buggy. `read` returns 0 if nothing has been saved.
 import { existsSync } from 'node:fs';
 import fs from 'node:fs/promises';
 
-/** Several blocks, so that a nearly full disk has room for a part. */
+/** Makes the data span several blocks, so that a nearly full disk can cause a short write. */
 const padding = 'x'.repeat(9_000);
 
 const jsonFile = (save) => ({
@@ -20,7 +20,7 @@ async function sync(name, flags, write) {
   }
 }
 
-/** `method` is `write`, which may write only a part, or `writeFile`. */
+/** A store that saves by renaming a temporary file. `method` is `writeFile`, or `write` to allow short writes. */
 const replacing = ({ method = 'writeFile', syncsDirectory = true }) =>
   jsonFile(async (name, text) => {
     await sync('new', 'w', (file) => file[method](text));
@@ -36,7 +36,7 @@ export const STORES = {
   overwrite: () => jsonFile(fs.writeFile),
   async nedb() {
     const { default: Datastore } = await import('@seald-io/nedb');
-    // By default, NeDB refuses to start after this defect.
+    // With the default threshold, NeDB would refuse to load the corrupt file instead of losing data silently.
     const documents = new Datastore({ filename: 'data', corruptAlertThreshold: 1 });
     await documents.loadDatabaseAsync();
     return {

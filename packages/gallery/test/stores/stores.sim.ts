@@ -1,4 +1,4 @@
-/** A service with a store. It must keep the last confirmed number, or a later one. */
+/** Scenarios that check that a store keeps the last acknowledged number, or a later one. */
 import assert from 'node:assert/strict';
 import { defineScenario, nodeProcess, type FaultKind, type Scenario } from 'barksim';
 
@@ -10,7 +10,7 @@ const scenario = (store: string, faults: FaultKind[]): Scenario =>
     name: store,
     nodes: { store: nodeProcess(new URL('server.mjs', import.meta.url), { env: { STORE: store } }) },
     faults,
-    // Few steps, because a write repairs what the last one has broken.
+    // Keep the run short, because each write repairs any damage from the previous one.
     test: { clients: 1, steps: 4 },
     workload: {
       async write() {
