@@ -1,20 +1,20 @@
 /**
- * Arranges operations as bars, for the page of a history and the page of a run. Only the order of the moments is kept:
- * they are as close together as the labels allow. Sizes are in pixels.
+ * Lays out operations as bars, for both the history page and the run page. The time axis is not to scale: it preserves
+ * the order of starts and ends, but packs them as tightly as the labels allow. Sizes are in pixels.
  */
 import { groupBy } from '@barksim/checkers/internal';
 
 export interface Span {
   readonly from: number;
-  /** Infinity if it never ends. */
+  /** The end time, or Infinity if the operation never ends. */
   readonly to: number;
 }
 
 export interface TimeAxis {
-  /** The position of each moment, in order. The last moment is Infinity. */
+  /** Maps each start or end time to its x position, in ascending order. The last key is Infinity. */
   readonly positions: ReadonlyMap<number, number>;
   readonly width: number;
-  /** The starts of bars that have room for a label. */
+  /** The start times that have enough room for a tick label. */
   readonly ticks: readonly number[];
 }
 
@@ -40,7 +40,7 @@ export function layOutAxis<Bar extends Span>(bars: readonly Bar[], widthOf: (bar
   return { positions, width: x, ticks: ticks.filter((moment) => positions.get(moment)! + TICK_SPACE <= x) };
 }
 
-/** Divides a client's bars into rows in which they don't overlap. The bars are in the order of their start. */
+/** Splits a client's bars into rows so that no two bars overlap. `bars` must be sorted by start time. */
 export function inRows<Bar extends Span>(bars: readonly Bar[]): Bar[][] {
   const rows: Bar[][] = [];
   for (const bar of bars) {

@@ -1,4 +1,4 @@
-/** Writes the pages of a run and of a history. `page/` and `simulator/` run inside of the page of a run. */
+/** Generates HTML pages for runs and histories. The code in `page/` and `simulator/` runs in the browser. */
 export { renderHistoryPage } from './history/render-history.ts';
 export { filesOfFocus, readSources } from './html/read-sources.ts';
 export { precomputeRun, PRECOMPUTING_STEPS } from './html/precompute-run.ts';

@@ -1,4 +1,4 @@
-/** The grid and the bars of a protocol without a narrator. */
+/** Tests the field grid and operation bars on a protocol that has no narrator. */
 import { defineScenario, linearizable, program, storeClients } from '@barksim/authoring';
 import { buildOverview, describeNodes, detailsOf, RunModel, type RunOperation } from '@barksim/debugger';
 import { failureOf, runSeed, Timeline } from '@barksim/sim-core';
@@ -11,7 +11,7 @@ import { OperationBars } from '../src/page/operations/operation-bars.tsx';
 import { mount, update } from './support/document.ts';
 import { openState, runWith } from './support/runs.ts';
 
-/** Keeps its writes to itself, although the client reads from another server. */
+/** A server that never replicates its writes, even though the client reads from a different server. */
 const server = program<{ log: any[]; role: string; silence: number }, any>({
   start(node) {
     node.after('2ms', 'tick');
@@ -53,7 +53,7 @@ const failure = failureOf(scenario, runSeed(scenario, SEED))!;
 const precomputed = precomputeRun(scenario, failure, () => {}).precomputed!;
 
 describe('the grid', () => {
-  it('has the fields and logs of the servers, without the field that counts ticks', async () => {
+  it("shows the servers' fields and logs, but not the tick counter", async () => {
     const state = await openState(precomputed.run, precomputed);
     const page = await mount(FieldGrid, { state });
     await update(() => state.goToViolation());
@@ -68,7 +68,7 @@ describe('the grid', () => {
     expect(page.lines).toEqual(['After #0 | role | log', 'server1 | idle |', 'server2 | idle |']);
   });
 
-  it('is the same for a single event as in a precomputed page', () => {
+  it('is the same whether computed on demand or precomputed', () => {
     const timeline = new Timeline(scenario, SEED);
     const { run, fields } = buildOverview(new RunModel(timeline), () => undefined);
     const write = run.events.find(({ type }) => type === 'put')!;
@@ -95,7 +95,7 @@ describe('the grid', () => {
   });
 });
 
-it('a disk cell is masked by its name', () => {
+it('masks a disk cell with a sensitive name', () => {
   const keeper = program({
     start(node) {
       node.after('1ms', 'save');
@@ -107,7 +107,7 @@ it('a disk cell is masked by its name', () => {
   expect(describeNodes(model, model.timeline.worldAt(1), 'keeper').disk).toContain("  cell apiKey  '****'");
 });
 
-it('a changed field is masked by its name', () => {
+it('masks a changed field with a sensitive name', () => {
   const keeper = program({
     start(node) {
       node.after('1ms', 'rotate');
@@ -121,14 +121,14 @@ it('a changed field is masked by its name', () => {
   expect(changes).toEqual([{ path: 'password', before: "'********'", after: "'********'" }]);
 });
 
-it('the rows of a large cluster start with the marked node', () => {
+it('lists the marked node first in a large cluster', () => {
   const model = new RunModel(new Timeline(storeOf(20), SEED, { untilMicros: 60_000 }));
   const { index, atMicros } = buildOverview(model, () => undefined).run.events.find(({ node }) => node === 'server17')!;
   const { fields } = buildOverview(model, () => [{ eventIndex: index, atMicros, text: 'ticks', isMarked: true }]);
   expect(fields!.tablesBetween(1, 1)[0]!.rows[0]!.node).toBe(16);
 });
 
-it('a large cluster has 12 rows that include the node of the event', () => {
+it("limits a large cluster to 12 rows, including the event's node", () => {
   const model = new RunModel(new Timeline(storeOf(20), SEED, { untilMicros: 60_000 }));
   const { run, fields } = buildOverview(model, () => undefined);
   const { index } = run.events.find(({ node }) => node === 'server20')!;
@@ -137,7 +137,7 @@ it('a large cluster has 12 rows that include the node of the event', () => {
 });
 
 describe('the bars', () => {
-  it('mark the operations of the violation, and lead to their end and their start', async () => {
+  it('highlight the operations in the violation, and link to their end and start', async () => {
     const state = await openState(precomputed.run, precomputed);
     const page = await mount(OperationBars, { state });
     expect(page.texts('.conflicting')).toMatchInlineSnapshot(`
@@ -156,7 +156,7 @@ describe('the bars', () => {
 
   const read: RunOperation = { client: 'a', call: 'read', start: 11, outcome: 'open', isConflicting: false };
 
-  it('of a long run are the conflicting ones, and those around the selected event', () => {
+  it('are limited to conflicting and nearby operations in a long run', () => {
     const operations = Array.from({ length: 1_000 }, (_, at) => ({
       ...read,
       start: 10 * at,

@@ -17,7 +17,7 @@ const NO_DETAILS = { index: 15, changes: [], reasons: [], disk: [], nodes: [] };
 describe('the header', () => {
   const controls = { isDark: false, onTheme() {}, onHelp() {} };
 
-  it('has the violation, and a button that goes there', async () => {
+  it('shows the violation and a button that jumps to it', async () => {
     const state = await openState(runWith({}, { violation: violationAt(15) }), {
       focus: { eventIndex: 12, node: 'a' },
     });
@@ -39,13 +39,13 @@ describe('the header', () => {
     expect([state.event.value!.index, page.texts('[aria-pressed]')]).toEqual([15, ['Causes']]);
   });
 
-  it('describes the scenario of a run that passes', async () => {
+  it('shows the scenario description for a passing run', async () => {
     const page = await mount(Header, { state: await openState(runWith()), ...controls });
     expect(page.lines.slice(0, 2)).toEqual(['No violation shop', 'A shop']);
   });
 });
 
-describe('the list of events', () => {
+describe('the event list', () => {
   const events = { 11: { kind: 'fault', story: [{ text: 'a crashes' }] }, 18: { story: [{ text: 'b repeats #13' }] } };
 
   async function open(calls = [] as ReturnType<typeof call>[]) {
@@ -55,7 +55,7 @@ describe('the list of events', () => {
     return { state, page: await mount(RunList, { state, palette: signal(PALETTE) }) };
   }
 
-  it('has the story, the focus and the violation, with gaps between them', async () => {
+  it('shows the story, the focus and the violation, with gaps between them', async () => {
     const { page } = await open();
     expect(page.lines).toMatchInlineSnapshot(`
       [
@@ -108,8 +108,8 @@ describe('the list of events', () => {
   });
 });
 
-describe('the details of an event', () => {
-  it('have its changes, its causes, its message and its node', async () => {
+describe('the event details', () => {
+  it('show the changes, causes, message and node state', async () => {
     const details = {
       index: 15,
       changes: [{ path: 'term', before: '1', after: '2' }],
@@ -151,7 +151,7 @@ describe('the details of an event', () => {
     `);
   });
 
-  it('have no empty sections', async () => {
+  it('omit empty sections', async () => {
     const page = await mount(Details, { state: await openState(runWith({ 10: { type: 'tick' } })) });
     expect(page.lines).toEqual(['step 10', 'Event 10 of 19 at 0.100000s: timer tick']);
   });
@@ -163,7 +163,7 @@ describe('the details of an event', () => {
     [{ kind: 'sync', node: 'a' }, ['a had crashed here']],
     [{ node: 'a' }, ['this timer had not fired', 'it had fired 0.2 s later', 'a had crashed here']],
     [{ node: 'a', arrival: VOTE }, ['this message had been lost', 'it had come 0.2 s later', 'a had crashed here']],
-  ])('offer for %j the changes %j', async (event, questions) => {
+  ])('for %j offer the what-if changes %j', async (event, questions) => {
     const faults = [
       { kind: 'pause', position: 0, atMicros: 100_000, untilMicros: null, nodes: [], isPartition: false },
     ];
@@ -173,7 +173,7 @@ describe('the details of an event', () => {
   });
 });
 
-describe('a Raft that overwrites a committed entry', () => {
+describe('the page for a Raft run that overwrites a committed entry', () => {
   const log = { firstIndex: 2, snapshotIndex: 1, spans: [[1, 3]], commitIndex: 3 } as const;
   const before = { role: 'leader', term: 1, vote: 'a', stored: { term: 1, vote: 'a' }, log };
   const overwritten = {
@@ -203,7 +203,7 @@ describe('a Raft that overwrites a committed entry', () => {
     },
   );
 
-  it('has a grid with the log before and after, and with what the disk lacks', async () => {
+  it('shows the log before and after, and marks state that is not on disk', async () => {
     const page = await mount(LogGrid, { state: await openState(RUN) });
     expect(page.lines).toMatchInlineSnapshot(`
       [
@@ -222,7 +222,7 @@ describe('a Raft that overwrites a committed entry', () => {
     expect(page.all('tr').map(({ values }) => values['class'])).toEqual([undefined, 'earlier', 'up involved', 'down']);
   });
 
-  it('has a plain grid at an earlier event', async () => {
+  it('shows an unmarked grid at an earlier event', async () => {
     const state = await openState(RUN);
     state.goTo(11);
     expect((await mount(LogGrid, { state })).lines).toMatchInlineSnapshot(`
@@ -235,7 +235,7 @@ describe('a Raft that overwrites a committed entry', () => {
     `);
   });
 
-  it('has details that link to the conflict and to lost writes', async () => {
+  it('links to the conflicting event and to lost writes', async () => {
     const state = await openState(RUN, { details: [{ ...NO_DETAILS, nodes: ['follower', ''] }] });
     expect((await mount(Details, { state })).all('section')[0]!.lines).toMatchInlineSnapshot(`
       [
@@ -250,7 +250,7 @@ describe('a Raft that overwrites a committed entry', () => {
   });
 });
 
-it('the grid of chunks shows versions, leases and corruption', async () => {
+it('the chunk grid shows versions, leases and corruption', async () => {
   const first = { item: 'chunk 1', version: 2, leaseHolder: 'a' };
   const held = [
     [first],

@@ -15,7 +15,7 @@ function pageOf(text: string, options: CheckFileOptions = {}): string {
   return renderHistoryPage(report, chartHistory(text, report, options));
 }
 
-describe('the HTML page of a history', () => {
+describe('the history page', () => {
   const html = pageOf(STALE, { file: '<stale>.jsonl', table: true });
 
   it('is self-contained', () => {
@@ -44,7 +44,7 @@ describe('the HTML page of a history', () => {
     expect(html).toMatch(/<td>sequential<\/td><td class="yes">yes/);
   });
 
-  it('draws overlapping operations of a client in separate rows, and explains its colors', async () => {
+  it("draws a client's overlapping operations in separate rows, with a legend", async () => {
     const page = pageOf(`{"client":1,"f":"write","value":9,"invoked":0}\n${STALE}`);
     const [chart] = /<p class="legend">.*(?=<div id="detail")/s.exec(page)!;
     await expect(chart.replaceAll(/(?=<(?:rect|svg|g|line) )/g, '\n')).toMatchFileSnapshot('golden/history-chart.txt');

@@ -3,7 +3,7 @@ import { tableAt } from '../src/page/grids/holdings.ts';
 
 const chunk = (handle: number, version: number) => ({ item: `chunk ${handle}`, version });
 
-/** Node 0 has no part until event 5. Node 2 adopts a version in that event. */
+/** Node 0 reports no holdings until event 5, which is also when node 2 adopts a new version. */
 const RUN = {
   holdings: [
     [
@@ -19,11 +19,11 @@ const RUN = {
 };
 
 describe('the table of versioned items', () => {
-  it('has the items in the order of their numbers, and the nodes that have a part at the event', () => {
+  it('sorts items numerically, and lists only nodes that report holdings at the event', () => {
     expect(tableAt(RUN, 4)).toMatchObject({ items: ['chunk 9', 'chunk 10'], rows: [{ node: 1 }, { node: 2 }] });
   });
 
-  it('marks an older version, and a change only in its event', () => {
+  it('marks outdated versions, and highlights a change only in the event that made it', () => {
     const firstColumn = (index: number): unknown[] => tableAt(RUN, index).rows.map(({ cells }) => cells[0]);
     expect(firstColumn(5)).toMatchObject([
       undefined,

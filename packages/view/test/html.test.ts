@@ -1,4 +1,4 @@
-/** What `barksim view` writes into a page. */
+/** Tests the data that `barksim view` embeds in a page. */
 import { describe, expect, it } from 'vitest';
 import { withShortBodies } from '../src/html/cut-bodies.ts';
 import { withCallNames } from '../src/html/name-calls.ts';
@@ -9,12 +9,12 @@ import { unpack } from '../src/page/unpack.ts';
 import { inspect } from '../src/simulator/node-util.ts';
 import { at, call, runWith, shownRun, violationAt } from './support/runs.ts';
 
-describe('names', () => {
+describe('call labels', () => {
   const packet = (name = 'tcp', type = 'tcp') => ({ type, arrival: { from: 'a', to: 'b', name } });
   const replica = [{ since: 0, replica: { role: 'follower', term: 1 } }];
   const replicas = [replica, replica];
 
-  it('of calls replace the sentences of minor events', () => {
+  it('replace the descriptions of minor events', () => {
     const calls = [call(10, 12), call(13, 13, { isLocal: true, title: 'write log' }), call(14)];
     const { events } = withCallNames(runWith({ 14: { isMinor: false } }, { calls }));
     expect(events.slice(0, 5).map((event) => textOf(event))).toEqual([
@@ -28,17 +28,17 @@ describe('names', () => {
 
   it.each([
     ['come from calls', packet(), {}, ['GET /10', '200 OK']],
-    ['have the request in a reply between replicas', packet(), { replicas }, ['GET /10', '200 OK for GET /10']],
-    ["stay if they are the narrator's", packet('vote'), { replicas }, ['vote', 'vote']],
+    ['include the request for replies between replicas', packet(), { replicas }, ['GET /10', '200 OK for GET /10']],
+    ["never replace the narrator's labels", packet('vote'), { replicas }, ['vote', 'vote']],
     ['are never raw bytes', packet(), { replicas, calls: [call(10, 12, { replies: 'unknown' })] }, ['tcp', 'tcp']],
-    ['come from the JSON of a datagram', packet('{"from":"a","is":"ping"}', 'udp'), { replicas }, ['ping', 'ping']],
-  ])('of arrows %s', (_claim, event, changes, names) => {
+    ["come from a datagram's JSON", packet('{"from":"a","is":"ping"}', 'udp'), { replicas }, ['ping', 'ping']],
+  ])('on arrows %s', (_claim, event, changes, names) => {
     const { events } = withCallNames(runWith({ 11: event, 12: event }, { calls: [call(10, 12)], ...changes }));
     expect(events.flatMap(({ arrival }) => arrival?.name ?? [])).toEqual(names);
   });
 });
 
-it('long bodies are cut, unless their call is in the story or has met a fault', () => {
+it('truncates long bodies, unless the call is in the story or was hit by a fault', () => {
   const request = { body: 'é'.repeat(9_000) };
   const calls = [call(10, 12, { request }), call(13, 15, { request }), call(16, 18, { request, fault: 'waits' })];
   const cut = withShortBodies(runWith({ 15: { story: [] } }, { calls })).activity.calls;
@@ -49,7 +49,7 @@ it('long bodies are cut, unless their call is in the story or has met a fault', 
   ]);
 });
 
-it('places come from calls, stack traces, the story and the violation, in the order of their events', () => {
+it('collects source locations from calls, stack traces, the story and the violation, in event order', () => {
   const story = [
     {
       text: '',
@@ -85,7 +85,7 @@ it.each([
   );
 });
 
-it('a page has the escaped violation as plain HTML, and its content and simulator as packed data', async () => {
+it('embeds the violation as escaped HTML, and the content and simulator as compressed data', async () => {
   const content = { summary: '', runs: [shownRun(runWith({}, { violation: violationAt(15, { seen: '<b>' }) }))] };
   const html = renderPage(content, { styles: '', program: '', simulator: 'serve()', notices: '' });
   expect(html).toContain('<dd class="bad">&lt;b&gt;</dd>');

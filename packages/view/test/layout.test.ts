@@ -3,12 +3,12 @@ import { layOutLanes } from '../src/page/lane-layout.ts';
 import { TextMeasure } from '../src/page/text-height.ts';
 import { recordingContext } from './support/canvas.ts';
 
-it('the width goes to the times, the lanes and the sentences', () => {
+it('divides the width among timestamps, lanes and descriptions', () => {
   const layout = layOutLanes({ width: 1_000, height: 500, rem: 10 }, [20, 30], false);
   expect(layout).toMatchObject({ lanes: [117.5, 192.5], textLeft: 236, room: 752, height: 472 });
 });
 
-it('a large cluster leaves room for the sentences, and for the preferred lanes', () => {
+it('leaves room for descriptions and preferred lanes in a large cluster', () => {
   const { room, laneWidths, step } = layOutLanes(
     { width: 1_000, height: 500, rem: 10 },
     Array(300).fill(20),
@@ -20,7 +20,7 @@ it('a large cluster leaves room for the sentences, and for the preferred lanes',
 });
 
 it.each([
-  // Page width, nodes, name width, compact; step, heads, their height.
+  // Inputs: page width, node count, name width, compact. Outputs: lane width, header style, header height.
   [1_000, 2, 20, false, 75, 'described', 28],
   [1_000, 10, 20, false, 40, 'named', 19],
   [1_000, 10, 38, false, 40, 'upright', 47],
@@ -30,7 +30,7 @@ it.each([
   [300, 2, 20, false, 66, 'described', 28],
   [300, 10, 20, false, 13, 'upright', 29],
   [300, 2, 20, true, 13, 'upright', 29],
-])('%i pixels with %i names of %i pixels, compact: %s, give lanes of %i pixels', (...row) => {
+])('a %ipx page with %i names of %ipx (compact: %s) has %ipx lanes', (...row) => {
   const [width, count, nameWidth, isCompact, step, heads, headsHeight] = row;
   const layout = layOutLanes({ width, height: 500, rem: 10 }, Array(count).fill(nameWidth), isCompact);
   expect(layout).toMatchObject({ step, heads, headsHeight });
@@ -42,7 +42,7 @@ it.each([
   ['a\nb', 2],
   ['sixsix sixsix sixsix', 3],
   ['x'.repeat(21), 3],
-])('%j takes %i lines of ten characters', (text, count) => {
+])('wraps %j to %i lines at ten characters per line', (text, count) => {
   vi.stubGlobal('document', { createElement: () => ({ getContext: () => recordingContext() }) });
   onTestFinished(() => void vi.unstubAllGlobals());
   expect(new TextMeasure('').countLines(text, 50)).toBe(count);

@@ -39,11 +39,11 @@ describe('a lane', () => {
       'candidate',
       ['paper box 46.5,40 to 53.5,184', 'busy 1.5px line 47.3,40 47.3,184', 'busy 1.5px line 52.8,40 52.8,184'],
     ],
-  ])('has its own look in the phase %s', (kind, shapes) => {
+  ])('has a distinct style in the %s phase', (kind, shapes) => {
     expect(paint({}, { phases: [[{ since: 12, kind }], []] })).toEqual(shapes);
   });
 
-  it('shows each phase until the next one, as far as it is in view', () => {
+  it('draws each phase up to the next one, clipped to the viewport', () => {
     const phases = [
       { since: 0, kind: 'up' },
       { since: 12, kind: 'down' },
@@ -58,15 +58,15 @@ describe('a lane', () => {
   it.each<[string, Partial<RunOverview['faults'][number]>, string[]]>([
     ['shaded during a fault', {}, ['fault box 140,40 to 160,80']],
     ['shaded to the end by a permanent fault', { untilMicros: null }, ['fault box 140,40 to 160,184']],
-    ['shaded a little by an instant fault', { untilMicros: 120_000 }, ['fault box 140,40 to 160,43']],
-    ['not shaded by an instant fault on a call', { kind: 'call-fault', untilMicros: 120_000 }, []],
+    ['briefly shaded by an instantaneous fault', { untilMicros: 120_000 }, ['fault box 140,40 to 160,43']],
+    ['not shaded by an instantaneous call fault', { kind: 'call-fault', untilMicros: 120_000 }, []],
     ['not shaded by a partition', { isPartition: true }, []],
   ])('is %s', (_claim, changes, shapes) => {
     const fault = { kind: 'pause', position: 0, atMicros: 120_000, untilMicros: 140_000, nodes: [1] };
     expect(paint({}, { faults: [{ ...fault, isPartition: false, ...changes }] })).toEqual(shapes);
   });
 
-  it('has the color and the letter of its side, and a tear toward the side that is cut off', () => {
+  it('shows its partition color and letter, with a zigzag facing the unreachable side', () => {
     const splits = [
       { since: 12, sides: [[0], [1]], cuts: [[0, 1]] },
       { since: 13, sides: [], cuts: [] },
@@ -84,7 +84,7 @@ describe('a lane', () => {
     `);
   });
 
-  it('of a transaction is dashed while it waits for a lock', () => {
+  it('is dashed while its transaction waits for a lock', () => {
     const steps = [1, 2, 4].map((position) => ({ position, waits: position === 2 }));
     expect(paint({}, {}, { transactions: [{ name: 'transaction 1', label: 'T1', steps }] })).toMatchInlineSnapshot(`
       [
@@ -103,7 +103,7 @@ describe('an event', () => {
     ['ordinary', {}, {}, 'ink circle 150,40 radius 4'],
     ['selected', {}, { selected: 2 }, 'accent circle 150,40 radius 6'],
     ['the violation', { violation: violationAt(12) }, {}, 'bad circle 150,40 radius 4'],
-  ])('has a dot that shows that it is %s', (_kind, changes, scene, dot) => {
+  ])('has a distinct dot when it is %s', (_kind, changes, scene, dot) => {
     expect(paint({ 12: { node: 'b' } }, changes, scene)).toEqual([dot, expect.stringMatching(/^paper/)]);
   });
 
@@ -128,13 +128,13 @@ describe('a message', () => {
   it.each<[string, RunChanges, Partial<LaneScene>, string]>([
     ['is selected', {}, { selected: 3 }, 'accent 2px'],
     ['causes the violation', { violation: violationAt(13) }, {}, 'bad 2px'],
-    ['has met a fault', { calls: [call(12, 15, { fault: 'is late' })] }, {}, 'busy 2px'],
-    ['has met no fault', { calls: [call(12, 15)] }, {}, 'soft 1.1px'],
+    ['was hit by a fault', { calls: [call(12, 15, { fault: 'is late' })] }, {}, 'busy 2px'],
+    ['was not hit by a fault', { calls: [call(12, 15)] }, {}, 'soft 1.1px'],
   ])('shows that it %s', (_claim, changes, scene, look) => {
     expect(paint(ARRIVAL, changes, scene)[0]).toContain(look);
   });
 
-  it('has no arrow if it goes to its sender, or was sent before the page starts', () => {
+  it('has no arrow if a node sent it to itself, or sent it before the first event on the page', () => {
     expect(paint({ 13: { arrival: { ...VOTE, to: 'a' }, cause: 11 }, 14: { arrival: VOTE, cause: 9 } })).toEqual([]);
   });
 
@@ -158,7 +158,7 @@ describe('a message', () => {
     `);
   });
 
-  it('is dashed if the violation sends it', () => {
+  it('is dashed if it is sent by the violating event', () => {
     expect(paint({}, { violation: violationAt(12), lastSent: [VOTE] })).toMatchInlineSnapshot(`
       [
         "bad 1.5px dashes 50,40 145,52.4",
@@ -172,7 +172,7 @@ describe('a message', () => {
   it.each([
     [false, 2],
     [true, 0],
-  ])('that is a mere packet has, with hidesPackets %s, %i labels', (hidesPackets, count) => {
+  ])('that is only a packet (hidesPackets: %s) has %i labels', (hidesPackets, count) => {
     expect(labelsIn(paint({ ...ARRIVAL, 17: { routineLosses: [VOTE] } }, {}, { hidesPackets }))).toHaveLength(count);
   });
 });
@@ -186,7 +186,7 @@ describe('a label', () => {
     ['up', false],
     ['paused', false],
     ['down', false],
-  ] as const)('moves away from a lane in the phase %s: %s', (kind, moves) => {
+  ] as const)('avoids a lane in the %s phase: %s', (kind, moves) => {
     const labelsWith = (phases: NodePhase[]): string[] =>
       labelsIn(
         paint(ARRIVAL, { nodeNames: ['a', 'between', 'b'], phases: [[], phases, []] }, { lanes: [50, 225, 250] }),
@@ -196,11 +196,11 @@ describe('a label', () => {
     expect(labels[0] !== labelsWith([])[0]).toBe(moves);
   });
 
-  it('is cut at 220 pixels', () => {
+  it('is truncated at 220 pixels', () => {
     expect(labelsIn(paint(named(60), {}, { lanes: [50, 650], width: 700 }))[0]).toMatch(/'x{43}…'/);
   });
 
-  it('of a call is left out unless it fits between the lanes', () => {
+  it('for a call is omitted unless it fits between the lanes', () => {
     expect([14, 15].map((length) => labelsIn(paint(named(length), {}, { isAboutCalls: true })).length)).toEqual([1, 0]);
   });
 });

@@ -1,4 +1,4 @@
-/** The strip shows 100 to 200 ms from x = 76 to 376. So events are 30 pixels apart. */
+/** The strip maps 100–200 ms to x = 76–376, so events are 30 pixels apart. */
 import { expect, it } from 'vitest';
 import { paintStrip, stripHeight } from '../src/page/paint-strip.ts';
 import { PALETTE, shapesOf } from './support/canvas.ts';
@@ -18,7 +18,7 @@ function pause(atMicros: number, untilMicros: number | null): RunChanges {
   return { faults: [{ kind: 'pause', position: 0, atMicros, untilMicros, nodes: [1], isPartition: false }] };
 }
 
-it('has a named line for each node, and a time axis', () => {
+it('draws a labeled line for each node, and a time axis', () => {
   expect(paint()).toMatchInlineSnapshot(`
     [
       "soft text 'a' right 66,11",
@@ -36,20 +36,20 @@ it.each([
   [2, 47],
   [8, 83],
   [5_000, 83],
-])('with %i nodes is %i pixels high', (count, height) => {
+])('a strip with %i nodes is %i pixels high', (count, height) => {
   expect(stripHeight(runWith({}, { nodeNames: Array(count).fill('n') }))).toBe(height);
 });
 
 it.each<[string, RunChanges, string[]]>([
   ['shades a fault', pause(110_000, 130_000), ['fault box 106,17 to 166,29']],
-  ['cuts a fault at its edges', pause(0, null), ['fault box 76,17 to 376,29']],
+  ['clips a fault to the visible range', pause(0, null), ['fault box 76,17 to 376,29']],
   ['widens a short fault', pause(110_000, 111_000), ['busy box 104,17 to 111,29']],
   ['leaves out an earlier fault', pause(0, 50_000), []],
   ['leaves out a later fault', pause(300_000, null), []],
   ['marks the violation', { violation: violationAt(12) }, ['bad box 134.8,2 to 137.3,31']],
   ['leaves out a later violation', { violation: violationAt(21) }, []],
   [
-    'shows when a node leads or is down',
+    'shows when a node is the leader or is down',
     {
       phases: [
         [
@@ -76,7 +76,7 @@ it.each<[string, RunChanges, string[]]>([
   expect(added({}, changes)).toEqual(shapes);
 });
 
-it('is darker where more events are', () => {
+it('is darker where events are denser', () => {
   expect(added({ 11: { node: 'a' }, 12: { node: 'b' }, 13: { node: 'b', atMicros: 120_000 } })).toEqual([
     'ink 25% box 106,7.2 to 107.2,14.8',
     'ink 30% box 136,19.2 to 137.2,26.8',

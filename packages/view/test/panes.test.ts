@@ -1,4 +1,4 @@
-/** The panes and the details on a service's page. */
+/** Tests the panes and event details on a service's page. */
 import { describe, expect, it } from 'vitest';
 import { Details } from '../src/page/details.tsx';
 import { Panes } from '../src/page/service/panes.tsx';
@@ -54,7 +54,7 @@ async function openPane(title: string, changes: RunChanges = {}) {
 }
 
 describe('the panes', () => {
-  it('start folded, and count what matches the search', async () => {
+  it('start collapsed, and count search matches', async () => {
     const state = await open();
     const page = await mount(Panes, { state });
     expect(page.lines).toEqual(['Requests 4 Console 2 Source Files 1 Values 1', 'Show']);
@@ -79,7 +79,7 @@ describe('the panes', () => {
     expect(pane.texts('.current')).toEqual([expect.stringContaining('GET /11')]);
   });
 
-  it('show the output of all processes, or of one', async () => {
+  it('show output from all processes or just one', async () => {
     const pane = await openPane('Console');
     expect(pane.texts('.text')).toEqual(['listening', 'asking']);
     expect(pane.texts('[aria-selected]')).toEqual(['#14 0.140000s | a | asking']);
@@ -132,7 +132,7 @@ describe('the panes', () => {
 });
 
 describe('the details', () => {
-  it('of a request have its source, its course, its reply and the other calls in progress', async () => {
+  it("show a request's source, timeline and reply, plus the other calls in progress", async () => {
     expect((await mount(Details, { state: await open() })).lines).toMatchInlineSnapshot(`
       [
         "step 14",
@@ -167,7 +167,7 @@ describe('the details', () => {
     `);
   });
 
-  it('of a crash have the damaged files', async () => {
+  it('list the files damaged by a crash', async () => {
     const state = await open({ calls: [], violation: violationAt(17) });
     expect((await mount(Details, { state })).texts('li')).toEqual([
       'count changed',

@@ -7,16 +7,17 @@ const segment = (x1: number, y1: number, x2: number, y2: number): Segment => ({
 });
 const roomOf = (arrows: readonly Segment[]): LabelRoom => ({ left: 0, right: 400, arrows, taken: [], avoided: [] });
 
-/** Walks along the arrow. */
+/** Checks for overlap by sampling points along the arrow. */
 function covers({ left, top, right, bottom }: Box, { from, to }: Segment): boolean {
   return Array.from({ length: 501 }, (_, step) => step / 500).some((part) => {
-    const [x, y] = [from.x + (to.x - from.x) * part, from.y + (to.y - from.y) * part];
+    const x = from.x + (to.x - from.x) * part;
+    const y = from.y + (to.y - from.y) * part;
     return x >= left && x <= right && y >= top && y <= bottom;
   });
 }
 
 describe('a label', () => {
-  it('covers no arrow and no other label, among arrows that cross', () => {
+  it('avoids arrows and other labels, even where arrows cross', () => {
     const arrows = Array.from({ length: 30 }, (_, at) =>
       segment(50 + (at % 4) * 100, at * 25, 50 + ((at + 1 + (at % 3)) % 4) * 100, at * 25 + 10 + (at % 5) * 12),
     );
@@ -34,7 +35,7 @@ describe('a label', () => {
     }
   });
 
-  it('is left out if it has no room', () => {
+  it('is omitted if it does not fit', () => {
     const arrows = Array.from({ length: 21 }, (_, at) => segment(0, at * 10, 400, at * 10));
     expect(placeLabels([{ ...arrows[10]!, width: 70 }], roomOf(arrows))).toEqual([undefined]);
   });

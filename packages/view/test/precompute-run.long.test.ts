@@ -1,4 +1,4 @@
-/** How often a page executes a run of processes, and why once is not enough. */
+/** Tests how many times a run with processes is executed to build its page, and why once is not enough. */
 import fs from 'node:fs';
 import { isBuiltin } from 'node:module';
 import path from 'node:path';
@@ -19,7 +19,7 @@ function scenarioOf(program: string, checks: Check[] = []): Scenario {
   return defineScenario({ name: 'app', nodes: { app: nodeProcess(file) }, faults: [], checks });
 }
 
-it('a page with its story takes no more executions than the story alone', async () => {
+it('building a page takes no more executions than building the story alone', async () => {
   const plain = scenarioOf(APP);
   const faults: Fault[] = [{ kind: 'pause', nodes: [0], at: 15_000, until: 25_000 }];
   let executions = 0;
@@ -41,19 +41,19 @@ it('a page with its story takes no more executions than the story alone', async 
   const report = await count(() => withStory(scenario, failure));
   const page = await count(() => precomputeRun(scenario, failure, () => {}));
 
-  // One finds the credentials, one is recorded, and one has no faults.
+  // One execution finds the credentials, one is recorded, and one runs without faults.
   expect([report.executions, page.executions]).toEqual([3, 3]);
   expect(page.result.story).toEqual(report.result.story);
 });
 
-it('a page shows a failed check of a quiet system, without its whole wait', async () => {
+it('a page shows a failed check on an idle system without including the entire wait', async () => {
   const scenario = scenarioOf(`setInterval(() => console.log('idle'), 1_000);`, [eventually('done', () => false)]);
   const failure = await callFromEventLoop(() => failureOf(scenario, runSeed(scenario, '1'))!);
   const page = await callFromEventLoop(() => precomputeRun(scenario, failure, () => {}));
   expect(page.precomputed?.run.endMicros).toBeLessThan(failure.simulatedMicros);
 });
 
-it('a page masks a value that only a later SQLite statement shows to be a credential', async (context) => {
+it('a page masks a value that a later SQLite statement reveals as a credential', async (context) => {
   if (!isBuiltin('node:sqlite')) skipForMissing(context, 'Node.js 24', 'run the tests with that version');
   const scenario = scenarioOf(`import { DatabaseSync } from 'node:sqlite';
     const db = new DatabaseSync(':memory:');
@@ -69,7 +69,7 @@ it('a page masks a value that only a later SQLite statement shows to be a creden
   expect(page).not.toContain('kq83Zr71xw');
 });
 
-it('a page has the changes of exposed values, without their credentials', async () => {
+it('a page shows changes to exposed values, with credentials masked', async () => {
   const scenario = scenarioOf(`import { expose } from 'barksim/inside';
     const users = {};
     expose('users', () => users);

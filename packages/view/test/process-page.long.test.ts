@@ -11,7 +11,7 @@ afterAll(closeBrowser);
 const HOSTILE = '</script><img src=x onerror=alert(1)>';
 const SECRETS = { variable: 'sk-live-4f9a81', literal: 'hunter2-in-code' };
 
-/** A store that replies before its file is durable, and a client that misses its note after a power loss. */
+/** A store that replies before its file is durable, and a client that finds its note missing after a power loss. */
 const NOTES = {
   'store.mjs': `import fs from 'node:fs';
 import http from 'node:http';
@@ -53,7 +53,7 @@ export default defineScenario({
 });`,
 };
 
-describe('the page of a failure of Node.js processes', () => {
+describe('the failure page for Node.js processes', () => {
   let file: string;
   let shared: Page | undefined;
   let focus: Focus;
@@ -66,13 +66,13 @@ describe('the page of a failure of Node.js processes', () => {
     const failure = await failureOfSeed('notes.sim.mjs', '0');
     const eventOf = (words: string): number =>
       failure.story!.lines.find(({ text }) => text.includes(words))!.eventIndex;
-    // The page has to follow its file, whatever the story would choose today.
+    // The page must use the focus from the failure file, even if a freshly computed story would choose another.
     focus = { eventIndex: eventOf('Fault'), node: 'store', place: { file: 'store.mjs', line: 13 } };
     rival = { eventIndex: eventOf('POST /notes'), node: 'client', place: { file: 'client.mjs', line: 7 } };
     file = await writePage('notes.sim.mjs', { ...failure, story: { ...failure.story!, focus, rival } });
   });
 
-  /** Returns the page at its focus and without a search, with this pane. */
+  /** Resets the page to its focus, clears the search, and opens the given pane. */
   async function openPane(context: TestContext, name: string): Promise<{ page: Page; pane: Locator }> {
     const page = (shared ??= await openPage(context, file));
     await page.getByRole('searchbox').fill('');
@@ -84,7 +84,7 @@ describe('the page of a failure of Node.js processes', () => {
   const selectedEvent = (page: Page): Promise<string | null> =>
     page.getByRole('option', { selected: true }).locator('b').textContent();
 
-  it('opens at the focus of its file, with the line of code, and cannot change the run', async (context) => {
+  it('opens at the saved focus, shows its source line, and offers no what-if changes', async (context) => {
     shared = await openPage(context, file, { viewport: { width: 1_366, height: 768 } });
     expect(await selectedEvent(shared)).toBe(`#${focus.eventIndex}`);
     expect(await shared.getByRole('option', { selected: true }).innerText()).toContain('Look here store, store.mjs:13');
@@ -93,7 +93,7 @@ describe('the page of a failure of Node.js processes', () => {
     expect((await shared.getByRole('listbox').boundingBox())!.height).toBeGreaterThan(768 / 2);
   });
 
-  it('marks the rival too, with its own line', async (context) => {
+  it('also marks the competing read and its source line', async (context) => {
     const { page } = await openPane(context, 'Requests');
     await page.getByRole('button', { name: `The other read #${rival.eventIndex}` }).click();
     expect(await page.getByRole('option', { selected: true }).innerText()).toContain(
@@ -113,7 +113,7 @@ describe('the page of a failure of Node.js processes', () => {
     expect(request).toContain('first note;buy milk');
   });
 
-  it('folds packets away', async (context) => {
+  it('collapses packet details', async (context) => {
     const { page, pane } = await openPane(context, 'Requests');
     await pane.getByRole('row', { name: 'GET /notes' }).click();
     const packets = /\b(syn|tcp|listening)\b/;
@@ -133,7 +133,7 @@ describe('the page of a failure of Node.js processes', () => {
     expect(await selected.innerText()).toContain('POST /notes');
   });
 
-  it('has a console for each process, whose lines lead to their source', async (context) => {
+  it('has a per-process console whose lines link to their source', async (context) => {
     const { page, pane } = await openPane(context, 'Console');
     expect(await pane.innerText()).toContain('store is ready');
     await pane.getByRole('button', { name: 'client' }).click();
@@ -143,7 +143,7 @@ describe('the page of a failure of Node.js processes', () => {
     await page.getByRole('tabpanel', { name: 'Source' }).locator('.current', { hasText: 'console.log' }).waitFor();
   });
 
-  it('leads from a line of the source to its request, and on to the line that made the call', async (context) => {
+  it('links a source line to its request, and the request to its call site', async (context) => {
     const { page, pane } = await openPane(context, 'Source');
     await pane.getByRole('button', { name: 'client.mjs' }).click();
     await pane.getByRole('button', { name: '11', exact: true }).click();
@@ -166,7 +166,7 @@ describe('the page of a failure of Node.js processes', () => {
     expect(await pane.getByRole('figure').innerText()).toMatch(/client notes\s+\{"missing": \["milk"\]\}/);
   });
 
-  it('finds a word in a body, and counts the matches of each pane', async (context) => {
+  it('finds a word in a body, and counts the matches in each pane', async (context) => {
     const { page } = await openPane(context, 'Values');
     await page.getByRole('searchbox').fill('ZEBRA');
     const tabs = await page.getByRole('tab').allTextContents();
@@ -177,12 +177,12 @@ describe('the page of a failure of Node.js processes', () => {
     expect(await page.getByRole('region', { name: 'Selected request' }).locator('mark').innerText()).toBe('zebra');
   });
 
-  it('has no column for transactions, because the run has none', async (context) => {
+  it('omits the transaction column if the run has no transactions', async (context) => {
     const { pane } = await openPane(context, 'Requests');
     expect(await pane.locator('th').allTextContents()).toEqual(['Event', 'Nodes', 'Request', 'Status', 'Duration']);
   });
 
-  it('opens although its address names no event', async (context) => {
+  it('opens even if the URL has no valid event', async (context) => {
     const { page } = await openPane(context, 'Requests');
     await page.evaluate("location.hash = 'event=none'");
     await page.reload();
@@ -199,7 +199,7 @@ describe('the page of a failure of Node.js processes', () => {
     }
   });
 
-  it('contains the code that the run names, but no credentials', () => {
+  it('embeds the source files that the run refers to, but no credentials', () => {
     const html = fs.readFileSync(file, 'utf8');
     const content = readContent(file);
     expect(content).toContain("const adminPassword = '***");

@@ -1,11 +1,11 @@
-/** The story and the page of `examples/async-raft` over each kind of connection, with written faults. */
+/** Tests the story and page for `examples/async-raft` over each transport, using handwritten faults. */
 import { expect, it } from 'vitest';
-// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+// oxlint-disable-next-line no-restricted-imports -- test support files are not exported
 import { copyRaft, edit, SCENARIO } from '../../services/test/support/async-raft.ts';
 import { readContent } from './support/open-page.ts';
 import { failureOfSeed, writePage } from './support/write-page.ts';
 
-/** Three later faults follow the partition. */
+/** The partition is followed by three more faults. */
 const FAULTS = [
   { kind: 'partition', groups: [[0], [1, 2]], at: 1, until: 500_000 },
   { kind: 'call-fault', nodes: [1, 2], action: 'delay', durationMicros: 1_000, at: 1, until: 500_000 },
@@ -14,7 +14,7 @@ const FAULTS = [
 
 const TRANSPORTS = ['http', 'tcp', 'grpc'];
 
-it.each(TRANSPORTS)('a failure over %s names its faults, and the messages on its arrows', async (name) => {
+it.each(TRANSPORTS)('a failure over %s describes its faults and labels its message arrows', async (name) => {
   copyRaft(name);
   const check = "always('ends early', ({ n }) => n[0].clockMicros < 750_000 || 'n1, n2 and n3 go on')";
   edit(SCENARIO, 'checks: [', `faults: { draw: () => ${JSON.stringify(FAULTS)} }, $& ${check},`);
@@ -28,7 +28,7 @@ it.each(TRANSPORTS)('a failure over %s names its faults, and the messages on its
     if (key === 'arrival' && value?.name !== undefined) arrows.add(value.name.replaceAll(/\d+/g, 'N'));
     return value;
   });
-  // Over TCP, replies have only the id of their request.
+  // Over TCP, a reply is identified only by its request id.
   expect([...arrows]).toEqual(
     expect.arrayContaining([
       'vote request of term N',

@@ -40,21 +40,21 @@ function shownAt(level: Level, query = '', opened: readonly number[] = []): numb
   return RUN.events.flatMap(({ index }) => (isShown[index] === true ? [index] : []));
 }
 
-describe('the events with a row', () => {
+describe('the visible events', () => {
   it.each([
     { level: 'story', shown: [2, 7] },
     { level: 'causes', shown: [2, 3, 5, 7] },
     { level: 'all', shown: [0, 1, 2, 3, 4, 5, 6, 7] },
-  ] as const)('are $shown at the level $level', ({ level, shown }) => {
+  ] as const)('are $shown at the $level level', ({ level, shown }) => {
     expect(shownAt(level)).toEqual(shown);
   });
 
-  it('contain all words of a search, in any order', () => {
+  it('contain all search terms, in any order', () => {
     expect(shownAt('story', 'N1 vote')).toEqual([2]);
     expect(shownAt('story', '#4')).toEqual([4]);
   });
 
-  it('include those that the reader has opened', () => {
+  it('include events that the user expanded', () => {
     expect(shownAt('story', '', [4])).toEqual([2, 4, 7]);
   });
 });
@@ -63,7 +63,7 @@ describe('rows', () => {
   const isShown = chooseEvents(RUN, { level: 'story', query: '', opened: new Set() });
   const rows = arrangeRows(isShown, (position) => 10 * position, 5);
 
-  it('cover all events after the start, and follow each other without a space', () => {
+  it('cover all events after the start, and are contiguous', () => {
     expect(rows.map(({ first, last, top }) => [first, last, top])).toEqual([
       [1, 1, 0],
       [2, 2, 5],
@@ -76,12 +76,12 @@ describe('rows', () => {
     expect([0, 24, 25, 1_000].map((y) => findLastAtMost(rows, y, ({ top }) => top))).toEqual([0, 1, 2, 3]);
   });
 
-  it('summarize the events of a gap', () => {
+  it('summarize the events in a gap', () => {
     expect(describeGap(RUN.events, rows[2]!)).toBe('4 events: 2 message, 2 sync');
   });
 });
 
-describe('the part of the list at which the page opens', () => {
+describe('the initial scroll position', () => {
   const rows = arrangeRows(
     Array.from({ length: 100 }, () => true),
     () => 10,
@@ -92,11 +92,11 @@ describe('the part of the list at which the page opens', () => {
     return positions.filter((position) => position * 10 >= top && position * 10 + 10 <= top + 200);
   };
 
-  it('has the focus, its rival and the violation if they fit', () => {
+  it('shows the focus, the competing read and the violation if they fit', () => {
     expect(inView([50, 45, 64])).toEqual([50, 45, 64]);
   });
 
-  it('gives up the violation before the rival', () => {
+  it('prefers the competing read to the violation if only one fits', () => {
     expect(inView([50, 40, 65])).toEqual([50, 40]);
   });
 });

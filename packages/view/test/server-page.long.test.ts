@@ -1,14 +1,14 @@
-/** The page of a service that calls the real PostgreSQL, Redis and HTTP. It is written without a server. */
+/** Tests the page for a service that calls real PostgreSQL, Redis and HTTP servers. Building it needs no servers. */
 import fs from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
 import { linkPackages, writeProject } from '../../../testing/test-kit.ts';
-// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+// oxlint-disable-next-line no-restricted-imports -- test support files are not exported
 import { needPostgres, needRedis } from '../../servers/test/installed-servers.ts';
 import { closeBrowser, openPage, readContent } from './support/open-page.ts';
 import { failureOfSeed, writePage } from './support/write-page.ts';
 
-/** The program computes them, so that only its calls could bring them into the page. */
+/** The program computes these secrets at runtime, so they could only leak into the page through its calls. */
 const SECRETS = { sql: '19-13-21-17-19', redis: '23-15-16-20-27' };
 
 /** Two transfers lock the same rows in opposite order. */
@@ -92,7 +92,7 @@ async function select(name: string): Promise<string> {
 }
 
 describe('SQL', () => {
-  it('is told by transaction, with who waits for whom', async () => {
+  it('is labeled by transaction, including lock waits', async () => {
     await page.getByRole('searchbox').fill('transaction of');
     const events = page.getByRole('listbox', { name: 'Events' });
     await page.getByRole('searchbox').press('Enter');
@@ -108,7 +108,7 @@ describe('SQL', () => {
     expect((await page.locator('.head').allInnerTexts()).slice(-2)).toEqual(['T3', 'T4']);
   });
 
-  it('has the same transactions in the table', async () => {
+  it('uses the same transaction numbers in the request table', async () => {
     const transactionsOf = (name: string): Promise<string[]> => rowOf(name).locator('.of-transaction').allInnerTexts();
     expect(await transactionsOf('Duration')).toEqual(['Transaction']);
     expect(await transactionsOf('begin')).toEqual(['3', '4']);
@@ -117,7 +117,7 @@ describe('SQL', () => {
     expect(await select('+ -20')).toContain('bank → db · transaction 4');
   });
 
-  it('has its values, its rows and its errors', async () => {
+  it('is shown with its parameters, rows and errors', async () => {
     expect(await select('balance + -10')).toContain(
       'update account\nset balance = balance + $1\nwhere id = $2\n-- $1 = -10\n-- $2 = 1',
     );
@@ -128,20 +128,20 @@ describe('SQL', () => {
   });
 });
 
-it('shows the commands of Redis with their replies and errors', async () => {
+it('shows Redis commands with their replies and errors', async () => {
   expect(await rowOf('SET visits 41').innerText()).toMatch(/bank → cache\s+SET visits 41\s+OK\s+\d+\.\d ms/);
   expect(await select('GET visits')).toMatch(/REPLY\s+"?41/);
   expect(await rowOf('LPUSH visits').locator('.bad').innerText()).toContain('WRONGTYPE');
 });
 
-it('contains no secret of a parameter, a row or a command', async () => {
+it('leaks no secrets from parameters, rows or commands', async () => {
   expect(await select('set password')).toContain(`-- $1 = '${'*'.repeat(SECRETS.sql.length)}'`);
   expect(await select('AUTH *')).toContain('*'.repeat(SECRETS.redis.length));
   const text = fs.readFileSync(file, 'utf8') + readContent(file);
   expect(Object.values(SECRETS).filter((secret) => text.includes(secret))).toEqual([]);
 });
 
-it('marks a fault that targets a call only from the start of that call to its end', async () => {
+it('marks a targeted fault only for the duration of its call', async () => {
   expect(await rowOf('INCR visits').innerText()).toContain('Fault: bank sends INCR visits to cache and gets a reset');
   const { faults, activity } = JSON.parse(readContent(file)).runs[0].precomputed.run;
   const calls = activity.calls.filter(({ fault }: any) => fault !== undefined);
@@ -151,7 +151,7 @@ it('marks a fault that targets a call only from the start of that call to its en
   );
 });
 
-it('says where a body is cut, and keeps more of a call that matters', async () => {
+it('marks truncated bodies, and keeps more of the body for important calls', async () => {
   for (const [name, length] of [
     ['PUT /logo', 8_000],
     ['PUT /report', 32_000],

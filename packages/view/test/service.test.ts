@@ -7,7 +7,7 @@ import { filesOfFocus, readSources } from '../src/html/read-sources.ts';
 import { callsAt, splitAtDifference } from '../src/page/service/activity.ts';
 
 describe('a formatted body', () => {
-  it('has the numbers, keys and strings that were sent', () => {
+  it('preserves numbers, keys and strings exactly as sent', () => {
     const sent = String.raw`{"id":12345678901234567890,"id":1.0,"items":[{"name":"a,\"b\":{"},{"name":"a longer name"}],"no":{}}`;
     expect(formatJson(sent)).toBe(String.raw`{
   "id": 12345678901234567890,
@@ -29,11 +29,11 @@ it.each([
   ['abcdef', 'abXef', ['ab', 'cd', 'ef']],
   ['aaaa', 'aa', ['aa', 'aa', '']],
   ['aa', 'aaaa', ['aa', '', '']],
-])('the difference of %j from %j is %j', (text, other, parts) => {
+])('diffs %j against %j as %j', (text, other, parts) => {
   expect(splitAtDifference(text, other)).toEqual(parts);
 });
 
-it('an event shows the call that its heading names, not another one that starts in it', () => {
+it('an event prefers the call in its heading to other calls that start in it', () => {
   const calls = [
     { id: 'c1', title: 'POST /reserve', start: { eventIndex: 1 }, arrival: { eventIndex: 2 } },
     { id: 'c2', title: 'GET /ping', start: { eventIndex: 2 } },
@@ -41,7 +41,7 @@ it('an event shows the call that its heading names, not another one that starts 
   expect(callsAt(calls, 2, [{ text: 'test calls service', call: 'c1' }])).toEqual(calls);
 });
 
-it('a page gets the code of the user, but no dependency and no settings, also not through a link', () => {
+it("a page embeds the user's code but no dependencies or settings, even through a symlink", () => {
   const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-sources-'));
   onTestFinished(() => fs.rmSync(directory, { recursive: true }));
   const at = (name: string): string => path.join(directory, name);
@@ -54,7 +54,7 @@ it('a page gets the code of the user, but no dependency and no settings, also no
 });
 
 it.each(['../other/secret.ts', 'src/../../secret.ts', '/home/secret.ts'])(
-  'a focus cannot bring %s into a page',
+  'a focus cannot cause %s to be embedded in a page',
   (file) => {
     const at = (named: string) => ({ eventIndex: 1, node: 'n1', place: { file: named, line: 1 } });
     expect(filesOfFocus({ lines: [], nodes: [], focus: at(file), rival: at('src/own.ts') })).toEqual(['src/own.ts']);

@@ -1,7 +1,7 @@
-/** Real runs of a small scenario: in the page's worker, and precomputed. */
+/** Tests real runs of a small scenario, both in the page's worker and precomputed. */
 import { failureOf, runSeed } from '@barksim/sim-core';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+// oxlint-disable-next-line no-restricted-imports -- test support files are not exported
 import { relayScenario } from '../../debugger/test/support/relay-scenario.ts';
 import { precomputeRun } from '../src/html/precompute-run.ts';
 import { startSimulator } from '../src/page/simulator-client.ts';
@@ -39,7 +39,7 @@ async function open(saved: SavedRun) {
 }
 
 describe('the worker', () => {
-  it('repeats a saved run', async () => {
+  it('replays a saved run', async () => {
     const { state, simulator } = await open(failure);
     expect(state.run.value.violation).toEqual(failure.violation);
     expect(state.marks.value).toMatchObject([{ kind: 'focus', eventIndex }]);
@@ -62,21 +62,21 @@ describe('the worker', () => {
     expect(state.tab.value).toMatchObject({ open: undefined, different: { fingerprint: failure.fingerprint } });
   });
 
-  it('names a scenario that it lacks', async () => {
+  it('reports a missing scenario by name', async () => {
     const { state } = await open({ ...failure, scenario: 'gone' });
     expect(state.problem.value).toBe('Cannot run this: the page has no scenario gone');
   });
 });
 
 describe('a precomputed run', () => {
-  it("is the worker's run, with the details of each event", async () => {
+  it("matches the worker's run, including each event's details", async () => {
     const { run, details } = precomputeRun(scenario, failure, () => {}).precomputed!;
     expect(run).toEqual((await open(failure)).state.run.value);
     expect(details.map(({ index }) => index)).toEqual(run.events.map(({ index }) => index));
   });
 
   it.each([{ fingerprint: 'other' }, { violation: { ...failure.violation, title: 'another finding' } }])(
-    'is left out if the saved run differs, case %#',
+    'is omitted if it differs from the saved run (case %#)',
     (changes) => {
       expect(precomputeRun(scenario, { ...failure, ...changes }, () => {})).toEqual({
         different: { fingerprint: failure.fingerprint },

@@ -10,7 +10,7 @@ describe('the page', () => {
   const RUN = runWith(EVENTS, { violation: violationAt(18) });
   const focus = { eventIndex: 14, node: 'a' };
 
-  it('opens at the focus, or else at the violation, or else at the first row', async () => {
+  it('opens at the focus, falling back to the violation and then the first row', async () => {
     const states = [await openState(RUN, { focus }), await openState(RUN), await openState(runWith(EVENTS))];
     expect(states.map(({ event }) => event.value!.index)).toEqual([14, 18, 12]);
   });
@@ -22,11 +22,11 @@ describe('the page', () => {
     ['goes to the cause', (state) => state.goToCause(), 11, [11, 12, 14, 18]],
     ['goes to the effect', (state) => state.goToEffect(), 16, [12, 14, 16, 18]],
     ['goes to the violation', (state) => state.goToViolation(), 18, [12, 14, 18]],
-    ['ignores an event before its start', (state) => state.goTo(3), 14, [12, 14, 18]],
-    ['stops at its end', (state) => state.goTo(99), 19, [12, 14, 18, 19]],
+    ['ignores a jump to before the first event', (state) => state.goTo(3), 14, [12, 14, 18]],
+    ['stops at the last event', (state) => state.goTo(99), 19, [12, 14, 18, 19]],
     ['opens a gap', (state) => state.openGap(5, 7), 14, [12, 14, 15, 16, 17, 18]],
     ['shows causes', (state) => state.setLevel('causes'), 14, [11, 12, 14, 18]],
-    ['searches in any case', (state) => state.search('VOTES'), 14, [12]],
+    ['searches case-insensitively', (state) => state.search('VOTES'), 14, [12]],
   ])('%s', async (_claim, act, selected, shown) => {
     const state = await openState(RUN, { focus });
     act(state);
@@ -37,14 +37,14 @@ describe('the page', () => {
     ['step', 15],
     ['votes', 12],
     ['nothing', 14],
-  ])('selects as the next match of "%s" event %i', async (query, index) => {
+  ])('finds the next match for "%s" at event %i', async (query, index) => {
     const state = await openState(RUN, { focus });
     state.search(query);
     state.selectMatch();
     expect(state.event.value!.index).toBe(index);
   });
 
-  it('says that a precomputed run cannot branch', async () => {
+  it('reports that a precomputed run cannot be branched', async () => {
     const state = await openState(RUN);
     await state.branch({ action: 'drop', event: 12 });
     expect(state.problem.value).toBe('Cannot run this: this page contains no simulator');
@@ -76,7 +76,7 @@ describe("a service's page", () => {
     [16, undefined, 6],
     [18, 'c18', 4],
     [19, 'c18', undefined],
-  ])('has at event %i the call %s and line %s', async (index, id, number) => {
+  ])('at event %i selects call %s and line %s', async (index, id, number) => {
     const { service } = await open();
     service.select(index);
     expect([service.call.value?.id, service.place.value?.line]).toEqual([id, number]);
@@ -95,13 +95,13 @@ describe("a service's page", () => {
     expect(service.call.value!.id).toBe(id);
   });
 
-  it('keeps the call that the reader has chosen among those of an event', async () => {
+  it("keeps the user's choice when an event has several calls", async () => {
     const { service } = await open();
     service.select(13, { call: calls[0]! });
     expect(service.call.value!.id).toBe('c11');
   });
 
-  it('cycles through the events at a line', async () => {
+  it('cycles through the events at a source line', async () => {
     const { service, event } = await open();
     service.selectPlace(line(3));
     expect([event.value!.index, service.place.value]).toEqual([13, line(3)]);
@@ -109,7 +109,7 @@ describe("a service's page", () => {
     expect(event.value!.index).toBe(10);
   });
 
-  it('prefers the line that the story names for a call, and the line of the focus to that', async () => {
+  it("prefers the focus's source line, then the story's, then the call's", async () => {
     const story = [
       { text: '', call: 'c11', place: line(5) },
       { text: '', call: 'c13', place: line(3) },
@@ -127,7 +127,7 @@ describe("a service's page", () => {
     ['seven', 'source', []],
     ['get done', 'calls', [11, 13]],
     ['transaction', 'calls', []],
-  ])('shows for the search "%s" the pane %s', async (query, pane, shown) => {
+  ])('responds to a search for "%s" by showing the %s pane', async (query, pane, shown) => {
     const state = await open();
     state.search(query);
     expect([state.service.pane.value, shownIn(state)]).toEqual([pane, shown]);

@@ -5,7 +5,7 @@ const stepOf = (number: number, waits = false) => ({
   story: [{ text: '', transaction: { name: `transaction ${number} of shop`, number, waits } }],
 });
 
-it('gives a lane to each transaction that overlaps with another one, and knows when it waits', () => {
+it('gives each overlapping transaction a lane, and records when it waits', () => {
   const events = [stepOf(1), stepOf(1), stepOf(2), {}, stepOf(3, true), stepOf(2), stepOf(3)];
   expect(listTransactionLanes(events)).toMatchObject([
     { label: 'T2', steps: [{ position: 2, waits: false }, { position: 5 }] },

@@ -1,8 +1,8 @@
-/** Bytes as simulated connections carry them: a string with one character for each byte. */
+/** Functions for binary strings (one character per byte), which is how simulated connections represent data. */
 
-// oxlint-disable-next-line no-control-regex -- It finds them.
+// oxlint-disable-next-line no-control-regex -- Matching control characters is the point.
 const NOT_TEXT = /[\0-\x08\x0e-\x1a\x1c-\x1f\ufffd]/g;
-/** A text may have a few other bytes, such as the lengths of its records. */
+/** The fraction of unprintable bytes, such as length prefixes, that data can contain and still count as text. */
 const MAX_BINARY_SHARE = 0.25;
 
 const NOT_ASCII = /[\x80-\uffff]/;
@@ -27,14 +27,14 @@ export function encodeUtf8(text: string): string {
   return NOT_ASCII.test(text) ? fromArray(new TextEncoder().encode(text)) : text;
 }
 
-/** Reads an unsigned integer of up to six bytes, the most significant first. Bytes beyond the end count as 0. */
+/** Reads a big-endian unsigned integer of up to six bytes. Bytes past the end of the input are read as 0. */
 export function readUnsigned(bytes: string, start: number, length: number): number {
   let value = 0;
   for (let at = start; at < start + length; at += 1) value = value * 256 + (bytes.charCodeAt(at) || 0);
   return value;
 }
 
-/** Returns the four bytes of an integer, the most significant first. */
+/** Encodes a 32-bit big-endian integer. */
 export function encodeWord(value: number): string {
   return String.fromCharCode(value >>> 24, (value >>> 16) & 255, (value >>> 8) & 255, value & 255);
 }
@@ -45,26 +45,26 @@ export function toHex(bytes: string): string {
   return hex;
 }
 
-/** Ends at the first pair that is not hexadecimal. */
+/** Decodes a hex string, stopping at the first invalid pair of digits. */
 export function fromHex(hex: string): string {
   const [pairs] = /^(?:[\da-f]{2})*/i.exec(hex)!;
   return pairs.replace(/../g, (pair) => String.fromCharCode(Number.parseInt(pair, 16)));
 }
 
 /**
- * Returns bytes as text, with `·` for each byte that is not text. Of binary data, returns only the length. That is
- * `wholeBytes` if the bytes are only the start of the data.
+ * Formats bytes for display, replacing unprintable bytes with `·`. For mostly binary data, shows only the size.
+ * If `bytes` has been truncated, pass the original size as `wholeBytes`.
  */
 export function shownBytes(bytes: string | Uint8Array, wholeBytes = bytes.length): string {
   const text = new TextDecoder().decode(typeof bytes === 'string' ? toArray(bytes) : bytes);
   const others = text.length - text.replace(NOT_TEXT, '').length;
   if (others > text.length * MAX_BINARY_SHARE) return `(${wholeBytes} bytes, not text)`;
-  // A replacement character that is in the bytes themselves shows that a program has decoded something wrongly.
+  // Keep any U+FFFD that was really in the input, because it reveals a decoding bug in the program.
   const isValid = new TextEncoder().encode(text).length === bytes.length;
   return text.replace(NOT_TEXT, (other) => (isValid && other === '\ufffd' ? other : '·'));
 }
 
-/** Whether `shownBytes` replaces none of the bytes. */
+/** Whether the bytes are entirely printable text. */
 export function isText(bytes: string): boolean {
   return shownBytes(bytes) === decodeUtf8(bytes);
 }

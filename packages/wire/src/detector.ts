@@ -1,4 +1,4 @@
-/** The table of protocols. No other file detects a protocol. */
+/** The protocol registry. All protocol detection goes through this file. */
 import { shownBytes } from './bytes.ts';
 import { HTTP } from './http/http.ts';
 import { HTTP2 } from './http2/http2.ts';
@@ -10,13 +10,13 @@ import { REDIS } from './redis/redis.ts';
 import { TEXT } from './text/text.ts';
 import { WEBSOCKET } from './websocket/websocket.ts';
 
-/** The first one that recognizes the bytes reads them. */
+/** The supported protocols, in detection order. The first match wins. */
 export const PROTOCOLS: readonly Protocol[] = [
-  // Its preface looks like a request of HTTP/1.
+  // HTTP/2 goes first, because its preface looks like an HTTP/1 request.
   HTTP2,
   HTTP,
   WEBSOCKET,
-  // The messages of these two start with a length, which may look like the type of a message of the next ones.
+  // MongoDB and MySQL messages start with a length, which could be mistaken for a PostgreSQL or Redis type byte.
   MONGO,
   MYSQL,
   POSTGRES,
@@ -24,8 +24,8 @@ export const PROTOCOLS: readonly Protocol[] = [
 ];
 
 /**
- * Returns the protocol of a connection from the first write of a side. Undefined if only the client can tell it. The first
- * write of the client always decides, because a fault may target it.
+ * Detects the protocol from one side's first write. Returns undefined for an unrecognized server greeting. The client's
+ * first write always yields a protocol, because a fault may need to target that write.
  */
 export function detectInWrite(bytes: string, from: Side, protocols: readonly Protocol[]): Protocol | undefined {
   if (from === 'server') return protocols.find((protocol) => protocol.isGreeting?.(bytes));
@@ -33,8 +33,8 @@ export function detectInWrite(bytes: string, from: Side, protocols: readonly Pro
 }
 
 /**
- * The same from the first packets of a side. Undefined if they need more bytes, because a reset may cut a write anywhere.
- * Reading may begin in the middle of a connection, so either side may seem to start it.
+ * Detects the protocol from one side's first packets. Returns undefined if more bytes are needed, since a reset can
+ * truncate a write anywhere. Reading may begin mid-connection, so either side may appear to be the client.
  */
 export function detectInPackets(bytes: string, from: Side, protocols: readonly Protocol[]): Protocol | undefined {
   if (protocols.some((protocol) => protocol.isCutStart?.(bytes, from))) return undefined;
@@ -45,12 +45,12 @@ export function detectUpgrade(upgrade: string, protocols: readonly Protocol[]): 
   return protocols.find((protocol) => protocol.upgrade === upgrade.toLowerCase()) ?? TEXT;
 }
 
-/** Names the first request or response that starts in a packet, such as `POST /orders`. */
+/** Returns a label, such as `POST /orders`, for the first request or response that starts in a packet. */
 export function namePacket(bytes: string, protocols = PROTOCOLS): string | undefined {
   return firstText(protocols, (protocol) => protocol.nameStart?.(bytes));
 }
 
-/** Returns the requests, statements, commands or results in a packet as one line. Other text remains as it is. */
+/** Summarizes a packet's requests, statements, commands or results on one line. Other text is returned as is. */
 export function summarizePacket(bytes: string, to: Side = 'server', protocols = PROTOCOLS): string {
   return firstText(protocols, (protocol) => protocol.summarize?.(bytes, to)) ?? shownBytes(bytes);
 }

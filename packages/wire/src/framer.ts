@@ -1,24 +1,24 @@
-/** Cuts one direction of a connection into messages. Only HTTP/1 has a reader of its own, because its bodies are streams. */
+/** Splits a byte stream into messages. HTTP/1 has its own reader instead, because its bodies are streamed. */
 
 /**
- * Returns the position at which the next message ends, which may be beyond the bytes, or undefined if its header is
- * incomplete. A message without a length has to be searched for its end. After a search in vain, the function returns
- * `searchedBytes`, and is called again with the bytes after those. `offset` is then their position in the message.
+ * Returns the end position of the next message, which may be past the available bytes, or undefined if the header is
+ * incomplete. If it scans for a delimiter and finds none, it can return `searchedBytes` instead. The next call then
+ * receives only the remaining bytes, and `offset` is their position within the message.
  */
 export type FindEnd = (bytes: string, offset: number) => number | { readonly searchedBytes: number } | undefined;
 
 export interface Splitter {
-  /** Returns the messages that end in these bytes. */
+  /** Returns the messages that these bytes complete. */
   split(bytes: string): string[];
 }
 
 /**
- * Takes linear time, however the bytes are cut. V8 appends to a string without a copy, but copies all of it at the next
- * read. So nothing reads a long message until its last piece has arrived.
+ * Runs in linear time no matter how the input is chunked. V8 concatenates strings lazily but flattens them on the next
+ * read, so the framer avoids reading a long message until its last chunk has arrived.
  */
 export class Framer implements Splitter {
   readonly #findEnd: FindEnd;
-  /** The start of the next message, as far as `findEnd` has searched it. */
+  /** The part of the next message that `findEnd` has already scanned. */
   #searched = '';
   #unread = '';
   /** The end of the next message in `#unread`, once it is known. */
@@ -28,7 +28,7 @@ export class Framer implements Splitter {
     this.#findEnd = findEnd;
   }
 
-  /** Whether `next` has returned all bytes. */
+  /** Whether all buffered bytes have been consumed. */
   get isEmpty(): boolean {
     return this.#searched === '' && this.#unread === '';
   }
@@ -37,7 +37,7 @@ export class Framer implements Splitter {
     this.#unread += bytes;
   }
 
-  /** Returns the next complete message, with its header. Use it if one message changes the framing of the next. */
+  /** Returns the next complete message, header included. Prefer it to `split` if a message can change the framing. */
   next(): string | undefined {
     const end = (this.#end ??= this.#search());
     if (end === undefined || this.#unread.length < end) return undefined;

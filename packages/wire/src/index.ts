@@ -1,4 +1,4 @@
-/** Reads the bytes of HTTP, HTTP/2, PostgreSQL, MySQL, MongoDB and Redis as typed calls, and masks credentials. */
+/** Parses HTTP, HTTP/2, PostgreSQL, MySQL, MongoDB and Redis traffic into typed calls, and masks credentials. */
 export { shownBytes } from './bytes.ts';
 export {
   ACTION_HEADER,

@@ -1,78 +1,78 @@
-/** The interface of a protocol. Each one is a folder, and a line in `detector.ts`. */
+/** The interface that every protocol implements. To add a protocol, create a folder and list it in `detector.ts`. */
 import type { CallEvent, Replies } from './calls/call.ts';
 import type { Span } from './secret-names.ts';
 
 export type Side = 'client' | 'server';
 
 export interface Protocol {
-  /** Shown with its calls, such as `http`, `sql` or `redis`. Versions of a protocol share it. */
+  /** The name displayed with each call, such as `http`, `sql` or `redis`. Related protocols may share a name. */
   readonly name: string;
   readonly replies: Replies;
-  /** Set if its calls are statements of SQL. */
+  /** Whether the calls are SQL statements. */
   readonly isSql?: boolean;
-  /** Set if a connection carries several calls at once, whose replies are mixed. */
+  /** Whether one connection can carry concurrent calls with interleaved replies. */
   readonly isMultiplexed?: boolean;
-  /** Tells the user how to limit the wait for a reply. */
+  /** Advice on how to set a client timeout. */
   readonly timeoutAdvice?: string;
-  /** The value of the header `Upgrade` that switches a connection of HTTP to this protocol. */
+  /** The `Upgrade` header value that switches an HTTP connection to this protocol. */
   readonly upgrade?: string;
   /** Whether these are the first bytes that a client of this protocol sends. */
   isStart?(bytes: string): boolean;
-  /** Whether these are the first bytes of a server that does not wait for its client. */
+  /** Whether these bytes are a server's greeting, for protocols in which the server sends first. */
   isGreeting?(bytes: string): boolean;
-  /** Whether the first bytes of a side are too few for `isStart` or `isGreeting`, and more of them may fit. */
+  /** Whether the bytes are too short for `isStart` or `isGreeting`, but could match once more arrive. */
   isCutStart?(bytes: string, from: Side): boolean;
   createReader(connection: ReadConnection): ProtocolReader;
-  /** Set if programs send their own messages in this protocol. */
+  /** Extracts application messages, for protocols that programs use as a transport. */
   readPayloads?(connection: PayloadConnection): PayloadHandlers;
 
-  // For faults.
-  /** Returns the reply with which a proxy refuses a call and closes the connection. `status` is such as `429 Too Many Requests`. */
+  // Fault injection.
+  /** Builds a proxy's reply that rejects a call and closes the connection, such as with `429 Too Many Requests`. */
   refuse?(status: string, reason: string): string;
-  /** Says how the start of a reply can be cut. Without it, or if it returns undefined, any cut will do. */
+  /** Limits where a reply may be truncated. If this is missing or returns undefined, any position is allowed. */
   findCut?(reply: string): Cut | undefined;
 
-  // For a packet by itself, which may start and end anywhere. They return undefined for bytes of other protocols.
-  /** Names the first request or response that starts in the packet, such as `POST /orders` or `200 OK`. */
+  // Inspection of single packets, which may start or end mid-message. These must ignore other protocols' bytes.
+  /** Returns a label, such as `POST /orders` or `200 OK`, for the first message that starts in the packet. */
   nameStart?(bytes: string): string | undefined;
-  /** Returns the calls or replies in the packet as one line. */
+  /** Summarizes the packet's calls or replies on one line. */
   summarize?(bytes: string, to: Side): string | undefined;
-  /** Finds the credentials that only the framing of this protocol shows. It gets every text that is masked. */
+  /** Finds credentials that can only be located by parsing this protocol. Called for every string being masked. */
   findCredentials?(bytes: string): Span[];
 }
 
 export interface Cut {
-  /** The number of bytes that arrive in any case. */
+  /** The number of bytes that must still be delivered. */
   readonly minBytes: number;
   /** Whether the client can tell that the reply is incomplete if the connection closes without an error. */
   readonly isNoticeable: boolean;
 }
 
-/** Follows one connection. It gets each byte once and in order, in pieces of any size. */
+/** Parses one connection. It receives every byte exactly once and in order, in chunks of any size. */
 export interface ProtocolReader {
   fromClient(bytes: string): void;
   fromServer(bytes: string): void;
-  /** Ends the open calls. `cause` is `CLOSED`, `GIVEN_UP` or the code of an error. */
+  /** Ends all pending calls. `cause` is `CLOSED`, `GIVEN_UP` or an error code. */
   end(cause: string): void;
 }
 
 export interface ReadOptions {
-  /** Names the server in the kinds of calls. */
+  /** The server name to use in call kinds. */
   readonly server: string;
-  /** Set if calls will be described. Otherwise readers keep no bodies. */
+  /** Whether to keep message bodies. Set this if the calls will be displayed. */
   readonly keepsBodies?: boolean;
-  /** Decodes the start of a body with a `Content-Encoding`. Returns undefined if it cannot. */
+  /** Decompresses a possibly truncated body according to its `Content-Encoding`. Returns undefined on failure. */
   readonly decompress?: (bytes: string, encoding: string) => Uint8Array | undefined;
 }
 
 interface SwitchableConnection {
-  /** Hands the connection to the protocol with this `upgrade`. Without one, it is a tunnel, and is detected again. */
+  /** Switches to the protocol with this `upgrade` value. Omit it for a tunnel, which restarts protocol detection. */
   switchProtocol(upgrade?: string): void;
-  /** Passes bytes that have followed the switch to the next protocol. */
+  /** Forwards bytes that arrived after the switch to the new protocol. */
   passOn(bytesFromServer: string): void;
 }
 
-/** A connection, as the reader of its protocol needs it. */
+/** The connection interface that protocol readers use. */
 export interface ReadConnection extends SwitchableConnection {
   readonly options: ReadOptions;
   emit(event: CallEvent): void;
@@ -82,11 +82,11 @@ export interface ReadConnection extends SwitchableConnection {
 export interface Payload {
   readonly type: 'http' | 'grpc' | 'websocket' | 'tcp';
   readonly bytes: string;
-  /** Of HTTP and gRPC. A reply has that of its request. */
+  /** The HTTP or gRPC request path. It is set on responses too. */
   readonly path?: string;
-  /** Of a reply of HTTP or gRPC. */
+  /** The status code of an HTTP or gRPC response. */
   readonly status?: number;
-  /** Of a reply, unless the call has several requests. */
+  /** The request that this responds to. Undefined if the client streamed several requests in one call. */
   readonly request?: Payload | undefined;
 }
 
@@ -94,8 +94,8 @@ export interface PayloadConnection extends SwitchableConnection {
   emit(payload: Payload): void;
 }
 
-/** Each side's function gets the bytes that it sends. */
+/** One handler per side, called with the bytes that this side sends. */
 export interface PayloadHandlers extends Record<Side, (bytes: string) => void> {
-  /** The server has closed the connection. */
+  /** Called when the server closes the connection. */
   close?(): void;
 }

@@ -1,14 +1,20 @@
-/** Decides from the name of a header, a field, a variable or a column whether its value is a credential. */
+/** Guesses whether a header, field, variable or column holds a credential, based on its name. */
 
-/** The first character of a credential in a text, and the one after its last. */
+/** A credential's position in a string. `end` is exclusive. */
 export type Span = readonly [start: number, end: number];
 
 const SCHEME = /^(Bearer|Basic|Digest|Token) /i;
-const SECRET_WORD =
-  /(token|secret|passw(or)?d|passphrase|credentials?)(_|$)|(^|_)(pass|auth|authorization|cookie|jwt|pat|dsn|sig|signature)$|._pwd?$|(api|access|private|signing|encryption|master|license|subscription)_?keys?(_|$)/;
-/** Part of every secret name. A fast test for the many other names in a trace. */
+const SECRET_WORD = new RegExp(
+  [
+    '(token|secret|passw(or)?d|passphrase|credentials?)(_|$)',
+    '(^|_)(pass|auth|authorization|cookie|jwt|pat|dsn|sig|signature)$',
+    '._pwd?$',
+    '(api|access|private|signing|encryption|master|license|subscription)_?keys?(_|$)',
+  ].join('|'),
+);
+/** A cheap prefilter that matches every sensitive name and rules out most others. */
 export const SECRET_HINT = /token|secret|pass|pw|credential|auth|cookie|jwt|pat$|dsn|sig|.key/i;
-/** Endings of names that describe a secret, such as `TOKEN_TTL`. */
+/** Suffixes that indicate metadata about a secret rather than the secret itself, as in `TOKEN_TTL`. */
 const DESCRIPTION = /_(url|uri|endpoint|host|port|file|path|dir|name|type|header|ttl|timeout|length|count|ms|id)$/;
 
 export function isSecretName(name: string): boolean {
@@ -17,7 +23,7 @@ export function isSecretName(name: string): boolean {
   return SECRET_WORD.test(words) && !DESCRIPTION.test(words);
 }
 
-/** Switches and small numbers, such as fencing tokens, are not credentials. */
+/** Whether a value is too trivial to be a credential, such as a boolean or a small fencing token. */
 export function isTrivial(value: string): boolean {
   return /^(\d{0,5}|true|false|none|null|undefined)$/.test(value);
 }
@@ -26,12 +32,12 @@ export function isHeader(name: string): boolean {
   return /-|^(authorization|cookie|apikey)$/i.test(name);
 }
 
-/** Protocols pass tokens around that are not credentials, and a story needs them. */
+/** Like `isSecretName`, but excludes protocol fields such as fencing tokens, which stories need to show. */
 export function isSecretField(name: string): boolean {
   return isSecretName(name) && !/^(fencing_?|lock_?|lease_?)?token$|^(sig|signature|auth|pass)$/i.test(name);
 }
 
-/** Columns such as `token_expires_at` and `password_state` have values that are common elsewhere. */
+/** Like `isSecretField`, but excludes columns such as `password_state`, whose values are too common to mask. */
 export function isSecretColumn(name: string): boolean {
   return (
     isSecretField(name) &&
@@ -39,7 +45,7 @@ export function isSecretColumn(name: string): boolean {
   );
 }
 
-/** Returns the span of a value that starts at this position. A scheme such as `Bearer` stays visible. */
+/** Returns the span to mask for a value at offset `start`. A scheme such as `Bearer` stays visible. */
 export function spanOf(value: string, start = 0): Span {
   return [start + (SCHEME.exec(value)?.[0].length ?? 0), start + value.length];
 }

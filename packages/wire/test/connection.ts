@@ -1,13 +1,13 @@
-/** Feeds bytes to a reader, and returns what it finds as lines. */
+/** Feeds bytes to a reader and formats the resulting events as lines. */
 import type { CallEvent } from '../src/calls/call.ts';
 import { ConnectionReader, type Reading } from '../src/connections/connection-reader.ts';
 import type { Protocol } from '../src/protocol.ts';
 
-/** Bytes of the client or of the server, or the end of the connection. */
+/** Bytes from the client or server, or the end of the connection. */
 export type Step = readonly [from: 'client' | 'server' | 'end', bytes: string];
 
 export interface FeedOptions {
-  /** The bytes arrive in pieces of this size. */
+  /** The size of the chunks in which bytes are delivered. */
   readonly pieceBytes?: number;
   readonly protocols?: readonly Protocol[];
 }
@@ -18,7 +18,7 @@ export function eventsOf(steps: readonly Step[], { pieceBytes = Infinity, protoc
   for (const [from, bytes] of steps) {
     if (from === 'end') readings.push(...reader.end(bytes));
     else {
-      // A protocol is detected in the first write.
+      // Deliver the first write in one chunk, because it is used to detect the protocol.
       const size = reader.protocol === undefined ? Infinity : pieceBytes;
       for (let at = 0; at < bytes.length; at += size) {
         const piece = bytes.slice(at, at + size);

@@ -37,11 +37,11 @@ describe('a new protocol', () => {
     ['end', CLOSED],
   ];
 
-  it('is plain text until the table has it', () => {
+  it('is treated as plain text until it is registered', () => {
     expect(linesOf(steps)).toEqual(['data to peer: ?a', 'data to peer: ?b', 'reply ?b -> =1']);
   });
 
-  it('needs one line in the table to have calls of its own', () => {
+  it('is parsed into calls once it is registered', () => {
     expect(linesOf(steps, { protocols })).toEqual([
       'lookup to peer: look up a',
       'lookup to peer: look up b',
@@ -51,7 +51,7 @@ describe('a new protocol', () => {
     expect(summarizePacket('?a', 'server', protocols)).toBe('look up a');
   });
 
-  it('is also found after a TLS handshake, and in a tunnel', () => {
+  it('is also detected after a TLS handshake and inside a tunnel', () => {
     const before: Step[] = [
       ['client', 'CONNECT peer:7 HTTP/1.1\r\n\r\n'],
       ['server', 'HTTP/1.1 200 OK\r\n\r\n'],
@@ -62,7 +62,7 @@ describe('a new protocol', () => {
   });
 });
 
-it('reads the greeting of a server once the client has shown the protocol', () => {
+it("parses the server's greeting once the client's bytes identify the protocol", () => {
   const steps: Step[] = [
     ['server', 'INFO {}\r\n'],
     ['client', 'PING\r\n'],
@@ -71,7 +71,7 @@ it('reads the greeting of a server once the client has shown the protocol', () =
   expect(linesOf(steps)).toEqual(['push INFO {}', 'PING to peer: PING', 'break PING -> sent, then ECONNRESET!']);
 });
 
-it('names kinds of calls without their ids and secrets', () => {
+it('omits ids and secrets from call kinds', () => {
   const kindOf = (bytes: string): string => linesOf([['client', bytes]])[0]!.split(': ')[0]!;
   expect([
     httpKind('shop', 'GET /v1/orders/a7f3/items?token=secret'),
@@ -95,7 +95,7 @@ it('names kinds of calls without their ids and secrets', () => {
 });
 
 describe('a packet', () => {
-  it('of HTTP is summarized by its start line and its body', () => {
+  it('containing HTTP is summarized as its start line and body', () => {
     expect(summarizePacket('GET /a HTTP/1.1\r\nhost: b\r\n\r\n')).toBe('GET /a');
     const chunked = 'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n';
     expect(summarizePacket(`${chunked}3\r\n{"a\r\n4\r\n":1}\r\n0\r\n\r\n`)).toBe('200 OK  {"a":1}');
@@ -103,7 +103,7 @@ describe('a packet', () => {
     expect(summarizePacket('PING\r\n')).toBe('PING\r\n');
   });
 
-  it('of PostgreSQL or Redis is summarized as statements and results', () => {
+  it('containing PostgreSQL or Redis traffic is summarized as statements and results', () => {
     expect(summarizePacket(encodeMessage('Q', 'select 1\0'), 'server')).toBe('select 1');
     expect(summarizePacket(encodeMessage('C', 'UPDATE 2\0') + encodeMessage('Z', 'I'), 'client')).toBe('UPDATE 2');
     expect(summarizePacket('*2\r\n$4\r\nauth\r\n$3\r\nkey\r\n*1\r\n$4\r\nPING\r\n', 'server')).toBe('AUTH ***; PING');
@@ -126,11 +126,11 @@ it.each([
   ['{ order(id: 7) { total } }', 'query order'],
   ['fragment Price on Order { total } query { orders { ...Price } }', 'query orders'],
   ['red shoes', undefined],
-])('names the GraphQL document %j by its first field', (query, name) => {
+])('names the GraphQL document %j after its first field', (query, name) => {
   expect(graphQlOperation(JSON.stringify({ variables: { id: 7 }, query }))).toBe(name);
 });
 
-it('names a call of tRPC by its procedure', () => {
+it('names a tRPC call after its procedure', () => {
   expect(httpKind('shop', 'POST /trpc/order.addPaymentToCurrentOrder?batch=1')).toBe(
     'POST shop/trpc/order.addPaymentToCurrentOrder',
   );

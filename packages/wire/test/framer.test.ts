@@ -12,7 +12,7 @@ import { encodeLogin, encodeMessage, MessageSplitter } from '../src/postgres/mes
 import { ValueSplitter } from '../src/redis/values.ts';
 import { findFrameEnd, readFrame } from '../src/websocket/frames.ts';
 
-/** Returns the values of the messages that end in a piece. */
+/** Consumes a chunk and returns the values of the messages that it completes. */
 type Read = (piece: string) => unknown[];
 
 interface Format {
@@ -56,11 +56,12 @@ const FORMATS: Readonly<Record<string, Format>> = {
       return (piece) => splitter.add(piece).map(({ body }) => body);
     },
   },
-  'MySQL without its password': {
+  'MySQL with the password removed': {
     start: encodePacket(1, `${'\0'.repeat(32)}shop\0\x04hash`),
     encode: (value) => encodePacket(0, value),
     open() {
-      const [remover, splitter] = [new PasswordRemover(), new PacketSplitter()];
+      const remover = new PasswordRemover();
+      const splitter = new PacketSplitter();
       return (piece) =>
         splitter.add(remover.filter(piece)).flatMap(({ sequence, body }) => (sequence === 0 ? body : []));
     },
@@ -69,8 +70,8 @@ const FORMATS: Readonly<Record<string, Format>> = {
     encode: (value) => encodeMongo({ value }),
     open: () => framed(findMessageEnd, (message) => readMessage(message).body['value']),
   },
-  'a list of Redis': { encode: (value) => `*2\r\n$-1\r\n$${value.length}\r\n${value}\r\n`, open: readRedis },
-  'a line of Redis': { encode: (value) => `+${value}\r\n`, open: readRedis },
+  'a Redis list': { encode: (value) => `*2\r\n$-1\r\n$${value.length}\r\n${value}\r\n`, open: readRedis },
+  'a Redis simple string': { encode: (value) => `+${value}\r\n`, open: readRedis },
   'HTTP/2': {
     start: http2Frame(FRAME.settings, ''),
     encode: (value) => http2Frame(FRAME.data, value),
@@ -106,8 +107,8 @@ function cut(bytes: string, pieceBytes: number): string[] {
 }
 
 /**
- * Counts the bytes that V8 may have to copy or scan. It copies a joined string when the string is first read. So each
- * piece counts with the longest string that is read for it.
+ * Counts the bytes that V8 may have to copy or scan. V8 flattens a concatenated string on first read, so each chunk
+ * is charged the length of the longest string that is read while processing it.
  */
 function countTouchedBytes(pieces: readonly string[], read: Read): number {
   const prototype = String.prototype as unknown as Record<string, (...args: unknown[]) => unknown>;
@@ -132,14 +133,14 @@ function countTouchedBytes(pieces: readonly string[], read: Read): number {
 describe.each(Object.entries(FORMATS))('%s', (_name, { start = '', encode, open }) => {
   const encodeAll = (values: readonly string[]): string => start + values.map(encode).join('');
 
-  it('has the same messages however its bytes are cut', () => {
+  it('yields the same messages no matter how the input is chunked', () => {
     const values = ['a', '', `${'\r"]}$1\\'.repeat(19)}\r`, 'z'];
     const bytes = encodeAll(values);
     const cuttings = Array.from(bytes, (_, at) => [cut(bytes, at + 1), [bytes.slice(0, at), '', bytes.slice(at)]]);
     for (const pieces of cuttings.flat()) expect(pieces.flatMap(open())).toEqual(values);
   });
 
-  it('reads each byte of a long message in 1,000 pieces only a few times', () => {
+  it('reads each byte only a few times when a long message arrives in 1,000 chunks', () => {
     const value = 'x'.repeat(100_000);
     const pieces = cut(encodeAll([value]), 100);
     expect(pieces.flatMap(open())).toEqual([value]);

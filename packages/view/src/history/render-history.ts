@@ -1,6 +1,6 @@
 /**
- * Renders a checked history as one self-contained HTML page. The chart is an SVG with a lane per client. A printed
- * page shows the chart in strips.
+ * Renders a checked history as a self-contained HTML page. The chart is an SVG with one lane per client. When printed,
+ * the chart is cut into strips that fit the paper.
  */
 import type { ChartBar, CheckReport, HistoryChart, ModelRow } from '@barksim/checkers/internal';
 import { escapeMarkup, shortened } from '@barksim/debugger';
@@ -53,9 +53,9 @@ ${list('Notes', [...report.notes, ...chart.notes])}
 function legend(chart: HistoryChart): string {
   const roles = new Set(chart.lanes.flatMap(({ bars }) => bars.map(({ role }) => role)));
   const entries: string[] = [];
-  if (roles.has('ordered')) entries.push('<span class="key ordered"></span> legal order, with the place in it');
+  if (roles.has('ordered')) entries.push('<span class="key ordered"></span> numbered in a legal order');
   if (roles.has('blocked')) entries.push('<span class="key blocked"></span> violation: not in any legal order');
-  if (roles.has('open') && roles.has('ordered')) entries.push('<span class="key open"></span> not in the order');
+  if (roles.has('open') && roles.has('ordered')) entries.push('<span class="key open"></span> not part of that order');
   if (roles.has('later')) entries.push('<span class="key later"></span> called after the violation');
   if (chart.lanes.some(({ bars }) => bars.some(({ isWitness }) => isWitness)))
     entries.push('<span class="key open witness"></span> witness');
@@ -64,16 +64,19 @@ function legend(chart: HistoryChart): string {
 
 function list(heading: string, entries: readonly string[]): string {
   if (entries.length === 0) return '';
-  return `<section><h2>${heading}</h2><ol>${entries.map((entry) => `<li>${escapeMarkup(entry)}</li>`).join('')}</ol></section>`;
+  const items = entries.map((entry) => `<li>${escapeMarkup(entry)}</li>`);
+  return `<section><h2>${heading}</h2><ol>${items.join('')}</ol></section>`;
 }
 
 function modelTable(models: readonly ModelRow[]): string {
   if (models.length === 0) return '';
-  const rows = models.map(
-    ({ model, holds, explanation = '' }, row) =>
-      `<tr><td>${escapeMarkup(model)}</td><td class="${holds}">${holds}</td><td>${explanation !== '' && explanation === models[row - 1]?.explanation ? 'same as above' : escapeMarkup(explanation)}</td></tr>`,
-  );
-  return `<section><h2>Models</h2><table><thead><tr><th>model</th><th>holds</th><th>why</th></tr></thead><tbody>${rows.join('')}</tbody></table></section>`;
+  const rows = models.map(({ model, holds, explanation = '' }, row) => {
+    const isRepeated = explanation !== '' && explanation === models[row - 1]?.explanation;
+    const why = isRepeated ? 'same as above' : escapeMarkup(explanation);
+    return `<tr><td>${escapeMarkup(model)}</td><td class="${holds}">${holds}</td><td>${why}</td></tr>`;
+  });
+  const head = '<thead><tr><th>model</th><th>holds</th><th>why</th></tr></thead>';
+  return `<section><h2>Models</h2><table>${head}<tbody>${rows.join('')}</tbody></table></section>`;
 }
 
 function drawChart(chart: HistoryChart): string {
@@ -90,9 +93,8 @@ function drawChart(chart: HistoryChart): string {
     const rows = inRows(lane.bars);
     const height = LANE_HEIGHT + Math.max(0, rows.length - 1) * ROW_HEIGHT;
     const stripe = number % 2 === 0 ? 'even' : 'odd';
-    names.push(
-      `<rect class="lane ${stripe}" x="0" y="${y}" width="${NAME_WIDTH}" height="${height}"/><text class="name" x="8" y="${y + 27}">${escapeMarkup(lane.name)}</text>`,
-    );
+    names.push(`<rect class="lane ${stripe}" x="0" y="${y}" width="${NAME_WIDTH}" height="${height}"/>`);
+    names.push(`<text class="name" x="8" y="${y + 27}">${escapeMarkup(lane.name)}</text>`);
     parts.push(`<rect class="lane ${stripe}" x="0" y="${y}" width="${width}" height="${height}"/>`);
     for (const [row, members] of rows.entries())
       for (const bar of members)
@@ -104,17 +106,20 @@ function drawChart(chart: HistoryChart): string {
       parts.push(`<line class="end" x1="${xOf(bar.to)}" y1="${TOP - 12}" x2="${xOf(bar.to)}" y2="${y}"/>`);
   const axis = ticks.map((moment) => `<text class="tick" x="${xOf(moment)}" y="20">${moment}</text>`).join('');
   const height = y + 6;
-  const nameBoard = `<svg class="names" width="${NAME_WIDTH}" height="${height}"><g id="names">${names.join('')}</g></svg>`;
-  const board = `<svg width="${width}" height="${height}"><g id="lanes">${axis}${parts.join('')}</g></svg>`;
-  return `<div class="board">${nameBoard}<div class="scroll">${board}</div></div><div class="strips">${strips(width, height)}</div>`;
+  const nameGroup = `<g id="names">${names.join('')}</g>`;
+  const nameColumn = `<svg class="names" width="${NAME_WIDTH}" height="${height}">${nameGroup}</svg>`;
+  const lanes = `<svg width="${width}" height="${height}"><g id="lanes">${axis}${parts.join('')}</g></svg>`;
+  const board = `<div class="board">${nameColumn}<div class="scroll">${lanes}</div></div>`;
+  return `${board}<div class="strips">${strips(width, height)}</div>`;
 }
 
-/** The chart for printing. Every strip has the names of the lanes. */
+/** Cuts the chart into strips for printing, repeating the lane names on each strip. */
 function strips(width: number, height: number): string {
   const pieces: string[] = [];
   const pieceWidth = Math.min(width, STRIP_WIDTH);
   for (let from = 0; from < width; from += pieceWidth) {
-    const lanes = `<svg x="${NAME_WIDTH}" y="0" width="${pieceWidth}" height="${height}" viewBox="${from} 0 ${pieceWidth} ${height}"><use href="#lanes"/></svg>`;
+    const viewport = `width="${pieceWidth}" height="${height}" viewBox="${from} 0 ${pieceWidth} ${height}"`;
+    const lanes = `<svg x="${NAME_WIDTH}" y="0" ${viewport}><use href="#lanes"/></svg>`;
     pieces.push(`<svg viewBox="0 0 ${NAME_WIDTH + pieceWidth} ${height}"><use href="#names"/>${lanes}</svg>`);
   }
   return pieces.join('');
@@ -130,17 +135,19 @@ function drawBar(bar: ChartBar, x: number, end: number, y: number, statesMet: re
   const states =
     bar.stateBefore === undefined
       ? ''
-      : `\nstate before: ${bar.stateBefore}\nstate after: ${bar.stateAfter!}\nplace in the order: ${bar.place!}`;
+      : `\nstate before: ${bar.stateBefore}\nstate after: ${bar.stateAfter!}\nposition in the order: ${bar.place!}`;
   const met =
     statesMet.length === 0
       ? ''
       : `: while it ran, the state could only be ${statesMet.slice(0, MAX_STATES).join(' or ')}`;
-  const why = bar.role === 'blocked' ? `\nno place in any legal order${met}` : '';
+  const why = bar.role === 'blocked' ? `\ndoes not fit into any legal order${met}` : '';
   const room = Math.max(1, Math.floor((width - 8) / LETTER_WIDTH));
   const text = shortened(labelOf(bar), room);
   const classes = ['bar', bar.role, bar.isWitness ? 'witness' : '', isOpen ? 'pending' : '']
     .filter((name) => name !== '')
     .join(' ');
   const detail = escapeMarkup(`${bar.text}${states}${why}`);
-  return `<g class="${classes}" tabindex="0" data-detail="${detail}"><title>${detail}</title><rect x="${x.toFixed(1)}" y="${y}" width="${width.toFixed(1)}" height="20" rx="4"/><text x="${(x + 5).toFixed(1)}" y="${y + 14}">${escapeMarkup(text)}</text></g>`;
+  const box = `<rect x="${x.toFixed(1)}" y="${y}" width="${width.toFixed(1)}" height="20" rx="4"/>`;
+  const label = `<text x="${(x + 5).toFixed(1)}" y="${y + 14}">${escapeMarkup(text)}</text>`;
+  return `<g class="${classes}" tabindex="0" data-detail="${detail}"><title>${detail}</title>${box}${label}</g>`;
 }

@@ -1,15 +1,15 @@
-/** Keeps a page small: only the calls of the story and those with a fault keep their whole bodies. */
+/** Truncates call bodies to keep the page small, except for calls that appear in the story or were hit by a fault. */
 import type { RunCall, RunOverview } from '@barksim/debugger';
 
-/** The number of characters that remain of other bodies. */
+/** The number of characters to keep when truncating a body. */
 const MAX_BODY_LENGTH = 8_000;
 
 export function withShortBodies(run: RunOverview): RunOverview {
-  const told = new Set(run.events.filter(({ story }) => story !== undefined).map(({ index }) => index));
+  const storyEvents = new Set(run.events.filter(({ story }) => story !== undefined).map(({ index }) => index));
   const calls = run.activity.calls.map((call): RunCall => {
     const { start, arrival, end, fault, request, partialReply } = call;
-    if (fault !== undefined || [start, arrival, end].some((moment) => moment && told.has(moment.eventIndex)))
-      return call;
+    const isInStory = [start, arrival, end].some((moment) => moment && storyEvents.has(moment.eventIndex));
+    if (fault !== undefined || isInStory) return call;
     return {
       ...call,
       request: cut(request),

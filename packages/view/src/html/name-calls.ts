@@ -1,4 +1,4 @@
-/** Describes the events of a service by their calls, where they would only speak of packets. */
+/** Relabels a service's events and arrows so that they describe calls rather than raw packets. */
 import {
   shortened,
   type EventSentence,
@@ -18,37 +18,37 @@ export function withCallNames(run: RunOverview): RunOverview {
   for (const call of run.activity.calls) {
     const { node, target, start, arrival, end } = call;
     const title = shortened(call.title, MAX_TITLE);
-    const tell = (index: number, teller: string, text: string): void => {
-      sentences.set(index, [...(sentences.get(index) ?? []), { node: teller, text, call: call.id }]);
+    const addSentence = (index: number, subject: string, text: string): void => {
+      sentences.set(index, [...(sentences.get(index) ?? []), { node: subject, text, call: call.id }]);
     };
     if (call.isLocal === true) {
-      tell(start.eventIndex, node, `${node}: ${title}`);
+      addSentence(start.eventIndex, node, `${node}: ${title}`);
       continue;
     }
     if (call.isPushed === true) {
-      tell(start.eventIndex, node, `${node} ${title} from ${target}`);
+      addSentence(start.eventIndex, node, `${node} ${title} from ${target}`);
       continue;
     }
-    // The title of such a call is raw bytes, and the next bytes need not be its reply.
-    const namesArrows = !isProtocol || call.replies !== 'unknown';
-    tell(start.eventIndex, node, `${node} sends to ${target}: ${title}`);
+    // In an unrecognized protocol, the title is just raw bytes, and the next bytes received may not be the reply.
+    const labelsArrows = !isProtocol || call.replies !== 'unknown';
+    addSentence(start.eventIndex, node, `${node} sends to ${target}: ${title}`);
     if (arrival !== undefined) {
-      tell(arrival.eventIndex, target, `${target} receives from ${node}: ${title}`);
-      if (namesArrows) arrows.set(arrival.eventIndex, title);
+      addSentence(arrival.eventIndex, target, `${target} receives from ${node}: ${title}`);
+      if (labelsArrows) arrows.set(arrival.eventIndex, title);
     }
     if (end !== undefined) {
-      tell(end.eventIndex, node, `${node}: ${title} -> ${end.outcome}`);
-      // A call without a reply ends in the event that another message has begun.
+      addSentence(end.eventIndex, node, `${node}: ${title} -> ${end.outcome}`);
+      // A call that expects no reply ends in an event triggered by another message, whose arrow must keep its label.
       const isReply =
         end.eventIndex !== start.eventIndex && run.events[end.eventIndex - run.events[0]!.index]?.type !== 'udp';
-      if (isReply && namesArrows) arrows.set(end.eventIndex, isProtocol ? `${end.outcome} for ${title}` : end.outcome);
+      if (isReply && labelsArrows) arrows.set(end.eventIndex, isProtocol ? `${end.outcome} for ${title}` : end.outcome);
     }
   }
   const rename = (messages: readonly RunMessage[]): RunMessage[] =>
     messages.map((message) => ({ ...message, name: nameDatagram(message.name, run.nodeNames) }));
   const events = run.events.map((event): OverviewEvent => {
     const { index, isMinor, arrival } = event;
-    // Between replicas, a call names only the arrows for which the narrator has no name.
+    // For arrows between replicas, the narrator's label takes precedence over the call's title.
     const isNamed = arrival && arrival.name !== event.type && isReplica(arrival.from) && isReplica(arrival.to);
     return {
       ...event,
@@ -62,8 +62,8 @@ export function withCallNames(run: RunOverview): RunOverview {
 }
 
 /**
- * Keeps the name that a narrator has given to a datagram. Without one, `name` shows its content. A JSON object is then
- * named by its type, or by its first string that is not the name of a node, such as `request-vote`.
+ * Returns the label for a datagram. `name` is either a narrator's label, which is kept, or the datagram's content.
+ * A JSON object is labeled with its type, or with its first string value that isn't a node name (`request-vote`, say).
  */
 function nameDatagram(name: string, nodeNames: readonly string[]): string {
   const strings = name.startsWith('{') ? [...name.matchAll(/:\s*"([^"]+)"/g)].map(([, text]) => text!) : [];

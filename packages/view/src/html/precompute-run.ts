@@ -1,4 +1,4 @@
-/** Computes what a page shows of a run that it cannot execute, for example because it runs Node.js processes. */
+/** Precomputes the page's data for runs that a browser can't execute, such as runs with Node.js processes. */
 import {
   buildOverview,
   describeNodes,
@@ -19,15 +19,15 @@ import { withShortBodies } from './cut-bodies.ts';
 import { withCallNames } from './name-calls.ts';
 import { filesOfFocus, listPlaces, readSources } from './read-sources.ts';
 
-/** Earlier events have no details. They would make the page too large. */
+/** The number of events, counting back from the end, whose details are embedded. This limits the page size. */
 const MAX_DETAILS = 2_000;
 
 export const PRECOMPUTING_STEPS = ['running', 'listing events', 'finding the cause', 'reading variables'] as const;
 
 /**
- * Executes the run twice: first to learn its credentials, which the page masks from the start, and then to record it.
+ * Executes the run twice: once to find its credentials, so that they can be masked throughout, and again to record it.
  * Call this from the event loop if the scenario has processes. `onStep` is called before each step.
- * `mask` hides the run's credentials in further sources.
+ * Use the returned `mask` to hide the run's credentials in any additional source files.
  */
 export function precomputeRun(
   scenario: Scenario,
@@ -38,34 +38,36 @@ export function precomputeRun(
   onStep('running');
   const timeline = timelineOf(scenario, saved, {
     ...(violation && { shortOvertime: { violation, laterEvents: LATER_EVENTS } }),
-    // Only a traced run finds all credentials, such as those in SQLite statements.
+    // Some credentials, such as those in SQLite statements, are only found when tracing is on.
     listener: { trace() {}, wantsOrigin: () => false },
   });
   if (!isSameRun(saved, timeline)) return { different: { fingerprint: timeline.fingerprint }, sources: [] };
   const model = new RunModel(timeline);
   let story: Story | undefined;
-  const tell = (): StoryLine[] | undefined => {
+  const buildStory = (): StoryLine[] | undefined => {
     onStep('finding the cause');
     story = model.violation && reportedStoryOf(model, saved);
     return story && [...story.lines, ...describeOmission(timeline, saved)];
   };
-  const ofNodes: NodeDetails[] = [];
+  const nodeDetails: NodeDetails[] = [];
   let exposed: ExposedValue[] = [];
   let mask!: <Value>(value: Value) => Value;
   onStep('listing events');
-  const { run, fields } = buildOverview(model, tell, (world) => {
+  const { run, fields } = buildOverview(model, buildStory, (world) => {
     const { eventCount, nodes, queue } = world;
     const node = eventCount === 0 ? undefined : nodes[queue.node]?.name;
-    if (eventCount > timeline.totalEvents - MAX_DETAILS) ofNodes.push(describeNodes(model, world, node));
+    if (eventCount > timeline.totalEvents - MAX_DETAILS) nodeDetails.push(describeNodes(model, world, node));
     if (eventCount === (model.violation?.eventIndex ?? timeline.totalEvents))
       exposed = listExposed({ world, timeline });
     mask = world.secrets.mask;
   });
   onStep('reading variables');
-  const reasons = model.findReasonsFrom(ofNodes[0]!.index);
-  const details = ofNodes.map((each, at) => detailsOf(model, each, mask, { ids: fields?.ids, reasons: reasons[at] }));
-  // Only a run without checkpoints has been recorded as a whole.
-  const first = (timeline.hasCheckpoints ? ofNodes : run.events)[0]!.index;
+  const reasons = model.findReasonsFrom(nodeDetails[0]!.index);
+  const details = nodeDetails.map((each, at) =>
+    detailsOf(model, each, mask, { ids: fields?.ids, reasons: reasons[at] }),
+  );
+  // Fields are recorded for every event only if the run has no checkpoints.
+  const first = (timeline.hasCheckpoints ? nodeDetails : run.events)[0]!.index;
   const tables = fields?.tablesBetween(first, timeline.totalEvents);
   const places = listPlaces(run);
   const files = [...places.map(({ file }) => file), ...filesOfFocus(story)];
@@ -85,8 +87,8 @@ export function precomputeRun(
 }
 
 /**
- * A fingerprint covers a whole run. The timeline is shorter if it ends in the overtime, or at the violation of a
- * built-in rule, after which the saved run went on. The violation then takes the place of the fingerprint.
+ * Whether the timeline reproduces the saved run. Fingerprints cover whole runs, but a timeline may stop early, either
+ * during overtime or when a built-in rule is violated. In that case, the violations are compared instead.
  */
 function isSameRun(saved: SavedRun, timeline: Timeline): boolean {
   const isShorter = saved.violation?.title !== undefined || endsInOvertime(timeline, saved);
@@ -100,12 +102,11 @@ function endsInOvertime({ totalEvents }: Timeline, { violation, events }: SavedR
   return violation !== undefined && totalEvents > violation.eventIndex && totalEvents < events;
 }
 
-/** Returns a line if the timeline ends in the overtime of the saved run. */
+/** Returns a story line explaining that the page stops partway through the saved run's overtime, if it does. */
 function describeOmission(timeline: Timeline, saved: SavedRun): StoryLine[] {
   if (!endsInOvertime(timeline, saved)) return [];
   const { eventIndex, atMicros } = saved.violation!;
   const [shown, whole] = [timeline.endMicros, saved.simulatedMicros].map((micros) => formatMicros(micros));
-  return [
-    { eventIndex, atMicros, text: `This page ends at ${shown}. The saved run waits until ${whole} for the check` },
-  ];
+  const text = `This page ends at ${shown}. The saved run kept waiting for the check until ${whole}`;
+  return [{ eventIndex, atMicros, text }];
 }

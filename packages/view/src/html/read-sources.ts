@@ -1,4 +1,4 @@
-/** Finds the lines of the user's code that a run names, and reads their files. */
+/** Finds the source locations that a run refers to, and reads those files. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -7,16 +7,16 @@ import type { Story } from '@barksim/sim-core';
 import { BUILT_IN_SOURCE } from '@barksim/sim-core/built-in-sources';
 import type { EventPlace, SourceFile } from '../page/page-content.ts';
 
-/** A page never contains other files, such as `.env` or a key. */
+/** Only JavaScript and TypeScript files are embedded, so files such as `.env` or a private key can't leak. */
 const CODE = /\.[cm]?[jt]sx?$/;
-/** The servers of barksim run as processes too. A linked barksim is not in `node_modules`. */
+/** barksim's own code, which also runs in processes. It is outside `node_modules` when barksim is linked. */
 const BUNDLE = fileURLToPath(new URL('.', import.meta.url));
-/** Larger files are usually generated. */
+/** The size limit for an embedded file. Anything larger is usually generated code. */
 const MAX_BYTES = 200_000;
-/** A frame of a stack trace, in output or in the message of a violation. The path does not leave the working directory. */
+/** Matches `file:line` in console output or a violation message, if the path is inside the working directory. */
 const PLACE_IN_TEXT = /(?<![^\s(])((?:[\w@-][\w@.-]*\/)*[\w@-][\w@.-]*\.[cm]?[jt]sx?):(\d+)/g;
 
-/** Returns the places of calls and output, and those that the story and the violation name. They are ordered by event. */
+/** Returns the source locations from calls, console output, the story and the violation, sorted by event. */
 export function listPlaces({ activity, events, violation }: RunOverview): EventPlace[] {
   const inText = (eventIndex: number, text: string): EventPlace[] =>
     [...text.matchAll(PLACE_IN_TEXT)].map(([, file, line]) => ({ eventIndex, file: file!, line: Number(line) }));
@@ -39,15 +39,15 @@ export function listPlaces({ activity, events, violation }: RunOverview): EventP
   ].sort((left, right) => left.eventIndex - right.eventIndex);
 }
 
-/** Returns the files of the places to look at. A story may come from a stranger, so other folders are left out. */
+/** Returns the files that the story points to. Stories are untrusted, so only project and built-in files qualify. */
 export function filesOfFocus(story: Story | undefined): string[] {
   const files = [story?.focus, story?.rival].flatMap((focus) => focus?.place?.file ?? []);
   return files.filter((file) => isBuiltIn(file) || !(path.isAbsolute(file) || path.normalize(file).startsWith('..')));
 }
 
 /**
- * Leaves out files that are missing or large, or are neither the user's code nor that of a built-in node. `mask` hides
- * their credentials.
+ * Reads source files and applies `mask` to hide credentials. Skips files that are missing or too large, and files that
+ * belong to neither the user's project nor a built-in node.
  */
 export function readSources(files: readonly string[], mask: (text: string) => string): SourceFile[] {
   return [...new Set(files)].sort().flatMap((file) => {

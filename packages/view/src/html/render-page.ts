@@ -1,4 +1,4 @@
-/** Renders the page of a run: one HTML file that needs no network. */
+/** Renders a run as a single HTML file that works offline. */
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { escapeMarkup } from '@barksim/debugger';
@@ -7,15 +7,15 @@ import { APP_ID, CONTENT_ID, SIMULATOR_ID, type PageContent } from '../page/page
 
 export interface PageParts {
   readonly styles: string;
-  /** The program of the page. */
+  /** The bundled UI script. */
   readonly program: string;
-  /** The program of the worker. Undefined if all runs are precomputed. */
+  /** The bundled worker script, or undefined if all runs are precomputed. */
   readonly simulator: string | undefined;
-  /** The licenses of the packages in both programs. */
+  /** License notices for the packages bundled into both scripts. */
   readonly notices: string;
 }
 
-/** Without scripts, the page shows the violation and its story. */
+/** Returns the page's HTML. The violation and its story are readable even with JavaScript disabled. */
 export function renderPage(content: PageContent, { styles, program, simulator, notices }: PageParts): string {
   const { saved, name, command } = content.runs[0]!;
   const { violation, scenario, story } = saved;

@@ -1,4 +1,4 @@
-/** Everything about the selected event: its changes, its causes, the message, and the node after it. */
+/** The side pane, which shows the selected event's state changes, causes and message, and the resulting node state. */
 import type { JSX } from 'preact';
 import type { OverviewEvent } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
@@ -18,21 +18,22 @@ export function Details({ state }: { state: PageState }): JSX.Element {
   const { events, violation } = state.run.value;
   if (event === undefined) return <aside aria-label="Selected event" />;
   const isService = state.isService.value;
-  const isViolationOfLogs = state.hasLogs.value && violation?.eventIndex === event.index;
+  const isLogViolation = state.hasLogs.value && violation?.eventIndex === event.index;
   const selected = state.service.call.value;
-  // A file that the event happens to write explains little, unless the reader looks at the panes.
-  const call = isViolationOfLogs && selected?.file !== undefined && state.service.isFolded.value ? undefined : selected;
+  // An incidental file write rarely explains a log violation, so hide it unless the panes are open.
+  const hidesCall = isLogViolation && selected?.file !== undefined && state.service.isFolded.value;
+  const call = hidesCall ? undefined : selected;
+  const lastIndex = events.at(-1)!.index.toLocaleString('en');
+  const position = `Event ${event.index} of ${lastIndex} at ${formatMicros(event.atMicros)}`;
   const printed = state.service.items.value.output.filter(({ eventIndex }) => eventIndex === event.index);
   const output = isService ? printed.map(({ text }) => text).join('\n') : (event.output ?? '');
   const internals = <Internals state={state} event={event} />;
   return (
     <aside aria-label="Selected event" tabIndex={0}>
       <h2>{withWholeArrows(textOf(event, isService) || (violation?.seen ?? ''))}</h2>
-      <p class="meta">
-        {`Event ${event.index} of ${events.at(-1)!.index.toLocaleString('en')} at ${formatMicros(event.atMicros)}${isService ? '' : `: ${nameEvent(event)}`}`}
-      </p>
+      <p class="meta">{isService ? position : `${position}: ${nameEvent(event)}`}</p>
       <SourceExcerpt state={state} />
-      {isViolationOfLogs && <ViolationDetails state={state} violation={violation} />}
+      {isLogViolation && <ViolationDetails state={state} violation={violation} />}
       <DamagedFiles state={state} />
       <HandlerCode key={event.index} state={state} eventIndex={event.index} />
       {call !== undefined && <CallDetails state={state} call={call} />}
@@ -56,7 +57,7 @@ export function Details({ state }: { state: PageState }): JSX.Element {
   );
 }
 
-/** A browser would break a line inside of `->`. */
+/** Prevents the browser from breaking a line in the middle of `->`. */
 function withWholeArrows(text: string): (string | JSX.Element)[] {
   return text.split(/(->)/).map((part, at) =>
     at % 2 === 0 ? (
@@ -69,7 +70,7 @@ function withWholeArrows(text: string): (string | JSX.Element)[] {
   );
 }
 
-/** The event as the simulator sees it. */
+/** Shows the event's low-level details, such as state changes, payload and disk contents. */
 function Internals({ state, event }: { state: PageState; event: OverviewEvent }): JSX.Element {
   const { events, nodeNames } = state.run.value;
   const details = state.details.value?.index === event.index ? state.details.value : undefined;
@@ -131,13 +132,13 @@ function Internals({ state, event }: { state: PageState; event: OverviewEvent })
       )}
       {details?.state !== undefined && (
         <>
-          <h3>{`State of ${name}`}</h3>
+          <h3>{`${name} state`}</h3>
           <Fields value={details.state} />
         </>
       )}
       {details !== undefined && details.disk.length > 1 && (
         <>
-          <h3>{`Disk of ${name}`}</h3>
+          <h3>{`${name} disk`}</h3>
           <pre>{details.disk.join('\n')}</pre>
         </>
       )}
@@ -150,7 +151,7 @@ function nameEvent({ kind, type, arrival }: OverviewEvent): string {
   return type === undefined ? kind : `${kind} ${type}`;
 }
 
-/** The entries of an object or array. Nested ones open on a click. */
+/** Lists the entries of an object or array. Nested values expand on click. */
 function Fields({ value }: { value: unknown }): JSX.Element {
   if (typeof value !== 'object' || value === null) return <div class="fields">{JSON.stringify(value)}</div>;
   const entries = Object.entries(value);

@@ -1,4 +1,4 @@
-/** The verdict, and the controls of the page. */
+/** The page header, which contains the verdict and the controls. */
 import type { JSX } from 'preact';
 import type { Level } from './rows.ts';
 import type { PageState } from './state.ts';
@@ -31,7 +31,7 @@ export function Header({ state, isDark, onTheme, onHelp }: HeaderProps): JSX.Ele
           />
         )}
         {open !== undefined && <RunControls state={state} />}
-        <span role="status">{state.isBusy.value && 'Running …'}</span>
+        <span role="status">{state.isBusy.value && 'Running…'}</span>
         <button type="button" class="quiet" onClick={onTheme}>
           {isDark ? 'Light' : 'Dark'}
         </button>
@@ -51,7 +51,7 @@ export function Header({ state, isDark, onTheme, onHelp }: HeaderProps): JSX.Ele
   );
 }
 
-/** As in the terminal. Only a branch has a verdict that was not saved. */
+/** Shows the saved verdict, so that the page matches the terminal. For a branch, shows the branch's own verdict. */
 function Verdict({ state }: { state: PageState }): JSX.Element {
   const { source, isBranch } = state.tab.value;
   const violation = (isBranch ? state.run.value : source.saved).violation ?? undefined;

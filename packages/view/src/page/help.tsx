@@ -1,4 +1,4 @@
-/** The keys of the page. */
+/** The keyboard shortcuts, and the dialog that lists them. */
 import type { JSX, RefObject } from 'preact';
 import type { PageState } from './state.ts';
 
@@ -11,16 +11,16 @@ interface Key {
 const KEYS: readonly Key[] = [
   { keys: ['ArrowDown', 'j'], meaning: 'next event', press: (state) => state.step(1, true) },
   { keys: ['ArrowUp', 'k'], meaning: 'previous event', press: (state) => state.step(-1, true) },
-  { keys: ['J'], meaning: 'next event, also if it is folded', press: (state) => state.step(1, false) },
-  { keys: ['K'], meaning: 'previous event, also if it is folded', press: (state) => state.step(-1, false) },
+  { keys: ['J'], meaning: 'next event, including hidden ones', press: (state) => state.step(1, false) },
+  { keys: ['K'], meaning: 'previous event, including hidden ones', press: (state) => state.step(-1, false) },
   { keys: ['ArrowLeft'], meaning: 'the event that caused this one', press: (state) => state.goToCause() },
   { keys: ['ArrowRight'], meaning: 'the first event that this one caused', press: (state) => state.goToEffect() },
-  { keys: ['c'], meaning: 'the place to look at', press: (state) => state.goToFocus() },
+  { keys: ['c'], meaning: 'the event marked "Look here"', press: (state) => state.goToFocus() },
   { keys: ['v', 'End'], meaning: 'the violation', press: (state) => state.goToViolation() },
   { keys: ['1'], meaning: 'show the story', press: (state) => state.setLevel('story') },
-  { keys: ['2'], meaning: 'show its causes too', press: (state) => state.setLevel('causes') },
+  { keys: ['2'], meaning: 'show the story and its causes', press: (state) => state.setLevel('causes') },
   { keys: ['3'], meaning: 'show everything', press: (state) => state.setLevel('all') },
-  { keys: ['?'], meaning: 'show these keys', press: () => document.querySelector('dialog')?.showModal() },
+  { keys: ['?'], meaning: 'show these shortcuts', press: () => document.querySelector('dialog')?.showModal() },
   {
     keys: ['/'],
     meaning: 'search; Enter selects the next match',
@@ -60,7 +60,7 @@ export function Help({
           </div>
         ))}
       </dl>
-      <p>In the strip at the bottom, drag to go through the run, and turn the wheel to zoom.</p>
+      <p>Drag along the strip at the bottom to move through the run. Scroll over it to zoom.</p>
       <form method="dialog">
         <button type="submit">Close</button>
       </form>

@@ -1,4 +1,4 @@
-/** The page of a run. Starts the simulator, and shows the run that it executes. */
+/** The run page's entry point. It starts the simulator and renders the run. */
 import { effect, signal } from '@preact/signals';
 import { render, type JSX } from 'preact';
 import { useRef } from 'preact/hooks';
@@ -81,15 +81,12 @@ function listenToKeys(state: PageState): void {
   });
 }
 
-/** The address has the run and the event, so that a link leads to both. */
-function keepAddress(state: PageState): void {
+/** Keeps the selected run and event in the URL, so that users can link to them. */
+function syncUrl(state: PageState): void {
   effect(() => {
     const event = state.event.value;
-    history.replaceState(
-      null,
-      '',
-      `#run=${state.activeTab.value}${event === undefined ? '' : `&event=${event.index}`}`,
-    );
+    const eventParameter = event === undefined ? '' : `&event=${event.index}`;
+    history.replaceState(null, '', `#run=${state.activeTab.value}${eventParameter}`);
   });
 }
 
@@ -103,13 +100,13 @@ async function start(): Promise<void> {
   const tab = Number(address.get('run') ?? 0);
   const event = Number.parseInt(address.get('event') ?? '', 10);
   await state.openTab(tab in content.runs ? tab : 0, Number.isNaN(event) ? undefined : event);
-  // Without a run, the plain story stays.
+  // If the run can't be opened, leave the static HTML story in place.
   if (state.problem.value !== '') throw new Error(state.problem.value);
   const app = document.getElementById(APP_ID)!;
   app.replaceChildren();
   render(<App state={state} />, app);
   listenToKeys(state);
-  keepAddress(state);
+  syncUrl(state);
   systemTheme.addEventListener('change', ({ matches }) => setTheme(matches));
 }
 

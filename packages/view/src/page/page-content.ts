@@ -1,4 +1,4 @@
-/** What `barksim view` writes into the page. */
+/** The data that `barksim view` embeds in the page. */
 import type { EventDetails, ExposedValue, FieldTable, HandlerTrace } from '@barksim/debugger';
 import type { SourcePlace } from '@barksim/sim-core';
 import type { DifferentRun, OpenRun, SavedRun } from '../simulator/simulator.ts';
@@ -10,47 +10,47 @@ export interface PageContent {
 }
 
 export interface ShownRun {
-  /** Such as `Smallest run`. */
+  /** The tab's title, such as `Smallest run`. */
   readonly title: string;
-  /** The scenario, and the seed that gives the run by itself. */
+  /** The scenario name, followed by the seed if the seed alone reproduces the run. */
   readonly name: string;
   readonly saved: SavedRun;
-  /** The command that repeats the run. */
+  /** The command that reproduces the run. */
   readonly command: string;
-  /** The user's files that the story, the handlers or the precomputed run name. */
+  /** The source files that the story, the handlers or the precomputed run refer to. */
   readonly sources: readonly SourceFile[];
   /** The code that ran in the story's events. */
   readonly handlers?: readonly HandlerTrace[];
   /** The run itself, if the page cannot execute it. */
   readonly precomputed?: PrecomputedRun;
-  /** Takes the place of `precomputed` if the seed did not repeat the run. */
+  /** Set instead of `precomputed` if the seed failed to reproduce the run. */
   readonly different?: DifferentRun;
 }
 
 export interface PrecomputedRun extends Omit<OpenRun, 'id'> {
   /** Details of the last events. */
   readonly details: readonly EventDetails[];
-  /** The tables of fields, for the events from `first` on. */
+  /** The field tables, which cover the events from index `first` onward. */
   readonly fields?: { readonly first: number; readonly tables: readonly FieldTable[] };
-  /** Ordered by event. */
+  /** Source locations, sorted by event. */
   readonly places: readonly EventPlace[];
-  /** At the violation, or else at the end. */
+  /** The exposed values at the time of the violation, or at the end of a passing run. */
   readonly exposed: readonly ExposedValue[];
 }
 
-/** A line of the user's code that belongs to an event. */
+/** A source location associated with an event. */
 export interface EventPlace extends SourcePlace {
   readonly eventIndex: number;
 }
 
 export interface SourceFile {
   readonly file: string;
-  /** Without credentials. */
+  /** The file's contents, with credentials masked. */
   readonly text: string;
 }
 
-/** Ids of the elements with the data of the page, which is gzipped and in base64. */
+/** The ids of the elements that hold the page's gzipped, base64-encoded data. */
 export const CONTENT_ID = 'content';
 export const SIMULATOR_ID = 'simulator';
-/** Contains the story as plain HTML until the run is ready. */
+/** The id of the root element, which shows the story as static HTML until the run is ready. */
 export const APP_ID = 'app';

@@ -1,4 +1,4 @@
-/** Draws a lane for each node, the messages between them, and the events in view. */
+/** Draws one lane per node, along with the visible events and the messages between lanes. */
 import type { NetworkSplit, NodePhase, RunOverview } from '@barksim/debugger';
 import type { PageColors } from './palette.ts';
 import { grown, LABEL_HEIGHT, placeLabels, type Box, type Segment } from './place-labels.ts';
@@ -15,39 +15,39 @@ export interface LaneScene {
   /** Indexes of the events that the story points at. */
   readonly marked: readonly number[];
   readonly transactions: readonly TransactionLane[];
-  /** Horizontal position of each lane: those of the nodes, and then those of the transactions. */
+  /** Horizontal position of each lane. Node lanes come first, followed by transaction lanes. */
   readonly lanes: readonly number[];
   readonly laneWidths: readonly number[];
   readonly width: number;
   readonly height: number;
   readonly scrollTop: number;
   readonly palette: PageColors;
-  /** Distance of an event from the top of its row. */
+  /** Distance from the top of a row to its event's dot, in pixels. */
   readonly anchor: number;
   readonly font: string;
-  /** Leaves out the losses of routine packets, and labels that only name a packet. */
+  /** Whether to hide routine packet losses, and labels that show nothing but the packet type. */
   readonly hidesPackets: boolean;
-  /** Leaves out labels that are longer than their arrows, because the sentences have the calls. */
+  /** Whether the rows already describe the calls, in which case labels longer than their arrows are omitted. */
   readonly isAboutCalls: boolean;
 }
 
-/** Rows outside of the view whose messages may cross it. */
+/** The number of off-screen rows to draw in each direction, because their arrows may cross the visible area. */
 const MARGIN_ROWS = 40;
 const DOT = 4;
 const SELECTED_DOT = 6;
-/** Half the width of the shade of a fault. */
+/** Half the width of the shaded band that marks a fault. */
 const SHADE = 10;
-/** A thinner lane shows only its events, its messages and the color of its side. */
+/** Lanes narrower than this show only events, messages and the partition color. */
 const MIN_LANE = 10;
 const ARROW = 7;
 const BAR = 7;
 const MAX_LABEL = 220;
 const LABEL_PADDING = 3;
 const SIDE_ALPHA = 0.07;
-/** Half the width of the line between two sides, and half the height of its teeth. */
+/** The width of the zigzag line between partition sides. Each stroke is twice this tall. */
 const ZIGZAG = 3;
-/** Length of the arrow of a lost message, as a part of the distance. */
-const LOST_PART = 0.55;
+/** How far a lost message's arrow extends, as a fraction of the distance to the receiver. */
+const LOST_FRACTION = 0.55;
 
 export function paintLanes(g: CanvasRenderingContext2D, scene: LaneScene): void {
   const { run, rows, scrollTop, height } = scene;
@@ -76,12 +76,12 @@ class LanePainter {
   readonly #scene: LaneScene;
   readonly #firstIndex: number;
   readonly #violation: number | undefined;
-  /** The events in which a request or a reply with a fault arrives. */
+  /** Indexes of the events that deliver the request or reply of a call that was hit by a fault. */
   readonly #faultedArrivals: ReadonlySet<number | undefined>;
   readonly #labels: Label[] = [];
-  /** These get the room that the others leave. */
+  /** Labels for lost messages. They are placed last, in whatever space is left. */
   readonly #lossLabels: Label[] = [];
-  /** Labels keep clear of these. */
+  /** Shapes that labels should not cover. */
   readonly #arrows: Segment[] = [];
   readonly #dots: Box[] = [];
   readonly #bars: Box[] = [];
@@ -112,7 +112,7 @@ class LanePainter {
     return this.#yOfRow(this.#rowOf(position));
   }
 
-  /** Gives the lanes of each side its color and its letter, and draws a tear between neighbors that are cut off. */
+  /** Marks each partition side with its color and letter, and draws a zigzag between disconnected neighbors. */
   paintSplit(split: NetworkSplit, next: NetworkSplit | undefined): void {
     const { run, lanes, laneWidths, palette, height, font } = this.#scene;
     const yAt = (index: number): number => this.#yOf(Math.max(0, index - this.#firstIndex));
@@ -122,7 +122,8 @@ class LanePainter {
     if (to <= from) return;
     const g = this.#g;
     for (const [node, x] of lanes.slice(0, run.nodeNames.length).entries()) {
-      const [side, neighbor] = [sideOf(split, node), sideOf(split, node - 1)];
+      const side = sideOf(split, node);
+      const neighbor = sideOf(split, node - 1);
       if (side < 0) continue;
       const step = laneWidths[node]!;
       const left = x - step / 2;
@@ -147,17 +148,17 @@ class LanePainter {
     }
   }
 
-  /** Shades the lanes of the nodes that another fault affects. */
+  /** Shades the lanes of nodes that are affected by a fault other than a partition. */
   paintFaults(): void {
     const { run, lanes, laneWidths, palette, height } = this.#scene;
     const { events, faults } = run;
     const end = this.#yOf(events.length - 1);
     this.#g.fillStyle = palette.fault;
-    // In one path, faults that overlap do not get darker.
+    // Use a single path so that overlapping faults don't look darker.
     this.#g.beginPath();
     for (const { kind, atMicros, untilMicros, nodes, isPartition } of faults) {
       if (isPartition) continue;
-      // The ring of its event marks it.
+      // An instantaneous call fault is already marked by a ring around its event.
       if (kind === 'call-fault' && untilMicros === atMicros) continue;
       const from = this.#yOf(findLastAtMost(events, atMicros, (event) => event.atMicros));
       const isOpen = untilMicros === null || untilMicros > run.endMicros;
@@ -169,7 +170,7 @@ class LanePainter {
     this.#g.fill();
   }
 
-  /** Each kind of phase has its own width and pattern, not only its own color. */
+  /** Draws a node's lane. Phases differ in width and pattern as well as color, for accessibility. */
   paintPhases(node: number): void {
     const { run, lanes, height } = this.#scene;
     const phases = run.phases[node]!;
@@ -211,12 +212,13 @@ class LanePainter {
     }
   }
 
-  /** A transaction that waits for a lock looks like a paused node. */
+  /** Draws a transaction's lane. While it waits for a lock, the line is dashed, as it is for a paused node. */
   paintTransaction(lane: number, steps: TransactionLane['steps']): void {
     const { lanes, palette } = this.#scene;
     const x = lanes[lane]!;
     for (const [at, { position, waits }] of steps.entries()) {
-      const [y, next] = [this.#yOf(position), steps[at + 1]];
+      const y = this.#yOf(position);
+      const next = steps[at + 1];
       if (next !== undefined && waits) this.#paintPhase('paused', x, y, this.#yOf(next.position));
       else if (next !== undefined) this.#line(x, y, x, this.#yOf(next.position), palette.soft, 3);
       this.#g.fillStyle = palette.ink;
@@ -234,20 +236,24 @@ class LanePainter {
     if (arrival !== undefined && arrival.from !== arrival.to && cause !== undefined && cause >= this.#firstIndex) {
       const sentAt = this.#yOf(this.#findOrigin(arrival.from, cause - this.#firstIndex));
       const hasFault = this.#faultedArrivals.has(event.index);
-      const color = isViolation ? palette.bad : hasFault ? palette.busy : isSelected ? palette.accent : palette.soft;
-      const [x1, x2] = [this.#laneOf(arrival.from), this.#laneOf(arrival.to)];
+      let color = isSelected ? palette.accent : palette.soft;
+      if (isViolation) color = palette.bad;
+      else if (hasFault) color = palette.busy;
+      const x1 = this.#laneOf(arrival.from);
+      const x2 = this.#laneOf(arrival.to);
       const arrow = this.#arrow(x1, Math.min(sentAt, y), x2, y, color, isSelected || isViolation || hasFault ? 2 : 1.1);
       if (!this.#scene.hidesPackets || arrival.name !== event.type)
         this.#labels.push({ ...arrow, text: arrival.name, color });
     }
     for (const { from, to, name } of isViolation && !this.#scene.isAboutCalls ? run.lastSent : []) {
-      const [x1, x2] = [this.#laneOf(from), this.#laneOf(to)];
+      const x1 = this.#laneOf(from);
+      const x2 = this.#laneOf(to);
       const arrow = this.#arrow(x1, y, x2, y + LABEL_HEIGHT, palette.bad, 1.5, [5, 3]);
       this.#labels.push({ ...arrow, text: name, color: palette.bad });
     }
     for (const { from, to, name } of this.#scene.hidesPackets ? losses : [...losses, ...routineLosses]) {
       const start = this.#laneOf(from);
-      const x = start + (this.#laneOf(to) - start) * LOST_PART;
+      const x = start + (this.#laneOf(to) - start) * LOST_FRACTION;
       if (x === start) continue;
       const arrow = { from: { x: start, y }, to: { x, y: y + 10 } };
       this.#arrows.push(arrow);
@@ -259,7 +265,7 @@ class LanePainter {
     }
   }
 
-  /** A node often decides to send in one event, and sends after a sync. Returns the first one that has a row. */
+  /** Finds the event where an arrow starts. For a message sent in a hidden sync event, uses the sync's cause. */
   #findOrigin(from: string, sentIn: number): number {
     const { events } = this.#scene.run;
     for (let position = sentIn; position > 0;) {
@@ -280,7 +286,8 @@ class LanePainter {
     const g = this.#g;
     g.beginPath();
     g.arc(this.#laneOf(node), this.#yOfRow(row), isSelected ? SELECTED_DOT : DOT, 0, 2 * Math.PI);
-    g.fillStyle = index === this.#violation ? palette.bad : isSelected ? palette.accent : palette.ink;
+    const color = isSelected ? palette.accent : palette.ink;
+    g.fillStyle = index === this.#violation ? palette.bad : color;
     g.fill();
     g.strokeStyle = palette.paper;
     g.lineWidth = 1.5;
@@ -295,7 +302,7 @@ class LanePainter {
     g.stroke();
   }
 
-  /** Leaves out labels for which there is no room. */
+  /** Draws the arrow labels, skipping any that don't fit. */
   paintLabels(): void {
     const { palette, font, lanes, laneWidths, width, height, isAboutCalls } = this.#scene;
     const g = this.#g;
@@ -332,7 +339,8 @@ class LanePainter {
 
   #arrow(x1: number, y1: number, x2: number, y2: number, color: string, width: number, dash: number[] = []): Segment {
     const angle = Math.atan2(y2 - y1, x2 - x1);
-    const [x, y] = [x2 - Math.cos(angle) * (DOT + 1), y2 - Math.sin(angle) * (DOT + 1)];
+    const x = x2 - Math.cos(angle) * (DOT + 1);
+    const y = y2 - Math.sin(angle) * (DOT + 1);
     this.#line(x1, y1, x, y, color, width, dash);
     const g = this.#g;
     g.beginPath();

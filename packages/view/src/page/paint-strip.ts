@@ -1,4 +1,4 @@
-/** Draws the whole run from left to right: a line for each node, faults, events and the violation. */
+/** Draws the overview strip: one horizontal line per node, overlaid with faults, events and the violation. */
 import type { RunOverview } from '@barksim/debugger';
 import type { Micros } from '@barksim/sim-core';
 import { FONT, type PageColors } from './palette.ts';
@@ -7,7 +7,7 @@ import { colorOf } from './sides.ts';
 
 export interface StripScene {
   readonly run: RunOverview;
-  /** The part of the run in view. */
+  /** The visible time range. */
   readonly from: Micros;
   readonly to: Micros;
   readonly width: number;
@@ -18,13 +18,13 @@ export const STRIP_LEFT = 76;
 export const STRIP_RIGHT = 16;
 const TOP = 5;
 const MAX_LANE = 12;
-/** Thinner lanes have no names. */
+/** Lanes thinner than this are not labeled. */
 const MIN_NAMED_LANE = 6;
 const MAX_LANES_HEIGHT = 60;
-/** Shorter faults are drawn this wide. */
+/** The minimum width of a fault marker, in pixels. */
 const MIN_FAULT = 7;
 const SIDE_ALPHA = 0.25;
-/** The size of the font. */
+/** The maximum font size, in pixels. */
 const MAX_NAME = 10;
 const AXIS = 18;
 const TICK_SPACE = 130;
@@ -55,14 +55,15 @@ export function paintStrip(g: CanvasRenderingContext2D, scene: StripScene): void
     const start = xOf(atMicros);
     const length = xOf(untilMicros ?? run.endMicros) - start;
     const missing = Math.max(0, MIN_FAULT - length);
-    // The shade is too faint for a short mark.
+    // The usual shading would be too faint for such a narrow marker.
     g.fillStyle = missing > 0 ? palette.busy : palette.fault;
     for (const node of nodes) g.fillRect(start - missing / 2, yOf(node) - lane / 2, length + missing, lane);
   }
   g.globalAlpha = SIDE_ALPHA;
   for (const [at, { since, sides }] of splits.entries()) {
     const next = splits[at + 1];
-    const [start, end] = [xOf(timeOf(since)), xOf(next === undefined ? run.endMicros : timeOf(next.since))];
+    const start = xOf(timeOf(since));
+    const end = xOf(next === undefined ? run.endMicros : timeOf(next.since));
     for (const [side, nodes] of sides.entries()) {
       g.fillStyle = palette[colorOf(side)];
       for (const node of nodes) g.fillRect(start, yOf(node) - lane / 2, end - start, lane);
@@ -80,12 +81,13 @@ export function paintStrip(g: CanvasRenderingContext2D, scene: StripScene): void
     for (const [at, { since, kind }] of phases[node]!.entries()) {
       if (kind !== 'leader' && kind !== 'down') continue;
       const next = phases[node]![at + 1];
-      const [start, end] = [xOf(timeOf(since)), xOf(next === undefined ? run.endMicros : timeOf(next.since))];
+      const start = xOf(timeOf(since));
+      const end = xOf(next === undefined ? run.endMicros : timeOf(next.since));
       g.fillStyle = kind === 'leader' ? palette.accent : palette.paper;
       g.fillRect(start, y - 2, end - start, 4);
     }
   }
-  // Darker where more events are.
+  // The more events share a pixel column, the darker it is drawn.
   const columns = Math.ceil(right - STRIP_LEFT) + 1;
   const ids = new Map(nodeNames.map((name, id) => [name, id]));
   const counts = new Map<number, number>();
@@ -109,11 +111,12 @@ export function paintStrip(g: CanvasRenderingContext2D, scene: StripScene): void
   g.font = `${MAX_NAME}px ${FONT}`;
   g.fillStyle = palette.soft;
   const ticks = Math.max(1, Math.floor((right - STRIP_LEFT) / TICK_SPACE));
-  // One digit more than the distance between ticks needs.
+  // Show one more digit than is needed to tell the ticks apart.
   const digits = Math.max(0, Math.min(6, 1 + Math.ceil(Math.log10((ticks * 1_000_000) / (to - from)))));
   for (let tick = 0; tick <= ticks; tick += 1) {
     const at = from + ((to - from) * tick) / ticks;
-    g.textAlign = tick === 0 ? 'left' : tick === ticks ? 'right' : 'center';
+    if (tick === 0) g.textAlign = 'left';
+    else g.textAlign = tick === ticks ? 'right' : 'center';
     g.fillText(`${(at / 1_000_000).toFixed(digits)}s`, xOf(at), height - AXIS / 2 + 1);
   }
 }

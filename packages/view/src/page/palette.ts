@@ -1,4 +1,4 @@
-/** The colors and the font of the canvases. They are those of the style sheet, so that both themes work. */
+/** Canvas colors and font. The colors are read from the style sheet, so they follow the current theme. */
 
 export const FONT = 'Inter, system-ui, "Segoe UI", "Noto Sans", sans-serif';
 
@@ -25,11 +25,12 @@ export function readPalette(): PageColors {
   return Object.fromEntries(NAMES.map((name) => [name, style.getPropertyValue(`--${name}`).trim()])) as PageColors;
 }
 
-/** Sets the size of a canvas in CSS pixels. Returns its context, cleared and scaled to the screen. */
+/** Resizes a canvas (in CSS pixels) and returns its context, cleared and scaled to the device pixel ratio. */
 export function prepareCanvas(canvas: HTMLCanvasElement, width: number, height: number): CanvasRenderingContext2D {
   const scale = devicePixelRatio;
   const context = canvas.getContext('2d')!;
-  const [pixelsWide, pixelsHigh] = [Math.round(width * scale), Math.round(height * scale)];
+  const pixelsWide = Math.round(width * scale);
+  const pixelsHigh = Math.round(height * scale);
   if (canvas.width !== pixelsWide || canvas.height !== pixelsHigh) {
     canvas.width = pixelsWide;
     canvas.height = pixelsHigh;

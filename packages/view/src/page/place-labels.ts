@@ -1,4 +1,4 @@
-/** Finds room for the labels of arrows, so that a label covers no arrow, no event and no other label. */
+/** Positions arrow labels so that they don't overlap arrows, events or each other. */
 
 export interface Point {
   readonly x: number;
@@ -17,7 +17,7 @@ export interface Box {
   readonly bottom: number;
 }
 
-/** The label prefers the end `to` of its arrow. */
+/** A label to place along an arrow, preferably near the `to` end. */
 export interface WantedLabel extends Segment {
   readonly width: number;
 }
@@ -26,20 +26,20 @@ export interface LabelRoom {
   readonly left: number;
   readonly right: number;
   readonly arrows: readonly Segment[];
-  /** Such as the dots of events. */
+  /** Areas that labels must not cover, such as event dots. */
   readonly taken: readonly Box[];
-  /** A label covers these only if it has no other place. */
+  /** Areas that labels may cover only as a last resort. */
   readonly avoided: readonly Box[];
 }
 
 export const LABEL_HEIGHT = 13;
-/** The distance of a label from any arrow, and from the lane at the end of its own. */
+/** A label's minimum distance from any arrow, and its distance from the lanes at either end of its own arrow. */
 const CLEARANCE = 2;
 const END_GAP = 10;
-/** The number of places along an arrow that a label tries. */
+/** The number of steps to take along an arrow when searching for a free position. */
 const STEPS = 6;
 
-/** Returns a box for each label, or undefined if it has no room. Earlier labels choose first. */
+/** Returns a box for each label, or undefined for labels that don't fit. Earlier labels take priority. */
 export function placeLabels(
   labels: readonly WantedLabel[],
   { left, right, arrows, taken, avoided }: LabelRoom,
@@ -59,7 +59,7 @@ export function placeLabels(
   });
 }
 
-/** Returns places above and below the arrow, from its end to its start, and then beyond both. */
+/** Returns candidate positions, best first: above and below the arrow from tip to tail, then past either end. */
 function listPlaces({ from, to, width }: WantedLabel): Box[] {
   const boxAt = (x: number, top: number): Box => ({
     left: x - width / 2,
@@ -67,9 +67,11 @@ function listPlaces({ from, to, width }: WantedLabel): Box[] {
     right: x + width / 2,
     bottom: top + LABEL_HEIGHT,
   });
-  const [length, back] = [Math.abs(from.x - to.x), Math.sign(from.x - to.x)];
+  const length = Math.abs(from.x - to.x);
+  const back = Math.sign(from.x - to.x);
   const yAt = (x: number): number => to.y + (from.y - to.y) * Math.max(0, Math.min(1, (x - to.x) / (from.x - to.x)));
-  const [nearest, farthest] = [END_GAP + width / 2, length - END_GAP - width / 2];
+  const nearest = END_GAP + width / 2;
+  const farthest = length - END_GAP - width / 2;
   const distances =
     farthest < nearest
       ? [nearest, length / 2]
@@ -81,7 +83,7 @@ function listPlaces({ from, to, width }: WantedLabel): Box[] {
   });
   const beyondEnd = boxAt(to.x - back * nearest, to.y - LABEL_HEIGHT / 2);
   const beyondStart = boxAt(from.x + back * nearest, from.y - LABEL_HEIGHT / 2);
-  // Beside a steep arrow, a label above or below would be far from most of it.
+  // A label above or below a steep arrow would look detached from it, so try past the tip first.
   const isSteep = Math.abs(from.y - to.y) * Math.min(1, width / length) > 2 * LABEL_HEIGHT;
   return isSteep ? [beyondEnd, ...along, beyondStart] : [...along, beyondEnd, beyondStart];
 }
@@ -94,9 +96,10 @@ function overlaps(one: Box, other: Box): boolean {
   return one.left < other.right && other.left < one.right && one.top < other.bottom && other.top < one.bottom;
 }
 
-/** The segment must not be vertical. */
+/** Whether the segment passes through the box. The segment must not be vertical. */
 function crosses({ from, to }: Segment, { left, top, right, bottom }: Box): boolean {
-  const [start, end] = [Math.max(left, Math.min(from.x, to.x)), Math.min(right, Math.max(from.x, to.x))];
+  const start = Math.max(left, Math.min(from.x, to.x));
+  const end = Math.min(right, Math.max(from.x, to.x));
   if (start > end) return false;
   const heights = [start, end].map((x) => from.y + ((to.y - from.y) * (x - from.x)) / (to.x - from.x));
   return Math.min(...heights) < bottom && Math.max(...heights) > top;

@@ -1,8 +1,8 @@
-/** The rows of a run: shown events, and gaps that stand for the events between them. */
+/** Computes the event list's rows. Each row is either a visible event or a gap that stands in for hidden events. */
 import { counted } from '@barksim/sim-core';
 import { inWords, type OverviewEvent, type RunCall, type RunOverview } from '@barksim/debugger';
 
-/** `causes`: the events of the story, and those that led to them. */
+/** How much of the run to show. `causes` shows the story's events plus the events that led to them. */
 export type Level = 'story' | 'causes' | 'all';
 
 export interface Row {
@@ -10,7 +10,7 @@ export interface Row {
   readonly first: number;
   readonly last: number;
   readonly isGap: boolean;
-  /** In pixels, from the top of the list. */
+  /** Offset from the top of the list, in pixels. */
   readonly top: number;
   readonly height: number;
 }
@@ -19,18 +19,18 @@ export interface Choice {
   readonly level: Level;
   /** If not empty, only events that contain these words are shown. */
   readonly query: string;
-  /** Indexes of further events that match the query, because their calls, output or files do. */
+  /** Indexes of additional events whose calls, output or files match the query. */
   readonly found?: ReadonlySet<number>;
-  /** Positions of further events that are shown. */
+  /** Positions of events to show regardless of the level or query. */
   readonly opened: ReadonlySet<number>;
-  /** Indexes of the events that the story points at, even if it has no line about them. */
+  /** Indexes of the events that the story points at, even if they have no story line. */
   readonly marked?: readonly number[];
 }
 
-/** The part of the free room that lies above the events at which the page opens. */
-const LEAD_PART = 0.75;
+/** The fraction of spare height that goes above the key events when the page opens. */
+const LEAD_FRACTION = 0.75;
 
-/** Returns for each event whether it has a row. */
+/** Returns one flag per event, indicating whether the event is visible. */
 export function chooseEvents(
   { events, violation }: RunOverview,
   { level, query, found, opened, marked = [] }: Choice,
@@ -45,7 +45,7 @@ export function chooseEvents(
             level === 'all' || story !== undefined || index === violation?.eventIndex || marked.includes(index),
         );
   if (words.length === 0 && level === 'causes') {
-    // Causes precede their effects.
+    // Causes precede their effects, so a single backward pass finds them all.
     for (let position = events.length - 1; position > 0; position -= 1) {
       const { cause } = events[position]!;
       if (isShown[position] === true && cause !== undefined && cause > first) isShown[cause - first] = true;
@@ -55,15 +55,16 @@ export function chooseEvents(
   return isShown;
 }
 
-/** Returns the sentences of an event, each on a line. Those of the story may differ. */
-export function textOf({ sentences, story }: OverviewEvent, tellsStory = false): string {
-  return ((tellsStory ? story : undefined) ?? sentences).map(inWords).join('\n');
+/** Returns an event's description, one sentence per line. With `prefersStory`, uses the story's wording if any. */
+export function textOf({ sentences, story }: OverviewEvent, prefersStory = false): string {
+  return ((prefersStory ? story : undefined) ?? sentences).map(inWords).join('\n');
 }
 
-/** Returns the text of an event's row. The sentences of the story stay in a search, unless only the others match. */
+/** Returns the text for an event's row. Keeps the story's wording unless only the plain wording matches the search. */
 export function rowTextOf(event: OverviewEvent, level: Level, words: readonly string[]): string {
-  const [told, plain] = [textOf(event, level === 'story'), textOf(event)];
-  return containsAll(told, words) || !containsAll(plain, words) ? told : plain;
+  const preferred = textOf(event, level === 'story');
+  const plain = textOf(event);
+  return containsAll(preferred, words) || !containsAll(plain, words) ? preferred : plain;
 }
 
 function contentOf(event: OverviewEvent): string {
@@ -71,7 +72,7 @@ function contentOf(event: OverviewEvent): string {
   return `#${index} ${kind} ${type} ${arrival?.name ?? ''} ${textOf(event)} ${story.map(inWords).join('\n')}`;
 }
 
-/** Returns the words of a search in lower case. */
+/** Splits a search query into lowercase words. */
 export function wordsOf(query: string): string[] {
   return query.toLowerCase().split(/\s+/).filter(Boolean);
 }
@@ -81,7 +82,7 @@ export function containsAll(text: string, words: readonly string[]): boolean {
   return words.every((word) => content.includes(word));
 }
 
-/** `heightOf` returns the height of an event's row. The start of the run has no gap. */
+/** Stacks events and gaps into rows. The initial state at position 0 is never counted as part of a gap. */
 export function arrangeRows(
   isShown: readonly boolean[],
   heightOf: (position: number) => number,
@@ -107,21 +108,26 @@ export function arrangeRows(
 }
 
 /**
- * Returns the top of the part of the list that is in view at first. It has the first of the `positions`, and as many of
- * the others as fit. Most of the remaining room goes to the rows that lead to them.
+ * Returns the initial scroll offset. It shows the first of `positions`, plus as many of the others as fit. Most of the
+ * remaining space goes to the rows that lead up to them.
  */
 export function findOpening(rows: readonly Row[], positions: readonly number[], height: number): number {
-  let [top, bottom] = [Infinity, -Infinity];
+  let top = Infinity;
+  let bottom = -Infinity;
   for (const position of positions) {
     const row = rows[findLastAtMost(rows, position, ({ first }) => first)]!;
-    const [wider, lower] = [Math.min(top, row.top), Math.max(bottom, row.top + row.height)];
-    if (top === Infinity || lower - wider <= height) [top, bottom] = [wider, lower];
+    const newTop = Math.min(top, row.top);
+    const newBottom = Math.max(bottom, row.top + row.height);
+    if (top === Infinity || newBottom - newTop <= height) {
+      top = newTop;
+      bottom = newBottom;
+    }
   }
-  const earliest = top - Math.max(0, height - (bottom - top)) * LEAD_PART;
+  const earliest = top - Math.max(0, height - (bottom - top)) * LEAD_FRACTION;
   return rows.find((row) => row.top >= earliest)!.top;
 }
 
-/** Returns the height of all rows, and a little more, so that no row is cut at the top when the list shows its end. */
+/** Returns the list's height, padded so that the topmost visible row isn't clipped when scrolled to the end. */
 export function listHeightOf(rows: readonly Row[], viewHeight: number): number {
   const last = rows.at(-1);
   const whole = last === undefined ? 0 : last.top + last.height;
@@ -129,7 +135,7 @@ export function listHeightOf(rows: readonly Row[], viewHeight: number): number {
   return first === undefined ? whole : first.top + viewHeight;
 }
 
-/** Returns the index of the last item whose key is at most `wanted`, or 0. The keys must increase. */
+/** Returns the index of the last item whose key is at most `wanted`, or 0. The items must be sorted by key. */
 export function findLastAtMost<T>(items: readonly T[], wanted: number, keyOf: (item: T) => number): number {
   let low = 0;
   let high = items.length - 1;
@@ -143,18 +149,19 @@ export function findLastAtMost<T>(items: readonly T[], wanted: number, keyOf: (i
 
 const MAX_KINDS = 3;
 
-/** For a service, whose packets and timers mean little to the reader. Such as `11 events, 2 requests`. */
+/** Summarizes a gap in a service's run, as in `11 events, 2 requests`. Packet and timer counts would just be noise. */
 export function describeServiceGap(
   events: readonly OverviewEvent[],
   { first, last }: Row,
   calls: readonly RunCall[],
 ): string {
-  const [from, to] = [events[first]!.index, events[last]!.index];
+  const from = events[first]!.index;
+  const to = events[last]!.index;
   const requests = calls.filter(({ start }) => start.eventIndex >= from && start.eventIndex <= to).length;
   return counted(to - from + 1, 'event') + (requests === 0 ? '' : `, ${counted(requests, 'request')}`);
 }
 
-/** Such as `2 sync`, or `11 events: 5 heartbeat, 3 sync, 2 vote, …`. */
+/** Summarizes a gap by event type, as in `2 sync` or `11 events: 5 heartbeat, 3 sync, 2 vote, …`. */
 export function describeGap(events: readonly OverviewEvent[], { first, last }: Row): string {
   const counts = new Map<string, number>();
   for (let position = first; position <= last; position += 1) {

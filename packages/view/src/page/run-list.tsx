@@ -1,9 +1,10 @@
-/** The events from top to bottom: a lane for each node on the left, and a sentence for each event on the right. */
+/** The scrolling event list, with one lane per node on the left and event descriptions on the right. */
 import { useComputed, useSignal, useSignalEffect, type ReadonlySignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { OverviewEvent, RunOverview } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
+import { classesOf } from './grids/node-table.tsx';
 import { layOutLanes, type LaneLayout } from './lane-layout.ts';
 import { paintLanes } from './paint-lanes.ts';
 import { FONT, prepareCanvas, type PageColors } from './palette.ts';
@@ -23,7 +24,7 @@ import type { Mark, PageState } from './state.ts';
 import { TextMeasure } from './text-height.ts';
 import { listTransactionLanes, type TransactionLane } from './transaction-lanes.ts';
 
-/** Sizes in rem, as in the style sheet. */
+/** Sizes in rem. They must match the style sheet. */
 const TEXT = 0.82;
 const NAME = 0.8;
 const LINE = 1.15;
@@ -33,7 +34,7 @@ const OVERSCAN_ROWS = 6;
 
 export function RunList({ state, palette }: { state: PageState; palette: ReadonlySignal<PageColors> }): JSX.Element {
   const list = useRef<HTMLDivElement>(null);
-  /** The run in which the list has scrolled to its first place. */
+  /** The run for which the initial scroll position has already been set. */
   const openedRun = useRef<RunOverview | undefined>(undefined);
   const canvas = useRef<HTMLCanvasElement>(null);
   const size = useSignal({ width: 0, height: 0, rem: 16 });
@@ -56,8 +57,9 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
   const marksOf = ({ index }: OverviewEvent): Mark[] =>
     state.marks.value.filter(({ eventIndex }) => eventIndex === index);
   const shownText = (event: OverviewEvent): string => {
-    const [level, words] = [state.level.value, state.words.value];
-    // The focus may be the start of a call that the story tells at its arrival. Its mark then says enough.
+    const level = state.level.value;
+    const words = state.words.value;
+    // The focus may be the start of a call that the story only describes on arrival. If so, show just the marker.
     const isOnlyMarked = level === 'story' && words.length === 0 && !event.story && marksOf(event).length > 0;
     return isOnlyMarked ? '' : rowTextOf(event, level, words);
   };
@@ -117,12 +119,12 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
     });
   });
 
-  // Scrolls to the selected event, but not when the reader opens a gap elsewhere.
+  // Scroll to the selected event, except when the user has merely expanded a gap elsewhere.
   useSignalEffect(() => {
     const { height } = layout.value;
     const position = state.selected.value;
     void [state.run.value, state.level.value, state.query.value];
-    // The list has its new height in the next frame.
+    // Wait one frame for the list's height to update.
     requestAnimationFrame(() => {
       const element = list.current;
       const row = rows.peek()[findLastAtMost(rows.peek(), position, ({ first }) => first)];
@@ -229,18 +231,25 @@ function EventRow({
   onEvent,
 }: EventRowProps): JSX.Element {
   const { index, atMicros, story } = event;
-  const isMinor = event.isMinor && story === undefined;
-  // A browser would also break words at hyphens and brackets, and need other lines than `TextMeasure` has counted.
+  const classes = classesOf({
+    event: true,
+    minor: event.isMinor && story === undefined,
+    fault: isFault(event) || event.kind === 'heal',
+    marked: marks.length > 0,
+    violation: violation !== undefined,
+  });
+  // Wrap each word in a span. Otherwise the browser would break at hyphens and brackets, unlike `TextMeasure`.
+  const wordClass = (word: string, measure: TextMeasure): string => (measure.widthOf(word) > room ? 'broken' : 'word');
   const words = (sentences: string, measure: TextMeasure): JSX.Element[] =>
     sentences.split(/([^ \n]+)/).map((part, at) => (
-      <span key={at} class={at % 2 === 0 ? undefined : measure.widthOf(part) > room ? 'broken' : 'word'}>
+      <span key={at} class={at % 2 === 0 ? undefined : wordClass(part, measure)}>
         <LinkedText text={part} onEvent={onEvent} />
       </span>
     ));
   return (
     <div
       id={`event-${index}`}
-      class={`event${isMinor ? ' minor' : ''}${isFault(event) || event.kind === 'heal' ? ' fault' : ''}${marks.length > 0 ? ' marked' : ''}${violation === undefined ? '' : ' violation'}`}
+      class={classes}
       role="option"
       aria-selected={isSelected}
       style={pixels({ top: row.top, height: row.height, 'padding-left': textLeft })}
@@ -261,7 +270,7 @@ function EventRow({
   );
 }
 
-/** Sentences refer to other events as `#19`. A click leads there. */
+/** Turns event references such as `#19` into links. */
 function LinkedText({ text, onEvent }: { text: string; onEvent: (index: number) => void }): JSX.Element {
   return (
     <>
@@ -291,7 +300,7 @@ interface NodeHeadsProps {
   readonly transactions: readonly TransactionLane[];
 }
 
-/** The names of the nodes, and what they are at the selected event. `Details` has the same for screen readers. */
+/** The lane headers, with each node's name and status. Screen readers get the same information from `Details`. */
 function NodeHeads({ state, layout, transactions }: NodeHeadsProps): JSX.Element {
   const { nodeNames, phases } = state.run.value;
   const { lanes, laneWidths, step, heads } = layout;

@@ -1,4 +1,4 @@
-/** The whole run from left to right. Drag to go through it, and turn the wheel to zoom. */
+/** A horizontal overview of the whole run. Drag to move through the run, or scroll to zoom. */
 import { useComputed, useSignal, useSignalEffect, type ReadonlySignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
@@ -12,18 +12,18 @@ import { useWidth } from './use-width.ts';
 
 const MIN_SPAN_MICROS = 200;
 const ZOOM_SPEED = 0.002;
-/** The margin before the first event, as a part of the run. */
-const LEAD_PART = 0.02;
+/** The margin before the first event, as a fraction of the run's duration. */
+const LEAD_FRACTION = 0.02;
 
 interface TimeSpan {
   readonly from: Micros;
   readonly to: Micros;
 }
 
-/** Without the time before the first event. */
+/** Returns the time range up to `endMicros`, skipping the idle time before the first event. */
 function runUntil({ events }: RunOverview, endMicros: Micros): TimeSpan {
   const firstMicros = events[1]?.atMicros ?? 0;
-  const from = Math.floor(firstMicros - (endMicros - firstMicros) * LEAD_PART);
+  const from = Math.floor(firstMicros - (endMicros - firstMicros) * LEAD_FRACTION);
   return { from: Math.max(0, Math.min(from, endMicros - MIN_SPAN_MICROS)), to: Math.max(MIN_SPAN_MICROS, endMicros) };
 }
 
@@ -32,9 +32,9 @@ export function RunStrip({ state, palette }: { state: PageState; palette: Readon
   const cursor = useRef<HTMLDivElement>(null);
   const strip = useRef<HTMLDivElement>(null);
   const width = useWidth(strip);
-  /** The part of the run in view. Null: all of it. */
+  /** The visible time range, or null if the user hasn't zoomed. */
   const zoom = useSignal<TimeSpan | null>(null);
-  // A final check tries again for minutes after its violation.
+  // A final check may keep retrying for minutes, so stop at the violation unless a later event is selected.
   const end = useComputed(() => {
     const { violation, endMicros } = state.run.value;
     const isLater = violation === null || (state.event.value?.atMicros ?? 0) > violation.atMicros;

@@ -1,4 +1,4 @@
-/** Takes the place of a run that differs from the saved one. */
+/** Shows the saved story as a fallback when the run can't be reproduced. */
 import { formatMicros } from '@barksim/sim-core';
 import type { JSX } from 'preact';
 import type { DifferentRun, SavedRun } from '../simulator/simulator.ts';
@@ -8,10 +8,10 @@ export function SavedStory({ saved, run }: { saved: SavedRun; run: DifferentRun 
   return (
     <main class="plain">
       <p role="alert">
-        <b>This page can't show the run.</b> Running it again gave the fingerprint <code>{run.fingerprint}</code>, but
-        the saved run has <code>{fingerprint}</code>. Either the code has changed since, or it behaves differently here.{' '}
-        {saved.options.strict && 'A page is not strict, so it also lacks what only --strict finds. '}
-        {story === undefined ? 'No story was saved with it.' : 'This is the story that was saved with it:'}
+        <b>This page can't show the run.</b> Replaying it produced the fingerprint <code>{run.fingerprint}</code>{' '}
+        instead of <code>{fingerprint}</code>. Either the code has changed, or it behaves differently here.{' '}
+        {saved.options.strict && "Pages don't run in strict mode, so they miss violations that only --strict finds. "}
+        {story === undefined ? 'No story was saved with this run.' : 'Here is the story that was saved with the run:'}
       </p>
       <ol class="story">
         {story?.lines.map(({ eventIndex, atMicros, text }, position) => (

@@ -1,15 +1,15 @@
-/** The sides of a partition. Each has a letter, so that the page does not depend on their colors. */
+/** Identifies the sides of a partition. Each side has a letter, so that the page doesn't rely on color alone. */
 import type { NetworkSplit, RunOverview } from '@barksim/debugger';
 
 const SIDE_COLORS = 3;
 const WHOLE: NetworkSplit = { since: 0, sides: [], cuts: [] };
 
-/** Returns the network after an event. */
+/** Returns how the network is partitioned after the given event. */
 export function splitAt({ splits }: RunOverview, index: number): NetworkSplit {
   return splits.findLast(({ since }) => since <= index) ?? WHOLE;
 }
 
-/** Returns -1 for a node that reaches all others. */
+/** Returns the index of the side that a node is on, or -1 if it can reach every other node. */
 export function sideOf({ sides }: NetworkSplit, node: number): number {
   return sides.findIndex((side) => side.includes(node));
 }
@@ -18,17 +18,17 @@ export function letterOf(side: number): string {
   return side < 26 ? String.fromCharCode(65 + side) : String(side + 1);
 }
 
-/** Returns the name of the side's color, in the palette and in the style sheet. */
+/** Returns a side's color name, which is both a palette key and a CSS class. */
 export function colorOf(side: number): `side${0 | 1 | 2}` {
   return `side${(side % SIDE_COLORS) as 0 | 1 | 2}`;
 }
 
-/** Whether messages from one side do not reach the other. */
+/** Whether messages from side `from` to side `to` are blocked. */
 export function isCut({ cuts }: NetworkSplit, from: number, to: number): boolean {
   return cuts.some(([one, other]) => one === from && other === to);
 }
 
-/** Such as `cannot reach each other`, or `A cannot reach B; B and C cannot reach each other`. */
+/** Describes which sides are disconnected, as in `A cannot reach B; B and C cannot reach each other`. */
 export function describeCuts(split: NetworkSplit): string {
   const { sides, cuts } = split;
   if (cuts.length === sides.length * (sides.length - 1)) return 'cannot reach each other';

@@ -1,6 +1,6 @@
-/** Calls the simulator in the worker of the page, or shows precomputed runs. */
+/** The UI's async interface to the simulator, backed by either a web worker or precomputed runs. */
 import type { PrecomputedRun, ShownRun } from './page-content.ts';
-import type { Simulator, SimulatorAnswer, SimulatorCall } from '../simulator/simulator.ts';
+import type { Simulator, SimulatorReply, SimulatorCall } from '../simulator/simulator.ts';
 
 type Promised<Method> = Method extends (...args: infer Args) => infer Result
   ? (...args: Args) => Promise<Result>
@@ -9,11 +9,11 @@ type Promised<Method> = Method extends (...args: infer Args) => infer Result
 type Methods = { readonly [Name in keyof Simulator]: Promised<Simulator[Name]> };
 
 export interface SimulatorClient extends Methods {
-  /** Whether the page contains the simulator, so that the reader can change a run. */
+  /** Whether the page includes the simulator, which lets the user modify a run. */
   readonly canBranch: boolean;
 }
 
-/** Shows precomputed runs. */
+/** Returns a client that serves precomputed runs instead of executing them. */
 export function showPrecomputed(runs: readonly ShownRun[]): SimulatorClient {
   const precomputedOf = (id: number): PrecomputedRun => runs[id]!.precomputed!;
   return {
@@ -34,10 +34,10 @@ export function showPrecomputed(runs: readonly ShownRun[]): SimulatorClient {
 }
 
 function rejectCall(): Promise<never> {
-  return Promise.reject(new Error('this page contains no simulator'));
+  return Promise.reject(new Error('this page does not include the simulator'));
 }
 
-/** Starts a worker with the code of the simulator. */
+/** Starts the simulator in a web worker and returns a client for it. */
 export function startSimulator(code: string): SimulatorClient {
   const worker = new Worker(URL.createObjectURL(new Blob([code], { type: 'text/javascript' })));
   const pending = new Map<number, { resolve: (result: any) => void; reject: (error: Error) => void }>();
@@ -46,7 +46,7 @@ export function startSimulator(code: string): SimulatorClient {
     pending.clear();
   };
   worker.onerror = ({ message }) => failAll(message);
-  worker.onmessage = ({ data: { id, result, error } }: MessageEvent<SimulatorAnswer>) => {
+  worker.onmessage = ({ data: { id, result, error } }: MessageEvent<SimulatorReply>) => {
     const call = pending.get(id);
     pending.delete(id);
     if (error === undefined) call?.resolve(result);

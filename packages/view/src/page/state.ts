@@ -1,4 +1,4 @@
-/** The state of the page. Components read the signals, and call the functions. */
+/** The page's state. Components read its signals and change it through its methods. */
 import { batch, computed, effect, signal } from '@preact/signals';
 import type { BranchChange, EventDetails, OverviewEvent, RunOverview } from '@barksim/debugger';
 import type { Focus } from '@barksim/sim-core';
@@ -13,16 +13,16 @@ import type { SimulatorClient } from './simulator-client.ts';
 
 export interface Tab {
   readonly title: string;
-  /** The number of events up to the violation, as in the report. Without a violation, all events count. */
+  /** The number of events up to the violation, matching the report, or the total for a passing run. */
   readonly events: number;
-  /** The saved run that it repeats, or from which the branch started. */
+  /** The saved run that this tab replays or was branched from. */
   readonly source: ShownRun;
   /** Undefined until the run is open. */
   readonly open: OpenRun | undefined;
-  /** Set instead of `open` if the seed does not repeat the saved run. */
+  /** Set instead of `open` if the seed fails to reproduce the saved run. */
   readonly different?: DifferentRun | undefined;
   readonly isBranch: boolean;
-  /** The result of a branch. */
+  /** A one-line summary of a branch's outcome. */
   readonly sentence?: string;
 }
 
@@ -37,7 +37,7 @@ export class PageState {
   readonly activeTab = signal(0);
   readonly level = signal<Level>('story');
   readonly query = signal('');
-  /** Positions of events that are shown although the level leaves them out. */
+  /** Positions of events that are visible even though the current level would hide them. */
   readonly opened = signal<ReadonlySet<number>>(new Set());
   /** Position of the selected event. */
   readonly selected = signal(0);
@@ -49,16 +49,14 @@ export class PageState {
   readonly event = computed((): OverviewEvent | undefined => this.run.value.events[this.selected.value]);
   readonly words = computed(() => wordsOf(this.query.value));
   readonly service: ServiceState = new ServiceState(this);
-  /** Whether the run has processes that make calls or print. */
+  /** Whether the run has processes that make calls or write to the console. */
   readonly isService = computed(() => {
     const { calls, output } = this.service.items.value;
     return calls.length + output.length > 0;
   });
-  /** Whether the run has nodes with terms and logs, as in Raft. They may be processes. */
+  /** Whether any node, either a state machine or a process, has a Raft-style term and log. */
   readonly hasLogs = computed(() => hasReplicas(this.run.value));
-  /**
-   * The focus of the story, and then its rival. The saved story comes first, because a browser finds no lines of code.
-   */
+  /** The events that the story points at. Prefers the saved story, since a browser can't resolve source lines. */
   readonly marks = computed((): Mark[] => {
     const { source, open, isBranch } = this.tab.value;
     const saved = isBranch ? undefined : source.saved.story;
@@ -68,7 +66,7 @@ export class PageState {
       ...(rival ? [{ ...rival, kind: 'rival', title: 'The other read' } as const] : []),
     ];
   });
-  /** Whether the page is about calls, and not about the messages of a protocol. */
+  /** Whether the page focuses on calls rather than protocol messages. */
   readonly isAboutCalls = computed(() => this.isService.value && !this.hasLogs.value);
   readonly #found = computed(() => eventsOf(this.service.found.value));
   readonly isShown = computed(() =>
@@ -104,11 +102,11 @@ export class PageState {
     const event = this.event.value;
     if (open === undefined || event === undefined) return;
     const details = await this.#simulator.describe(open.id, event.index);
-    // Another event may be selected by now.
+    // The selection may have changed while we were waiting.
     if (this.event.peek() === event) this.details.value = details;
   }
 
-  /** Shows a run. Selects the event with this index, or else the focus, the violation or the first row with a grid. */
+  /** Opens a run at event `index`, which defaults to the focus, the violation, or the first row with grid data. */
   async openTab(position: number, index?: number): Promise<void> {
     const tab = this.tabs.value[position]!;
     const result = tab.open ?? tab.different ?? (await this.#wait(this.#simulator.open(tab.source.saved)));
@@ -130,21 +128,22 @@ export class PageState {
     });
   }
 
-  /** Runs the active run with one change, in a new tab. */
+  /** Replays the active run with one change and opens the result in a new tab. */
   async branch(change: BranchChange): Promise<void> {
     const { open, source } = this.tab.value;
     if (open === undefined) return;
     const branch = await this.#wait(this.#simulator.branch(open.id, change));
     if (branch === undefined) return;
     const { firstDifference, run } = branch;
-    const [title, sentence] = [capitalized(branch.description), capitalized(branch.sentence)];
+    const title = capitalized(branch.description);
+    const sentence = capitalized(branch.sentence);
     const events = run.violation?.eventIndex ?? run.events.at(-1)!.index;
     const tab: Tab = { title, events, source, open: branch, isBranch: true, sentence };
     this.tabs.value = [...this.tabs.value, tab];
     await this.openTab(this.tabs.value.length - 1, run.violation?.eventIndex ?? firstDifference);
   }
 
-  /** Downloads the failure file of the active run. */
+  /** Downloads the active run as a failure file. */
   async save(): Promise<void> {
     const { open } = this.tab.value;
     const file = open && (await this.#wait(this.#simulator.save(open.id)));
@@ -156,21 +155,21 @@ export class PageState {
     URL.revokeObjectURL(link.href);
   }
 
-  /** Returns undefined if the simulator reports a problem. */
+  /** Marks the page as busy until the simulator replies. On failure, shows the error and returns undefined. */
   async #wait<Result>(work: Promise<Result>): Promise<Result | undefined> {
     this.problem.value = '';
     this.isBusy.value = true;
     try {
       return await work;
     } catch (error) {
-      this.problem.value = `Cannot run this: ${(error as Error).message}`;
+      this.problem.value = `Simulator error: ${(error as Error).message}`;
       return undefined;
     } finally {
       this.isBusy.value = false;
     }
   }
 
-  /** Selects an event, and shows it if the level leaves it out. */
+  /** Selects an event, revealing it if it is hidden. */
   select(position: number): void {
     batch(() => {
       this.selected.value = position;
@@ -178,7 +177,7 @@ export class PageState {
     });
   }
 
-  /** Selects the event with this index, unless it is not part of the page. */
+  /** Selects the event with the given index, if the page includes it. */
   goTo(index: number | undefined): void {
     if (index !== undefined && index >= this.run.value.events[0]!.index) this.select(positionOf(this.run.value, index));
   }
@@ -206,7 +205,7 @@ export class PageState {
     });
   }
 
-  /** Selects the next event that matches the search. After the last one, selects the first. */
+  /** Selects the next event that matches the search, wrapping around after the last match. */
   selectMatch(): void {
     this.opened.value = new Set();
     const isShown = this.isShown.value;

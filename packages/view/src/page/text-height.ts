@@ -1,4 +1,4 @@
-/** Computes how many lines a text takes, without layout. Remembers the widths of words, because they repeat. */
+/** Counts the lines that a string wraps to, without triggering DOM layout. Word widths are cached. */
 
 export class TextMeasure {
   readonly #context: CanvasRenderingContext2D;
@@ -23,7 +23,10 @@ export class TextMeasure {
       // A word that is longer than a line breaks at any character.
       for (const part of this.widthOf(word) > width ? word : [word]) {
         const needed = this.widthOf(part);
-        if (used > 0 && used + needed > width) [count, used] = [count + 1, 0];
+        if (used > 0 && used + needed > width) {
+          count += 1;
+          used = 0;
+        }
         used += needed;
       }
     }

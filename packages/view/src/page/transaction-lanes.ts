@@ -1,12 +1,12 @@
-/** Finds the transactions of a story that overlap in time. Each gets a lane after those of the nodes. */
+/** Finds the overlapping transactions in a story. Each is drawn in its own lane, to the right of the node lanes. */
 import type { OverviewEvent } from '@barksim/debugger';
 
 export interface TransactionLane {
-  /** Such as `transaction 7 of shop`. */
+  /** The full name, which includes the node and the transaction number. */
   readonly name: string;
-  /** Such as `T7`. */
+  /** The short name for the lane header, such as `T7`. */
   readonly label: string;
-  /** The positions of its told events, in order. After one that `waits`, it is blocked until the next one. */
+  /** The transaction's story events, in order. If `waits` is set, the transaction is blocked until the next step. */
   readonly steps: readonly { readonly position: number; readonly waits: boolean }[];
 }
 

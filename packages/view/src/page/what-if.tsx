@@ -1,4 +1,4 @@
-/** Changes that the reader can try at the selected event. Each runs as a branch. */
+/** Offers "what if" changes for the selected event. Each one runs as a new branch. */
 import type { BranchChange, OverviewEvent, RunOverview } from '@barksim/debugger';
 import type { JSX } from 'preact';
 import type { PageState } from './state.ts';
@@ -33,7 +33,7 @@ function changesAt(
   if (arrival !== undefined && arrival.from !== node) {
     return [
       ['this message had been lost', { action: 'drop', event }],
-      ['it had come 0.2 s later', { action: 'delay', event, delayMicros: DELAY_MICROS }],
+      ['it had arrived 0.2 s later', { action: 'delay', event, delayMicros: DELAY_MICROS }],
       crash,
     ];
   }

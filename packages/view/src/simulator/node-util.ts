@@ -1,4 +1,4 @@
-/** Replaces `node:util` in the page. */
+/** A browser shim for `node:util`. */
 import objectInspect from 'object-inspect';
 
 interface InspectOptions {
@@ -6,7 +6,7 @@ interface InspectOptions {
   readonly maxStringLength?: number;
 }
 
-/** A string, or else a key that is an integer. Node.js quotes such a key, and the library does not. */
+/** Matches string literals (to skip them) and integer keys, which Node.js quotes but `object-inspect` doesn't. */
 const STRING_OR_INTEGER_KEY = /'(?:\\.|[^'\\])*'|(?<=[{,] )(\d+)(?=: )/g;
 
 export function inspect(value: unknown, { depth = 2, maxStringLength = Infinity }: InspectOptions = {}): string {
@@ -14,7 +14,7 @@ export function inspect(value: unknown, { depth = 2, maxStringLength = Infinity 
   return text.replace(STRING_OR_INTEGER_KEY, (found, key?: string) => (key === undefined ? found : `'${key}'`));
 }
 
-/** The page uses no colors of terminals. */
+/** A no-op, because the page never uses terminal colors. */
 export function stripVTControlCharacters(text: string): string {
   return text;
 }

@@ -1,4 +1,4 @@
-/** Executes runs for the page, in a worker inside of it. */
+/** Executes runs in the page's web worker. */
 import {
   DebugCursor,
   describeDetails,
@@ -25,11 +25,11 @@ import type {
   OpenRun,
   SavedRun,
   Simulator,
-  SimulatorAnswer,
+  SimulatorReply,
   SimulatorCall,
 } from './simulator.ts';
 
-/** Number of events whose state changes are recorded at once. */
+/** The number of events whose state changes are recorded in one batch. */
 const WINDOW_SIZE = 2_000;
 
 /** Executes a saved run. */
@@ -49,7 +49,7 @@ export function placesOf(story: Story | undefined): Pick<Story, 'focus' | 'rival
 
 class RunSimulator implements Simulator {
   readonly #scenario: Scenario;
-  /** By id. `origin` is the saved run that it repeats, or from which it branched. */
+  /** The open runs, indexed by id. `origin` is the saved run that each one replays or was branched from. */
   readonly #open: {
     readonly cursor: DebugCursor;
     readonly origin: SavedRun;
@@ -96,11 +96,11 @@ class RunSimulator implements Simulator {
 }
 
 export interface WorkerScope {
-  postMessage(answer: SimulatorAnswer): void;
+  postMessage(answer: SimulatorReply): void;
   onmessage: ((event: { readonly data: SimulatorCall }) => void) | null;
 }
 
-/** Answers the calls of the page. All its runs have the same scenario. */
+/** Handles requests from the page. The scenario is loaded once, because all runs on a page share it. */
 export function serveSimulator(
   findScenario: (name: string) => Promise<Scenario | undefined>,
   scope: WorkerScope,
@@ -110,7 +110,7 @@ export function serveSimulator(
     if (simulator === undefined) {
       const { scenario: wanted } = args[0] as SavedRun;
       const scenario = await findScenario(wanted);
-      if (scenario === undefined) throw new Error(`the page has no scenario ${wanted}`);
+      if (scenario === undefined) throw new Error(`this page does not include the scenario ${wanted}`);
       simulator = new RunSimulator(scenario);
     }
     const method = simulator[name] as (...values: readonly unknown[]) => unknown;

@@ -1,7 +1,7 @@
-/** A canvas that lists what is drawn on it. Each character is five pixels wide. */
+/** A fake canvas that records what is drawn on it. Each character is five pixels wide. */
 import type { PageColors } from '../../src/page/palette.ts';
 
-/** Each color is its own name. */
+/** A palette that maps each color to its own name. */
 export const PALETTE = new Proxy({}, { get: (_target, name) => name }) as PageColors;
 
 const point = (...numbers: number[]): string => numbers.map((number) => Number(number.toFixed(1))).join();

@@ -1,4 +1,4 @@
-/** Renders components without a browser. The document has no layout: the long tests check that in Chromium. */
+/** Renders components without a browser. There is no layout here, so the slow tests cover that in Chromium. */
 import { h, render, type FunctionComponent } from 'preact';
 import { act } from 'preact/test-utils';
 import { onTestFinished, vi } from 'vitest';
@@ -51,7 +51,7 @@ export class PageNode {
   getBoundingClientRect = (): object => ({ left: 0, right: 0, top: 0, bottom: 0, width: 0, height: 0 });
   querySelector = (selector: string): PageNode | undefined => this.all(selector.split(' ').at(-1)!)[0];
 
-  /** Returns the elements that match `tag`, `.class`, or `[attribute]` if that is true. */
+  /** Returns the elements that match `tag`, `.class` or `[attribute]`. The attribute's value must be true. */
   all(selector: string): PageNode[] {
     return this.childNodes.flatMap((child) => [
       ...(child.#selectors.includes(selector) ? [child] : []),
@@ -100,7 +100,7 @@ export async function update(change: () => void): Promise<void> {
   await act(() => frames.splice(0).forEach((frame) => frame()));
 }
 
-/** Renders a component until the end of the test. */
+/** Renders a component, which stays mounted until the test ends. */
 export async function mount<Props extends object>(
   component: FunctionComponent<Props>,
   props: Props,

@@ -1,5 +1,5 @@
 // @ts-check
-/** Finds the browser in which the tests open pages. */
+/** Locates the browser that the tests use. */
 import fs from 'node:fs';
 import path from 'node:path';
 

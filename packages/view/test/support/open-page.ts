@@ -1,4 +1,4 @@
-/** Opens pages from disk in a headless browser that has no network. */
+/** Opens pages from disk in an offline headless browser. */
 import fs from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { gunzipSync } from 'node:zlib';
@@ -14,26 +14,26 @@ export const BROWSER_ARGS = ['--no-sandbox', '--disable-gpu', `--disable-feature
 
 let browser: Browser | undefined;
 
-/** A file that opens pages calls `afterAll(closeBrowser)`. */
+/** Closes the shared browser. Test files that open pages must call `afterAll(closeBrowser)`. */
 export async function closeBrowser(): Promise<void> {
   await browser?.close();
   browser = undefined;
 }
 
-/** Returns the data of a page as JSON. In the file, it is compressed. */
+/** Returns a page's embedded data as decompressed JSON. */
 export function readContent(file: string): string {
   const [, packed] = /id="content">([^<]*)/.exec(fs.readFileSync(file, 'utf8'))!;
   return gunzipSync(Buffer.from(packed!, 'base64')).toString();
 }
 
-/** Skips the test if there is no browser. */
+/** Opens a page, or skips the test if no browser is installed. */
 export async function openPage(context: TestContext, file: string, options: BrowserContextOptions = {}): Promise<Page> {
   const executablePath = findBrowser();
   if (executablePath === undefined)
     skipForMissing(context, 'Chromium', 'run `npm run install-test-tools`, or set CHROMIUM to the path of Chrome');
   browser ??= await chromium.launch({ executablePath, args: BROWSER_ARGS });
   const session = await browser.newContext({ offline: true, ...options });
-  // Only to stop a test that hangs. A busy machine may need more than the default of 30 s.
+  // This timeout only guards against hangs. A busy machine may need more than the default 30 s.
   session.setDefaultTimeout(240_000);
   const page = await session.newPage();
   await page.goto(pathToFileURL(file).href);

@@ -11,7 +11,7 @@ export const at = (eventIndex: number): EventMoment => ({ eventIndex, atMicros: 
 export type Events = Readonly<Record<number, Partial<OverviewEvent>>>;
 export type RunChanges = Partial<RunOverview & Omit<RunOverview['activity'], 'holdings'>>;
 
-/** Returns the events 10 to 19 of the nodes `a` and `b`. As in a long run, an event's index is not its position. */
+/** Builds a run with events 10 to 19 on nodes `a` and `b`. As in a long run, indexes differ from array positions. */
 export function runWith(events: Events = {}, changes: RunChanges = {}): RunOverview {
   const { calls = [], output = [], crashes = [] } = changes;
   return {

@@ -1,4 +1,4 @@
-/** Writes the page of a failure in the test's project. */
+/** Writes a failure's page into the test project. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { nameRun, withStory } from '@barksim/debugger';
@@ -17,7 +17,7 @@ import { precomputeRun, renderPage } from '../../src/index.ts';
 
 const SHEETS = ['page', 'service/service', 'grids/grids'];
 
-/** Loads the file's scenario again, as a new command would. */
+/** Reloads the failure's scenario, as a separate CLI invocation would. */
 function withScenario<Result>(file: string, work: (scenario: Scenario) => Result, env = {}): Promise<Result> {
   return withinProject(testProject(env), async () => {
     const { scenarios } = await loadScenarioFile(path.resolve(file), process.cwd());
@@ -29,7 +29,7 @@ export function failureOfSeed(file: string, seed: string): Promise<Failure> {
   return withScenario(file, (scenario) => withStory(scenario, failureOf(scenario, runSeed(scenario, seed))!));
 }
 
-/** Returns the path of the page, which lasts until the end of the test file. */
+/** Writes the page and returns its path. The page exists until the test file finishes. */
 export async function writePage(file: string, failure: Failure, env = {}): Promise<string> {
   const content = await withScenario(file, (scenario) => precomputeRun(scenario, failure, () => {}), env);
   const saved = { ...failure, plan: withoutServerRecordings(failure.plan) };

@@ -1,78 +1,78 @@
-/** The data of the trace lines of the kind `call`. Tracers write them, and the debugger reads them. */
+/** The payloads of `call` trace lines, which tracers write and the debugger reads. */
 import type { Replies } from './call.ts';
 import type { ShownReply, ShownRequest } from './shown.ts';
 
-/** A line of the type `start`. Plain JSON. */
+/** The payload of a `start` line. It contains only plain JSON. */
 export interface CallStart extends Omit<ShownRequest, 'partialReply'> {
-  /** Unique in the run. */
+  /** An id that is unique within the run. */
   readonly id: string;
-  /** A name for people, such as `http` or `file`. Code reads the other fields. */
+  /** A display name, such as `http` or `file`. Code should branch on the other fields instead. */
   readonly protocol: string;
-  /** Default: `each`. */
+  /** How the protocol replies to calls. Defaults to `each`. */
   readonly replies?: Replies;
-  /** Whether the target is a database of SQL. */
+  /** Whether the target is a SQL database. */
   readonly isSql?: boolean;
-  /** Whether a trial has taken the request from its step, to send it later. */
+  /** Whether a trial intercepted this request from its workload step in order to send it later. */
   readonly isWithdrawn?: boolean;
   /** Whether the call stays within its node. */
   readonly isLocal?: boolean;
-  /** The node that is called. For a file, it is the caller. For SQLite, it is the name of the database. */
+  /** The node being called. For file operations this is the caller itself, and for SQLite it is the database name. */
   readonly target: string;
-  /** As in a `call-fault`, such as `POST shop/orders/*`. */
+  /** The call kind that a `call-fault` matches on, such as `POST shop/orders/*`. */
   readonly kind: string;
-  /** Set for a message of the target that replies to no call. */
+  /** Whether this is an unsolicited message from the target. */
   readonly isPushed?: boolean;
   readonly isDatagram?: boolean;
-  /** The id of the requests that the caller has sent together. The facts of the target have the same one. */
+  /** Identifies a group of requests that were sent together. The target's session facts use the same id. */
   readonly batch?: string;
   /** Set for a system call on a file. */
   readonly file?: FileAccess;
 }
 
-/** A system call on a file. Paths in the working directory are relative to it. */
+/** A system call on a file. Paths inside the working directory are stored as relative paths. */
 export interface FileAccess {
-  /** Such as `read`, `write` or `rename`. */
+  /** The operation, such as `read`, `write` or `rename`. */
   readonly action: string;
   readonly path: string;
   /** The new name, for `rename` and `link`. */
   readonly to?: string;
 }
 
-/** A line of the type `end`. It has what the caller has got, which after a fault is not what the server sent. */
+/** The payload of an `end` line. It records the reply as the caller received it, including the effects of faults. */
 export interface CallEnd extends ShownReply {
   readonly id: string;
 }
 
-/** The bodies of a call, as far as they have been seen. */
+/** The parts of a call's request and reply bodies seen so far. */
 export type CallBodies = Pick<ShownRequest, 'request' | 'partialReply'>;
 
-/** A line of the type `update`: what has become known about a call since its start. */
+/** The payload of an `update` line, which adds information that wasn't available when the call started. */
 export interface CallUpdate extends Partial<CallStart> {
   readonly id: string;
   /** The id of the request that the caller was handling. */
   readonly parent?: string;
-  /** The number of the explicit transaction that a statement belongs to, if the caller counts them. */
+  /** The number of the statement's explicit transaction, if the caller assigns the numbers. */
   readonly transaction?: number;
-  /** The `batch` that has begun the transaction, if the target counts them. */
+  /** The `batch` that started the transaction, if the target assigns the numbers. */
   readonly firstBatch?: string;
-  /** The effect of a fault on the call, in words. */
+  /** A description of how a fault affected the call. */
   readonly fault?: string;
-  /** Set if a body has grown. Decoding takes time, so a reader calls only the last of these functions, after the run. */
+  /** Set whenever a body grows. Decoding is expensive, so only the last update's function is called, after the run. */
   readonly readBodies?: () => CallBodies;
 }
 
-/** The data of a line of the kind `connection`: something happens to a connection that the node has begun. */
+/** The payload of a `connection` trace line, which records an event on one of the node's outgoing connections. */
 export type ConnectionStep = { readonly id: number } & (
   | { readonly type: 'start'; readonly target: string }
   | { readonly type: 'open' }
-  /** `call` is the id of a call that starts on it. */
+  /** The call with the given id starts on this connection. */
   | { readonly type: 'call'; readonly call: string }
-  /** The same for a request of HTTP/1. */
+  /** Like `call`, but for an HTTP/1 request. */
   | { readonly type: 'request'; readonly call: string }
-  /** The network stops passing its segments. `isBusy`: at a read or write, and not at the start of a fault. */
+  /** The network starts dropping segments. `isBusy` is set if a read or write triggered this, not a fault's start. */
   | { readonly type: 'drop'; readonly isBusy: boolean }
-  /** The process at this side ends, for whatever reason. Only for a connection with calls. */
+  /** The process on the given side exits or crashes. Recorded only for connections that carry calls. */
   | { readonly type: 'process-end'; readonly side: 'client' | 'server' }
-  /** `cause` is such as `ETIMEDOUT` or `EOF`. It is missing if the node itself has closed the connection. */
+  /** The connection ends with a `cause` such as `ETIMEDOUT` or `EOF`. There is no cause if this node closed it. */
   | { readonly type: 'end'; readonly cause?: string }
 );

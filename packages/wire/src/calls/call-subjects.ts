@@ -1,27 +1,27 @@
-/** The calls that a violation is about, as facts. The rules of services write them, and stories read them. */
+/** Facts that link a violation to the calls involved. Service rules produce them, and stories use them. */
 
 export type CallSubject = RequestFact | WaitingCallFact | RaceSubject;
 
-/** A fact of a violation: it is about a request that its node has got. */
+/** Links a violation to a request that its node received. */
 export interface RequestFact {
   readonly type: 'request';
-  /** As in the trace line that starts the call. */
+  /** The title from the call's `start` trace line. */
   readonly title: string;
 }
 
-/** A fact of a violation: its node waits for the reply to a call of this kind. */
+/** Links a violation to the kind of call that its node is waiting on. */
 export interface WaitingCallFact {
   readonly type: 'waiting-call';
   readonly kind: string;
 }
 
-/** A violation is about the first two requests that the workload sends from this time on. */
+/** Links a violation to the first two requests that the workload sends at or after `startMicros`. */
 export interface RaceSubject {
   readonly type: 'race';
   readonly startMicros: number;
 }
 
-/** Returns the `about` of a finding that names this request. */
+/** Builds the `about` field for a finding that concerns the given request. */
 export function aboutRequest(title: string): RequestFact[] {
   return [{ type: 'request', title }];
 }

@@ -1,64 +1,64 @@
-/** A call on a connection, and what happens to it. All protocols have the same form. */
+/** A protocol-independent model of a call and its lifecycle. */
 import type { ReplyOutcome } from './reply-outcome.ts';
 import type { SqlStatement } from '../sql/statement.ts';
 import type { ShownReply, ShownRequest } from './shown.ts';
 
-/** The outcomes of calls whose connection ends without an error: at the server, and at the client. */
+/** A pending call's outcome when the server (`CLOSED`) or the client (`GIVEN_UP`) closes the connection cleanly. */
 export const CLOSED = 'connection closed';
 export const GIVEN_UP = 'given up';
 
 /**
- * The promise of a protocol about replies. `status`: each call gets one with a status of HTTP. `each`: each call gets
- * one. `unknown`: a call may be a one-way message.
+ * Describes how a protocol replies. With `each`, every call receives a reply. With `status`, that reply also carries an
+ * HTTP status. With `unknown`, a call may be a one-way message.
  */
 export type Replies = 'status' | 'each' | 'unknown';
 
-/** The fields are what faults and rules need. Texts for people are only computed when somebody asks for them. */
+/** A call, with the fields that faults and rules need. Display text is computed on demand by `describe`. */
 export interface Call {
-  /** The same for all calls that differ only in their data, such as `POST shop/orders/*` or `UPDATE account to db`. */
+  /** Groups calls that differ only in their data. Examples: `POST shop/orders/*`, `UPDATE account to db`. */
   readonly kind: string;
-  /** Whether it commits writes in a database. */
+  /** Whether the call commits database writes. */
   readonly isCommit?: boolean;
   /** The approximate size of a request whose body needs more than one packet or write. */
   readonly uploadBytes?: number | undefined;
-  /** Set for a step before a call, such as the preparation of a statement. No further event is about it. */
+  /** Whether this is only a preliminary step, such as preparing a statement. Such steps emit no further events. */
   readonly isPreparation?: boolean;
   readonly statement?: SqlStatement;
-  /** The id of the batch of a statement. The facts of its server have the same one. */
+  /** The id of the statement's batch. The server's session facts use the same id. */
   readonly batch?: string;
-  /** Set for a request of any version of HTTP. */
+  /** Set for HTTP/1 and HTTP/2 requests. */
   readonly http?: HttpState;
   describe(): ShownRequest;
 }
 
 export interface HttpState {
-  /** Empty if the request names none. */
+  /** The requested host, or an empty string if the request doesn't specify one. */
   readonly host: string;
-  /** Undefined until the head of the response has arrived. */
+  /** The status code, or undefined until the response headers arrive. */
   readonly status: number | undefined;
-  /** Undefined until then too. It judges the body only after its end, and if the reader keeps it. */
+  /** Undefined until the response headers arrive. With `keepsBodies`, it also reflects the body once complete. */
   readonly outcome: ReplyOutcome | undefined;
-  /** The `Location` of the response, or else its body if the reader keeps it. Empty without a response. */
+  /** The response's `Location` header if present, otherwise its body (with `keepsBodies`), otherwise empty. */
   readonly gist: string;
   /** Whether the response has a `Content-Length`. */
   readonly hasLength: boolean;
-  /** Whether only the end of the connection marks the end of the response. */
+  /** Whether the response body is delimited only by the connection closing. */
   readonly endsWithConnection: boolean;
 }
 
 export type CallEvent =
-  /** The client has written the start of a call, and then more of its body. */
+  /** The client starts a call (`call`) or writes more of its body (`request-body`). */
   | { readonly type: 'call' | 'request-body'; readonly call: Call }
-  /** The status of a response has arrived. */
+  /** The response's status and headers arrive. */
   | { readonly type: 'reply-head'; readonly call: Call }
   | { readonly type: 'reply-body'; readonly call: Call; readonly bytes: string }
-  /** The call ends: with a complete reply, because one side cancels it, or with its connection. */
+  /** The call ends because the reply is complete, one side cancels it, or the connection closes. */
   | { readonly type: 'reply' | 'cancel' | 'break'; readonly call: Call; readonly describe: () => ShownReply }
-  /** The server has refused the login, so no call on this connection can succeed. */
+  /** The server rejected the login, so no call on this connection can succeed. */
   | { readonly type: 'refusal'; readonly reason: string }
-  /** A message of the server replies to no call. */
+  /** The server sends an unsolicited message. */
   | { readonly type: 'push'; readonly describe: () => string }
-  /** The call belongs to an explicit transaction. `id` is that of the batch which has begun it. */
+  /** The call is part of an explicit transaction. `id` identifies the batch that started the transaction. */
   | { readonly type: 'transaction'; readonly call: Call; readonly id: string }
-  /** A statement or a row has this value for a column with a secret name. */
+  /** A statement or row contains this value in a sensitive column, such as `password`. */
   | { readonly type: 'secret'; readonly value: string };

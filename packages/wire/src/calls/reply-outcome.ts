@@ -1,15 +1,15 @@
-/** Judges a reply of HTTP by itself. Only the data can prove an effect. */
+/** Classifies an HTTP response. This is only a hint, since only the stored data can prove that a request worked. */
 
 export interface JudgedReply {
   readonly status: number;
   readonly body?: string | undefined;
-  /** The header or the trailer `grpc-status`. */
+  /** The `grpc-status` header or trailer. */
   readonly grpcStatus?: string | undefined;
 }
 
 /**
- * A `redirect` leaves the result open: a form redirects after it has stored, and also to its login. With `undecided`, the
- * server is overloaded or broken, and has made no decision about the request.
+ * A `redirect` is ambiguous, because a form handler may redirect after saving, or to a login page. `undecided` means
+ * that the server was overloaded or failing, and neither accepted nor rejected the request.
  */
 export type ReplyOutcome = 'success' | 'redirect' | 'refusal' | 'undecided';
 
@@ -18,14 +18,14 @@ const TOO_MANY_REQUESTS = 429;
 /** UNKNOWN, DEADLINE_EXCEEDED, RESOURCE_EXHAUSTED, INTERNAL, UNAVAILABLE and DATA_LOSS. */
 const UNDECIDED_IN_GRPC = ['2', '4', '8', '13', '14', '15'];
 
-/** GraphQL and gRPC send their errors with status 200. */
+/** Classifies a response, taking into account that GraphQL and gRPC report errors with status 200. */
 export function outcomeOfReply({ status, body = '', grpcStatus = '0' }: JudgedReply): ReplyOutcome {
   if (status >= 500 || status === TOO_MANY_REQUESTS || UNDECIDED_IN_GRPC.includes(grpcStatus)) return 'undecided';
   if (status >= 400 || grpcStatus !== '0' || hasErrors(body)) return 'refusal';
   return status >= 300 && status !== NOT_MODIFIED ? 'redirect' : 'success';
 }
 
-/** Whether the reply by itself shows a success. */
+/** Whether the response indicates success. */
 export function isSuccess(reply: JudgedReply): boolean {
   return outcomeOfReply(reply) === 'success';
 }

@@ -1,53 +1,53 @@
-/** Requests and replies as reports and pages show them. */
+/** The display form of requests and replies, used in reports and pages. */
 
-/** Readers keep this many bytes of a request or a reply. It leaves room for compression and for masking. */
+/** The most bytes that readers keep per request or reply. This leaves headroom for compression and masking. */
 export const MAX_KEPT_BYTES = 128 * 1_024;
-/** A longer reply is only counted in its outcome. */
+/** If a reply is longer than this, the outcome shows its size instead of its content. */
 export const MAX_OUTCOME_LENGTH = 80;
 
 /** A request or a reply as text. */
 export interface CallContent {
-  /** The header lines of HTTP, or the text of a script. */
+  /** The HTTP headers, or a script's source code. */
   readonly head?: string;
-  /** Without the framing of its protocol. */
+  /** The body, with protocol framing removed. */
   readonly body: string;
-  /** The size of the whole body. Only set if `body` is cut. */
+  /** The full size of the body. Set only if `body` is truncated. */
   readonly wholeBytes?: number;
 }
 
 export interface ShownRequest {
-  /** Such as `POST /orders` or `SET lock:7 a NX`. */
+  /** A short summary, such as `POST /orders` or `SET lock:7 a NX`. */
   readonly title: string;
   readonly request: CallContent;
-  /** The part of a reply that has arrived. Missing after the end of the call. */
+  /** The part of the reply received so far. Undefined once the call has ended. */
   readonly partialReply?: CallContent;
-  /** Set for a command or a statement. The title is then a short form of the body. */
+  /** Whether this is a command or statement, in which case the title is an abbreviation of the body. */
   readonly isCommand?: boolean;
-  /** Whether it only asks for data. */
+  /** Whether the request is read-only. */
   readonly isRead?: boolean;
-  /** Whether clients send it by themselves when they connect. */
+  /** Whether clients send this request automatically when they connect. */
   readonly isHandshake?: boolean;
-  /** Set if the server holds the call until it has data, as for `BLPOP`: for how long at most. 0 is without a limit. */
+  /** How long the server may wait for data in a blocking call such as `BLPOP`. 0 means indefinitely. */
   readonly blocksMicros?: number;
-  /** Set if the body names a script: the position after that name. */
+  /** If the body refers to a script, the offset just past the script's name. */
   readonly dataStart?: number;
-  /** Set for the call of a script: the position of each key and argument in the body, and whether it is all text. */
+  /** For script calls, the offset of each key and argument in the body, and whether it is printable text. */
   readonly scriptArguments?: readonly { readonly start: number; readonly isText: boolean }[];
 }
 
 export interface ShownReply {
-  /** Such as `201 Created`, `1 row`, `error 40001` or `ECONNRESET`. */
+  /** A short summary, such as `201 Created`, `1 row`, `error 40001` or `ECONNRESET`. */
   readonly outcome: string;
-  /** The outcome without remarks on its delivery, if that differs. Empty for a success about which nothing is known. */
+  /** The outcome without delivery details. Defaults to `outcome`, and is empty for a success with nothing to report. */
   readonly status?: string;
-  /** The two parts of a status of HTTP, such as 201 and `Created`. Only set for a complete reply. */
+  /** The HTTP status code and reason phrase, such as 201 and `Created`. Set only for complete responses. */
   readonly statusCode?: number;
   readonly statusPhrase?: string;
   readonly isFailed: boolean;
   readonly reply?: CallContent;
 }
 
-/** Returns the content of a body of `wholeBytes` bytes, of which only the start may have been kept. */
+/** Wraps a body for display, recording its full size if it was too large to keep. */
 export function keptContent(body: string, wholeBytes: number): CallContent {
   return wholeBytes > MAX_KEPT_BYTES ? { body, wholeBytes } : { body };
 }

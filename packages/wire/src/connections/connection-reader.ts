@@ -1,31 +1,31 @@
-/** Turns the bytes of one connection into calls. It reads the bytes, so it works for every client library. */
+/** Parses a connection's traffic into calls. Because it works on raw bytes, it supports any client library. */
 import type { CallEvent } from '../calls/call.ts';
 import { MAX_KEPT_BYTES } from '../calls/shown.ts';
 import { detectInWrite, detectUpgrade, PROTOCOLS } from '../detector.ts';
 import type { Protocol, ProtocolReader, ReadConnection, ReadOptions } from '../protocol.ts';
 
 /**
- * In the model of TLS, each side sends one line, and then plain bytes. The line starts like a real handshake, for servers
- * that look at the first byte.
+ * The start of a simulated TLS handshake, in which each side sends one line and then continues in plaintext. It mimics
+ * a real handshake because some servers sniff the first byte.
  */
 export const TLS_HELLO_START = '\x16\x03\x01TLS ';
 
-/** The events that one protocol has found in a piece of a connection. */
+/** The events that one protocol's reader found in a chunk of traffic. */
 export interface Reading {
-  /** Undefined if the server has sent the bytes before the protocol is known. */
+  /** Undefined if the server sent these bytes before the protocol was detected. */
   readonly protocol: Protocol | undefined;
   readonly events: readonly CallEvent[];
 }
 
-/** Each method returns one reading. It returns none for a TLS handshake, and two if the protocol changes within the bytes. */
+/** Each method normally returns one reading. A TLS handshake yields none, and a mid-chunk protocol switch two. */
 export class ConnectionReader {
   readonly #protocols: readonly Protocol[];
   readonly #connection: ReadConnection;
   #current: { readonly protocol: Protocol; readonly reader: ProtocolReader } | undefined = undefined;
   #readings: { readonly protocol: Protocol | undefined; readonly events: CallEvent[] }[] = [];
-  /** The bytes that the server has sent before the protocol is known. */
+  /** Bytes that the server sent before the protocol was detected. */
   #greeting = '';
-  /** Whether the reply to a TLS handshake is still to come. */
+  /** Whether the server has yet to reply to a TLS handshake. */
   #awaitsHello = false;
   #hasEnded = false;
 
@@ -39,7 +39,7 @@ export class ConnectionReader {
     };
   }
 
-  /** Undefined until the bytes have shown it. */
+  /** The connection's protocol, or undefined until it has been detected. */
   get protocol(): Protocol | undefined {
     return this.#current?.protocol;
   }
@@ -59,7 +59,7 @@ export class ConnectionReader {
     return this.#readings;
   }
 
-  /** Ends the open calls. `cause` is `CLOSED`, `GIVEN_UP` or the code of an error. Only the first cause counts. */
+  /** Ends all pending calls. `cause` is `CLOSED`, `GIVEN_UP` or an error code. Calling this again has no effect. */
   end(cause: string): readonly Reading[] {
     this.#readings = [];
     if (!this.#hasEnded && this.#current !== undefined) this.#beginReading()!.end(cause);
@@ -69,7 +69,8 @@ export class ConnectionReader {
 
   #readFromClient(bytes: string): void {
     if (this.#current === undefined) this.#use(detectInWrite(bytes, 'client', this.#protocols));
-    const [reader, greeting] = [this.#beginReading()!, this.#greeting];
+    const reader = this.#beginReading()!;
+    const greeting = this.#greeting;
     this.#greeting = '';
     if (greeting !== '') reader.fromServer(greeting);
     reader.fromClient(bytes);

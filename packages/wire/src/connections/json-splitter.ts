@@ -1,7 +1,7 @@
-/** Finds JSON objects and arrays on a connection: on lines, back to back, or after their lengths. */
+/** Splits a byte stream into JSON objects and arrays, whether newline-delimited, concatenated or length-prefixed. */
 import { Framer, type FindEnd, type Splitter } from '../framer.ts';
 
-/** The length of a message in four bytes of either order, or in digits, or only white space. */
+/** Matches a message's prefix: a 4-byte length in either byte order, a decimal length, or just whitespace. */
 // oxlint-disable-next-line no-control-regex -- Lengths are binary.
 const PREFIX = /^(?:\0[^]{3}|[^]{3}\0|\s*(?:\d+[^\d\0]\n?)??(?![^]{0,3}\0))(?=[{[])/;
 const LENGTH_BYTES = 4;
@@ -20,7 +20,7 @@ export class JsonSplitter implements Splitter {
     this.#refuse = refuse;
   }
 
-  /** Leaves out the lengths and the white space between the messages. */
+  /** Returns the messages that these bytes complete, without length prefixes or surrounding whitespace. */
   split(bytes: string): string[] {
     const messages: string[] = [];
     this.#framer.add(bytes);
@@ -36,7 +36,7 @@ export class JsonSplitter implements Splitter {
     this.#depth = 0;
     this.#isInString = this.#isEscaped = false;
     const end = this.#search(bytes, start);
-    // The bracket may still turn out to be a part of a length.
+    // What looks like a bracket may still turn out to be part of a length prefix.
     return typeof end === 'number' || bytes.length > start + LENGTH_BYTES ? end : undefined;
   }
 

@@ -1,4 +1,4 @@
-/** Cuts the bytes of one connection into whole messages, for checks that read their content. */
+/** Reassembles a connection's traffic into complete messages, for checks that inspect message content. */
 import { detectInPackets, detectUpgrade, PROTOCOLS } from '../detector.ts';
 import type { Splitter } from '../framer.ts';
 import type { Payload, PayloadConnection, PayloadHandlers, Protocol, Side } from '../protocol.ts';
@@ -13,17 +13,17 @@ export class PayloadReader {
     passOn: (bytes) => this.#read('server', bytes),
   };
   #handlers: PayloadHandlers | undefined = undefined;
-  /** The first bytes of each side, until they show the protocol. */
+  /** The first bytes from each side, buffered until the protocol is detected. */
   #start = { client: '', server: '' };
   #found: Payload[] = [];
 
-  /** A splitter cuts one direction of a connection whose protocol has no `readPayloads`. */
+  /** If the protocol doesn't implement `readPayloads`, `createSplitter` is called once for each direction. */
   constructor(createSplitter: () => Splitter, protocols: readonly Protocol[] = PROTOCOLS) {
     this.#createSplitter = createSplitter;
     this.#protocols = protocols;
   }
 
-  /** Returns the messages that end in these bytes. */
+  /** Returns the messages that these bytes complete. */
   read(from: Side, bytes: string): Payload[] {
     const plain = bytes.startsWith(TLS_HELLO_START) ? bytes.slice(bytes.indexOf('\n') + 1) : bytes;
     this.#found = [];
@@ -31,7 +31,7 @@ export class PayloadReader {
     return this.#found;
   }
 
-  /** Returns the response that ends because the server closes the connection, if there is one. */
+  /** Handles the server closing the connection. Returns the response that this completes, if any. */
   close(): Payload[] {
     this.#found = [];
     this.#handlers?.close?.();

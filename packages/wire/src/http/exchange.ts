@@ -1,4 +1,4 @@
-/** A request and its response, in any version of HTTP. */
+/** A request and its response, shared by the HTTP/1 and HTTP/2 readers. */
 import { shownBytes } from '../bytes.ts';
 import { ACTION_HEADER, httpKind, operationOf } from '../calls/call-kinds.ts';
 import { GIVEN_UP, type Call, type HttpState } from '../calls/call.ts';
@@ -8,13 +8,13 @@ import { readHeader } from './head.ts';
 import { outcomeOfReply, type ReplyOutcome } from '../calls/reply-outcome.ts';
 import { showProtobuf } from './protobuf.ts';
 
-/** The name of an operation must be within this part of the body. */
+/** How far into a body to search for the operation name. */
 const MAX_OPERATION_BYTES = 2_000;
-/** The MTU of Ethernet. */
+/** The Ethernet MTU. */
 const PACKET_BYTES = 1_500;
 const EMPTY_LINE = /(?:\r\n|\r(?!\n)|\n){2}/;
 
-/** A request or a response, as far as it has been seen. */
+/** A request or response, which may still be incomplete. */
 class Message {
   /** A start line, which may be empty, and the header lines. */
   head: string;
@@ -47,25 +47,25 @@ function isPlainEventStream(head: string): boolean {
   return !isCompressed && /^text\/event-stream/i.test(readHeader(head, 'content-type') ?? '');
 }
 
-/** Emits the events of its call. */
+/** Tracks one HTTP call and emits its events. */
 export class Exchange implements Call, HttpState {
-  /** Such as `POST /orders`. */
+  /** The method and path, such as `POST /orders`. */
   readonly title: string;
   status: number | undefined = undefined;
   endsWithConnection = false;
   readonly #connection: ReadConnection;
   readonly #request: Message;
   #response: Message | undefined = undefined;
-  /** Such as `200 OK`. */
+  /** The status code and reason phrase, such as `200 OK`. */
   #statusText = '';
-  /** Number of reads that have had a part of the response's body, and the last one. */
+  /** How many socket reads delivered part of the response body, and the sequence number of the latest one. */
   #pieces = 0;
   #lastRead = -1;
   #hasEnded = false;
-  /** The incomplete event of a `text/event-stream`. Undefined if the response isn't read as one. */
+  /** The incomplete server-sent event, or undefined if the response isn't being parsed as an event stream. */
   #partialEvent: string | undefined = undefined;
   #kind: string | undefined = undefined;
-  /** Such as `mutation addPayment`. */
+  /** The GraphQL operation or server action, such as `mutation addPayment`. */
   #operation: string | undefined = undefined;
 
   constructor(connection: ReadConnection, title: string, head: string) {
@@ -75,7 +75,7 @@ export class Exchange implements Call, HttpState {
     connection.emit({ type: 'call', call: this });
   }
 
-  /** Has the operation of GraphQL if that comes before the first use, as in the same write as the head. */
+  /** The call's kind. It is cached on first use, so it includes the GraphQL operation only if that was seen by then. */
   get kind(): string {
     const operation = this.#operation === undefined ? '' : ` ${this.#operation}`;
     return (this.#kind ??= httpKind(this.#connection.options.server, this.title) + operation);
@@ -140,7 +140,7 @@ export class Exchange implements Call, HttpState {
     this.#connection.emit({ type: 'reply-head', call: this });
   }
 
-  /** `read` counts the reads of the connection. */
+  /** Appends to the response body. `read` is the sequence number of the socket read that delivered the bytes. */
   addToResponse(bytes: string, read: number): void {
     if (read !== this.#lastRead) this.#pieces += 1;
     this.#lastRead = read;
@@ -154,7 +154,7 @@ export class Exchange implements Call, HttpState {
       this.#connection.emit({ type: 'push', describe: () => shownBytes(event).trim() });
   }
 
-  /** Adds header lines after the body, such as the status of gRPC. */
+  /** Adds trailers, such as `grpc-status`, to the response headers. */
   addTrailers(lines: string): void {
     this.#response!.head += lines;
   }

@@ -1,15 +1,15 @@
-/** Reads the head of an HTTP/1 message. */
+/** Parses the head (start line and headers) of an HTTP/1 message. */
 
-/** The method and the path of a request, or the status of a response. */
+/** Captures a request's method and path, or a response's status. */
 const START_LINE = /^(?:([A-Z]+ \S+) HTTP\/|HTTP\/\S+ (\d+[^\r]*))/;
 
-/** Returns for example `POST /orders` or `200 OK`, or undefined if no HTTP message starts in the text. */
+/** Returns the start line without its version, such as `POST /orders` or `200 OK`, or undefined if it isn't HTTP. */
 export function readStartLine(text: string): string | undefined {
   const [, request, status] = START_LINE.exec(text) ?? [];
   return request ?? status;
 }
 
-/** Returns the value of a header in the head of a message. */
+/** Returns a header's value. The name is case-insensitive. */
 export function readHeader(head: string, name: string): string | undefined {
   return new RegExp(`\\r\\n${name}: *([^\\r]*)`, 'i').exec(head)?.[1];
 }

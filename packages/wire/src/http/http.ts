@@ -6,7 +6,7 @@ import { readHeader, readStartLine } from './head.ts';
 import { MessageReader } from './message-reader.ts';
 import { readPayloads } from './payloads.ts';
 
-/** A request line without its end. */
+/** Matches a truncated request line. */
 const CUT_REQUEST_LINE = /^[A-Z]{1,7}(?: (?:[/*][!-~]*(?: [HTP/\d.]{0,8}\r?)?)?)?$/;
 
 export const HTTP: Protocol = {
@@ -17,7 +17,8 @@ export const HTTP: Protocol = {
   createReader: (connection) => new HttpReader(connection),
   readPayloads,
   refuse: (status, reason) =>
-    `HTTP/1.1 ${status}\r\nContent-Type: text/plain\r\nContent-Length: ${reason.length}\r\nRetry-After: 1\r\nConnection: close\r\n\r\n${reason}`,
+    `HTTP/1.1 ${status}\r\nContent-Type: text/plain\r\nContent-Length: ${reason.length}\r\n` +
+    `Retry-After: 1\r\nConnection: close\r\n\r\n${reason}`,
   findCut,
   nameStart: readStartLine,
   summarize,
@@ -25,10 +26,10 @@ export const HTTP: Protocol = {
 
 class HttpReader implements ProtocolReader {
   readonly #connection: ReadConnection;
-  /** Oldest first. */
+  /** Pending exchanges, oldest first. */
   readonly #open: Exchange[] = [];
   #newest: Exchange | undefined = undefined;
-  /** Whether the newest call has started before the end of its head. */
+  /** Whether the newest call has started but its headers are still incomplete. */
   #isInHead = false;
   /** Whether the newest request is incomplete. */
   #isInRequest = false;
@@ -54,7 +55,7 @@ class HttpReader implements ProtocolReader {
   }
 
   fromClient(bytes: string): void {
-    // A client may send more bytes than it announces, or leave out the body of a request that the server has refused.
+    // A client may send more bytes than it declared, or omit the body of a request that the server already rejected.
     const continues = this.#isInRequest && this.#open.length > 0;
     if (!continues && readStartLine(bytes) !== undefined) {
       this.#requests.restart();
@@ -73,7 +74,7 @@ class HttpReader implements ProtocolReader {
     for (const exchange of this.#open.splice(0)) exchange.fail('break', cause);
   }
 
-  /** The call whose response is being read. Undefined if the server has begun it before any request. */
+  /** The call whose response is being read, or undefined if the server responded before receiving a request. */
   get #answered(): Exchange | undefined {
     return this.#open[0]?.status === undefined ? undefined : this.#open[0];
   }
@@ -124,7 +125,7 @@ class HttpReader implements ProtocolReader {
   }
 }
 
-/** Cuts the body, and leaves the head. */
+/** Allows a fault to truncate the response body, but not the headers. */
 function findCut(reply: string): Cut | undefined {
   const [head] = /^HTTP\/1.*?\r\n\r\n(?=.)/s.exec(reply) ?? [];
   if (head === undefined) return undefined;

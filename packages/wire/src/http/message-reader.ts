@@ -1,27 +1,27 @@
 /** Finds where the HTTP/1 requests or responses on a connection start and end (RFC 9112, section 6.3). */
 
 export interface MessageEvents {
-  /** Gets the status of a final response, 101, or 0 for a request. Returns false if there is no body, as for HEAD. */
+  /** Called for each request (with status 0) and each final or 101 response. Return false if no body follows. */
   onHead(status: number, head: string): boolean;
-  /** Gets a head as far as it has arrived, if the bytes end within it. */
+  /** Called with the head received so far when a chunk ends partway through it. */
   onPartialHead?(text: string): void;
   onBody(bytes: string): void;
-  /** Gets a body that lasts until the connection closes, or the bytes after `stop`. */
+  /** Called with body bytes that are delimited by the connection closing, and with all bytes after `stop`. */
   onRest?(bytes: string): void;
   onComplete(): void;
 }
 
-/** A longer head or line is dropped. Node.js accepts 16 KB. */
+/** An unfinished head or line is discarded once it exceeds this size. For comparison, Node.js accepts 16 KB. */
 const MAX_TEXT_BYTES = 64 * 1_024;
 
 export class MessageReader {
   readonly #isRequest: boolean;
   readonly #events: MessageEvents;
-  /** The next part. `rest` lasts until the connection closes. */
+  /** The part that the parser expects next. `rest` lasts until the connection closes. */
   #part: 'head' | 'body' | 'chunk-size' | 'chunk' | 'trailers' | 'rest' = 'head';
-  /** The start of a head or a line whose end has not arrived. */
+  /** A partially received head or line. */
   #text = '';
-  /** Of a body or a chunk. */
+  /** The bytes remaining in the current body or chunk. */
   #bytesLeft = 0;
 
   constructor(kind: 'request' | 'response', events: MessageEvents) {
@@ -36,12 +36,12 @@ export class MessageReader {
     if (rest !== undefined && rest !== '') this.#events.onRest?.(rest);
   }
 
-  /** The server has closed the connection, which ends a body without a length. */
+  /** Signals that the server closed the connection, which completes a body that has no declared length. */
   end(): void {
     if (this.#part === 'rest') this.#complete();
   }
 
-  /** Forgets the incomplete message, so that the next bytes start a new one. */
+  /** Discards the incomplete message, so that the next bytes start a new one. */
   restart(): void {
     this.#part = 'head';
     this.#text = '';
@@ -52,7 +52,7 @@ export class MessageReader {
     this.#part = 'rest';
   }
 
-  /** Returns the text after the part, or undefined if the part needs more. */
+  /** Consumes the current part. Returns the remaining input, or undefined if more is needed. */
   #readPart(text: string): string | undefined {
     if (this.#part === 'body' || this.#part === 'chunk') {
       const length = Math.min(text.length, this.#bytesLeft);
@@ -63,7 +63,7 @@ export class MessageReader {
       else if (this.#bytesLeft === 0) this.#part = 'chunk-size';
       return text.slice(length);
     }
-    // Empty lines may stand between messages.
+    // Empty lines are allowed between messages.
     if (this.#part === 'head' && text.startsWith('\r\n')) return text.slice('\r\n'.length);
     const delimiter = this.#part === 'head' ? '\r\n\r\n' : '\r\n';
     const end = text.indexOf(delimiter);

@@ -1,11 +1,11 @@
-/** The whole bodies of the requests and responses of HTTP/1. */
+/** Reassembles complete HTTP/1 request and response bodies. */
 import type { PayloadConnection, PayloadHandlers } from '../protocol.ts';
 import { readHeader } from './head.ts';
 import { MessageReader } from './message-reader.ts';
 
 const SWITCHING_PROTOCOLS = 101;
 
-/** Leaves out a request with neither a body nor a query. */
+/** Emits a payload for each message, except for requests that have neither a body nor a query string. */
 export function readPayloads({ emit, switchProtocol, passOn }: PayloadConnection): PayloadHandlers {
   const open: { type: 'http'; path: string; bytes: string }[] = [];
   let newest: (typeof open)[number];

@@ -1,13 +1,13 @@
-/** Shows Protocol Buffers without their schema. Only the strings of a message mean something without it. */
+/** Displays protobuf messages without a schema. Only strings are shown, since other fields would be meaningless. */
 import { decodeUtf8, isText, readUnsigned } from '../bytes.ts';
 import { Framer, type FindEnd } from '../framer.ts';
 
-/** Before each message of gRPC: whether it is compressed, and its length. */
+/** The size of a gRPC message's prefix, which holds a compression flag and the length. */
 export const GRPC_PREFIX_BYTES = 5;
 const MAX_DEPTH = 20;
 const WIRE_TYPE = { varint: 0, fixed64: 1, lengthDelimited: 2, fixed32: 5 };
 
-/** Returns such as `(protobuf: "jobs/7", "app2")`, or undefined for another content type or an invalid body. */
+/** Formats a body as in `(protobuf: "jobs/7", "app2")`. Returns undefined if it isn't valid protobuf content. */
 export function showProtobuf(contentType: string, body: string): string | undefined {
   const isGrpc = /^application\/grpc(?:\+proto)?(?:;|$)/.test(contentType);
   if (body === '' || !(isGrpc || /^application\/(?:x-)?protobuf\b/.test(contentType))) return undefined;
@@ -20,13 +20,13 @@ export function showProtobuf(contentType: string, body: string): string | undefi
 export const findGrpcEnd: FindEnd = (bytes) =>
   bytes.length < GRPC_PREFIX_BYTES ? undefined : GRPC_PREFIX_BYTES + readUnsigned(bytes, 1, 4);
 
-/** Returns the complete messages of gRPC, up to the first one that is compressed. */
+/** Returns the complete gRPC messages in a body, stopping at the first compressed one. */
 function splitMessages(body: string): string[] {
   const framer = new Framer((bytes) => (bytes[0] === '\0' ? findGrpcEnd(bytes, 0) : undefined));
   return framer.split(body).map((message) => message.slice(GRPC_PREFIX_BYTES));
 }
 
-/** Returns the strings of a message and of the messages in it, or undefined if the bytes are no message. */
+/** Returns the strings in a message and its nested messages, or undefined if the bytes aren't a valid message. */
 function findStrings(message: string, depth: number): string[] | undefined {
   const strings: string[] = [];
   let at = 0;
@@ -54,7 +54,7 @@ function findStrings(message: string, depth: number): string[] | undefined {
   return at === message.length ? strings : undefined;
 }
 
-/** A string, bytes and a message have the same wire type. The tags of a message's first fields are not printable. */
+/** Strings and nested messages share a wire type, but a message usually starts with an unprintable tag. */
 function stringsOfField(bytes: string, depth: number): string[] {
   const texts = bytes !== '' && isText(bytes) ? [decodeUtf8(bytes)] : [];
   if (depth === MAX_DEPTH || (texts.length > 0 && bytes[0]! >= ' ')) return texts;

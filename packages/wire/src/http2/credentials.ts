@@ -1,11 +1,11 @@
-/** Finds credentials in the frames of HTTP/2. */
+/** Finds credentials in HTTP/2 frames. */
 import { isHeader, isSecretName, isTrivial, spanOf, type Span } from '../secret-names.ts';
 
-/** The start of a header of HTTP/2: its kind and the length of its name, before the name (RFC 7541, section 6.2.2). */
+/** Matches the type byte and name length that start a literal header field (RFC 7541, section 6.2.2). */
 // oxlint-disable-next-line no-control-regex -- The format is binary.
 const BINARY_HEADER = /[\0\x10]([\x03-\x40])(?=[a-z])/g;
 
-/** Finds credentials in the headers of HTTP/2, where each value follows its length. */
+/** Finds credentials in HTTP/2 headers, whose values are length-prefixed. */
 export function findBinaryHeaders(text: string): Span[] {
   return [...text.matchAll(BINARY_HEADER)].flatMap(({ 1: nameLength, index }): Span[] => {
     let start = index + 2 + nameLength!.charCodeAt(0);

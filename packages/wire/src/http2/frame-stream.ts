@@ -1,10 +1,10 @@
-/** Follows the frames of one direction, and decodes their header blocks. */
+/** Reads the frames sent in one direction and decodes their header blocks. */
 import { fieldsStartOf, FLAG, FRAME, FrameReader, ProtocolViolation, unpad, type Frame } from './frames.ts';
 import { FieldDecoder } from './hpack.ts';
 
 const MAX_FRAME_BYTES = 2 ** 24;
 
-/** Gets a frame. A header block is one frame, with its fields as lines of HTTP/1 after an empty start line. */
+/** Called once per frame or header block. `head` holds the headers in HTTP/1 format, after an empty start line. */
 type FrameVisitor = (frame: Frame, head: string) => void;
 
 export class FrameStream {
@@ -42,7 +42,8 @@ export class FrameStream {
     let head = '';
     for (const { name, value } of this.#decoder.decode(this.#block.slice(fieldsStartOf(first))))
       head += `\r\n${name}: ${value}`;
-    [this.#first, this.#block] = [undefined, ''];
+    this.#first = undefined;
+    this.#block = '';
     this.#visit(first, head);
   }
 }

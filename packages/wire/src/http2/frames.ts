@@ -1,4 +1,4 @@
-/** The frames of HTTP/2 (RFC 9113, sections 4 and 6). */
+/** HTTP/2 framing (RFC 9113, sections 4 and 6). */
 import { readUnsigned } from '../bytes.ts';
 import { Framer } from '../framer.ts';
 
@@ -24,7 +24,7 @@ export const FRAME = {
 
 export const FLAG = { endStream: 1, ack: 1, endHeaders: 4, padded: 8, priority: 32 } as const;
 
-/** The codes in RST_STREAM and GOAWAY. */
+/** The error codes used in RST_STREAM and GOAWAY frames. */
 export const ERROR = {
   none: 0,
   protocol: 1,
@@ -38,7 +38,7 @@ export const ERROR = {
   enhanceYourCalm: 11,
 } as const;
 
-/** The largest stream id, and the largest window. */
+/** The maximum stream id and flow-control window size. */
 export const MAX_INT31 = 2 ** 31 - 1;
 export const HEADER_BYTES = 9;
 export const PRIORITY_BYTES = 5;
@@ -51,7 +51,7 @@ export interface Frame<Bytes = string> {
   readonly payload: Bytes;
 }
 
-/** The peer has broken a rule, which ends the connection. */
+/** A protocol error by the peer, which terminates the connection. */
 export class ProtocolViolation extends Error {
   readonly code: number;
 
@@ -69,16 +69,17 @@ export function unpad<Bytes extends string | Uint8Array>({ flags, payload }: Fra
   return payload.slice(1, end) as Bytes;
 }
 
-/** Returns the number of bytes before the fields in a HEADERS or PUSH_PROMISE frame: a priority, or a promised stream. */
+/** Returns the offset of the fields in a HEADERS or PUSH_PROMISE payload, past any priority or promised stream id. */
 export function fieldsStartOf({ type, flags }: Frame<unknown>): number {
-  return type === FRAME.pushPromise ? 4 : (flags & FLAG.priority) === 0 ? 0 : PRIORITY_BYTES;
+  if (type === FRAME.pushPromise) return 4;
+  return (flags & FLAG.priority) === 0 ? 0 : PRIORITY_BYTES;
 }
 
-/** Cuts the bytes of a connection into frames. */
+/** Splits a byte stream into frames. */
 export class FrameReader {
   readonly #framer = new Framer((bytes) => this.#findEnd(bytes));
   readonly #maxPayloadBytes: () => number;
-  /** The part of the preface that has not arrived. */
+  /** The part of the preface that is still expected. */
   #preface: string;
   #hasSettings = false;
 
@@ -87,7 +88,7 @@ export class FrameReader {
     this.#preface = isFromClient ? PREFACE : '';
   }
 
-  /** Returns false if the bytes are not those of an HTTP/2 client. */
+  /** Buffers the bytes. Returns false if they don't match the expected client preface. */
   add(bytes: string): boolean {
     const start = bytes.slice(0, this.#preface.length);
     if (!this.#preface.startsWith(start)) return false;
@@ -96,17 +97,20 @@ export class FrameReader {
     return true;
   }
 
-  /** Returns the next complete frame. Throws ProtocolViolation. */
+  /** Returns the next complete frame. Throws ProtocolViolation if the frame is invalid. */
   next(): Frame | undefined {
     const bytes = this.#framer.next();
     if (bytes === undefined) return undefined;
-    const [type, flags] = [bytes.charCodeAt(3), bytes.charCodeAt(4)];
+    const type = bytes.charCodeAt(3);
+    const flags = bytes.charCodeAt(4);
     return { type, flags, streamId: readUnsigned(bytes, 5, 4) & MAX_INT31, payload: bytes.slice(HEADER_BYTES) };
   }
 
   #findEnd(bytes: string): number | undefined {
     if (bytes.length < HEADER_BYTES) return undefined;
-    const [length, type, flags] = [readUnsigned(bytes, 0, 3), bytes.charCodeAt(3), bytes.charCodeAt(4)];
+    const length = readUnsigned(bytes, 0, 3);
+    const type = bytes.charCodeAt(3);
+    const flags = bytes.charCodeAt(4);
     this.#hasSettings ||= type === FRAME.settings && flags !== FLAG.ack;
     if (!this.#hasSettings) throw new ProtocolViolation('the first frame is not SETTINGS');
     if (length > this.#maxPayloadBytes()) throw new ProtocolViolation('the frame is too long', ERROR.frameSize);

@@ -1,38 +1,38 @@
 /**
- * The encoding of header fields (HPACK, RFC 7541). The decoder is complete. The encoder compresses nothing, so that traces
- * show fields as text, and reports can mask credentials.
+ * HPACK header encoding (RFC 7541). The decoder supports the full format. The encoder never compresses, so that headers
+ * stay readable in traces and credentials can be masked in reports.
  */
 import { ERROR, ProtocolViolation } from './frames.ts';
 
-/** Names and values have one character per byte. */
+/** A header field. The name and value are binary strings. */
 export interface Field {
   readonly name: string;
   readonly value: string;
-  /** Whether intermediaries must not compress it. */
+  /** Whether intermediaries must never add the field to their compression tables. */
   readonly isSensitive?: boolean;
 }
 
-/** Appendix A. */
+/** The static table from appendix A. */
 const STATIC_TABLE: readonly Field[] = `
   :authority :method=GET :method=POST :path=/ :path=/index.html :scheme=http :scheme=https :status=200 :status=204
-  :status=206 :status=304 :status=400 :status=404 :status=500 accept-charset accept-encoding=gzip, deflate accept-language
-  accept-ranges accept access-control-allow-origin age allow authorization cache-control content-disposition
-  content-encoding content-language content-length content-location content-range content-type cookie date etag expect
-  expires from host if-match if-modified-since if-none-match if-range if-unmodified-since last-modified link location
-  max-forwards proxy-authenticate proxy-authorization range referer refresh retry-after server set-cookie
-  strict-transport-security transfer-encoding user-agent vary via www-authenticate`
+  :status=206 :status=304 :status=400 :status=404 :status=500 accept-charset accept-encoding=gzip, deflate
+  accept-language accept-ranges accept access-control-allow-origin age allow authorization cache-control
+  content-disposition content-encoding content-language content-length content-location content-range content-type
+  cookie date etag expect expires from host if-match if-modified-since if-none-match if-range if-unmodified-since
+  last-modified link location max-forwards proxy-authenticate proxy-authorization range referer refresh retry-after
+  server set-cookie strict-transport-security transfer-encoding user-agent vary via www-authenticate`
   .trim()
   .split(/(?<!,)\s+/)
   .map((entry) => entry.split('='))
   .map(([name, value = '']) => ({ name: name!, value }));
 
-/** The length of the Huffman code of each byte, in base 36 (appendix B). The code is canonical, so they define it. */
+/** Each byte's Huffman code length, in base 36 (appendix B). The code is canonical, so the lengths fully define it. */
 const CODE_LENGTHS =
-  'dnsssssssoussussssssssusssssssss6aacd68baa8b8666555666666678f6cad67777777777777777777777878djde6f5656566657766656765' +
-  '5677777fbedskmkkmmmnmnnnnnonoomnonnnnlmnmnnomlkmmnnlnmmolmnnllmlnmnnkmmmnmmnqqkjmnmpqqqrrqopjlqrrqrollqqsrrrkoklmlln' +
-  'mmppooqnqrqqrrrrrsrrrrrq';
+  'dnsssssssoussussssssssusssssssss6aacd68baa8b8666555666666678f6cad67777777777777777777777878djde6' +
+  'f56565666577666567655677777fbedskmkkmmmnmnnnnnonoomnonnnnlmnmnnomlkmmnnlnmmolmnnllmlnmnnkmmmnmmn' +
+  'qqkjmnmpqqqrrqopjlqrrqrollqqsrrrkoklmllnmmppooqnqrqqrrrrrsrrrrrq';
 
-/** Returns the characters by their code, with a bit 1 before it. */
+/** Maps Huffman codes to characters. Each key has an extra leading 1 bit, which preserves the code's length. */
 function listHuffmanCodes(): Map<number, string> {
   const characters = new Map<number, string>();
   for (let length = 1, code = 2; length <= 30; length += 1, code *= 2) {
@@ -46,16 +46,19 @@ let huffmanCodes: ReadonlyMap<number, string> | undefined;
 
 function decodeHuffman(bytes: string): string {
   huffmanCodes ??= listHuffmanCodes();
-  let [text, code] = ['', 1];
+  let text = '';
+  let code = 1;
   for (let at = 0; at < bytes.length; at += 1) {
     const byte = bytes.charCodeAt(at);
     for (let bit = 7; bit >= 0; bit -= 1) {
       code = 2 * code + ((byte >> bit) & 1);
       const character = huffmanCodes.get(code);
-      if (character !== undefined) [text, code] = [text + character, 1];
+      if (character === undefined) continue;
+      text += character;
+      code = 1;
     }
   }
-  // At most seven bits 1 fill the last byte.
+  // The last byte may be padded with up to seven 1 bits.
   if (code > 255 || (code & (code + 1)) !== 0) throw invalid('Huffman code');
   return text;
 }
@@ -64,19 +67,20 @@ function invalid(what: string): ProtocolViolation {
   return new ProtocolViolation(`invalid ${what} in a header block`, ERROR.compression);
 }
 
-/** The size that limits count (section 4.1). */
+/** Returns the size of the fields as it counts toward table and header limits (section 4.1). */
 export function sizeOf(fields: readonly Field[]): number {
   return fields.reduce((sum, { name, value }) => sum + name.length + value.length + 32, 0);
 }
 
 function encodeString(text: string): string {
   if (text.length < 127) return String.fromCharCode(text.length) + text;
-  let [length, rest] = ['\x7f', text.length - 127];
+  let length = '\x7f';
+  let rest = text.length - 127;
   for (; rest >= 128; rest >>= 7) length += String.fromCharCode(128 + (rest & 127));
   return length + String.fromCharCode(rest) + text;
 }
 
-/** Like nghttp2, protects credentials that are easy to guess. */
+/** Whether a field must never be indexed. As in nghttp2, this protects credentials from guessing attacks. */
 function isNeverIndexed({ name, value, isSensitive }: Field): boolean {
   return isSensitive === true || name === 'authorization' || (name === 'cookie' && value.length < 20);
 }
@@ -88,17 +92,18 @@ export function encodeFields(fields: readonly Field[]): string {
   return literals.join('');
 }
 
-/** Decodes the header blocks of one connection, in their order. */
+/** Decodes one connection's header blocks, which must be passed in order. */
 export class FieldDecoder {
-  /** Newest first. */
+  /** The dynamic table, newest entry first. */
   readonly #table: Field[] = [];
   #maxTableSize = 4_096;
   #block = '';
   #position = 0;
 
-  /** Throws ProtocolViolation at the first invalid field. */
+  /** Yields the fields in a block. Throws ProtocolViolation at the first invalid one. */
   *decode(block: string): Generator<Field> {
-    [this.#block, this.#position] = [block, 0];
+    this.#block = block;
+    this.#position = 0;
     while (this.#position < block.length) {
       const kind = block.charCodeAt(this.#position);
       if (kind >= 128) {

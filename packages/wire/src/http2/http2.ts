@@ -9,7 +9,7 @@ import { FLAG, FRAME, PREFACE, unpad, type Frame } from './frames.ts';
 import { findStarts } from './packets.ts';
 import { readPayloads } from './payloads.ts';
 
-/** The first frame of a server, after its length. */
+/** The header of the server's initial SETTINGS frame, without the length. */
 const SETTINGS_HEADER = '\x04\0\0\0\0\0';
 // oxlint-disable-next-line no-control-regex -- Frames are binary.
 const CUT_SETTINGS_HEADER = /^\0(?:\0(?:[^](?:\x04\0{0,4})?)?)?$/;
@@ -31,7 +31,7 @@ export const HTTP2: Protocol = {
 
 class Http2Reader implements ProtocolReader {
   readonly #connection: ReadConnection;
-  /** By stream. */
+  /** Pending exchanges, keyed by stream id. */
   readonly #open = new Map<number, Exchange>();
   readonly #sent = new FrameStream(true, (frame, head) => this.#onSent(frame, head));
   readonly #received = new FrameStream(false, (frame, head) => this.#onReceived(frame, head));

@@ -1,3 +1,3 @@
-/** The frames and header fields of HTTP/2, for the model that processes use. */
+/** HTTP/2 framing and HPACK, exported for the HTTP/2 implementation that simulated processes use. */
 export * from './frames.ts';
 export * from './hpack.ts';

@@ -1,4 +1,4 @@
-/** The whole bodies of the requests and responses of HTTP/2, and the messages of gRPC. */
+/** Reassembles complete HTTP/2 bodies and individual gRPC messages. */
 import { Framer } from '../framer.ts';
 import { readHeader } from '../http/head.ts';
 import { findGrpcEnd, GRPC_PREFIX_BYTES } from '../http/protobuf.ts';

@@ -1,12 +1,12 @@
-/** Finds known values in texts, also encoded or cut off. */
+/** Finds known secrets in strings, even when they are encoded or truncated. */
 import { encodeUtf8 } from '../bytes.ts';
 import type { Span } from '../secret-names.ts';
 
 export interface Secret {
   readonly value: string;
-  /** The variable of which this is the whole value. */
+  /** The environment variable's name, if the secret is its entire value. */
   readonly variable?: string | undefined;
-  /** Set if the start or the end of the value says nothing, as for a URL. */
+  /** Whether to match only the complete value, because a prefix or suffix (of a URL, say) reveals nothing. */
   readonly isOnlyWhole?: boolean;
 }
 
@@ -15,32 +15,32 @@ export interface Occurrence {
   readonly secret: Secret;
 }
 
-/** `cut` also finds the start and the end of a value. `open` is the same for a text that may continue elsewhere. */
+/** `cut` also matches a value's prefix or suffix. `open` additionally assumes that the input may be truncated. */
 export type Match = 'whole' | 'cut' | 'open';
 
-/** Shorter values occur in ordinary text too often. */
+/** The minimum length of a secret. Shorter values would match ordinary text too often. */
 export const MIN_VALUE_LENGTH = 4;
-/** With more spellings, a text is searched only for those whose start or end it contains. */
+/** Above this many spellings, searches use an index of prefixes and suffixes to narrow down the candidates. */
 const MAX_UNINDEXED_SPELLINGS = 200;
-/** This many characters identify a value, even if the rest is missing. */
+/** A prefix of this length is enough to identify a value. */
 const PREFIX_LENGTH = 12;
-/** Many values have the same end, such as a domain. */
+/** A suffix must be longer, because many values share an ending such as a domain name. */
 const SUFFIX_LENGTH = 16;
-/** Follows a text that was shortened. */
+/** Matches the ellipsis after a truncated string. */
 const CUT = /^["']? ?(…|\.\.\.)/;
 const HTML_ESCAPES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 
-/** Spells a value as text, as UTF-8 bytes, in JSON, HTML and URLs, and in base64 at each of its three alignments. */
+/** Returns the forms that a value can appear in: raw, UTF-8, JSON, HTML, URL, and base64 at all three alignments. */
 export function spellingsOf(value: string): string[] {
   const bytes = encodeUtf8(value);
   const base64 = [0, 1, 2].map((offset) =>
-    // The characters at both ends also depend on the neighboring bytes.
+    // Trim the characters at either end that also depend on neighboring bytes.
     btoa(' '.repeat(offset) + bytes).slice(Math.ceil((offset * 4) / 3), Math.floor(((offset + bytes.length) * 4) / 3)),
   );
   const inJson = (text: string): string => JSON.stringify(text).slice(1, -1);
   const withPercents = (escaped: RegExp): string =>
     bytes.replaceAll(escaped, (byte) => `%${byte.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`);
-  // As `encodeURIComponent`, `URLSearchParams` and `URL` write it.
+  // These match the escaping done by `encodeURIComponent`, `URLSearchParams` and `URL`, respectively.
   const inUrl = [/[^\w.!~*'()-]/g, /[^\w.*-]/g, /[^!-~]|["<>]/g].map(withPercents);
   const spellings = [
     value,
@@ -58,16 +58,14 @@ export function spellingsOf(value: string): string[] {
 }
 
 export class KnownValues {
-  /** By spelling. */
+  /** Maps each spelling to its secret. */
   readonly #secrets = new Map<string, Secret>();
-  /** The spellings by their first characters, and by their last ones. Undefined until there are many. */
+  /** Maps prefixes and suffixes to spellings. Built only once there are many spellings. */
   #index: Map<string, string[]> | undefined;
-  /**
-   * Matches the first or the last characters of any spelling. While there are few, it rules out most texts in one pass.
-   */
+  /** Matches any spelling's prefix or suffix. Until there is an index, this rules out most strings in one pass. */
   #anyEdge: RegExp | undefined;
 
-  /** Ignores spellings that are shorter than `minLength`, or that an earlier secret has. */
+  /** Registers a secret's spellings, except for duplicates and any that are shorter than `minLength`. */
   add(secret: Secret, minLength: number): void {
     for (const spelling of spellingsOf(secret.value)) {
       if (spelling.length < minLength || this.#secrets.has(spelling)) continue;
@@ -99,7 +97,7 @@ export class KnownValues {
       if (this.#index?.get(key)?.push(spelling) === undefined) this.#index?.set(key, [spelling]);
   }
 
-  /** Returns the spellings that may occur in a text. */
+  /** Returns the spellings that might occur in `text`. */
   #candidatesFor(text: string): Iterable<string> {
     if (this.#secrets.size <= MAX_UNINDEXED_SPELLINGS) {
       const escaped = (edge: string): string => edge.replaceAll(/\W/g, '\\$&');
@@ -127,7 +125,7 @@ function findWhole(text: string, value: string): Span[] {
   return spans;
 }
 
-/** Finds a value, or its start if the rest is cut off. */
+/** Finds occurrences of a value, including ones whose end was truncated. */
 function findStarts(text: string, value: string, isOpen: boolean): Span[] {
   return findWhole(text, value.slice(0, MIN_VALUE_LENGTH)).flatMap(([start, firstEnd]): Span[] => {
     let end = firstEnd;
@@ -137,7 +135,7 @@ function findStarts(text: string, value: string, isOpen: boolean): Span[] {
   });
 }
 
-/** Finds the end of a value whose start is cut off. */
+/** Finds occurrences of a value whose beginning was truncated. */
 function findEnds(text: string, value: string): Span[] {
   if (value.length <= SUFFIX_LENGTH) return [];
   return findWhole(text, value.slice(-SUFFIX_LENGTH)).map(([lastStart, end]) => {
@@ -147,18 +145,19 @@ function findEnds(text: string, value: string): Span[] {
   });
 }
 
-/** Replaces each occurrence. Of two that overlap, the second gets only its rest. */
+/** Replaces each span. Where two spans overlap, the overlapping part belongs to the first. */
 export function replaceSpans<Found extends { readonly span: Span }>(
   text: string,
   found: readonly Found[],
   replace: (length: number, occurrence: Found) => string,
 ): string {
   if (found.length === 0) return text;
-  let [replaced, done] = ['', 0];
-  for (const occurrence of found.toSorted(
-    ({ span: left }, { span: right }) => left[0] - right[0] || right[1] - left[1],
-  )) {
-    const [start, end] = [Math.max(done, occurrence.span[0]), occurrence.span[1]];
+  let replaced = '';
+  let done = 0;
+  const sorted = found.toSorted(({ span: left }, { span: right }) => left[0] - right[0] || right[1] - left[1]);
+  for (const occurrence of sorted) {
+    const start = Math.max(done, occurrence.span[0]);
+    const end = occurrence.span[1];
     if (end <= start) continue;
     replaced += text.slice(done, start) + replace(end - start, occurrence);
     done = end;

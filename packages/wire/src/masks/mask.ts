@@ -1,8 +1,8 @@
 /**
- * The one masker of barksim. A mask has one `*` for each character. A recording has stand-ins instead.
+ * Masks credentials throughout barksim by replacing each character with `*`. Recordings use placeholders instead.
  *
- * The origin of a value decides first: a private value is always masked, and a public one never. Any other credential is
- * found by its place, such as a header, a URL or a column, and is then masked wherever else it occurs.
+ * A value's origin takes precedence: private values are always masked, and public values never are. Other credentials
+ * are recognized from their context, such as a header, URL or column, and are then masked wherever else they appear.
  * docs/reference/security.md lists what is masked.
  */
 import { isSecretField, isTrivial, spanOf, type Span } from '../secret-names.ts';
@@ -17,7 +17,7 @@ import {
 import { credentialsIn, isCommon, isPublic, privateValues, type Variables } from './origins.ts';
 import { findInVariable, findPlaces, findTokens, findValues, valuesIn } from './places.ts';
 
-/** For values of columns, among which are ordinary words. */
+/** The minimum length of a learned value. It is higher than usual because columns often contain ordinary words. */
 const MIN_COLUMN_VALUE_LENGTH = 6;
 
 function withStars(text: string, spans: readonly Span[]): string {
@@ -25,22 +25,22 @@ function withStars(text: string, spans: readonly Span[]): string {
   return replaceSpans(text, found, (length) => '*'.repeat(length));
 }
 
-/** The credentials of one run or recording. */
+/** Tracks and masks the credentials in one run or recording. */
 export class Mask {
-  /** The live environment of each process, and its content when it was last searched. */
+  /** Each process's live environment, plus a snapshot from the last time it was searched. */
   readonly #environments = new Map<string, { readonly variables: Variables; searched: string }>();
-  /** The credentials besides the private values. Undefined until something is masked, which most runs never do. */
+  /** Credentials other than the private values. Created lazily, because most runs never mask anything. */
   #known: KnownValues | undefined;
-  /** The values of columns, and those seen in the place of a credential. All executions of a run share them. */
+  /** Values seen in sensitive columns, headers and so on. The set is shared by all executions of a run. */
   readonly #learned: Set<string>;
   #knownCount = 0;
 
-  /** With the `learned` of an earlier execution, a value is also masked before the event that shows it to be secret. */
+  /** Pass an earlier execution's `learned` set to mask values even before the event that reveals them as secret. */
   constructor(learned = new Set<string>()) {
     this.#learned = learned;
   }
 
-  /** Masks the secret values of these variables from now on, also those that the process sets later. */
+  /** Starts masking the secrets in a process's environment, including any that the process sets later. */
   watch(node: string, variables: Variables): void {
     this.#environments.set(node, { variables, searched: '' });
   }
@@ -50,12 +50,12 @@ export class Mask {
     if (value.length >= MIN_COLUMN_VALUE_LENGTH && this.#mayBeSecret(value)) this.#learned.add(value);
   }
 
-  /** Finds credentials by their place in what a program sends or prints. Masks them from now on, wherever they occur. */
+  /** Scans text that a program sends or prints for credentials, and masks them everywhere from now on. */
   search(text: string): void {
     for (const value of findValues(text)) this.add(value);
   }
 
-  /** Takes up what the environments and the learned values have gained. Call this before masking. */
+  /** Picks up new environment values and newly learned credentials. Call this before masking. */
   refresh(): void {
     const known = (this.#known ??= new KnownValues());
     for (const environment of this.#environments.values()) {
@@ -71,11 +71,11 @@ export class Mask {
     this.#knownCount = this.#learned.size;
   }
 
-  /** `isOpen`: the text may continue elsewhere. */
+  /** Masks all credentials in `text`. Set `isOpen` if it is a fragment that may end partway through a credential. */
   maskText(text: string, isOpen = false): string {
     if (text.length < MIN_VALUE_LENGTH) return text;
     const values = this.#findValues(text, isOpen ? 'open' : 'cut').map(({ span }) => span);
-    // A password such as `email-server-password` starts with the name of a node.
+    // Keep node names visible, even if a password such as `email-server-password` starts with one.
     const spans = [
       ...findPlaces(text),
       ...findTokens(text),
@@ -92,7 +92,7 @@ export class Mask {
     return isSecretField(name);
   }
 
-  /** The value of a secret field is also masked elsewhere from now on, unless the name is a guess. */
+  /** Masks a field's value. If the field is sensitive and `isGuess` isn't set, also masks the value elsewhere. */
   maskField(name: string, value: string, isGuess = false): string {
     if (!isSecretField(name) || isTrivial(value) || isPublic(value)) return this.maskText(value);
     const span = spanOf(value);
@@ -100,12 +100,12 @@ export class Mask {
     return withStars(value, [span]);
   }
 
-  /** Returns undefined unless all items of this field are credentials. Node.js has a list for the header `set-cookie`. */
+  /** Masks every item of `set-cookie`, which Node.js represents as an array. Returns undefined for other fields. */
   maskList(name: string, items: readonly unknown[]): string[] | undefined {
     return name === 'set-cookie' ? items.map((item) => '*'.repeat(String(item).length)) : undefined;
   }
 
-  /** Masks a string that is any part of a known credential. Ignores short, common and public ones. */
+  /** Masks `piece` if it is a substring of a known credential, unless it is short, common or public. */
   maskPiece(piece: string): string {
     if (piece.length < MIN_COLUMN_VALUE_LENGTH || !this.#mayBeSecret(piece)) return piece;
     return privateValues().known.hasPiece(piece) || this.#known?.hasPiece(piece) ? '*'.repeat(piece.length) : piece;
@@ -115,7 +115,7 @@ export class Mask {
     return maskPrivateValues(text) !== text;
   }
 
-  /** Replaces the private and the added values. Other credentials stay, because a replay follows them. */
+  /** Replaces private and added values with placeholders. Other credentials are kept so that replay can track them. */
   withStandIns(text: string, standInFor: (secret: Secret) => string): string {
     this.refresh();
     return replaceSpans(text, this.#findValues(text, 'whole'), (_length, { secret }) => standInFor(secret));
@@ -130,7 +130,7 @@ export class Mask {
   }
 }
 
-/** Masks what can be found without a run: private values, and credentials in their usual places. */
+/** Masks credentials outside a run, where only private values and recognizable patterns can be detected. */
 export function maskText(text: string): string {
   return new Mask().maskText(text);
 }
@@ -138,21 +138,16 @@ export function maskText(text: string): string {
 /** Returns the value of an environment variable, with its credentials masked. */
 export function maskVariable(name: string, value: string): string {
   const spans = findInVariable(name, value).filter((span) => !isPublic(value.slice(...span)));
-  return withStars(value, [
-    ...spans,
-    ...privateValues()
-      .known.find(value, 'whole')
-      .map(({ span }) => span),
-  ]);
+  return withStars(value, [...spans, ...findPrivateValues(value)]);
 }
 
-/** Masks the private values in a finished text of any format. Leaves out numbers, because their masks would break JSON. */
+/** Masks private values in serialized output of any format. Skips numbers, because masking them would break JSON. */
 export function maskPrivateValues(text: string): string {
-  const spans = privateValues()
-    .known.find(text, 'whole')
-    .map(({ span }) => span);
-  return withStars(
-    text,
-    spans.filter((span) => !/^\d+(\.\d+)?$/.test(text.slice(...span))),
-  );
+  const spans = findPrivateValues(text).filter((span) => !/^\d+(\.\d+)?$/.test(text.slice(...span)));
+  return withStars(text, spans);
+}
+
+function findPrivateValues(text: string): Span[] {
+  const { known } = privateValues();
+  return known.find(text, 'whole').map(({ span }) => span);
 }

@@ -1,6 +1,7 @@
 /**
- * The origins of values on this machine. A long value of a file such as `.env` is private, whatever its name. A value of a
- * template such as `.env.example` is public. All masks of a thread share this, because a run cannot read real files.
+ * Classifies values by where they came from. Long values from files such as `.env` are private, regardless of the
+ * variable name. Values from templates such as `.env.example` are public. All masks in a thread share this state,
+ * because a run can't read real files.
  */
 import { decodeUtf8 } from '../bytes.ts';
 import { KnownValues, type Secret } from './known-values.ts';
@@ -9,34 +10,34 @@ import { findInVariable, findLongSegments } from './places.ts';
 export type Variables = Readonly<Record<string, string | undefined>>;
 
 export interface Origins {
-  /** The variables of files such as `.env`. */
+  /** Variables from files such as `.env`. */
   readonly privateFiles?: readonly Variables[];
-  /** The variables of files such as `.env.example`. */
+  /** Variables from files such as `.env.example`. */
   readonly templates?: readonly Variables[];
-  /** Texts that commands and reports must show, such as the path of the project. No part of one is private. */
+  /** Strings that must stay readable in output, such as the project path. Their substrings are never private. */
   readonly names?: readonly string[];
 }
 
 /** A private value has at least this many characters. */
 const MIN_PRIVATE_LENGTH = 8;
 
-/** Values that everybody uses. Masking them everywhere would garble a report. */
+/** Well-known default values. Masking them everywhere would garble reports. */
 const COMMON = /^(test|secret|password|admin|root|user|guest|example|postgres|mysql|mariadb|redis)$/;
-/** Such as `development` or `transaction`. It is private only under the name of a secret. */
+/** Matches a word such as `development`, which is private only if the variable name suggests a secret. */
 const SHORT_WORD = /^[a-z]{1,11}$/;
-/** The address of this machine, with any scheme and path, or only a path. */
+/** Matches a local address, with any scheme and path, or a plain file path. */
 const LOCAL =
   /^([\w+]+:\/\/([^/]*@)?)?(localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\])(:\d+)?([/?]|$)|^\.{0,2}\/[a-z\d_./-]*$/;
-/** Between the lines of a key, the items of a list, and around a reference to another variable. */
+/** Matches the separators within a value: line breaks, commas and `${…}` references. */
 const SEPARATOR = /\r?\n|\\n|, ?|\$\{[^}]*\}/;
 /** A value in a connection string such as `Account=shop;AccountKey=…`. */
 const FIELD = /(?:^(?=.*;)|; ?)[\w ]+=([^;]+)/g;
 const JSON_START = /^\s*[[{]/;
 const JSON_STRING = /"(?:[^"\\]|\\.)*"/g;
-/** The first and the last line of every key in the format PEM. */
+/** Matches the BEGIN and END lines of a PEM key. */
 const ARMOR = /^-----[A-Z ]+-----$/;
 
-/** The shell has many long values that are not secret, so names decide here. Browsers have no shell. */
+/** Reads secrets from `process.env`, if it exists. Many long values there are harmless, so length isn't enough. */
 function readShellSecrets(): Secret[] {
   const variables = (globalThis as { process?: { env?: Variables } }).process?.env ?? {};
   return Object.entries(variables).flatMap(([name, value = '']) =>
@@ -48,7 +49,7 @@ let shellSecrets = readShellSecrets();
 const fileSecrets: Secret[] = [];
 const publicValues = new Set<string>();
 const shownNames = new Set<string>();
-/** Undefined until it is needed. Most runs mask nothing. */
+/** The cached result of `privateValues`. Computed lazily, because most runs never mask anything. */
 let current: { readonly secrets: readonly Secret[]; readonly known: KnownValues } | undefined;
 
 export function declareOrigins({ privateFiles = [], templates = [], names = [] }: Origins): void {
@@ -60,14 +61,14 @@ export function declareOrigins({ privateFiles = [], templates = [], names = [] }
   current = undefined;
 }
 
-/** Adds the secrets that were put into the environment variables since they were read. */
+/** Picks up any secrets that were added to the environment since it was last read. */
 export function rereadEnvironment(): void {
   const known = new Set(shellSecrets.map(({ value }) => value));
   shellSecrets.push(...readShellSecrets().filter(({ value }) => !known.has(value)));
   current = undefined;
 }
 
-/** Forgets the declared origins, and reads the environment variables again. */
+/** Clears the declared origins and rereads the environment. */
 export function resetOrigins(): void {
   shellSecrets = readShellSecrets();
   fileSecrets.length = 0;
@@ -76,7 +77,7 @@ export function resetOrigins(): void {
   current = undefined;
 }
 
-/** Whether a template has this value, or this long part of a value. */
+/** Whether the value appears in a template, either as a complete value or as a long substring of one. */
 export function isPublic(value: string): boolean {
   if (publicValues.has(value)) return true;
   if (value.length >= MIN_PRIVATE_LENGTH) for (const each of publicValues) if (each.includes(value)) return true;
@@ -87,7 +88,7 @@ export function isCommon(value: string): boolean {
   return COMMON.test(value);
 }
 
-/** Returns the private values, as a list and for a search. */
+/** Returns the private values, both as a list and in searchable form. */
 export function privateValues(): NonNullable<typeof current> {
   if (current !== undefined) return current;
   const shown = [...shownNames].join('\n');
@@ -99,12 +100,12 @@ export function privateValues(): NonNullable<typeof current> {
   return (current = { secrets, known });
 }
 
-/** Returns the credentials that the name or the form of a variable shows. Each line counts by itself. */
+/** Returns the credentials in a variable, judging by its name and format. Multiline values are split into lines. */
 export function credentialsIn(name: string, value: string): string[] {
   return findInVariable(name, value).flatMap((span) => value.slice(...span).split(/\r?\n/));
 }
 
-/** Returns a private value, and the parts of it that a program may use alone. */
+/** Returns a private value, along with any parts that a program might use on their own. */
 function secretsOf(variable: string, value: string): Secret[] {
   const members = membersOf(variable, value);
   if (members === undefined) return secretsOfText(variable, value);
@@ -115,14 +116,14 @@ function secretsOf(variable: string, value: string): Secret[] {
   ];
 }
 
-/** Returns the strings and numbers of JSON, which may be in base64. Undefined for any other value. */
+/** Returns the strings and numbers in a JSON value, which may be base64-encoded, or undefined if it isn't JSON. */
 function membersOf(variable: string, value: string): [name: string, text: string][] | undefined {
   const members: [string, string][] = [];
   try {
-    // An object starts like this in base64.
+    // A base64-encoded JSON object starts with `ew` or `ey`.
     const text = /^e[wy]/.test(value) ? decodeUtf8(atob(value)) : value;
     if (!JSON_START.test(text)) return undefined;
-    // A loader turns `\n` into a line break, also inside of a string.
+    // `.env` loaders expand `\n` even inside JSON strings, so escape those line breaks again.
     JSON.parse(
       text.replaceAll(JSON_STRING, (token) => token.replaceAll('\n', '\\n')),
       (name, member: unknown) => {

@@ -1,18 +1,23 @@
-/** Finds credentials by their place, such as a header or a URL, and by their form. */
+/** Recognizes credentials by their context, such as a header or URL, or by their format. */
 import { PROTOCOLS } from '../detector.ts';
 import { isHeader, isSecretField, isSecretName, isTrivial, SECRET_HINT, spanOf, type Span } from '../secret-names.ts';
 
-/** For values that a program has put into the place of a credential, such as the cookie `theme=light`. */
+/** The minimum length for a value to be masked elsewhere too. This excludes cookies such as `theme=light`. */
 const MIN_SEEN_LENGTH = 8;
-/** For a part of such a value, such as the id in a signed cookie. */
+/** The minimum length for part of a value, such as the id in a signed cookie, to be masked on its own. */
 const MIN_PART_LENGTH = 16;
-/** For a value whose name or place also suits other things, such as `LOCK_KEY=jobs` or a segment of a path. */
+/** The minimum length of a credential in an ambiguous context, such as `LOCK_KEY=jobs` or a path segment. */
 const MIN_OPAQUE_LENGTH = 12;
 
-/** A name, its separator, and the quote that opens its value. Quotes may be escaped. Source code has `=` or `??`. */
-const NAMED =
-  /(?<![\w-])([\w-]{3,64})\\?["']?(\]?(?:: string)? (?:={1,3}|!==?|\?\?|\|\|)\s+(?=["'`](?!string\b))|=(?![=>])|: ?| => )(\\?["'`])?/g;
-/** The first group of each pattern is a credential. */
+/** Matches an assignment, comparison or fallback operator that precedes a string literal in source code. */
+const CODE_OPERATOR = /\]?(?:: string)? (?:={1,3}|!==?|\?\?|\|\|)\s+(?=["'`](?!string\b))/;
+const OPENING_QUOTE = /\\?["'`]/;
+/** Captures a name, the separator after it, and the value's opening quote, which may be escaped. */
+const NAMED = new RegExp(
+  String.raw`(?<![\w-])([\w-]{3,64})\\?["']?(${CODE_OPERATOR.source}|=(?![=>])|: ?| => )(${OPENING_QUOTE.source})?`,
+  'g',
+);
+/** Each pattern captures a credential in its first group. */
 const UNNAMED = [
   /* oxlint-disable no-control-regex -- In binary data, a control character ends a URL. */
   /:\/\/[^\0-\x1f\s:/?#@]{0,256}:([^\0-\x1f\s/?#]{1,256})@/dg,
@@ -20,26 +25,26 @@ const UNNAMED = [
   /* oxlint-enable no-control-regex */
   /\bBearer ([\w.~+/=-]{16,}|(?=[\w.~+/=-]*\d)[\w.~+/=-]{6,})/dg,
   /--(?:password|token|secret|api-key)[\s,'"]+([^\s,'"-][^\s,'"]*)/dg,
-  // A short value under these names is usually the key of a store, or the token of a lock.
+  // A short `key` or `token` is usually a storage key or a lock token, not a credential.
   new RegExp(String.raw`(?:[?&]key=|\btoken\\?["']?: ?\\?["'])([\w+/=-]{${MIN_OPAQUE_LENGTH},})`, 'dg'),
 ];
 
-/** The keys of Stripe, GitHub, GitLab, Slack, OpenAI, Anthropic and AWS. The prefix stays visible. */
+/** Matches Stripe, GitHub, GitLab, Slack, OpenAI, Anthropic and AWS keys. The prefix stays visible. */
 const KNOWN_TOKEN =
   /\b(?:[sr]k_(?:live|test)_|whsec_|gh[pousr]_|github_pat_|glpat-|xox[abprs]-|sk-(?:proj|ant)-|AKIA)([\w-]{16,})/dg;
-/** A JSON Web Token starts with `{"` in base64. It has three parts, or five if it is encrypted, unless it is cut off. */
+/** Matches a JWT, which starts with a base64-encoded `{"` and has up to three parts (five if encrypted). */
 const JWT = /eyJ[\w-]{8,2000}(?:\.[\w-]+|\.(?=\.)){1,4}/dg;
-/** A variable or a call, as the value of a field in source code. */
+/** Matches a variable or function call used as a property value in source code. */
 const EXPRESSION = /^[a-z_$][\w$.]*(?=[,([]| ?\})/i;
 
-/** Finds credentials by their place, in text and in the bytes of any protocol. */
+/** Finds credentials by their context, in either plain text or protocol traffic. */
 export function findPlaces(text: string): Span[] {
   const spans = /[:=]|Bearer |--|\?\?|\|\|/.test(text) ? findPlacesInText(text) : [];
   for (const protocol of PROTOCOLS) spans.push(...(protocol.findCredentials?.(text) ?? []));
   return spans;
 }
 
-/** Finds the credentials that have a known form. */
+/** Finds credentials that have a well-known format. */
 export function findTokens(text: string): Span[] {
   return [
     ...Array.from(text.matchAll(KNOWN_TOKEN), ({ indices }) => indices![1]!),
@@ -56,7 +61,7 @@ function findPlacesInText(text: string): Span[] {
     const start = index + opening.length;
     const rest = text.slice(start);
     const isUnquoted = quote === undefined && !isParameter;
-    // Only source code has a quoted name before a variable, as in `'x-api-key': key`.
+    // A quoted name followed by an identifier, as in `'x-api-key': key`, is source code and contains no secret.
     if (isUnquoted && /["']/.test(opening) && /^[a-z_$]/i.test(rest)) continue;
     const isInObject = isUnquoted && /[{,] ?$/.test(text.slice(Math.max(0, index - 2), index));
     const expression = isInObject ? EXPRESSION.exec(rest)?.[0] : undefined;
@@ -68,7 +73,7 @@ function findPlacesInText(text: string): Span[] {
   return spans;
 }
 
-/** Returns the credentials that a text has in their places. */
+/** Returns the credential values that `findPlaces` locates in `text`. */
 export function findValues(text: string): string[] {
   if (!SECRET_HINT.test(text) && !/Bearer |key=|:\/\/\S{1,512}@/.test(text)) return [];
   return findPlaces(text).flatMap((span) => valuesIn(text.slice(...span)));
@@ -76,7 +81,7 @@ export function findValues(text: string): string[] {
 
 const COOKIE_ATTRIBUTE = /^(path|domain|expires|max-age|samesite|priority)=|^(httponly|partitioned)$/i;
 
-/** Returns the values in the place of a credential, which may be a list of cookies. Long parts also count by themselves. */
+/** Splits a credential string, such as a cookie list, into values. Long parts of each value are returned too. */
 export function valuesIn(place: string): string[] {
   const values = place
     .split(/; */)
@@ -96,11 +101,11 @@ function endOfValue(quote: string | undefined, isParameter: boolean): RegExp {
 export function findInVariable(name: string, value: string): Span[] {
   const isSecret = isSecretName(name) || (/(^|_)KEY$/i.test(name) && value.length >= MIN_OPAQUE_LENGTH);
   if (isSecret && !isTrivial(value)) return [[0, value.length]];
-  // The address of a webhook is all that its caller needs.
+  // A webhook URL is itself a credential, since anyone who knows it can call it.
   return [...findPlaces(value), ...(/^https:\/\/[^/]+\./.test(value) ? findLongSegments(value) : [])];
 }
 
-/** Finds the long segments in the path and the query of an address. */
+/** Finds the long segments in a URL's path and query string. */
 export function findLongSegments(address: string): Span[] {
   const pathStart = /^[^/]*:\/\/[^/?]*/.exec(address)?.[0].length ?? 0;
   return Array.from(address.matchAll(/[^/?#&=]+/dg), ({ indices }): Span => indices![0]!).filter(

@@ -1,6 +1,6 @@
 /**
- * Converts between BSON (bsonspec.org) and Extended JSON, in which an ObjectId is `{ $oid: '…' }`. The package `bson` is not
- * used: each command and each page would load its 180 kB, and it draws random numbers when it loads.
+ * Converts between BSON (bsonspec.org) and Extended JSON, in which an ObjectId is `{ $oid: '…' }`. We avoid the `bson`
+ * package because it would add 180 kB to every command and page, and it generates random numbers on import.
  */
 import { decodeUtf8, encodeUtf8, fromHex, toArray, toHex } from '../bytes.ts';
 
@@ -32,7 +32,7 @@ const TYPE = {
   minKey: 255,
 } as const;
 
-/** Of IEEE 754 decimal128, with a binary coefficient. */
+/** Constants for IEEE 754 decimal128 with a binary coefficient. */
 const DECIMAL = { coefficientBits: 113n, bias: 6176, infinity: 0x3c00n, nan: 0x3e00n };
 const MAX_DATE_MILLIS = 8.64e15;
 
@@ -40,22 +40,22 @@ export function isDocument(value: BsonValue | undefined): value is BsonDocument 
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** Returns an empty document for any other value. */
+/** Returns the value if it is a document, or an empty document otherwise. */
 export function asDocument(value: BsonValue | undefined): BsonDocument {
   return isDocument(value) ? value : {};
 }
 
-/** Returns the documents in an array, and none for any other value. */
+/** Returns the documents in an array, or an empty array if the value isn't an array. */
 export function asDocuments(value: BsonValue | undefined): BsonDocument[] {
   return Array.isArray(value) ? value.filter(isDocument) : [];
 }
 
-/** Returns an empty string for any other value. */
+/** Returns the value if it is a string, or an empty string otherwise. */
 export function asText(value: BsonValue | undefined): string {
   return typeof value === 'string' ? value : '';
 }
 
-/** Returns 0 for a value that is no number. */
+/** Converts a number or a `$numberLong` to a number. Returns 0 for anything else. */
 export function asNumber(value: BsonValue | undefined): number {
   return typeof value === 'number' ? value : Number(asText(asDocument(value)['$numberLong']));
 }
@@ -69,7 +69,7 @@ export function encodeInt32(value: number): string {
   return String.fromCharCode(value & 255, (value >> 8) & 255, (value >> 16) & 255, value >>> 24);
 }
 
-/** Its methods throw RangeError if the bytes are not BSON. */
+/** Reads BSON sequentially. All methods throw RangeError on invalid input. */
 export class BsonReader {
   readonly #bytes: string;
   #at = 0;
@@ -95,7 +95,7 @@ export class BsonReader {
     return readInt32(this.bytes(4), 0);
   }
 
-  /** Reads a text that ends with a zero. */
+  /** Reads a null-terminated string. */
   name(): string {
     return this.#text(this.#bytes.indexOf('\0', this.#at) + 1 - this.#at);
   }
@@ -158,7 +158,7 @@ export class BsonReader {
       case TYPE.minKey:
         return { $minKey: 1 };
       default:
-        throw new RangeError(`unknown type ${type} of BSON`);
+        throw new RangeError(`unknown BSON type ${type}`);
     }
   }
 }
@@ -191,7 +191,7 @@ function parseDecimal(text: string): bigint {
 
 type Encoded = readonly [type: number, bytes: string];
 
-/** The types that JSON lacks, by the only field of their form in Extended JSON. They throw if the content is invalid. */
+/** Encoders for the types that JSON lacks, keyed by their Extended JSON field. They throw on invalid content. */
 const ENCODERS = new Map<string, (content: any) => Encoded>([
   ['$oid', (hex) => [TYPE.objectId, fromHex(/^[\da-f]{24}$/i.exec(hex)![0])]],
   ['$date', (date) => [TYPE.date, encodeInteger(BigInt(date.$numberLong ?? new Date(date).getTime()), 8)]],
@@ -208,7 +208,7 @@ const ENCODERS = new Map<string, (content: any) => Encoded>([
   ['$minKey', () => [TYPE.minKey, '']],
 ]);
 
-/** Leaves out undefined fields. Throws RangeError for invalid Extended JSON, such as a short `$oid`. */
+/** Encodes a document, skipping undefined fields. Throws RangeError on invalid Extended JSON, like a short `$oid`. */
 export function encodeDocument(document: BsonDocument | readonly BsonValue[]): string {
   let fields = '';
   for (const [name, value] of Object.entries(document)) {
@@ -253,17 +253,17 @@ function encodeBinary(bytes: string, subtype: number): Encoded {
   return [TYPE.binary, encodeInt32(bytes.length) + String.fromCharCode(subtype) + bytes];
 }
 
-/** Returns the text of a string, a number, a boolean, an ObjectId or a date. Returns undefined for other values. */
+/** Converts a string, number, boolean, ObjectId or date to a string. Returns undefined for other values. */
 export function scalarText(value: BsonValue | undefined): string | undefined {
   if (typeof value !== 'object') return value?.toString();
   const [[name, content] = ['']] = Object.entries(asDocument(value));
   return ENCODERS.has(name) && typeof content === 'string' ? content : undefined;
 }
 
-/** Returns the content of binary data, and its text if it is a UUID. Returns undefined for other documents. */
+/** Decodes a `$binary` value, and also formats it if it is a UUID. Returns undefined for other documents. */
 export function readBinary({ $binary }: BsonDocument): { bytes: string; uuid?: string } | undefined {
   const { base64, subType } = asDocument($binary);
-  // An ordinary document may have a field with this name.
+  // Validate the content, because an ordinary document could also have a `$binary` field.
   if (typeof base64 !== 'string' || base64.length % 4 !== 0 || !/^[A-Za-z\d+/]*={0,2}$/.test(base64)) return undefined;
   const bytes = atob(base64);
   if (subType !== '04' || bytes.length !== 16) return { bytes };

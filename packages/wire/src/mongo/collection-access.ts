@@ -1,14 +1,14 @@
-/** Finds the documents that a command touches. Stories choose their lines by it, and no verdict depends on it. */
+/** Guesses which documents a command touches. This only affects which lines a story shows, never a verdict. */
 import type { TableAccess } from '../sql/table-access.ts';
 import { asDocument, asDocuments, scalarText, type BsonDocument, type BsonValue } from './bson.ts';
 import { documentsOf, type MongoCommand } from './command.ts';
 import { isSecretPath } from './secret-fields.ts';
 
 const MAX_DOCUMENTS = 100;
-/** A longer value does not identify a document. */
+/** Values longer than this are unlikely to be identifiers, so they are ignored. */
 const MAX_VALUE_LENGTH = 100;
 
-/** All names are in lower case. Returns undefined unless the command reads or writes a collection. */
+/** Describes how a command reads or writes a collection, if it does. All names are lowercased. */
 export function accessOf({ name, role, collection, body }: MongoCommand, reply: BsonDocument): TableAccess | undefined {
   if (collection === '' || (role !== 'read' && role !== 'write')) return undefined;
   const { filter, query, pipeline, update, updates, deletes, documents } = body;
@@ -16,9 +16,10 @@ export function accessOf({ name, role, collection, body }: MongoCommand, reply: 
   const filters = [filter, query, asDocuments(pipeline)[0]?.['$match'], ...writes.map(({ q }) => q)].map(asDocument);
   const conditions = filters.flatMap(listFields);
   const assigned = [update, ...writes.map(({ u }) => u)].flatMap(listFields).filter((field) => field !== '_id');
+  const action = role === 'write' ? 'change' : 'read';
   return {
     table: collection.toLowerCase(),
-    action: name === 'insert' ? 'insert' : role === 'write' ? 'change' : 'read',
+    action: name === 'insert' ? 'insert' : action,
     known: listKnownValues([...filters, ...asDocuments(documents), ...(documentsOf(reply) ?? [])]),
     assigned,
     given: [...new Set([...conditions, ...assigned])],
@@ -26,7 +27,7 @@ export function accessOf({ name, role, collection, body }: MongoCommand, reply: 
   };
 }
 
-/** Returns the top-level fields that a filter or an update names, also within operators such as `$or` and `$set`. */
+/** Returns the top-level fields used in a filter or update, looking inside operators such as `$or` and `$set`. */
 function listFields(value: BsonValue | undefined): string[] {
   if (Array.isArray(value)) return value.flatMap(listFields);
   return Object.entries(asDocument(value)).flatMap(([path, operand]) =>

@@ -1,13 +1,13 @@
-/** Writes commands as the methods of a driver, such as `accounts.updateOne({ _id: 1 }, { $inc: { balance: 5 } })`. */
+/** Formats commands as driver method calls, such as `accounts.updateOne({ _id: 1 }, { $inc: { balance: 5 } })`. */
 import { describeRows } from '../sql/statement-text.ts';
 import { asDocument, asDocuments, asNumber, type BsonDocument, type BsonValue } from './bson.ts';
 import { documentsOf, errorOf, type MongoCommand, type MongoError } from './command.ts';
 import { countDocuments, firstDocumentsOf, formatValue, SHORT, type Extent } from './document-text.ts';
 
-/** The last argument has the options, and is left out if it is empty. */
+/** A driver method call. `options` is shown as the last argument, unless it is empty. */
 type MethodCall = readonly [method: string, args: readonly (BsonValue | undefined)[], options?: BsonDocument];
 
-/** The fields that drivers add to any command. */
+/** Boilerplate fields that drivers may add to any command. */
 const ENVELOPE = /^(?:\$.*|lsid|txnNumber|autocommit|startTransaction|(?:read|write)Concern|api[A-Z].*|maxTimeMS)$/;
 const MAX_TITLE_LENGTH = 300;
 
@@ -32,7 +32,8 @@ function asInsert({ documents }: BsonDocument): MethodCall {
 }
 
 function asUpdate({ q, u, multi, upsert, arrayFilters }: BsonDocument): MethodCall {
-  const method = multi === true ? 'updateMany' : isReplacement(u) ? 'replaceOne' : 'updateOne';
+  const singleMethod = isReplacement(u) ? 'replaceOne' : 'updateOne';
+  const method = multi === true ? 'updateMany' : singleMethod;
   return [method, [q, u], { upsert: upsert || undefined, arrayFilters }];
 }
 
@@ -67,7 +68,7 @@ export function formatCommand({ name, role, collection, body }: MongoCommand, ex
   return `${collection === '' ? '' : `${collection}.`}${method}(${texts.join(', ')})`;
 }
 
-/** Returns the short form for titles and stories. */
+/** Formats a command in abbreviated form, for titles and stories. */
 export function describeCommand(command: MongoCommand): string {
   const text = formatCommand(command, SHORT);
   return text.length <= MAX_TITLE_LENGTH ? text : `${text.slice(0, MAX_TITLE_LENGTH).replace(/ \S*$/, '')} …)`;
@@ -77,13 +78,14 @@ export function describeMongoError({ code, name, message }: MongoError): string 
   return `error ${name || code}: ${message.replace(/^Caused by :: | :: Please retry.*/g, '')}`;
 }
 
-/** Returns such as `2 documents` or `1 matched, 0 modified`. Empty if the reply says nothing, as for a commit. */
+/** Formats a reply's counts, such as `2 documents` or `1 matched, 0 modified`. Empty if there are no counts. */
 export function countResult(reply: BsonDocument): string {
   const { n, nModified, upserted } = reply;
   const documents = documentsOf(reply);
   if (documents !== undefined) return countDocuments(documents.length);
   if (nModified === undefined) return n === undefined ? '' : countDocuments(asNumber(n));
-  const [upserts, modified] = [asDocuments(upserted).length, asNumber(nModified)];
+  const upserts = asDocuments(upserted).length;
+  const modified = asNumber(nModified);
   const matched = asNumber(n) - upserts;
   const counts = [
     ...(matched > modified ? [`${matched} matched`] : []),
@@ -93,9 +95,10 @@ export function countResult(reply: BsonDocument): string {
   return counts.join(', ') || 'no match';
 }
 
-/** Returns the error of a reply, its first documents, or its counts. */
+/** Summarizes a reply by its error, its first few documents, or its counts. */
 export function describeResult(reply: BsonDocument): string {
-  const [error, documents = []] = [errorOf(reply), documentsOf(reply)];
+  const error = errorOf(reply);
+  const documents = documentsOf(reply) ?? [];
   if (error !== undefined) return describeMongoError(error);
   if (documents.length > 0) return describeRows(firstDocumentsOf(documents));
   return reply['values'] === undefined ? countResult(reply) : formatValue(reply['values'], SHORT);

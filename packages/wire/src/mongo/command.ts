@@ -1,7 +1,7 @@
-/** A command of MongoDB, and the parts of its reply. */
+/** Classifies MongoDB commands and extracts errors and documents from their replies. */
 import { asDocument, asDocuments, asNumber, asText, type BsonDocument } from './bson.ts';
 
-/** `chore`: drivers send it by themselves. */
+/** A command's purpose. A `chore` is a housekeeping command that drivers send automatically. */
 export type CommandRole = 'hello' | 'login' | 'chore' | 'read' | 'write' | 'schema' | 'commit' | 'abort' | 'other';
 
 const ROLES: readonly (readonly [CommandRole, RegExp])[] = [
@@ -16,22 +16,22 @@ const ROLES: readonly (readonly [CommandRole, RegExp])[] = [
 ];
 
 export interface MongoCommand {
-  /** Identifies it among those of a server's life. Client and server get the same id. */
+  /** An id that is unique until the server restarts. The client and server sides compute the same id. */
   readonly id: string;
-  /** Such as `findAndModify`. */
+  /** The command name, such as `findAndModify`. */
   readonly name: string;
   readonly role: CommandRole;
-  /** Empty if it names none. */
+  /** The target collection, or an empty string if there isn't one. */
   readonly collection: string;
   readonly database: string;
-  /** Identifies its explicit transaction, which may use several connections. */
+  /** Identifies the command's explicit transaction, which may span several connections. */
   readonly transaction: string | undefined;
   readonly body: BsonDocument;
 }
 
 export interface MongoError {
   readonly code: number;
-  /** Such as `WriteConflict`. Empty for the error of a single write. */
+  /** The error name, such as `WriteConflict`. Empty for errors on individual writes. */
   readonly name: string;
   readonly message: string;
 }
@@ -51,12 +51,12 @@ export function commandOf(body: BsonDocument, id = ''): MongoCommand {
   };
 }
 
-/** Returns the `transaction` of the commands with these fields. */
+/** Builds the `MongoCommand.transaction` key from a session id and transaction number. */
 export function transactionKey({ lsid, txnNumber }: BsonDocument): string {
   return JSON.stringify([asDocument(lsid)['id'], asNumber(txnNumber)]);
 }
 
-/** Returns the error of the command, of its first failed write, or of its write concern. */
+/** Returns the command error, the first write error or the write concern error, in that order of preference. */
 export function errorOf(reply: BsonDocument): MongoError | undefined {
   const error = reply['ok'] === 0 ? reply : (asDocuments(reply['writeErrors'])[0] ?? reply['writeConcernError']);
   if (error === undefined) return undefined;
@@ -64,7 +64,7 @@ export function errorOf(reply: BsonDocument): MongoError | undefined {
   return { code: asNumber(code), name: asText(codeName), message: asText(errmsg) };
 }
 
-/** Returns undefined for the reply to a command that returns no documents. */
+/** Returns the documents in a reply, or undefined if this kind of reply doesn't carry documents. */
 export function documentsOf({ cursor, value }: BsonDocument): BsonDocument[] | undefined {
   if (cursor === undefined) return value === undefined ? undefined : asDocuments([value]);
   const { firstBatch, nextBatch } = asDocument(cursor);

@@ -1,17 +1,17 @@
-/** Follows a connection to MongoDB: the commands that its client sends, and their replies. */
+/** Tracks a MongoDB connection and pairs each command with its reply. */
 import { Framer } from '../framer.ts';
 import { asNumber, asText, type BsonDocument } from './bson.ts';
 import { commandOf, documentsOf, type MongoCommand } from './command.ts';
 import { findMessageEnd, readMessage } from './messages.ts';
 import { secretsOf } from './secret-fields.ts';
 
-/** No event is about a heartbeat: a `hello` after the first command. */
+/** Callbacks for a conversation. Heartbeats (any `hello` after the first command) are not reported. */
 export interface ConversationEvents {
   onCommand?(command: MongoCommand): void;
   onReply?(command: MongoCommand, reply: BsonDocument): void;
-  /** The client wants no reply to this command. It has no other event. */
+  /** Called instead of `onCommand` and `onReply` when the client doesn't expect a reply. */
   onUnacknowledged?(command: MongoCommand): void;
-  /** A command or a document has this value for a field with a secret name. */
+  /** Called with each value that a command or document contains in a sensitive field. */
   onSecret?(value: string): void;
 }
 
@@ -19,7 +19,7 @@ export class MongoConversation {
   readonly #events: ConversationEvents;
   readonly #fromClient = new Framer(findMessageEnd);
   readonly #fromServer = new Framer(findMessageEnd);
-  /** Oldest first. */
+  /** Commands and heartbeats awaiting a reply, oldest first. */
   readonly #unanswered: (MongoCommand | 'heartbeat')[] = [];
   #connectionId = 0;
   #hasCommands = false;
@@ -28,7 +28,7 @@ export class MongoConversation {
     this.#events = events;
   }
 
-  /** The commands without a reply, oldest first. */
+  /** The commands awaiting a reply, oldest first. */
   get pending(): MongoCommand[] {
     return this.#unanswered.filter((command) => command !== 'heartbeat');
   }
@@ -52,7 +52,7 @@ export class MongoConversation {
     for (const { body, hasMoreToCome } of this.#fromServer.split(bytes).map(readMessage)) {
       this.#connectionId ||= asNumber(body['connectionId']);
       this.#noteSecrets(documentsOf(body));
-      // The last of a stream of replies ends the command.
+      // When replies are streamed, only the last one completes the command.
       const command = hasMoreToCome ? undefined : this.#unanswered.shift();
       if (typeof command !== 'object') continue;
       if (command.name === 'distinct') this.#noteSecrets([{ [asText(command.body['key'])]: body['values'] }]);

@@ -1,9 +1,9 @@
-/** Writes documents in one line, as `mongosh` does. The values of secret fields are masked. */
+/** Formats documents on one line in `mongosh` syntax, with sensitive fields masked. */
 import type { FirstRows } from '../sql/statement-text.ts';
 import { asText, isDocument, readBinary, type BsonDocument, type BsonValue } from './bson.ts';
 import { isSecretPath } from './secret-fields.ts';
 
-/** How much of a value is shown. */
+/** Limits on how much of a value is shown. */
 export interface Extent {
   readonly characters: number;
   readonly items: number;
@@ -21,12 +21,14 @@ export function formatValue(value: BsonValue | undefined, extent: Extent, isSecr
   if (!isDocument(value)) return `[${listSome(value, extent.items, (item) => formatValue(item, extent, isSecret))}]`;
   const fields = Object.entries(value).filter(([, field]) => field !== undefined);
   if (fields.length === 0) return '{}';
-  const formatField = ([name, field]: (typeof fields)[number]): string =>
-    `${/^[\w$]+$/.test(name) ? name : quote(name, extent)}: ${formatValue(field, extent, isSecretPath(name, isSecret))}`;
+  const formatField = ([name, field]: (typeof fields)[number]): string => {
+    const key = /^[\w$]+$/.test(name) ? name : quote(name, extent);
+    return `${key}: ${formatValue(field, extent, isSecretPath(name, isSecret))}`;
+  };
   return formatTyped(value, isSecret) ?? `{ ${listSome(fields, extent.fields, formatField)} }`;
 }
 
-/** Returns undefined for an ordinary document. */
+/** Formats an Extended JSON type such as an ObjectId. Returns undefined for ordinary documents. */
 function formatTyped(value: BsonDocument, isSecret: boolean): string | undefined {
   const { $oid, $date, $numberLong, $numberDouble, $numberDecimal, $binary, $regularExpression } = value;
   if (typeof $oid === 'string') return `ObjectId('${$oid}')`;
@@ -47,7 +49,7 @@ function listSome<Item>(items: readonly Item[], maxCount: number, format: (item:
   return [...items.slice(0, maxCount).map(format), ...(items.length > maxCount ? ['…'] : [])].join(', ');
 }
 
-/** Returns the first documents in the form from which a story picks the fields that matter. */
+/** Converts the first few documents to rows, so that a story can pick out the relevant fields. */
 export function firstDocumentsOf(documents: readonly BsonDocument[]): FirstRows {
   const first = documents.slice(0, MAX_DOCUMENTS);
   const columns = [...new Set(first.flatMap(Object.keys))];

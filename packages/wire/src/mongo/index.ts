@@ -1,4 +1,4 @@
-/** The commands and messages of MongoDB, for the relay in front of the real server. */
+/** MongoDB commands and messages, exported for the relay that sits in front of the real server. */
 export { asDocument, asDocuments, asNumber, asText, encodeDocument, isDocument, scalarText } from './bson.ts';
 export type { BsonDocument, BsonValue } from './bson.ts';
 export { accessOf } from './collection-access.ts';

@@ -1,11 +1,11 @@
-/** The messages of MongoDB (its manual, "MongoDB Wire Protocol"). Compressed messages are not read. */
+/** MongoDB messages (see "MongoDB Wire Protocol" in the manual). Compression is not supported. */
 import { BsonReader, encodeDocument, encodeInt32, readInt32, type BsonDocument } from './bson.ts';
 
 export interface MongoMessage {
   readonly id: number;
-  /** Whether the sender goes on without a message from its peer, as after a write with `w: 0`. */
+  /** Whether the sender will continue without waiting for a reply, as it does after a write with `w: 0`. */
   readonly hasMoreToCome: boolean;
-  /** A sequence of documents is an array in it. Empty if the message cannot be read. */
+  /** The message body, with document sequences merged in as arrays. Empty if the message can't be parsed. */
   readonly body: BsonDocument;
 }
 
@@ -14,23 +14,23 @@ const OPCODE = { reply: 1, query: 2004, message: 2013 };
 const FLAG = { checksum: 1, moreToCome: 2 };
 const HEADER_BYTES = 16;
 const MAX_MESSAGE_BYTES = 48_000_000;
-/** The bytes between the header and the only document of a reply. */
+/** The number of bytes between a reply's header and its document. */
 const REPLY_PREFIX_BYTES = { reply: 20, message: 5 };
 
 const opcodeOf = (message: string): number => readInt32(message, 12);
 
-/** Whether the bytes start with the header of a message. */
+/** Whether the bytes start with a MongoDB message header. */
 export function isMongoStart(bytes: string): boolean {
   const length = readInt32(bytes, 0);
   return length > HEADER_BYTES && length <= MAX_MESSAGE_BYTES && Object.values(OPCODE).includes(opcodeOf(bytes));
 }
 
 export function encodeMessage(body: BsonDocument, id = 0): string {
-  // The zeros are the request that it replies to, its flags, and the kind of its section.
+  // The three zeros are `responseTo`, the flags and the section kind.
   return withLength(`${[id, 0, OPCODE.message, 0].map(encodeInt32).join('')}\0${encodeDocument(body)}`);
 }
 
-/** Returns the reply with another document. It must have no checksum. */
+/** Replaces the document in a reply. The reply must not have a checksum. */
 export function replaceReply(reply: string, body: BsonDocument): string {
   const start = HEADER_BYTES + REPLY_PREFIX_BYTES[opcodeOf(reply) === OPCODE.reply ? 'reply' : 'message'];
   return withLength(reply.slice(4, start) + encodeDocument(body));
@@ -45,7 +45,8 @@ export function findMessageEnd(bytes: string): number | undefined {
 }
 
 export function readMessage(bytes: string): MongoMessage {
-  const [id, opcode] = [readInt32(bytes, 4), opcodeOf(bytes)];
+  const id = readInt32(bytes, 4);
+  const opcode = opcodeOf(bytes);
   const hasMoreToCome = opcode === OPCODE.message && (readInt32(bytes, HEADER_BYTES) & FLAG.moreToCome) !== 0;
   try {
     return { id, hasMoreToCome, body: readBody(opcode, new BsonReader(bytes.slice(HEADER_BYTES))) };
@@ -65,7 +66,7 @@ function readBody(opcode: number, reader: BsonReader): BsonDocument {
     case OPCODE.query: {
       reader.int32();
       const [$db] = reader.name().split('.');
-      // The numbers of documents to skip and to return.
+      // Ignore `numberToSkip` and `numberToReturn`.
       reader.bytes(8);
       return { ...reader.document(), $db };
     }
@@ -77,7 +78,7 @@ function readBody(opcode: number, reader: BsonReader): BsonDocument {
 function readSections(reader: BsonReader): BsonDocument {
   const checksumBytes = (reader.int32() & FLAG.checksum) === 0 ? 0 : 4;
   let body: BsonDocument = {};
-  // The first field names a command, so sequences come last.
+  // The command name must remain the first field, so sequences go last.
   while (reader.restBytes > checksumBytes)
     body = reader.byte() === 0 ? { ...reader.document(), ...body } : { ...body, ...readSequence(reader) };
   return body;

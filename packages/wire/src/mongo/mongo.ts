@@ -1,4 +1,4 @@
-/** MongoDB. Each command with a reply is a call, such as `update accounts to db`. Heartbeats are not calls. */
+/** MongoDB. Every command that expects a reply, except a heartbeat, is a call, such as `update accounts to db`. */
 import type { Call } from '../calls/call.ts';
 import type { ShownReply, ShownRequest } from '../calls/shown.ts';
 import { Framer } from '../framer.ts';
@@ -10,7 +10,7 @@ import { MongoConversation } from './conversation.ts';
 import { formatValue, LONG } from './document-text.ts';
 import { findMessageEnd, isMongoStart, readMessage } from './messages.ts';
 
-/** The server holds the `getMore` of a change stream for this long, by default. */
+/** How long the server blocks a change stream's `getMore` by default. */
 const AWAIT_MILLIS = 1_000;
 
 export const MONGO: Protocol = {
@@ -30,7 +30,7 @@ class MongoReader implements ProtocolReader {
     onReply: (command, reply) => this.#onReply(command, reply),
     onSecret: (value) => this.#connection.emit({ type: 'secret', value }),
   });
-  /** The error of the login. */
+  /** The error message, if the login failed. */
   #refusal: string | undefined = undefined;
 
   constructor(connection: ReadConnection) {
@@ -64,7 +64,7 @@ class MongoReader implements ProtocolReader {
     this.#open.delete(command);
     const error = errorOf(reply);
     if (command.role === 'login') this.#refusal = error && describeMongoError(error);
-    // The transaction may have begun on another connection. The server knows its number for this command too.
+    // The transaction may have started on another connection, so use this command's id, which the server also knows.
     if (command.transaction !== undefined) this.#connection.emit({ type: 'transaction', call, id: command.id });
     this.#connection.emit({ type: 'reply', call, describe: () => describeReply(reply) });
   }
@@ -91,7 +91,8 @@ function describeRequest(command: MongoCommand): ShownRequest {
 }
 
 function describeReply(reply: BsonDocument): ShownReply {
-  const [error, documents = []] = [errorOf(reply), documentsOf(reply)];
+  const error = errorOf(reply);
+  const documents = documentsOf(reply) ?? [];
   if (error !== undefined) return { outcome: describeMongoError(error), isFailed: true };
   const outcome = countResult(reply);
   const lines = documents.slice(0, LONG.items).map((document) => formatValue(document, LONG));

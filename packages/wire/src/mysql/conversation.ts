@@ -1,4 +1,4 @@
-/** Follows a connection to MySQL or MariaDB. Each command is a batch. Of a compressed connection, it reads only the login. */
+/** Tracks a MySQL or MariaDB connection, with one batch per command. With compression, only the login is parsed. */
 import { decodeUtf8 } from '../bytes.ts';
 import type { ConversationEvents, SqlBatch, SqlConversation, TransactionStatus } from '../sql-sessions/conversation.ts';
 import { secretsOfRow, secretsOfStatement } from '../sql/secret-values.ts';
@@ -21,19 +21,19 @@ import {
 import { toStandardForm, withBackslashes, type StandardForm } from './standard-form.ts';
 
 /**
- * An error does not tell the status of the session. Most undo only their statement, but these roll the transaction back: a
- * conflict of snapshots in MariaDB, a failed commit, too many locks, and a deadlock.
+ * The errors that roll back the whole transaction, not just one statement: a snapshot conflict (MariaDB), a failed
+ * commit, too many locks, and a deadlock. We need this list because error packets don't include the session status.
  */
 const ENDS_TRANSACTION = ['1020', '1180', '1206', '1213'];
-/** MariaDB reports the progress of a long statement in the form of an error. */
+/** MariaDB sends progress reports for long statements as error packets with this prefix. */
 const PROGRESS = '\xff\xff\xff';
-/** With this id, a client of MariaDB executes the statement that it has just asked to prepare. */
+/** In MariaDB, this statement id refers to the most recently prepared statement. */
 const LAST_PREPARED = 0xff_ff_ff_ff;
 const USE = /(?:^|;)\s*use\s+(?:"([^"]+)"|(\w+))/i;
 
 interface AwaitedReply {
   readonly reader: ReplyReader<unknown>;
-  /** The text that the command prepares. */
+  /** The SQL text, if the command prepares a statement. */
   readonly preparedText: string | undefined;
 }
 
@@ -41,16 +41,16 @@ export class MysqlConversation implements SqlConversation {
   status: TransactionStatus = 'idle';
   isAutocommit = true;
   greeting: Greeting | undefined = undefined;
-  /** That of the first login. */
+  /** The user name from the first login. */
   user: string | undefined = undefined;
   database: string | undefined = undefined;
   readonly pending: SqlBatch[] = [];
   readonly #events: ConversationEvents;
   readonly #fromClient = new PacketSplitter();
   readonly #fromServer = new PacketSplitter();
-  /** One for each pending batch. */
+  /** One entry per pending batch. */
   readonly #awaited: AwaitedReply[] = [];
-  /** By id. */
+  /** Prepared statements, keyed by id. */
   readonly #prepared = new Map<number, PreparedStatement>();
   #phase: 'greeting' | 'login' | 'commands' | 'file' | 'unreadable' = 'greeting';
   #framing: Framing = {};
@@ -147,7 +147,7 @@ export class MysqlConversation implements SqlConversation {
     this.#events.onPreparation?.('PREPARE', 'prepare a statement');
   }
 
-  /** The first of several executions stands for all. They have one result. */
+  /** Starts a batch. A bulk execution has a single result, so its first statement represents the rest. */
   #execute(executions: readonly SqlStatement[], prepared?: PreparedStatement): void {
     this.#noteSecrets(executions.flatMap(secretsOfStatement));
     const statement = executions[0]!;
@@ -178,12 +178,12 @@ export class MysqlConversation implements SqlConversation {
   }
 
   #onError(error: SqlError): void {
-    // A full server refuses the login before the client has sent it.
+    // A server at its connection limit sends an error before the client has even tried to log in.
     if (this.#phase === 'greeting') this.#beginLogin();
     const [batch] = this.pending;
     if (batch === undefined) return;
     batch.error = error;
-    // The server closes the connection, which ends the batch.
+    // After a failed login, the server closes the connection, which ends the batch.
     if (this.#phase === 'login') return;
     const { preparedText } = this.#awaited[0]!;
     if (preparedText !== undefined) batch.statements.push(new SqlStatement(preparedText));
@@ -231,7 +231,7 @@ export class MysqlConversation implements SqlConversation {
     for (let hasMore = true; hasMore;) {
       const result = yield* readResult(source);
       const verb = kinds[0]?.verb ?? kind.verb;
-      // A procedure returns its rows before its own result.
+      // A stored procedure sends its result sets before the result of the CALL itself.
       if (verb !== 'CALL' || result.columns.length === 0) kinds.shift();
       if (verb === 'USE') this.database = USE.exec(text)?.findLast(Boolean) ?? this.database;
       this.pending[0]!.results.push({ tag: tagOf(verb, result), columns: result.columns, rows: result.rows });
@@ -241,7 +241,7 @@ export class MysqlConversation implements SqlConversation {
   }
 }
 
-/** Returns the tag that PostgreSQL would send. */
+/** Returns the command tag that PostgreSQL would send for this result. */
 function tagOf(verb: string, { columns, rows, affectedRows }: Result): string {
   if (columns.length > 0 && verb !== 'SHOW') return `SELECT ${rows.length}`;
   if (verb === 'INSERT' || verb === 'REPLACE') return `INSERT 0 ${affectedRows}`;

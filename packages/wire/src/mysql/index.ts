@@ -1,4 +1,4 @@
-/** The sessions and packets of MySQL, for the relay in front of the real server. */
+/** MySQL sessions and packets, exported for the relay that sits in front of the real server. */
 export { MysqlConversation } from './conversation.ts';
 export { encodeLogin } from './login.ts';
 export { encodeQuery, encodeRefusal } from './packets.ts';

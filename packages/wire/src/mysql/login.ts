@@ -1,4 +1,4 @@
-/** The start of a connection to MySQL: the server greets, and the client logs in. */
+/** The MySQL handshake, which consists of the server's greeting and the client's login. */
 // oxlint-disable no-control-regex -- Packets are binary.
 import { encodeUtf8 } from '../bytes.ts';
 import type { Span } from '../secret-names.ts';
@@ -6,19 +6,19 @@ import { encodeInteger, encodePacket, FieldReader } from './packets.ts';
 
 export interface Greeting {
   readonly sessionId: number;
-  /** The default method of authentication, such as `caching_sha2_password`. */
+  /** The default authentication method, such as `caching_sha2_password`. */
   readonly method: string;
   readonly capabilities: number;
-  readonly capabilitiesOfMariaDb: number;
+  readonly mariaDbCapabilities: number;
 }
 
-/** The capabilities of both sides that change the form of packets. */
+/** The negotiated capabilities that affect the packet format. */
 export interface Framing {
   readonly isCompressed?: boolean;
-  /** Set if no packet marks the end of a list of columns. */
-  readonly omitsListEnds?: boolean;
+  /** Whether the EOF packet after column definitions is omitted. */
+  readonly omitsEof?: boolean;
   readonly hasQueryAttributes?: boolean;
-  /** Set if a result may leave out the columns that the client knows. */
+  /** Whether a result may omit column definitions that the client has already received. */
   readonly cachesColumns?: boolean;
 }
 
@@ -27,24 +27,24 @@ const CAPABILITY = {
   zlib: 1 << 5,
   protocol41: 1 << 9,
   secureLogin: 1 << 15,
-  severalStatements: 1 << 16,
-  severalResults: 1 << 17,
-  namedMethod: 1 << 19,
-  noListEnds: 1 << 24,
+  multiStatements: 1 << 16,
+  multiResults: 1 << 17,
+  pluginAuth: 1 << 19,
+  deprecateEof: 1 << 24,
   zstd: 1 << 26,
   queryAttributes: 1 << 27,
 };
-const CACHED_COLUMNS_OF_MARIADB = 1 << 4;
-/** The position of the user's name in a login. A request for TLS ends there. */
+const MARIADB_CACHED_COLUMNS = 1 << 4;
+/** The offset of the user name in a login packet. A TLS request ends at this offset. */
 export const USER_START = 32;
 const MAX_PACKET_BYTES = 1 << 30;
-/** `utf8mb4_general_ci`, which both servers have. */
+/** The id of `utf8mb4_general_ci`, which both MySQL and MariaDB support. */
 const UTF8 = 45;
 
-/** The version of the protocol and that of the server, or an error with its message. */
+/** Matches a server's first packet, which holds either the protocol and server versions or an error. */
 const GREETING = /^[^]\0\0\0(?:\n\d+\.\d+\.|\xff[^]{2}[ -~]{8})/;
 const LOGIN = /^[^]{2}\0\x01[^]{9}\0{19}/;
-/** The hash of a password has 20 or 32 bytes. It follows the user's name, or a change of the method. */
+/** Matches a 20- or 32-byte password hash, either after the user name or in reply to an authentication switch. */
 const PASSWORD_HASHES = [
   /^[^]{2}\0\x01[^]{9}\0{19}[^]{4}[^\0]*\0(?:\x14([^]{20})|\x20([^]{32}))/d,
   /^(?:\x14\0\0\x03([^]{20})|\x20\0\0\x03([^]{32}))$/d,
@@ -58,7 +58,7 @@ export function isLogin(bytes: string): boolean {
   return LOGIN.test(bytes);
 }
 
-/** With the greeting, a hash lets anybody test guesses of the password. */
+/** Finds password hashes. They must be masked because, together with the greeting, they allow offline guessing. */
 export function findPasswordHashes(bytes: string): Span[] {
   if (bytes[2] !== '\0') return [];
   return PASSWORD_HASHES.flatMap((pattern) => {
@@ -73,12 +73,12 @@ export function readGreeting(body: string): Greeting {
   return {
     sessionId: integerAt(0, 4),
     capabilities: integerAt(13, 2) | (integerAt(18, 2) << 16),
-    capabilitiesOfMariaDb: integerAt(27, 4),
+    mariaDbCapabilities: integerAt(27, 4),
     method: body.split('\0').at(-2) ?? '',
   };
 }
 
-/** Returns undefined for a request for TLS. */
+/** Parses a login packet. Returns undefined if it is a TLS request. */
 export function readLogin(
   body: string,
   greeting: Greeting,
@@ -89,9 +89,9 @@ export function readLogin(
   const fields = new FieldReader(body, USER_START - 4);
   const framing = {
     isCompressed: has(CAPABILITY.zlib | CAPABILITY.zstd),
-    omitsListEnds: has(CAPABILITY.noListEnds),
+    omitsEof: has(CAPABILITY.deprecateEof),
     hasQueryAttributes: has(CAPABILITY.queryAttributes),
-    cachesColumns: (fields.integer(4) & greeting.capabilitiesOfMariaDb & CACHED_COLUMNS_OF_MARIADB) !== 0,
+    cachesColumns: (fields.integer(4) & greeting.mariaDbCapabilities & MARIADB_CACHED_COLUMNS) !== 0,
   };
   const user = new FieldReader(body, USER_START).text();
   return { user, database: has(CAPABILITY.database) ? readDatabase(fields) : undefined, framing };
@@ -101,17 +101,17 @@ export function asksForCompression(login: string): boolean {
   return (new FieldReader(login).integer(4) & (CAPABILITY.zlib | CAPABILITY.zstd)) !== 0;
 }
 
-/** Skips a user's name and the hash of a password, and reads the name that follows them. */
+/** Skips the user name and password hash, and reads the database name that follows. */
 export function readDatabase(fields: FieldReader): string | undefined {
   fields.text();
-  fields.packedBytes();
+  fields.lengthEncodedBytes();
   return fields.text() || undefined;
 }
 
-/** Returns the login of a user without a password. `method` is that of the greeting. */
+/** Encodes a passwordless login. `method` is the authentication method from the server's greeting. */
 export function encodeLogin(user: string, method: string): string {
-  const { protocol41, secureLogin, severalStatements, severalResults, namedMethod } = CAPABILITY;
-  const capabilities = protocol41 | secureLogin | severalStatements | severalResults | namedMethod;
+  const { protocol41, secureLogin, multiStatements, multiResults, pluginAuth } = CAPABILITY;
+  const capabilities = protocol41 | secureLogin | multiStatements | multiResults | pluginAuth;
   const start = encodeInteger(capabilities, 4) + encodeInteger(MAX_PACKET_BYTES, 4) + encodeInteger(UTF8, 1);
   return encodePacket(1, start.padEnd(USER_START, '\0') + encodeUtf8(`${user}\0\0${method}\0`));
 }

@@ -10,7 +10,7 @@ import { readColumn } from './replies.ts';
 import { toStandardForm } from './standard-form.ts';
 
 const NO_ATTRIBUTES = '\0\x01';
-/** The name of the catalog starts the packet of each column. */
+/** Every column definition starts with the catalog name, which is always `def`. */
 const COLUMN_START = '\x03def';
 
 export const MYSQL: Protocol = {
@@ -24,7 +24,7 @@ export const MYSQL: Protocol = {
   findCredentials: findPasswordHashes,
 };
 
-/** Packets have no mark of their own, so the bytes must be whole packets. */
+/** MySQL packets have no magic number, so this only recognizes input that consists entirely of complete packets. */
 function summarize(bytes: string, to: Side): string | undefined {
   const splitter = new PacketSplitter();
   const packets = splitter.add(bytes);
@@ -45,9 +45,10 @@ function summarizeCommand({ sequence, body }: Packet): string | undefined {
   return (body[0] === COMMAND.prepare ? 'prepare ' : '') + describeStatement({ text, values: [] });
 }
 
-/** Leaves out the rows, whose form depends on the command. */
+/** Summarizes a reply without its rows, which can't be decoded without knowing the command. */
 function summarizeReply(packets: readonly Packet[]): string | undefined {
-  const [first, last] = [packets[0]!, packets.at(-1)!];
+  const first = packets[0]!;
+  const last = packets.at(-1)!;
   if (last.body.startsWith(REPLY.error)) return describeSqlError(readError(last.body));
   if (first.sequence === 0) return 'greeting';
   if (first.body.startsWith(REPLY.ok)) return 'OK';

@@ -1,10 +1,10 @@
-/** The packets of MySQL's protocol (its source documentation, "Client/Server Protocol"). MariaDB has the same ones. */
+/** MySQL and MariaDB packets (see "Client/Server Protocol" in the MySQL source documentation). */
 import { decodeUtf8, encodeUtf8 } from '../bytes.ts';
 import { Framer } from '../framer.ts';
 import type { SqlError } from '../sql/statement.ts';
 
 export interface Packet {
-  /** Counts the packets of both sides, from 0 for each command. */
+  /** The sequence number, which both sides share. It restarts at 0 for each command. */
   readonly sequence: number;
   readonly body: string;
 }
@@ -32,10 +32,10 @@ export const REPLY = { ok: '\0', requestFile: '\xfb', end: '\xfe', error: '\xff'
 export const MAX_BODY_BYTES = 0xff_ff_ff;
 export const HEADER_BYTES = 4;
 const NULL_VALUE = '\xfb';
-/** The length of a packed integer, by its first byte. A smaller first byte is the integer itself. */
-const PACKED_LENGTHS: Readonly<Record<number, number>> = { 0xfc: 2, 0xfd: 3, 0xfe: 8 };
+/** Maps a length-encoded integer's first byte to its size. Smaller first bytes are the value itself. */
+const INTEGER_SIZES: Readonly<Record<number, number>> = { 0xfc: 2, 0xfd: 3, 0xfe: 8 };
 
-/** Returns up to four bytes, the least significant first. */
+/** Encodes a little-endian integer of up to four bytes. */
 export function encodeInteger(value: number, length: number): string {
   return String.fromCharCode(...Array.from({ length }, (_, at) => (value >>> (8 * at)) & 255));
 }
@@ -53,7 +53,7 @@ export function encodeRefusal(code: number, message: string): string {
   return encodePacket(0, REPLY.error + encodeInteger(code, 2) + message);
 }
 
-/** The code is the number of the error, because most errors share one SQLSTATE. */
+/** Parses an error packet. Uses the MySQL error number as the code, because most errors share one SQLSTATE. */
 export function readError(body: string): SqlError {
   const fields = new FieldReader(body, 1);
   const code = String(fields.integer(2));
@@ -68,17 +68,17 @@ export function readPacket(bytes: string): Packet {
   return { sequence: bytes.charCodeAt(HEADER_BYTES - 1), body: bytes.slice(HEADER_BYTES) };
 }
 
-/** Cuts the bytes of one direction into packets, and joins the parts of a long body. */
+/** Splits a byte stream into packets, and reassembles bodies that span several packets. */
 export class PacketSplitter {
   readonly #framer = new Framer(findPacketEnd);
   #unfinished: Packet | undefined = undefined;
 
-  /** Whether the bytes so far end with a packet. */
+  /** Whether the input so far ends on a packet boundary. */
   get isEmpty(): boolean {
     return this.#framer.isEmpty;
   }
 
-  /** Returns the packets that end in these bytes. */
+  /** Returns the packets that these bytes complete. */
   add(bytes: string): Packet[] {
     const packets: Packet[] = [];
     for (const part of this.#framer.split(bytes).map(readPacket)) {
@@ -91,7 +91,7 @@ export class PacketSplitter {
   }
 }
 
-/** Reads the fields of a packet in their order. Beyond its end, numbers are 0 and texts are empty. */
+/** Reads a packet's fields in order. Reading past the end yields 0 or an empty string. */
 export class FieldReader {
   readonly #body: string;
   #position: number;
@@ -105,7 +105,7 @@ export class FieldReader {
     return this.#position >= this.#body.length;
   }
 
-  /** Unsigned, with the least significant byte first. */
+  /** Reads an unsigned little-endian integer. */
   integer(length: number): number {
     let value = 0;
     for (let at = length - 1; at >= 0; at -= 1) value = value * 256 + (this.#body.charCodeAt(this.#position + at) || 0);
@@ -113,9 +113,9 @@ export class FieldReader {
     return value;
   }
 
-  packedInteger(): number {
+  lengthEncodedInteger(): number {
     const first = this.integer(1);
-    return first in PACKED_LENGTHS ? this.integer(PACKED_LENGTHS[first]!) : first;
+    return first in INTEGER_SIZES ? this.integer(INTEGER_SIZES[first]!) : first;
   }
 
   bytes(length: number): string {
@@ -124,19 +124,19 @@ export class FieldReader {
     return this.#body.slice(start, this.#position);
   }
 
-  /** Reads a length, and that number of bytes. */
-  packedBytes(): string {
-    return this.bytes(this.packedInteger());
+  /** Reads a length-encoded string. */
+  lengthEncodedBytes(): string {
+    return this.bytes(this.lengthEncodedInteger());
   }
 
-  /** Reads a column of a row in text form. */
-  packedBytesOrNull(): string | null {
-    if (this.#body[this.#position] !== NULL_VALUE) return this.packedBytes();
+  /** Reads a column value from a text-protocol row. */
+  lengthEncodedBytesOrNull(): string | null {
+    if (this.#body[this.#position] !== NULL_VALUE) return this.lengthEncodedBytes();
     this.#position += 1;
     return null;
   }
 
-  /** Reads a text that ends with a zero byte. */
+  /** Reads a null-terminated string. */
   text(): string {
     const end = this.#body.indexOf('\0', this.#position);
     return decodeUtf8(end < 0 ? this.rest() : this.bytes(end + 1 - this.#position).slice(0, -1));

@@ -1,6 +1,6 @@
 /**
- * Removes the password from the logins on one connection, so that an account without a password accepts any. MySQL itself
- * has no such setting for clients on the network.
+ * Strips the password from every login on a connection, so that a passwordless account accepts any password. MySQL has
+ * no setting that does this for network clients.
  */
 import { Framer } from '../framer.ts';
 import { asksForCompression, USER_START } from './login.ts';
@@ -12,12 +12,12 @@ const SWITCH_TO_HASH = '\xfecaching_sha2_password\0';
 
 export class PasswordRemover {
   readonly #framer = new Framer((bytes) => this.#findEnd(bytes));
-  /** Undefined before the login. */
+  /** The sequence number of the client's last packet, or undefined before the login. */
   #lastSequence: number | undefined = undefined;
   #isLoggingIn = true;
   #isCompressed = false;
 
-  /** Returns the bytes for the server. Holds back an incomplete packet. */
+  /** Returns the bytes to forward to the server. Incomplete packets are buffered. */
   filter(bytes: string): string {
     let filtered = '';
     this.#framer.add(bytes);
@@ -27,8 +27,8 @@ export class PasswordRemover {
   }
 
   /**
-   * Returns the bytes for the client. MySQL asks some unknown users for a password that is encrypted with RSA. Clients
-   * refuse that without TLS, and would never get the error. They are asked for a hash instead, which `filter` removes.
+   * Returns the bytes to forward to the client. MySQL asks some unknown users for an RSA-encrypted password. Clients
+   * refuse to send one without TLS and never see the real error, so we ask for a hash instead, which `filter` strips.
    */
   filterReply(bytes: string): string {
     if (!this.#isLoggingIn || !bytes.startsWith(SWITCH_TO_RSA, HEADER_BYTES)) return bytes;
@@ -43,7 +43,7 @@ export class PasswordRemover {
   #findEnd(bytes: string): number | undefined {
     // The first command ends the login.
     if (bytes[HEADER_BYTES - 1] === '\0') this.#isLoggingIn = false;
-    // Compressed packets have another header, and pass as they are.
+    // Compressed packets use a different header, so pass them through unchanged.
     return this.#hasBegunCompression ? bytes.length : findPacketEnd(bytes);
   }
 
@@ -59,19 +59,19 @@ export class PasswordRemover {
       this.#isCompressed = asksForCompression(body);
       return withoutHash(body, USER_START);
     }
-    // The server has asked for the password again, by another method.
+    // The server asked for the password again, using a different authentication method.
     if (this.#isLoggingIn) return '';
-    // The numbers of a long file's packets wrap around.
+    // Sequence numbers wrap around during a large file upload, so 0 doesn't always start a command.
     this.#isLoggingIn = sequence === 0 && this.#lastSequence !== LAST_SEQUENCE && body.startsWith(COMMAND.changeUser);
     return this.#isLoggingIn ? withoutHash(body, 1) : body;
   }
 }
 
-/** The hash follows the name of the user. */
+/** Removes the password hash that follows the user name. */
 function withoutHash(body: string, userStart: number): string {
   const start = body.indexOf('\0', userStart) + 1;
   if (start === 0) return body;
   const fields = new FieldReader(body, start);
-  fields.packedBytes();
+  fields.lengthEncodedBytes();
   return `${body.slice(0, start)}\0${fields.rest()}`;
 }

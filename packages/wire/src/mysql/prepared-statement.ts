@@ -1,4 +1,4 @@
-/** Reads the parameters with which a client of MySQL executes a prepared statement. */
+/** Decodes the parameters that a MySQL client binds to a prepared statement. */
 import { SqlStatement, type SqlValue } from '../sql/statement.ts';
 import type { FieldReader } from './packets.ts';
 import type { StandardForm } from './standard-form.ts';
@@ -13,12 +13,12 @@ const BULK_HAS_TYPES = 0x80;
 
 export class PreparedStatement {
   readonly text: string;
-  /** Those of the last result. MariaDB repeats them only if they have changed. */
+  /** The columns from the last result. MariaDB resends them only when they change. */
   columns: readonly Column[] = [];
   readonly #parameterCount: number;
-  /** A client may send them only once. */
+  /** The parameter types. They are remembered because a client may send them only on the first execution. */
   #types: ValueType[] = [];
-  /** The parameters that the client has sent ahead, by position. */
+  /** Parameter values that the client sent in advance, keyed by position. */
   readonly #longData = new Map<number, string>();
 
   constructor({ text, parameterCount }: StandardForm) {
@@ -26,10 +26,10 @@ export class PreparedStatement {
     this.#parameterCount = parameterCount;
   }
 
-  /** Skips the attributes before the text of a query. They have the form of parameters. */
+  /** Skips the query attributes, which precede the SQL text and are encoded like parameters. */
   static skipAttributes(fields: FieldReader): void {
-    const count = fields.packedInteger();
-    fields.packedInteger();
+    const count = fields.lengthEncodedInteger();
+    fields.lengthEncodedInteger();
     if (count > 0) new PreparedStatement({ text: '', parameterCount: 0 }).#readParameters(fields, count, true);
   }
 
@@ -38,17 +38,17 @@ export class PreparedStatement {
     this.#longData.set(position, (this.#longData.get(position) ?? '') + fields.rest());
   }
 
-  /** `fields` are those after the id of the statement. Attributes follow the parameters. */
+  /** Parses an execute command, starting after the statement id. Attributes follow the parameters and are dropped. */
   readExecution(fields: FieldReader, hasAttributes = false): SqlStatement {
-    // Flags, and a count that is always 1.
+    // Skip the flags and the iteration count, which is always 1.
     fields.bytes(5);
-    const count = hasAttributes ? fields.packedInteger() : this.#parameterCount;
+    const count = hasAttributes ? fields.lengthEncodedInteger() : this.#parameterCount;
     const values = this.#readParameters(fields, count, hasAttributes);
     this.#longData.clear();
     return new SqlStatement(this.text, values.slice(0, this.#parameterCount));
   }
 
-  /** Returns the statement once for each row of parameters. Only MariaDB has this command. */
+  /** Parses MariaDB's bulk execute command. Returns one statement per row of parameters. */
   readBulkExecution(fields: FieldReader): SqlStatement[] {
     if ((fields.integer(2) & BULK_HAS_TYPES) !== 0) this.#readTypes(fields, this.#parameterCount, false);
     const statements: SqlStatement[] = [];
@@ -72,7 +72,7 @@ export class PreparedStatement {
     this.#types = [];
     while (this.#types.length < count && !fields.isAtEnd) {
       this.#types.push({ code: fields.integer(1), isUnsigned: (fields.integer(1) & UNSIGNED) !== 0 });
-      if (hasNames) fields.packedBytes();
+      if (hasNames) fields.lengthEncodedBytes();
     }
   }
 }

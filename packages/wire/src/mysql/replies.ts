@@ -1,4 +1,4 @@
-/** Reads the replies of MySQL. A packet has no type: its meaning follows from the command and the packets before it. */
+/** Parses MySQL replies. Packets are untyped, so their meaning depends on the command and the preceding packets. */
 import { decodeUtf8 } from '../bytes.ts';
 import type { SqlValue } from '../sql/statement.ts';
 import type { Framing } from './login.ts';
@@ -6,14 +6,14 @@ import { FieldReader, MAX_BODY_BYTES, REPLY } from './packets.ts';
 import type { Column, PreparedStatement } from './prepared-statement.ts';
 import { hasBit, readBinaryValue, textOf } from './values.ts';
 
-/** Each `yield` gets the body of the next packet. It never gets an error, which ends any reply. */
+/** A parser that receives the next packet body from each `yield`. Error packets end the reply and never reach it. */
 export type ReplyReader<Result = void> = Generator<void, Result, string>;
 
 export const STATUS = { inTransaction: 1, autocommit: 2, moreResults: 8, openCursor: 64 };
 
 export interface ResultEnd {
   readonly affectedRows: number;
-  /** The flags of `STATUS`. */
+  /** A bit mask of `STATUS` flags. */
   readonly status: number;
 }
 
@@ -25,27 +25,27 @@ export interface Result extends ResultEnd {
 
 export interface ResultSource {
   readonly framing: Framing;
-  /** Undefined for a query in text form. */
+  /** The statement being executed, or undefined for a plain text query. */
   readonly prepared: PreparedStatement | undefined;
   onRow(columns: readonly string[], row: readonly SqlValue[]): void;
-  /** The client sends a file for LOAD DATA LOCAL next. */
+  /** Called when the client is about to send a file for LOAD DATA LOCAL. */
   onFileRequest(): void;
 }
 
-const SHORT_END_BYTES = 5;
-/** The distance of the type from the end of a column's packet. MariaDB may add fields before it. */
+const EOF_BYTES = 5;
+/** The type's offset from the end of a column definition. We count backward because MariaDB may insert fields. */
 const TYPE_FROM_END = 6;
 const UNSIGNED_COLUMN = 32;
-/** The first bits of a binary row stand for no column. */
+/** The number of reserved bits at the start of a binary row's NULL bitmap. */
 const UNUSED_BITS = 2;
 
-/** Reads an OK packet, or the short packet that ends a list. */
+/** Parses an OK or EOF packet. */
 export function readEnd(body: string): ResultEnd {
-  if (body.length === SHORT_END_BYTES) return { affectedRows: 0, status: new FieldReader(body, 3).integer(2) };
+  if (body.length === EOF_BYTES) return { affectedRows: 0, status: new FieldReader(body, 3).integer(2) };
   const fields = new FieldReader(body, 1);
-  const affectedRows = fields.packedInteger();
-  // The generated id.
-  fields.packedInteger();
+  const affectedRows = fields.lengthEncodedInteger();
+  // Skip the last insert id.
+  fields.lengthEncodedInteger();
   return { affectedRows, status: fields.integer(2) };
 }
 
@@ -58,13 +58,13 @@ export function* readResult({ framing, prepared, onRow, onFileRequest }: ResultS
   }
   if (first.startsWith(REPLY.ok)) return { ...readEnd(first), columns: [], rows: [] };
   const head = new FieldReader(first);
-  const count = head.packedInteger();
+  const count = head.lengthEncodedInteger();
   const isCached = framing.cachesColumns === true && head.integer(1) === 0;
   const types = isCached ? (prepared?.columns ?? []) : yield* readColumns(count);
   if (prepared !== undefined) prepared.columns = types;
   const columns = types.map(({ name }) => name);
   const rows: SqlValue[][] = [];
-  if (framing.omitsListEnds !== true) {
+  if (framing.omitsEof !== true) {
     const end = readEnd(yield);
     if ((end.status & STATUS.openCursor) !== 0) return { ...end, columns, rows };
   }
@@ -75,21 +75,23 @@ export function* readResult({ framing, prepared, onRow, onFileRequest }: ResultS
   return { ...end, columns, rows };
 }
 
-/** Reads the reply to the preparation of a statement. */
+/** Reads the reply to a prepare command. */
 export function* readPreparation(framing: Framing): ReplyReader<{ id: number; columns: Column[] }> {
   const fields = new FieldReader(yield, 1);
-  const [id, columnCount, parameterCount] = [fields.integer(4), fields.integer(2), fields.integer(2)];
+  const id = fields.integer(4);
+  const columnCount = fields.integer(2);
+  const parameterCount = fields.integer(2);
   yield* readColumns(parameterCount);
-  if (parameterCount > 0 && framing.omitsListEnds !== true) yield;
+  if (parameterCount > 0 && framing.omitsEof !== true) yield;
   const columns = yield* readColumns(columnCount);
-  if (columnCount > 0 && framing.omitsListEnds !== true) yield;
+  if (columnCount > 0 && framing.omitsEof !== true) yield;
   return { id, columns };
 }
 
 export function* readList(onItem?: (body: string) => void): ReplyReader<ResultEnd> {
   for (;;) {
     const body = yield;
-    // A row that starts with the same byte has a very long value.
+    // A row can start with the same byte, but only if it is long enough to fill a packet.
     if (body.startsWith(REPLY.end) && body.length < MAX_BODY_BYTES) return readEnd(body);
     onItem?.(body);
   }
@@ -103,16 +105,16 @@ function* readColumns(count: number): ReplyReader<Column[]> {
 
 export function readColumn(body: string): Column {
   const fields = new FieldReader(body);
-  // The catalog, the database, and two names of the table.
-  for (let skipped = 0; skipped < 4; skipped += 1) fields.packedBytes();
-  const name = decodeUtf8(fields.packedBytes());
+  // Skip the catalog, database, table alias and table name.
+  for (let skipped = 0; skipped < 4; skipped += 1) fields.lengthEncodedBytes();
+  const name = decodeUtf8(fields.lengthEncodedBytes());
   const type = new FieldReader(body.slice(-TYPE_FROM_END));
   return { name, code: type.integer(1), isUnsigned: (type.integer(2) & UNSIGNED_COLUMN) !== 0 };
 }
 
 function readTextRow(body: string, columns: readonly Column[]): SqlValue[] {
   const fields = new FieldReader(body);
-  return columns.map(() => fields.packedBytesOrNull()).map((bytes) => bytes && textOf(bytes));
+  return columns.map(() => fields.lengthEncodedBytesOrNull()).map((bytes) => bytes && textOf(bytes));
 }
 
 function readBinaryRow(body: string, columns: readonly Column[]): SqlValue[] {

@@ -1,6 +1,6 @@
-/** Brings a statement of MySQL into the form that the other functions for SQL read. It assumes the default `sql_mode`. */
+/** Normalizes a MySQL statement to the syntax that the shared SQL code expects. Assumes the default `sql_mode`. */
 
-/** A literal in either kind of quotes, a quoted name, a comment or a parameter. */
+/** Matches a single- or double-quoted literal, a quoted identifier, a comment or a parameter. */
 const TOKEN =
   /'[^'\\]*(?:\\[^][^'\\]*)*'|(?:"[^"\\]*(?:\\[^][^"\\]*)*")+|`[^`]*`(?:\.(?=`))?|(?:#|--[ \t]).*|\/\*[^]*?\*\/|\?/g;
 const ESCAPES: Readonly<Record<string, string>> = {
@@ -19,7 +19,7 @@ export interface StandardForm {
   readonly parameterCount: number;
 }
 
-/** Writes parameters as `$1`, names in double quotes, and literals without backslashes. Leaves out the session's database. */
+/** Numbers the parameters (`$1`), double-quotes identifiers, unescapes literals, and drops the `database` qualifier. */
 export function toStandardForm(sql: string, database?: string): StandardForm {
   let parameterCount = 0;
   const text = sql.replace(TOKEN, (token) => {
@@ -47,7 +47,7 @@ function contentOf(literal: string): string {
   });
 }
 
-/** Spells a value as clients do in a literal. */
+/** Escapes a value the way MySQL clients do in string literals. */
 export function withBackslashes(value: string): string {
   return value.replace(/['"\\]/g, '\\$&');
 }

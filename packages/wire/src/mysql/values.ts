@@ -1,4 +1,4 @@
-/** Turns the values of MySQL into text. Prepared statements have binary parameters and rows. */
+/** Converts MySQL values to strings, including the binary parameters and rows that prepared statements use. */
 import { decodeUtf8, toArray, toHex } from '../bytes.ts';
 import { FieldReader } from './packets.ts';
 
@@ -8,13 +8,13 @@ export interface ValueType {
 }
 
 const TYPE = { float: 4, double: 5, null: 6, timestamp: 7, date: 10, time: 11, dateTime: 12 };
-/** By the codes of TINYINT, SMALLINT, INT, BIGINT, MEDIUMINT and YEAR. */
+/** The sizes of TINYINT, SMALLINT, INT, BIGINT, MEDIUMINT and YEAR, keyed by type code. */
 const INTEGER_BYTES: Readonly<Record<number, number>> = { 1: 1, 2: 2, 3: 4, 8: 8, 9: 4, 13: 2 };
 const FLOAT_DIGITS = 6;
-// oxlint-disable-next-line no-control-regex -- It finds them.
+// oxlint-disable-next-line no-control-regex -- Matching control characters is the point.
 const NOT_TEXT = /[\0-\x08\x0e-\x1f\ufffd]/;
 
-/** Binary data is written like a `bytea` of PostgreSQL. */
+/** Decodes a value as UTF-8. Binary data is formatted in hex instead, like a PostgreSQL `bytea`. */
 export function textOf(bytes: string): string {
   const text = decodeUtf8(bytes);
   return NOT_TEXT.test(text) ? `\\x${toHex(bytes)}` : text;
@@ -38,19 +38,19 @@ export function readBinaryValue(fields: FieldReader, { code, isUnsigned }: Value
     case TYPE.double:
       return String(viewOf(fields.bytes(8)).getFloat64(0, true));
     case TYPE.date:
-      return readDate(new FieldReader(fields.packedBytes()));
+      return readDate(new FieldReader(fields.lengthEncodedBytes()));
     case TYPE.timestamp:
     case TYPE.dateTime: {
-      const parts = new FieldReader(fields.packedBytes());
+      const parts = new FieldReader(fields.lengthEncodedBytes());
       return `${readDate(parts)} ${readTime(parts, 0)}`;
     }
     case TYPE.time: {
-      const parts = new FieldReader(fields.packedBytes());
+      const parts = new FieldReader(fields.lengthEncodedBytes());
       const sign = parts.integer(1) === 1 ? '-' : '';
       return sign + readTime(parts, parts.integer(4));
     }
     default:
-      return textOf(fields.packedBytes());
+      return textOf(fields.lengthEncodedBytes());
   }
 }
 

@@ -1,4 +1,4 @@
-/** Follows a connection to PostgreSQL: the statements that its client sends, and their results. */
+/** Tracks a PostgreSQL connection and pairs each statement with its results. */
 import type { ConversationEvents, SqlBatch, SqlConversation, TransactionStatus } from '../sql-sessions/conversation.ts';
 import { secretsOfRow, secretsOfStatement } from '../sql/secret-values.ts';
 import { SqlStatement, type SqlError, type SqlValue } from '../sql/statement.ts';
@@ -9,24 +9,24 @@ const STATUSES: Readonly<Record<string, TransactionStatus>> = { I: 'idle', T: 'o
 export class PostgresConversation implements SqlConversation {
   readonly isAutocommit = true;
   status: TransactionStatus = 'idle';
-  /** The process that serves the session. Undefined until the login has succeeded. */
+  /** The backend's process id, or undefined until the login succeeds. */
   pid: number | undefined = undefined;
   user: string | undefined = undefined;
-  /** The database that the login names. */
+  /** The database requested at login. */
   database: string | undefined = undefined;
-  /** The batches that the server has not ended, oldest first. */
+  /** The batches that the server hasn't finished, oldest first. */
   readonly pending: SqlBatch[] = [];
   readonly #events: ConversationEvents;
   readonly #fromClient = new MessageSplitter('client');
   readonly #fromServer = new MessageSplitter('server');
-  /** Whether the next byte from the server replies to a request for encryption. */
+  /** Whether the server's next byte is its reply to an encryption request. */
   #awaitsEncryption = false;
-  /** The batch to which the client still adds statements. */
+  /** The batch that the client is still adding statements to. */
   #unfinished: SqlBatch | undefined = undefined;
-  /** The texts of prepared statements, by name. */
+  /** Maps prepared statement names to their SQL. */
   readonly #prepared = new Map<string, string>();
   readonly #portals = new Map<string, SqlStatement>();
-  /** By text. Clients ask for the columns of a prepared statement only once. */
+  /** Column names, cached by SQL text because clients request a prepared statement's columns only once. */
   readonly #columnsByText = new Map<string, readonly string[]>();
   #lastPrepared = '';
   #columns: readonly string[] | undefined = undefined;
@@ -41,7 +41,7 @@ export class PostgresConversation implements SqlConversation {
     return this.pending.length === 0;
   }
 
-  /** Returns the messages that end in these bytes. */
+  /** Returns the messages that these bytes complete. */
   fromClient(bytes: string): readonly PostgresMessage[] {
     const messages = this.#fromClient.add(bytes);
     for (const message of messages) this.#onClientMessage(message);
@@ -101,13 +101,12 @@ export class PostgresConversation implements SqlConversation {
   }
 
   #bind(body: BodyReader): void {
-    const [portal, name] = [body.text(), body.text()];
+    const portal = body.text();
+    const name = body.text();
     const formats = body.list(() => body.integer(2));
     const values = body.list((position) => body.value((formats[position] ?? formats[0]) === 1));
-    this.#portals.set(
-      portal,
-      this.#noteSecrets(new SqlStatement(this.#prepared.get(name) ?? `EXECUTE ${name}`, values)),
-    );
+    const text = this.#prepared.get(name) ?? `EXECUTE ${name}`;
+    this.#portals.set(portal, this.#noteSecrets(new SqlStatement(text, values)));
   }
 
   #noteSecrets(statement: SqlStatement): SqlStatement {
@@ -147,7 +146,7 @@ export class PostgresConversation implements SqlConversation {
         this.pid = body.integer(4);
         return;
       case 'T':
-        // The name of a column is followed by its table, type and format.
+        // Skip the table, type and format that follow each column name.
         this.#columns = body.list(() => [body.text(), body.bytes(18)][0]!);
         this.#columnsByText.set(text, this.#columns);
         return;
@@ -165,7 +164,7 @@ export class PostgresConversation implements SqlConversation {
       }
       case 'E':
         batch.error = readError(body);
-        // The statement could not even be prepared.
+        // The statement failed while being prepared, so it was never executed.
         if (batch.statements.length === 0 && text !== '') batch.statements.push(new SqlStatement(text));
         return;
       case 'Z':

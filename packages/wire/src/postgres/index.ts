@@ -1,3 +1,3 @@
-/** The sessions and messages of PostgreSQL, for the relay in front of the real server. */
+/** PostgreSQL sessions and messages, exported for the relay that sits in front of the real server. */
 export * from './conversation.ts';
 export { encodeLogin, encodeMessage } from './messages.ts';

@@ -1,33 +1,33 @@
 /**
- * The messages of PostgreSQL's protocol, version 3 (its manual, "Frontend/Backend Protocol"). Like all bytes on
- * simulated connections, they are texts with one character for each byte.
+ * Messages in version 3 of the PostgreSQL protocol (see "Frontend/Backend Protocol" in the manual). Like all data on
+ * simulated connections, they are binary strings with one character per byte.
  */
 import { decodeUtf8, encodeUtf8, encodeWord, readUnsigned, toHex } from '../bytes.ts';
 import { Framer } from '../framer.ts';
 
 export interface PostgresMessage {
-  /** One letter. Empty for the first messages of a client, which have none. */
+  /** The one-letter message type. Empty for the client's startup messages, which are untyped. */
   readonly type: string;
   readonly body: string;
 }
 
-/** The length of a message counts these bytes, but not its type. */
+/** The size of the length field. A message's length includes this field but not the type byte. */
 const LENGTH_BYTES = 4;
 const VERSION_3 = '\0\x03';
-/** Starts a request to cancel a statement, or to encrypt the connection. */
+/** The prefix of a cancellation or encryption request. */
 const SPECIAL_REQUEST = '\x04\xd2';
 
-/** Whether these are the first bytes that a client of PostgreSQL sends. */
+/** Whether these are the first bytes that a PostgreSQL client sends. */
 export function isPostgresStart(bytes: string): boolean {
   return bytes.startsWith('\0\0') && [VERSION_3, SPECIAL_REQUEST].includes(bytes.slice(4, 6));
 }
 
-/** Whether a message without a type asks for a session. */
+/** Whether this is a StartupMessage, which opens a session. */
 export function isLogin({ type, body }: PostgresMessage): boolean {
   return type === '' && body.startsWith(VERSION_3);
 }
 
-/** `body` is Unicode text. */
+/** Frames a message, encoding `body` as UTF-8. */
 export function encodeMessage(type: string, body: string): string {
   const bytes = encodeUtf8(body);
   return type + encodeWord(LENGTH_BYTES + bytes.length) + bytes;
@@ -37,7 +37,7 @@ export function encodeLogin(parameters: Readonly<Record<string, string>>): strin
   return encodeMessage('', `${VERSION_3}\0\0${Object.entries(parameters).flat().join('\0')}\0\0`);
 }
 
-/** Cuts the bytes of one direction into messages. */
+/** Splits a byte stream into messages. */
 export class MessageSplitter {
   readonly #framer = new Framer((bytes) => this.#findEnd(bytes));
   #typeLength: number;
@@ -46,7 +46,7 @@ export class MessageSplitter {
     this.#typeLength = sender === 'client' ? 0 : 1;
   }
 
-  /** Returns the messages that end in these bytes. */
+  /** Returns the messages that these bytes complete. */
   add(bytes: string): PostgresMessage[] {
     const messages: PostgresMessage[] = [];
     this.#framer.add(bytes);
@@ -61,12 +61,12 @@ export class MessageSplitter {
   #findEnd(bytes: string): number | undefined {
     const start = this.#typeLength;
     if (bytes.length < start + LENGTH_BYTES) return undefined;
-    // The length is signed. The server ends a connection with an impossible one.
+    // The length is signed. Clamping is safe, because the server closes the connection if the length is invalid.
     return start + Math.max(LENGTH_BYTES, readUnsigned(bytes, start, LENGTH_BYTES) | 0);
   }
 }
 
-/** Reads the fields of a message in their order. Beyond its end, numbers are 0 and texts are empty. */
+/** Reads a message's fields in order. Reading past the end yields 0 or an empty string. */
 export class BodyReader {
   readonly #body: string;
   #position = 0;
@@ -75,7 +75,7 @@ export class BodyReader {
     this.#body = body;
   }
 
-  /** Signed if it has four bytes. */
+  /** Reads an unsigned 16-bit or signed 32-bit integer. */
   integer(length: 2 | 4): number {
     return readUnsigned(this.bytes(length), 0, length) | 0;
   }
@@ -85,18 +85,18 @@ export class BodyReader {
     return this.#body.slice(this.#position - length, this.#position);
   }
 
-  /** Reads a text that ends with a zero byte. */
+  /** Reads a null-terminated string. */
   text(): string {
     const end = this.#body.indexOf('\0', this.#position);
     return decodeUtf8(this.bytes(Math.max(end, this.#position) + 1 - this.#position).slice(0, -1));
   }
 
-  /** Reads a number of items, and then the items. */
+  /** Reads a count, followed by that many items. */
   list<Item>(readItem: (position: number) => Item): Item[] {
     return Array.from({ length: this.integer(2) }, (_, position) => readItem(position));
   }
 
-  /** Reads a parameter or a column. A binary one is written like a `bytea`. */
+  /** Reads a parameter or column value. Binary values are formatted in hex, like a `bytea`. */
   value(isBinary: boolean): string | null {
     const length = this.integer(4);
     if (length < 0) return null;

@@ -5,20 +5,20 @@ import { describeResult, describeSqlError, describeStatement } from '../sql/stat
 import { PostgresConversation } from './conversation.ts';
 import { BodyReader, encodeLogin, encodeMessage, isPostgresStart } from './messages.ts';
 
-/** The type of a message of PostgreSQL, and the start of its length. */
+/** Matches a PostgreSQL message's type byte and the high bytes of its length. */
 const POSTGRES_MESSAGE = /^[A-Za-z123]\0\0/;
 
 export const POSTGRES: Protocol = {
   name: 'sql',
   replies: 'each',
   isSql: true,
-  timeoutAdvice: 'Give the client a timeout, such as `query_timeout` and `connectionTimeoutMillis` of pg',
+  timeoutAdvice: 'Give the client a timeout, such as `query_timeout` and `connectionTimeoutMillis` in pg',
   isStart: isPostgresStart,
   createReader: (connection) => new SqlReader(connection, (events) => new PostgresConversation(events)),
   summarize: (bytes, to) => (to === 'server' ? summarizeRequest(bytes) : summarizeReply(bytes)),
 };
 
-/** Returns a conversation after its login. */
+/** Returns a conversation that is already logged in. */
 function openConversation(): PostgresConversation {
   const conversation = new PostgresConversation({});
   conversation.fromClient(encodeLogin({}));
@@ -47,6 +47,6 @@ function summarizeReply(bytes: string): string {
   conversation.fromClient(encodeMessage('Q', '\0'));
   const batch = conversation.pending[0]!;
   conversation.fromServer(bytes);
-  const told = batch.results.map((result) => (result.rows.length === 0 ? result.tag : describeResult(result)));
-  return [...told, ...(batch.error === undefined ? [] : [describeSqlError(batch.error)])].join('; ');
+  const summaries = batch.results.map((result) => (result.rows.length === 0 ? result.tag : describeResult(result)));
+  return [...summaries, ...(batch.error === undefined ? [] : [describeSqlError(batch.error)])].join('; ');
 }

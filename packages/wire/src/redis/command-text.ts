@@ -1,4 +1,4 @@
-/** Names the commands of Redis, and puts them and their replies into one line. */
+/** Classifies Redis commands, and formats commands and replies on one line. */
 import { isText, shownBytes } from '../bytes.ts';
 import { withoutIds } from '../calls/call-kinds.ts';
 import type { ShownRequest } from '../calls/shown.ts';
@@ -7,20 +7,20 @@ import type { RedisValue } from './values.ts';
 
 const MILLISECOND = 1_000;
 const SECOND = 1_000_000;
-/** Lists that are nested deeper are not shown. */
+/** Lists nested deeper than this are elided. */
 const MAX_DEPTH = 20;
-/** As in the kind of an `EVALSHA`. */
+/** The number of hex digits of a script's hash to show. */
 const HASH_LENGTH = 7;
-/** Their first argument is not a key. It may be a secret. */
+/** Commands whose first argument is not a key, and could be a secret. */
 const WITHOUT_KEY = /^(?:AUTH|HELLO|CLIENT|SELECT|PING|ECHO|SCAN|SCRIPT|EVAL)$/;
-/** Only the start of a key counts for a kind. */
+/** Matches the part of a key that is used in the call kind. */
 const KEY_START = /^[^\r]{0,480}/;
 const READ = /^(?:[HM]?GET|HGETALL|EXISTS)$/;
-/** Clients send these by themselves when they connect. */
+/** Commands that clients send automatically when they connect. */
 const HANDSHAKE = /^(?:CLIENT|HELLO|INFO|AUTH|SELECT)$/;
 const SCRIPT_CALL = /^(?:EVAL|EVALSHA|FCALL)(?:_RO)?$/;
 
-/** Returns such as `SET lock:*`. */
+/** Returns the command name and key pattern, such as `SET lock:*`. */
 export function nameCommand([name = '', argument]: readonly string[]): string {
   const command = /^[\w.]+$/.test(name) ? name.toUpperCase() : 'data';
   if (argument === undefined || WITHOUT_KEY.test(command)) return command;
@@ -33,13 +33,13 @@ function showWord(bytes: string): string {
   return text === '' || /\s/.test(text) ? `'${text}'` : text;
 }
 
-/** Returns the position of the Lua source among the words of a command, or -1. */
+/** Returns the index of the word that holds Lua source code, or -1. */
 function findSource([name = '', second = '', ...rest]: readonly string[]): number {
   if (/^EVAL(?:_RO)?$/i.test(name)) return 1;
   return /^(?:SCRIPT|FUNCTION) LOAD$/i.test(`${name} ${second}`) && rest.length > 0 ? rest.length + 1 : -1;
 }
 
-/** Returns the position of the hash of a script among the words of a command, or -1. */
+/** Returns the index of the word that holds a script hash, or -1. */
 function findHash([name = '']: readonly string[]): number {
   return /^EVALSHA(?:_RO)?$/i.test(name) ? 1 : -1;
 }
@@ -50,7 +50,7 @@ function scriptOf(words: readonly string[]): string | undefined {
   return source && shownBytes(source);
 }
 
-/** Names a script by the start of its SHA-1, so that `EVAL` and `EVALSHA` show the same name. */
+/** Formats a command's words. Scripts are shown as a short SHA-1, so that `EVAL` and `EVALSHA` look the same. */
 function showWords(words: readonly string[]): string[] {
   const sourceAt = findSource(words);
   const hashAt = findHash(words);
@@ -61,7 +61,7 @@ function showWords(words: readonly string[]): string[] {
   });
 }
 
-/** Returns how long a command may wait for data, or undefined if it does not block. 0 is without a limit. */
+/** Returns how long a command may block (0 means indefinitely), or undefined for non-blocking commands. */
 function findBlockingMicros(words: readonly string[]): number | undefined {
   const [name = '', ...args] = words.map((word) => word.toUpperCase());
   const micros = (count: string | undefined, unit: number): number => Math.round(Number(count) * unit) || 0;
@@ -71,13 +71,21 @@ function findBlockingMicros(words: readonly string[]): number | undefined {
   return blockAt < 0 ? undefined : micros(args[blockAt + 1], MILLISECOND);
 }
 
-/** The title is such as `SET lock:7 a NX` or `EVAL (script cae3681) 1 lock:7`. The arguments after `AUTH` are masked. */
+/** Returns how many of a command's arguments are safe to show. The rest are credentials. */
+function countVisibleArguments(command: string): number {
+  if (command === 'AUTH') return 0;
+  return command === 'HELLO' ? 2 : Infinity;
+}
+
+/** Formats a command, such as `SET lock:7 a NX` or `EVAL (script cae3681) 1 lock:7`, with credentials masked. */
 export function describeCommand(words: readonly string[]): ShownRequest {
   const [name = '', ...args] = showWords(words);
   const command = name.toUpperCase();
-  const visible = command === 'AUTH' ? 0 : command === 'HELLO' ? 2 : Infinity;
+  const visible = countVisibleArguments(command);
   const shown = [command, ...args.map((word, at) => (at < visible ? word : '*'.repeat(word.length)))];
-  const [title, script, blocksMicros] = [shown.join(' '), scriptOf(words), findBlockingMicros(words)];
+  const title = shown.join(' ');
+  const script = scriptOf(words);
+  const blocksMicros = findBlockingMicros(words);
   const starts = startsOf(shown);
   const scriptAt = Math.max(findSource(words), findHash(words));
   return {
@@ -88,20 +96,20 @@ export function describeCommand(words: readonly string[]): ShownRequest {
     ...(HANDSHAKE.test(command) && { isHandshake: true }),
     ...(blocksMicros !== undefined && { blocksMicros }),
     ...(scriptAt >= 0 && { dataStart: starts[scriptAt + 1] ?? title.length }),
-    // The keys follow the command, the script and their number.
+    // The keys come after the command name, the script and the key count.
     ...(SCRIPT_CALL.test(command) && {
       scriptArguments: starts.map((start, at) => ({ start, isText: isText(words[at] ?? '') })).slice(3),
     }),
   };
 }
 
-/** Returns the position of each word in a text that joins them with spaces. */
+/** Returns each word's offset in `words.join(' ')`. */
 function startsOf(words: readonly string[]): number[] {
   let next = 0;
   return words.map(({ length }) => (next += length + 1) - length - 1);
 }
 
-/** Returns such as `OK`, `nil` or `[a, 1]`. */
+/** Formats a reply, such as `OK`, `nil` or `[a, 1]`. */
 export function describeReply({ type, text, items }: RedisValue, depth = 0): string {
   if (items !== undefined)
     return depth === MAX_DEPTH ? '[…]' : `[${items.map((item) => describeReply(item, depth + 1)).join(', ')}]`;

@@ -1,7 +1,7 @@
-/** Finds passwords in the commands of Redis. */
+/** Finds passwords in Redis commands. */
 import type { Span } from '../secret-names.ts';
 
-/** The last argument of AUTH, also as a part of HELLO. */
+/** Captures the last argument of AUTH, whether it is sent on its own or as part of HELLO. */
 const PASSWORDS = [
   /\*2\r\n\$4\r\nAUTH\r\n\$\d+\r\n([^\r]+)/dgi,
   /(?:\*3|HELLO\r\n\$1\r\n\d)\r\n\$4\r\nAUTH\r\n\$\d+\r\n[^\r]*\r\n\$\d+\r\n([^\r]+)/dgi,

@@ -1,4 +1,4 @@
-/** Makes every login on one connection succeed. Redis's user `default` accepts any password, but only if it is named. */
+/** Makes every login succeed. Redis's `default` user accepts any password, but only when named explicitly. */
 import { Framer, type FindEnd } from '../framer.ts';
 import { findPartEnd } from './values.ts';
 
@@ -6,7 +6,7 @@ const AUTH = '$4\r\nAUTH\r\n';
 const HELLO = '$5\r\nHELLO\r\n';
 const DEFAULT_USER = '$7\r\ndefault\r\n';
 
-/** Returns a function that changes the client's bytes. It passes on whole commands, and changes only logins. */
+/** Returns a filter for client traffic that rewrites logins to use `default`. It buffers incomplete commands. */
 export function loggingInAsDefault(): (bytes: string) => string {
   const parts: string[] = [];
   let wordCount = 0;
@@ -28,7 +28,7 @@ function findLineEnd(bytes: string): ReturnType<FindEnd> {
   return bytes.indexOf('\n') + 1 || { searchedBytes: bytes.length };
 }
 
-/** `parts` has a command's header, and then its encoded words. */
+/** Replaces the user in a login command. `parts` is the command's array header, followed by its encoded words. */
 function withDefaultUser(parts: string[]): string[] {
   const name = parts[1]?.toUpperCase();
   if (name === AUTH && [3, 4].includes(parts.length)) return ['*3\r\n', AUTH, DEFAULT_USER, parts.at(-1)!];

@@ -1,4 +1,4 @@
-/** Redis. Each command is a call, and the server replies in their order. */
+/** Redis. Each command is a call, and the server replies to them in order. */
 import type { Call } from '../calls/call.ts';
 import { MAX_OUTCOME_LENGTH, type ShownReply } from '../calls/shown.ts';
 import type { Protocol, ProtocolReader, ReadConnection, Side } from '../protocol.ts';
@@ -9,13 +9,13 @@ import { ValueSplitter, wordsOf, type RedisValue } from './values.ts';
 /** A list whose first item is a word, such as `GET` or `JSON.GET`. */
 const COMMAND_START = /^\*\d+\r\n\$\d+\r\n[\w.]+\r\n/;
 const SUBSCRIPTION = /^[ps]?(?:un)?subscribe$/i;
-/** The types of the values that each side gets. */
+/** The RESP type bytes that each side can receive. */
 const TYPES: Readonly<Record<Side, string>> = { server: '*', client: '+-:$*_,#%~>=!' };
 
 export const REDIS: Protocol = {
   name: 'redis',
   replies: 'each',
-  timeoutAdvice: 'Give the client a timeout that closes the connection, such as `socketTimeout` of ioredis',
+  timeoutAdvice: 'Give the client a timeout that closes the connection, such as `socketTimeout` in ioredis',
   isStart: (bytes) => COMMAND_START.test(bytes),
   createReader: (connection) => new RedisReader(connection),
   summarize,
@@ -25,13 +25,13 @@ export const REDIS: Protocol = {
 interface OpenCommand {
   readonly call: Call;
   readonly isSubscription: boolean;
-  /** A subscription has one reply for each channel. */
+  /** The number of replies still expected. A subscription receives one per channel. */
   missingReplies: number;
 }
 
 class RedisReader implements ProtocolReader {
   readonly #connection: ReadConnection;
-  /** Oldest first. */
+  /** Pending commands, oldest first. */
   readonly #open: OpenCommand[] = [];
   readonly #sent = new ValueSplitter();
   readonly #received = new ValueSplitter();
@@ -64,9 +64,10 @@ class RedisReader implements ProtocolReader {
   #onValue(value: RedisValue): void {
     const [command] = this.#open;
     const first = value.items?.[0]?.text ?? '';
-    const isNews =
-      value.type === '>' || (this.#hasSubscribed && (first.endsWith('message') || SUBSCRIPTION.test(first)));
-    if (command === undefined || (isNews && !(command.isSubscription && SUBSCRIPTION.test(first))))
+    const isPubSub = this.#hasSubscribed && (first.endsWith('message') || SUBSCRIPTION.test(first));
+    const confirmsSubscription = command?.isSubscription === true && SUBSCRIPTION.test(first);
+    const isPush = (value.type === '>' || isPubSub) && !confirmsSubscription;
+    if (command === undefined || isPush)
       return this.#connection.emit({ type: 'push', describe: () => describeReply(value) });
     command.missingReplies -= 1;
     if (command.missingReplies > 0 && !isError(value)) return;
@@ -80,7 +81,8 @@ function isError({ type }: RedisValue): boolean {
 }
 
 function describeOutcome(value: RedisValue): ShownReply {
-  const [body, isFailed] = [describeReply(value), isError(value)];
+  const body = describeReply(value);
+  const isFailed = isError(value);
   const size = value.items === undefined ? `${value.text?.length} bytes` : `${value.items.length} items`;
   return { outcome: isFailed || body.length <= MAX_OUTCOME_LENGTH ? body : size, isFailed, reply: { body } };
 }

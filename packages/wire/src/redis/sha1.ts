@@ -1,4 +1,4 @@
-/** SHA-1 (RFC 3174), by which Redis names scripts. Browsers compute it only asynchronously. */
+/** SHA-1 (RFC 3174), which Redis uses to identify scripts. We implement it because browsers only offer it async. */
 import { encodeWord, readUnsigned, toHex } from '../bytes.ts';
 
 const BLOCK_BYTES = 64;
@@ -22,7 +22,7 @@ export function sha1(bytes: string): string {
   return toHex(state.map(encodeWord).join(''));
 }
 
-/** Returns the sum of the function and the constant of a round (section 5). */
+/** Returns f(t) + K(t) for the given round (section 5). */
 function mix(round: number, b: number, c: number, d: number): number {
   if (round < 20) return ((b & c) | (~b & d)) + 0x5a827999;
   if (round < 40) return (b ^ c ^ d) + 0x6ed9eba1;

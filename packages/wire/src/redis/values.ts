@@ -1,10 +1,10 @@
-/** The values of Redis's protocol (RESP2 and RESP3). */
+/** Parses RESP2 and RESP3, the Redis wire formats. */
 import { Framer, type FindEnd } from '../framer.ts';
 
 export interface RedisValue {
-  /** Its first character, such as `*` for a list. */
+  /** The type byte, such as `*` for a list. */
   readonly type: string;
-  /** A value has either a text or items. `nil` has neither. */
+  /** A value has either `text` or `items`, except for `nil`, which has neither. */
   readonly text?: string;
   readonly items?: readonly RedisValue[];
 }
@@ -13,26 +13,28 @@ const LINE_END = '\r\n';
 const ZERO = '0'.charCodeAt(0);
 const TEXT_TYPES = '$=!';
 const LIST_TYPES = '*%~>';
-/** A longer line is not the header of a text or a list. */
+/** The maximum length of a bulk string or list header. */
 const MAX_HEADER_BYTES = 24;
 
-/** Cuts the bytes of one direction into values. It reads a long list only once, however many pieces it has. */
+/** Splits a byte stream into values. A long list is parsed only once, no matter how many chunks it arrives in. */
 export class ValueSplitter {
   readonly #framer = new Framer(findPartEnd);
   /** The incomplete lists, outermost first. */
   readonly #lists: { readonly type: string; readonly items: RedisValue[]; readonly count: number }[] = [];
 
-  /** Whether the last bytes have ended within a value. */
+  /** Whether the input so far ends partway through a value. */
   get isInValue(): boolean {
     return !this.#framer.isEmpty || this.#lists.length > 0;
   }
 
-  /** Returns the values that end in these bytes. */
+  /** Returns the values that these bytes complete. */
   add(bytes: string): RedisValue[] {
     const values: RedisValue[] = [];
     for (const part of this.#framer.split(bytes)) {
-      const [type, lineEnd] = [part[0]!, part.indexOf(LINE_END)];
-      const [isText, isList] = [TEXT_TYPES.includes(type), LIST_TYPES.includes(type)];
+      const type = part[0]!;
+      const lineEnd = part.indexOf(LINE_END);
+      const isText = TEXT_TYPES.includes(type);
+      const isList = LIST_TYPES.includes(type);
       const count = isText || isList ? readCount(part, lineEnd) : undefined;
       if (!isText && !isList && type !== '_') this.#complete({ type, text: part.slice(1, lineEnd) }, values);
       else if (count === undefined) this.#complete({ type }, values);
@@ -43,7 +45,7 @@ export class ValueSplitter {
     return values;
   }
 
-  /** Adds a value to its list, or else to `values`. */
+  /** Adds a finished value to the enclosing list, or to `values` if it is at the top level. */
   #complete(value: RedisValue, values: RedisValue[]): void {
     let complete = value;
     for (let list; (list = this.#lists.at(-1)) !== undefined; complete = this.#lists.pop()!)
@@ -52,16 +54,16 @@ export class ValueSplitter {
   }
 }
 
-/** A part is one line, or the header of a text with that text. */
+/** Finds the end of the next part, which is either a single line or a bulk string with its header. */
 export function findPartEnd(bytes: string, offset: number): ReturnType<FindEnd> {
   const lineEnd = bytes.indexOf(LINE_END);
-  // The last byte may be the first half of the line's end.
+  // Rescan the last byte next time, because it may be the first half of a CRLF.
   if (lineEnd < 0) return bytes.length > MAX_HEADER_BYTES + 1 ? { searchedBytes: bytes.length - 1 } : undefined;
   const length = offset === 0 && TEXT_TYPES.includes(bytes[0]!) ? readCount(bytes, lineEnd) : undefined;
   return lineEnd + LINE_END.length + (length === undefined ? 0 : length + LINE_END.length);
 }
 
-/** Returns the number in the header of a text or a list, or undefined for `nil`. */
+/** Returns the length from a bulk string or list header, or undefined for `nil`. */
 function readCount(bytes: string, lineEnd: number): number | undefined {
   if (lineEnd === 1 || lineEnd > MAX_HEADER_BYTES) return undefined;
   let count = 0;
@@ -73,7 +75,7 @@ function readCount(bytes: string, lineEnd: number): number | undefined {
   return count;
 }
 
-/** Returns the words of a command: a list of texts, or an inline command. */
+/** Returns the words of a command, whether it was sent as a list of strings or inline. */
 export function wordsOf({ type, text = '', items }: RedisValue): string[] {
   return items?.map((item) => item.text ?? '') ?? (type + text).trim().split(/\s+/);
 }

@@ -1,45 +1,45 @@
-/** A connection to an SQL server, as statements and results. Each protocol has a class that reads its bytes. */
+/** Models a SQL connection as a sequence of statements and results. Each SQL protocol implements this interface. */
 import type { SqlError, SqlResult, SqlStatement } from '../sql/statement.ts';
 
-/** The statements up to the point at which the server is ready again. */
+/** A group of statements that the server processes before it reports that it is ready again. */
 export interface SqlBatch {
-  /** Identifies it among those of a server's life. Client and server get the same id. */
+  /** An id that is unique until the server restarts. The client and server sides compute the same id. */
   readonly id: string;
-  /** Empty for the login. */
+  /** The batch's statements. A login is a batch with no statements. */
   readonly statements: SqlStatement[];
-  /** In the order of the statements. */
+  /** The results, in statement order. */
   readonly results: SqlResult[];
-  /** The server skips all statements after an error. */
+  /** The error, if any. The server skips the rest of the batch after an error. */
   error?: SqlError;
 }
 
-/** `failed`: the transaction has had an error, and can only roll back. */
+/** A session's transaction state. A `failed` transaction hit an error and can only be rolled back. */
 export type TransactionStatus = 'idle' | 'open' | 'failed';
 
 export interface ConversationEvents {
   onLogin?(batch: SqlBatch): void;
-  /** The client has sent a step before a login or a statement. `name` is for the kind of its call. */
+  /** Called for a preliminary step before a login or statement. `name` is used in the call kind. */
   onPreparation?(name: 'login' | 'PREPARE', title: string): void;
   onStatement?(statement: SqlStatement, batch: SqlBatch): void;
-  /** The server has ended a batch. `status` of the conversation is the one after it. */
+  /** Called when the server finishes a batch, after the conversation's `status` has been updated. */
   onBatch?(batch: SqlBatch): void;
   onNotification?(channel: string, payload: string): void;
-  /** A statement or a row has this value for a column with a secret name. */
+  /** Called with each value that a statement or row contains in a sensitive column. */
   onSecret?(value: string): void;
 }
 
 export interface SqlConversation {
   readonly status: TransactionStatus;
-  /** Whether a statement outside of a transaction commits by itself. Otherwise it begins a transaction. */
+  /** Whether a statement outside a transaction commits automatically, rather than starting a transaction. */
   readonly isAutocommit: boolean;
-  /** The server's number for the session. Undefined until the server has told it. */
+  /** The server's id for the session, or undefined until the server has sent it. */
   readonly pid: number | undefined;
-  /** That of the first login. */
+  /** The user name from the first login. */
   readonly user: string | undefined;
   readonly database: string | undefined;
-  /** The batches that the server has not ended, oldest first. */
+  /** The batches that the server hasn't finished, oldest first. */
   readonly pending: readonly SqlBatch[];
-  /** Whether the server waits for the client. */
+  /** Whether the server is waiting for the client. */
   readonly isClientsTurn: boolean;
   fromClient(bytes: string): void;
   fromServer(bytes: string): void;

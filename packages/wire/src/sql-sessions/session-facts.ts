@@ -1,43 +1,43 @@
-/** The work of an SQL server for its clients, as plain data. The server adds it to the trace, and stories read it there. */
+/** Plain-data records of a SQL server's activity. The server adds them to the trace for stories to use. */
 import { describeRows, type FirstRows } from '../sql/statement-text.ts';
 import type { TableAccess } from '../sql/table-access.ts';
 
-/** The session of a client. */
+/** A client's database session. */
 export interface SqlSession {
   /** The name of the client's node. */
   readonly client: string;
-  /** The number of its explicit transaction. It counts the transactions of all clients of the server, from 1. */
+  /** The current explicit transaction. Transactions are numbered from 1 across all of the server's clients. */
   readonly transaction?: number;
 }
 
-/** The statements that a client has sent together. */
+/** A group of statements that a client sent together. */
 export interface SentBatch {
-  /** As in the `Call` of each statement. */
+  /** Matches `Call.batch` for each of the statements. */
   readonly id: string;
-  /** The statements with their values. */
+  /** The SQL text, with parameter values filled in. */
   readonly sql: string;
 }
 
-/** The server has executed a batch. */
+/** Records that the server executed a batch. */
 export interface StatementFact {
   readonly type: 'statement';
   readonly session: SqlSession;
   readonly batch: SentBatch;
-  /** The rows, their number, or an error. Empty if there is nothing to tell. */
+  /** The returned rows, a row count or an error. Empty if there is nothing to report. */
   readonly result: string;
   /** The rows that `result` shows, with all their columns. */
   readonly returned?: FirstRows;
-  /** Of the statements that have a table. */
+  /** One entry for each statement that touches a table. */
   readonly accesses: readonly TableAccess[];
   readonly isFailed: boolean;
-  /** False for a `BEGIN`, a `COMMIT` that succeeds, and a `SELECT` without rows. */
+  /** False for `BEGIN`, a successful `COMMIT`, or a `SELECT` that returns no rows. */
   readonly hasEffect: boolean;
-  /** In whole milliseconds. */
+  /** The duration in microseconds, with millisecond precision. */
   readonly tookMicros: number;
 }
 
 export interface LockHolder extends SqlSession {
-  /** The running statements, if no transaction identifies the session. */
+  /** The SQL being executed. Set only if there is no transaction number to identify the session by. */
   readonly sql?: string;
 }
 
@@ -50,23 +50,20 @@ export type SessionFact =
       readonly holders: readonly LockHolder[];
     }
   | { readonly type: 'session-end'; readonly session: SqlSession; readonly error?: string }
-  /** The server has crashed during a transaction. `batch` has got no reply. */
+  /** The server crashed during a transaction. If `batch` is set, it never received a reply. */
   | { readonly type: 'session-lost'; readonly session: SqlSession; readonly batch?: SentBatch };
 
-/** A fact of a violation: it names this session. */
+/** Links a violation to a database session. */
 export interface SessionSubject extends SqlSession {
   readonly type: 'session';
 }
 
-/** Such as `transaction 7 of app1`, or `app1` outside of an explicit transaction. */
+/** Returns a session's display name: the client's name, plus the transaction number if there is one. */
 export function nameSession({ client, transaction }: SqlSession): string {
   return transaction === undefined ? client : `transaction ${transaction} of ${client}`;
 }
 
-/**
- * Such as `transaction 7 of app1: update account set balance = 101 -> 1 row`. Leaves out how long it has taken. Long rows
- * show the `wantedColumns`.
- */
+/** Formats a fact as a story line, without its duration. Wide rows are narrowed to `wantedColumns`. */
 export function describeSessionFact(fact: SessionFact, wantedColumns?: readonly string[]): string {
   const name = nameSession(fact.session);
   switch (fact.type) {
@@ -74,18 +71,21 @@ export function describeSessionFact(fact: SessionFact, wantedColumns?: readonly 
       const result = fact.returned === undefined ? fact.result : describeRows(fact.returned, wantedColumns);
       return `${name}: ${fact.batch.sql}${result === '' ? '' : ` -> ${result}`}`;
     }
-    case 'lock-wait':
-      return `${name} waits for a lock of ${[...new Set(fact.holders.map(nameHolder))].join(' and ')}: ${fact.batch.sql}`;
+    case 'lock-wait': {
+      const holders = [...new Set(fact.holders.map(nameHolder))].join(' and ');
+      return `${name} waits for a lock held by ${holders}: ${fact.batch.sql}`;
+    }
     case 'session-end': {
       const reason = fact.error === undefined ? '' : ` with ${fact.error}`;
-      return `the session of ${name} ends${reason}${fact.session.transaction === undefined ? '' : ', and rolls back'}`;
+      if (fact.session.transaction === undefined) return `${name}'s session ends${reason}`;
+      return `${name} rolls back because its session ends${reason}`;
     }
     case 'session-lost':
-      if (fact.batch === undefined) return `${name} was open at the crash, and is rolled back`;
+      if (fact.batch === undefined) return `${name} is rolled back because it was still open at the crash`;
       return `${name} got no reply before the crash: ${fact.batch.sql}`;
   }
 }
 
 function nameHolder(holder: LockHolder): string {
-  return nameSession(holder) + (holder.sql === undefined ? '' : ` (which runs \`${holder.sql}\`)`);
+  return nameSession(holder) + (holder.sql === undefined ? '' : ` (running \`${holder.sql}\`)`);
 }

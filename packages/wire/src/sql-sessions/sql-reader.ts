@@ -1,4 +1,4 @@
-/** Turns a conversation with an SQL server into calls, named after their statements, such as `UPDATE account to db`. */
+/** Turns a SQL conversation into calls that are named after their statements, such as `UPDATE account to db`. */
 import type { Call } from '../calls/call.ts';
 import type { ShownReply } from '../calls/shown.ts';
 import type { ProtocolReader, ReadConnection } from '../protocol.ts';
@@ -9,7 +9,7 @@ import { describeSqlReply, describeSqlRequest } from './shown-calls.ts';
 
 export class SqlReader implements ProtocolReader {
   readonly #connection: ReadConnection;
-  /** The calls of each batch that has not ended. The login has one, and no statements. */
+  /** The calls in each unfinished batch. A login batch has one call but no statements. */
   readonly #open = new Map<SqlBatch, Call[]>();
   readonly #conversation: SqlConversation;
   readonly #events: ConversationEvents = {
@@ -21,9 +21,9 @@ export class SqlReader implements ProtocolReader {
       this.#connection.emit({ type: 'push', describe: () => `NOTIFY ${channel}, ${quoteValue(payload)}` }),
     onSecret: (value) => this.#connection.emit({ type: 'secret', value }),
   };
-  /** The id of the explicit transaction that is open: that of the batch which has begun it. */
+  /** The open explicit transaction, identified by the id of the batch that started it. */
   #transaction: string | undefined = undefined;
-  /** The first write of the transaction. It tells the commits of different transactions apart. */
+  /** The transaction's first write, which is used to distinguish its COMMIT from other transactions' commits. */
   #firstWrite: string | undefined = undefined;
 
   constructor(connection: ReadConnection, follow: (events: ConversationEvents) => SqlConversation) {
@@ -56,7 +56,7 @@ export class SqlReader implements ProtocolReader {
     return `${name} to ${this.#connection.options.server}`;
   }
 
-  /** Returns a call without a statement. */
+  /** Creates a call that has no statement, such as a login. */
   #createStep(name: string, title: string): Call {
     return { kind: this.#kindOf(name), describe: () => ({ title, request: { body: '' } }) };
   }
@@ -93,7 +93,7 @@ export class SqlReader implements ProtocolReader {
 
   #onBatch(batch: SqlBatch): void {
     const [first] = batch.statements;
-    // The statement could not even be prepared.
+    // The statement failed while being prepared, so it was never executed.
     if (first !== undefined && !this.#open.has(batch))
       this.#begin(this.#createCall(first, batch, first.kind.name, false), batch);
     const calls = this.#open.get(batch) ?? [];
@@ -102,7 +102,7 @@ export class SqlReader implements ProtocolReader {
     if (status !== 'idle') this.#transaction ??= batch.id;
     this.#addToTransaction(calls);
     if (status === 'idle') this.#transaction = undefined;
-    // Only the oldest batch, because it may end the transaction before the later ones.
+    // Add only the oldest pending batch, because it may end the transaction before the later ones run.
     if (pending.length > 0) this.#addToTransaction(this.#open.get(pending[0]!) ?? []);
     for (const [at, call] of calls.entries())
       this.#connection.emit({ type: 'reply', call, describe: () => describeReply(batch, at, calls.length) });
@@ -114,9 +114,9 @@ export class SqlReader implements ProtocolReader {
   }
 }
 
-/** Describes the reply to the call at this position of a batch. */
+/** Describes the reply to the call at index `at` in a batch. */
 function describeReply({ statements, results, error }: SqlBatch, at: number, callCount: number): ShownReply {
-  // An error after the last result is that of the commit.
+  // An error after the last result means that the commit failed, so attribute it to the last call.
   const failedAt = error === undefined ? Infinity : Math.min(results.length, callCount - 1);
   if (at > failedAt) return { outcome: 'skipped after an error', isFailed: true };
   if (at === failedAt)

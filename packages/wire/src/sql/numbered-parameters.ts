@@ -1,9 +1,9 @@
-/** Brings a statement of SQLite into the form that the other functions for SQL read. */
+/** Normalizes a SQLite statement to the syntax that the shared SQL code expects. */
 
-/** A literal, a quoted name, a comment or a parameter. */
+/** Matches a literal, a quoted identifier, a comment or a parameter. */
 const TOKEN = /'[^']*'|"[^"]*"|`[^`]*`|--.*|\/\*[^]*?\*\/|\?\d*|[:@$][\p{L}\p{N}_$]+/gu;
 
-/** Writes parameters as `$1`, and names in double quotes. `parameters` has the name of each one. */
+/** Numbers the parameters (`$1`) and double-quotes identifiers. `parameters` lists the parameter names in order. */
 export function withNumberedParameters(sql: string, parameters: readonly (string | null | undefined)[]): string {
   let highest = 0;
   return sql

@@ -1,9 +1,9 @@
-/** Finds the values that a statement or a row has for columns with secret names, such as `password`. */
+/** Finds the values of sensitive columns, such as `password`, in statements and rows. */
 import { fromHex } from '../bytes.ts';
 import { isSecretColumn } from '../secret-names.ts';
 import type { SqlText, SqlValue } from './statement.ts';
 
-/** A fast test for the many statements without a secret column. */
+/** A cheap prefilter that rules out most statements with no sensitive columns. */
 const HINT = /token|secret|pass|pwd|credential|cookie|jwt|dsn|key|identified/i;
 /** A parameter or a literal. */
 const OPERAND = String.raw`\$\d+|'(?:[^']|'')*'`;
@@ -13,7 +13,7 @@ const COMPARISON = new RegExp(
   'gi',
 );
 const INSERT = /\b(?:insert|replace)\s[^(]*\(([^()]*)\)\s*values?\s*/gi;
-/** As in CREATE ROLE, ALTER USER and SET PASSWORD. */
+/** Captures the password in CREATE ROLE, ALTER USER and SET PASSWORD. */
 const ROLE_PASSWORD = new RegExp(
   String.raw`\b(?:password\s|password\s+for\s+[^\s=]+\s*=|identified\s+(?:with\s+\S+\s+)?by)\s*(${OPERAND})`,
   'gi',
@@ -21,7 +21,7 @@ const ROLE_PASSWORD = new RegExp(
 const OPERANDS = new RegExp(OPERAND, 'g');
 const TOKENS = new RegExp(String.raw`${OPERAND}|\w+|\S`, 'g');
 
-/** Returns the parameters and literals of secret columns, as the text spells them. */
+/** Returns the parameters and literals used with sensitive columns, exactly as they appear in the SQL. */
 function findOperands(text: string): string[] {
   if (!HINT.test(text)) return [];
   const compared = [...text.matchAll(COMPARISON)].flatMap(([, column, operand, list]) =>
@@ -34,10 +34,11 @@ function findOperands(text: string): string[] {
   return [...compared, ...inserted, ...Array.from(text.matchAll(ROLE_PASSWORD), ([, literal]) => literal!)];
 }
 
-/** `rows` starts after VALUES. */
+/** Returns the operands that an INSERT assigns to sensitive columns. `rows` is the SQL after VALUES. */
 function findInserted(rows: string, isSecret: readonly boolean[]): string[] {
   const operands: string[] = [];
-  let [depth, position] = [0, 0];
+  let depth = 0;
+  let position = 0;
   for (const [token] of rows.matchAll(TOKENS)) {
     if (token === '(' || token === '[') depth += 1;
     else if (token === ')' || token === ']') depth -= 1;
@@ -48,7 +49,7 @@ function findInserted(rows: string, isSecret: readonly boolean[]): string[] {
   return operands;
 }
 
-/** A binary value is written like a `bytea`, but a packet has its bytes. */
+/** Returns the forms to mask for a value. Binary values are displayed in hex, but appear as raw bytes in packets. */
 function spellingsOf(value: SqlValue | undefined): string[] {
   if (value === undefined || value === null) return [];
   return value.startsWith('\\x') ? [value, fromHex(value.slice(2))] : [value];
@@ -62,7 +63,7 @@ export function secretsOfStatement({ text, values }: SqlText): string[] {
   );
 }
 
-/** The positions of the secret columns. All rows of a result share its list of columns. */
+/** Caches the positions of sensitive columns. All rows in a result share the same `columns` array. */
 const positionsByColumns = new WeakMap<readonly string[], number[]>();
 
 export function secretsOfRow(columns: readonly string[], row: readonly SqlValue[]): string[] {
@@ -76,7 +77,7 @@ export function secretsOfRow(columns: readonly string[], row: readonly SqlValue[
 
 const starsFor = (value: SqlValue): SqlValue => value && '*'.repeat(value.length);
 
-/** Masks the parameters of secret columns, also those that are too short or common to be masked elsewhere. */
+/** Masks the parameters for sensitive columns, even if they are too short or common to be masked elsewhere. */
 export function maskParameters({ text, values }: SqlText): SqlText {
   const operands = new Set(findOperands(text));
   return { text, values: values.map((value, at) => (operands.has(`$${at + 1}`) ? starsFor(value) : value)) };

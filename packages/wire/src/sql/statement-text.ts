@@ -1,22 +1,22 @@
-/** Puts SQL statements and their results into one line. It does not parse SQL: the texts are only names and stories. */
+/** Summarizes SQL statements and results on one line. The output is only for display, so it needn't parse the SQL. */
 import { maskParameters, maskRow } from './secret-values.ts';
 import { COMMENT_OR_LITERAL, kindOfStatement } from './statement-kind.ts';
 import type { SqlError, SqlResult, SqlText, SqlValue } from './statement.ts';
 
-const INSERT_OF_ONE_ROW = /^(insert into \w+ ?)\(([\w, ]+)\)( values )\(([\w$, ]+)\)(?! ?,)/i;
-/** A literal, or the table before the name of a column. */
+const SINGLE_ROW_INSERT = /^(insert into \w+ ?)\(([\w, ]+)\)( values )\(([\w$, ]+)\)(?! ?,)/i;
+/** Matches a literal, or a column's table qualifier. */
 const QUALIFIER = /'[^']*'|(?<!\b(?:from|into|update) )\b([a-z_]\w*)\.(?=[a-z_]\w*\b(?!\())/gi;
 const SEVERAL_TABLES = /\b(?:join|using|excluded)\b|.\bselect\b|^update\b.*\bfrom\b|\bfrom [\w. ]+,/i;
 
 const MAX_VALUE_LENGTH = 60;
-/** Job queues and schema readers send statements of several kilobytes. */
+/** Longer statements are abbreviated. Job queues and schema introspection can send several kilobytes of SQL. */
 const MAX_STATEMENT_LENGTH = 300;
 const MAX_ROWS = 3;
 const MAX_COLUMNS = 8;
-/** Lists of columns that are longer than this are left out. ORMs name every column. */
+/** Column lists with more characters than this are elided, because ORMs tend to list every column. */
 const MAX_LIST_LENGTH = 80;
 
-/** Returns such as `update account set balance = 101 where id = 1`. Leaves out what ORMs add, such as quotes. */
+/** Formats a statement with its values and without ORM noise, as in `update account set balance = 101 where id = 1`. */
 export function describeStatement(statement: SqlText): string {
   const { text, values } = maskParameters(statement);
   const plain = text
@@ -27,7 +27,7 @@ export function describeStatement(statement: SqlText): string {
     )
     .replace(/\s+/g, ' ')
     .trim()
-    .replace(INSERT_OF_ONE_ROW, omitDefaults);
+    .replace(SINGLE_ROW_INSERT, omitDefaults);
   const short = omitQualifiers(plain).replace(/^(select )(.*?)(?= from )|( returning )(.*)$/gi, shortenList);
   if (short.length <= MAX_STATEMENT_LENGTH) return fillIn(short, values);
   const start = short.slice(0, MAX_STATEMENT_LENGTH / 2).replace(/ \S*$/, '');
@@ -44,7 +44,8 @@ function fillIn(text: string, values: SqlText['values']): string {
 }
 
 function omitDefaults(match: string, start: string, columns: string, middle: string, values: string): string {
-  const [names, items] = [columns.split(/, ?/), values.split(/, ?/)];
+  const names = columns.split(/, ?/);
+  const items = values.split(/, ?/);
   const isGiven = (_: string, position: number): boolean => items[position]?.toLowerCase() !== 'default';
   if (!items.some(isGiven) || items.every(isGiven)) return match;
   return `${start}(${names.filter(isGiven).join(', ')})${middle}(${items.filter(isGiven).join(', ')})`;
@@ -57,24 +58,25 @@ function omitQualifiers(text: string): string {
 }
 
 function shortenList(match: string, select?: string, _columns?: string, returning?: string): string {
-  // The result repeats the names of returned columns.
+  // A RETURNING list is redundant, because the result shows the column names.
   const isOmitted = match.length > MAX_LIST_LENGTH || /^ returning \w+(?:, ?\w+)+$/i.test(match);
   return isOmitted && !match.includes('(') ? `${select ?? returning}…` : match;
 }
 
-/** Returns such as `(id 1, balance 100)`, `no rows` or `2 rows`. Empty if the result says nothing, as for BEGIN. */
+/** Summarizes a result, as in `(id 1, balance 100)`, `no rows` or `2 rows`. Empty for statements such as BEGIN. */
 export function describeResult({ tag, columns, rows }: SqlResult): string {
   if (rows.length > 0) return describeRows(firstRowsOf({ columns, rows }));
   const count = /^(?:INSERT \d+|UPDATE|DELETE|MERGE|SELECT|FETCH|COPY) (\d+)$/.exec(tag)?.[1];
   if (count === undefined) return '';
-  return count === '0' ? 'no rows' : count === '1' ? '1 row' : `${count} rows`;
+  if (count === '0') return 'no rows';
+  return count === '1' ? '1 row' : `${count} rows`;
 }
 
-/** The first rows of a result, with their secret columns masked. */
+/** The first few rows of a result, with sensitive columns masked. */
 export interface FirstRows extends Pick<SqlResult, 'columns' | 'rows'> {
-  /** The number of all rows. */
+  /** The total number of rows. */
   readonly count: number;
-  /** Set for documents of MongoDB. Their values are already literals, and null stands for a missing field. */
+  /** Whether the rows are MongoDB documents. If so, values are already formatted, and null means a missing field. */
   readonly areDocuments?: boolean;
 }
 
@@ -83,8 +85,8 @@ export function firstRowsOf({ columns, rows }: Pick<SqlResult, 'columns' | 'rows
 }
 
 /**
- * A long row shows only the columns with `wanted` names, if it has any. These are in lower case, and also match the aliases
- * of ORMs, such as `Account_balance`.
+ * Formats rows on one line. Wide rows are narrowed to the `wanted` columns, if any are present. The names in `wanted`
+ * must be lowercase, and they also match ORM aliases such as `Account_balance`.
  */
 export function describeRows(
   { columns, rows, count, areDocuments }: FirstRows,
@@ -115,7 +117,7 @@ function describeValue(value: SqlValue): string {
   return quoteValue(value !== null && value.length > MAX_VALUE_LENGTH ? `${value.slice(0, MAX_VALUE_LENGTH)}…` : value);
 }
 
-/** Writes a value as a literal in one line. */
+/** Formats a value as a single-line SQL literal. */
 export function quoteValue(value: SqlValue): string {
   if (value === null) return 'NULL';
   return /^-?\d+(?:\.\d+)?$/.test(value) ? value : `'${value.replaceAll("'", "''").replaceAll('\n', '\\n')}'`;

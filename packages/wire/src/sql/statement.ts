@@ -1,11 +1,11 @@
-/** SQL statements and their results, of any database. */
+/** Database-independent types for SQL statements and their results. */
 import { kindOfStatement, type StatementKind } from './statement-kind.ts';
 
-/** A parameter or a column, in the text form of PostgreSQL. */
+/** A parameter or column value in PostgreSQL's text format. */
 export type SqlValue = string | null;
 
 export interface SqlText {
-  /** With parameters such as `$1`. The text of a simple query may have several statements. */
+  /** The SQL, with placeholders such as `$1`. A simple query may contain several statements. */
   readonly text: string;
   readonly values: readonly SqlValue[];
 }
@@ -26,18 +26,18 @@ export class SqlStatement implements SqlText {
 }
 
 export interface SqlResult {
-  /** Such as `UPDATE 1`. A COMMIT of a failed transaction has `ROLLBACK`. */
+  /** The command tag, such as `UPDATE 1`. Committing a failed transaction yields `ROLLBACK`. */
   readonly tag: string;
-  /** Empty if the client has not asked for the names. */
+  /** The column names, or an empty array if the client didn't request them. */
   readonly columns: readonly string[];
   readonly rows: readonly (readonly SqlValue[])[];
 }
 
 export interface SqlError {
-  /** The SQLSTATE, such as `40001`. For MySQL, the number of the error. */
+  /** The SQLSTATE, such as `40001`, or the error number for MySQL. */
   readonly code: string;
   readonly message: string;
   readonly detail: string | undefined;
-  /** The place in the text of the statement, in characters from 1. */
+  /** The 1-based character position of the error in the statement. */
   readonly position: number | undefined;
 }

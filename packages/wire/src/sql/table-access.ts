@@ -1,22 +1,22 @@
 /**
- * Finds the rows that a statement touches, and the names in a query. It looks for patterns, and does not parse SQL. Stories
- * choose their lines by it, and no verdict depends on it.
+ * Guesses which rows a statement touches and which names a query uses, by pattern matching rather than parsing. This
+ * only affects which lines a story shows, never a verdict.
  */
 import { isSecretColumn } from '../secret-names.ts';
 import { COMMENT_OR_LITERAL } from './statement-kind.ts';
 import type { SqlResult, SqlStatement } from './statement.ts';
 
-/** The access of a statement to its main table. */
+/** Describes how a statement accesses its main table. */
 export interface TableAccess {
   readonly table: string;
   readonly action: 'read' | 'insert' | 'change';
-  /** The values that its rows are known to have: from its conditions, its inserted values and its result. */
+  /** Known column values of the affected rows, taken from the conditions, the inserted values and the result. */
   readonly known: readonly ColumnValues[];
-  /** The columns that it sets. */
+  /** The columns that the statement sets. */
   readonly assigned: readonly string[];
-  /** The columns for which the client gives values, in conditions and assignments. */
+  /** The columns that the client supplies values for, in either conditions or assignments. */
   readonly given: readonly string[];
-  /** Whether it reads or changes all rows. */
+  /** Whether the statement reads or changes every row. */
   readonly isUnconditional: boolean;
 }
 
@@ -25,16 +25,16 @@ export interface ColumnValues {
   readonly values: readonly string[];
 }
 
-/** A fact of a violation: its check is a query with these names. */
+/** Links a violation to the query that its check ran. */
 export interface QuerySubject {
   readonly type: 'query';
-  /** Its tables and columns, among its other words. */
+  /** Every word in the query, which includes the table and column names. */
   readonly names: readonly string[];
 }
 
 const OPERAND = String.raw`\$\d+|'[^']*(?:''[^']*)*'|-?\d+(?:\.\d+)?`;
 const OPERANDS = new RegExp(OPERAND, 'g');
-/** Such as `a.id = $1` and `id in (1, 2)`. Without the commas, a list that does not match would take exponential time. */
+/** Matches `a.id = $1` or `id in (1, 2)`. Requiring the commas prevents exponential backtracking. */
 const EQUALITY = new RegExp(
   String.raw`\b(?:(\w+)\.)?(\w+)\s*(?:=\s*(${OPERAND})|\bin\s*\(\s*((?:${OPERAND})(?:\s*,\s*(?:${OPERAND}))*)\s*\))`,
   'g',
@@ -42,41 +42,35 @@ const EQUALITY = new RegExp(
 const FIRST_ROW = /^[^(]*\(([^()]*)\)\s*values\s*\(([^()]*)\)/;
 const ITEM = /(?:'[^']*'|[^,'])+/g;
 const IS_OPERAND = new RegExp(`^(?:${OPERAND})$`);
-/** Such as `a.id as a_id`. */
+/** Matches a column alias, such as `a.id as a_id`. */
 const RENAMED = /\b(?:(\w+)\.)?(\w+)\s+as\s+(\w+)/g;
 const MAX_ROWS = 100;
-/** A longer value does not identify a row. */
+/** Values longer than this are unlikely to be identifiers, so they are ignored. */
 const MAX_VALUE_LENGTH = 100;
 
-/** Returns the text in lower case except for its literals, without comments and without the quotes of names. */
+/** Lowercases SQL and strips comments and identifier quotes. Literals are left unchanged. */
 function codeOf(text: string): string {
-  return text.replace(new RegExp(`(${COMMENT_OR_LITERAL.source})|[^'/-]+`, 'g'), (part, skipped?: string) =>
-    skipped === undefined ? part.replaceAll('"', '').toLowerCase() : skipped.startsWith("'") ? skipped : ' ',
-  );
+  return text.replace(new RegExp(`(${COMMENT_OR_LITERAL.source})|[^'/-]+`, 'g'), (part, skipped?: string) => {
+    if (skipped === undefined) return part.replaceAll('"', '').toLowerCase();
+    return skipped.startsWith("'") ? skipped : ' ';
+  });
 }
 
 export function aboutQuery(sql: string): QuerySubject {
-  return {
-    type: 'query',
-    names: [
-      ...new Set(
-        codeOf(sql)
-          .replace(COMMENT_OR_LITERAL, ' ')
-          .match(/[a-z_]\w*/g),
-      ),
-    ],
-  };
+  const code = codeOf(sql).replace(COMMENT_OR_LITERAL, ' ');
+  return { type: 'query', names: [...new Set(code.match(/[a-z_]\w*/g))] };
 }
 
-/** All names are in lower case. Returns undefined for a statement without a table. */
+/** Describes how a statement accesses its main table, if it has one. All names are lowercased. */
 export function accessOf({ text, values, kind }: SqlStatement, result?: SqlResult): TableAccess | undefined {
   if (kind.table === undefined) return undefined;
-  const [table, code] = [kind.table.toLowerCase(), codeOf(text)];
+  const table = kind.table.toLowerCase();
+  const code = codeOf(text);
   const aliases = Array.from(code.matchAll(/\bfrom\s+(?:\w+\.)?(\w+)\s+(?:as\s+)?(\w+)/g), ([, name, alias]) =>
     name === table ? alias : table,
   );
   const isOwn = (qualifier: string | undefined): boolean => [undefined, table, ...aliases].includes(qualifier);
-  // Only its original spelling shows the words of a name such as `passwordHash`.
+  // Use the original case, because lowercasing hides the word boundaries in names such as `passwordHash`.
   const names = [...(text.match(/\w+/g) ?? []), ...(result?.columns ?? [])];
   const secrets = new Set(names.filter(isSecretColumn).map((name) => name.toLowerCase()));
   const known = new Map<string, Set<string>>();
@@ -90,33 +84,45 @@ export function accessOf({ text, values, kind }: SqlStatement, result?: SqlResul
   const [start = '', ...conditions] = code.split(/\bwhere\b/);
   for (const [, qualifier, column, operand, list] of conditions.join(' ').matchAll(EQUALITY))
     if (isOwn(qualifier)) for (const each of (operand ?? list!).match(OPERANDS)!) add(column!, valueOf(each));
-  const given = Array.from(code.matchAll(EQUALITY), ([, , column]) => column!);
-  const [, columns = '', row = ''] = (kind.verb === 'INSERT' && FIRST_ROW.exec(code)) || [];
-  for (const [at, item] of (row.match(ITEM) ?? []).map((each) => each.trim()).entries())
-    if (IS_OPERAND.test(item)) add(columns.split(',')[at]?.trim() ?? '', valueOf(item));
-  const [, assignments = ''] = start.replace(COMMENT_OR_LITERAL, ' ').split(/\bset\b/);
-  const assigned = Array.from(assignments.matchAll(/(?:^|,)\s*(\w+)\s*=/g), ([, column]) => column!);
+  if (kind.verb === 'INSERT') for (const [column, operand] of listInserted(code)) add(column, valueOf(operand));
   const renamed = new Map(Array.from(code.matchAll(RENAMED), ([, qualifier, name, as]) => [as, { qualifier, name }]));
   for (const [at, shown] of (result?.columns ?? []).map((each) => each.toLowerCase()).entries()) {
     const { qualifier, name = shown } = renamed.get(shown) ?? {};
     if (isOwn(qualifier) && !secrets.has(shown))
       for (const each of result!.rows.slice(0, MAX_ROWS)) add(name, each[at]);
   }
+
+  const action = kind.isWrite ? 'change' : 'read';
+  const given = Array.from(code.matchAll(EQUALITY), ([, , column]) => column!);
   return {
     table,
-    action: kind.verb === 'INSERT' ? 'insert' : kind.isWrite ? 'change' : 'read',
+    action: kind.verb === 'INSERT' ? 'insert' : action,
     known: Array.from(known, ([column, each]) => ({ column, values: [...each].slice(0, MAX_ROWS) })),
-    assigned,
+    assigned: listAssigned(start),
     given: [...new Set(given)],
     isUnconditional: conditions.length === 0 && kind.verb !== 'INSERT',
   };
 }
 
-/** Whether two statements seem to touch the same row, and one of them writes it. Two inserts create different rows. */
+/** Pairs each parameter or literal in an INSERT's first row with its column. */
+function listInserted(code: string): (readonly [column: string, operand: string])[] {
+  const [, columnList = '', row = ''] = FIRST_ROW.exec(code) ?? [];
+  const columns = columnList.split(',');
+  const pairs = (row.match(ITEM) ?? []).map((item, at) => [columns[at]?.trim() ?? '', item.trim()] as const);
+  return pairs.filter(([, item]) => IS_OPERAND.test(item));
+}
+
+/** Returns the columns in a statement's SET clause. */
+function listAssigned(beforeWhere: string): string[] {
+  const [, assignments = ''] = beforeWhere.replace(COMMENT_OR_LITERAL, ' ').split(/\bset\b/);
+  return Array.from(assignments.matchAll(/(?:^|,)\s*(\w+)\s*=/g), ([, column]) => column!);
+}
+
+/** Whether two statements appear to touch the same row, with at least one writing it. Two inserts never conflict. */
 export function conflicts(left: TableAccess, right: TableAccess): boolean {
   if (left.table !== right.table || (left.action === right.action && left.action !== 'change')) return false;
   if (left.isUnconditional || right.isUnconditional) return true;
-  // A column that changes does not identify a row.
+  // Ignore columns that are being updated, since they can't identify a row.
   const matches = left.known.flatMap(({ column, values }) => {
     const other = right.known.find((each) => each.column === column);
     if (other === undefined || [...left.assigned, ...right.assigned].includes(column)) return [];

@@ -1,4 +1,4 @@
-/** Any protocol that barksim does not know. Each write is a call, and the next bytes from the server are its reply. */
+/** The fallback for unknown protocols. Each write is treated as a call, and the server's next bytes as its reply. */
 import { shownBytes } from '../bytes.ts';
 import type { Call } from '../calls/call.ts';
 import {
@@ -11,11 +11,11 @@ import {
 } from '../calls/shown.ts';
 import type { Protocol, ProtocolReader, ReadConnection } from '../protocol.ts';
 
-/** The field of a JSON message that says what it is. */
+/** Captures the type of a JSON message. */
 const JSON_TYPE = /^[^{]{0,8}\{.*?"(?:type|method|op|cmd|command|action)":"([\w./-]{1,40})"/;
 /** The first word of a line, as in NATS, Memcached or SMTP. */
 const FIRST_WORD = /^([A-Za-z]{2,12})[ \r\n]/;
-/** Only the start of a request is read. */
+/** How much of a request to inspect when determining its kind. */
 const MAX_BYTES = 512;
 
 export const TEXT: Protocol = {
@@ -24,7 +24,7 @@ export const TEXT: Protocol = {
   createReader: (connection) => new TextReader(connection),
 };
 
-/** Returns such as `PUB to nats`, or `data to db` if the request is binary. */
+/** Returns a request's kind, such as `PUB to nats`, or `data to db` for a binary request. */
 export function textKind(server: string, bytes: string): string {
   const start = bytes.slice(0, MAX_BYTES);
   const [, type = 'data'] = JSON_TYPE.exec(start) ?? FIRST_WORD.exec(start) ?? [];
@@ -52,7 +52,7 @@ class TextReader implements ProtocolReader {
     else this.#connection.emit({ type: 'reply', call, describe: () => describeReply(bytes) });
   }
 
-  /** A close without an error is the normal end of a one-way message. */
+  /** Fails the pending call only on a socket error, because a clean close is normal after a one-way message. */
   end(cause: string): void {
     const call = this.#unanswered;
     if (call === undefined || !/^E[A-Z]+$/.test(cause)) return;

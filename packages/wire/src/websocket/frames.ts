@@ -1,11 +1,11 @@
-/** The frames of a WebSocket (RFC 6455, section 5.2). */
+/** WebSocket framing (RFC 6455, section 5.2). */
 import { readUnsigned } from '../bytes.ts';
 import type { FindEnd } from '../framer.ts';
 
 export interface Frame {
   /** The first byte: the flags and the opcode. */
   readonly first: number;
-  /** Four bytes, or none. */
+  /** The four-byte masking key, or an empty string if the frame is unmasked. */
   readonly mask: string;
   readonly payload: string;
 }
@@ -24,11 +24,12 @@ export function readFrame(bytes: string): Frame {
   return { first: bytes.charCodeAt(0), mask: bytes.slice(lengthEnd, payloadStart), payload: bytes.slice(payloadStart) };
 }
 
-/** The second byte says whether there is a mask, and whether a length of two or eight bytes follows. */
+/** Decodes the second byte, which holds the mask bit and indicates whether a 2- or 8-byte length follows. */
 function readLayout(bytes: string): { readonly lengthEnd: number; readonly payloadStart: number } {
   const second = readUnsigned(bytes, 1, 1);
   const short = second & 127;
-  const lengthEnd = short === 127 ? 10 : short === 126 ? 4 : 2;
+  const extendedBytes = short === 127 ? 8 : 2;
+  const lengthEnd = short < 126 ? 2 : 2 + extendedBytes;
   return { lengthEnd, payloadStart: lengthEnd + (second >= 128 ? MASK_BYTES : 0) };
 }
 
@@ -37,7 +38,7 @@ export function unmask({ mask, payload }: Frame): string {
   return payload.replace(/[^]/g, (byte, at) => String.fromCharCode(byte.charCodeAt(0) ^ mask.charCodeAt(at % 4)));
 }
 
-/** Returns the payload if the bytes are exactly one masked frame of text or binary data, or else the bytes. */
+/** Returns the unmasked payload if the bytes are exactly one masked data frame. Otherwise returns them unchanged. */
 export function withoutFrameMask(bytes: string): string {
   return /^[\x81\x82][\x80-\xff]/.test(bytes) && findFrameEnd(bytes, 0) === bytes.length
     ? unmask(readFrame(bytes))

@@ -1,4 +1,4 @@
-/** WebSockets (RFC 6455). Each frame of the client is a call, and each frame of the server is a push. */
+/** WebSockets (RFC 6455). Each client frame is a call, and each server frame is a push. */
 import { shownBytes } from '../bytes.ts';
 import { GIVEN_UP } from '../calls/call.ts';
 import { MAX_KEPT_BYTES, type ShownRequest } from '../calls/shown.ts';
@@ -42,7 +42,7 @@ class WebSocketReader implements ProtocolReader {
   }
 }
 
-/** Joins fragments, and leaves out control frames (RFC 6455, section 5.4). */
+/** Reassembles fragmented messages, skipping control frames (RFC 6455, section 5.4). */
 function readMessages({ emit }: PayloadConnection): (bytes: string) => void {
   const framer = new Framer(findFrameEnd);
   let message = '';

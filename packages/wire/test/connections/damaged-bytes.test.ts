@@ -1,4 +1,4 @@
-/** A reader runs inside the simulator. An exception there would end a campaign, whatever the program does. */
+/** Readers run inside the simulator, where an exception would abort the campaign, so no input may make them throw. */
 import { expect, it } from 'vitest';
 import { IS_LONG_RUN, sampled, sized } from '../../../../testing/test-kit.ts';
 import { CLOSED } from '../../src/calls/call.ts';
@@ -60,7 +60,7 @@ const CONVERSATIONS: Readonly<Record<string, readonly string[]>> = {
 
 const REPLACEMENTS = ['', '\xff', '\0', '\x05', '9', '\x7f'].slice(0, sized(2, 6));
 
-/** Returns the bytes with each single byte left out or replaced, and cut at each position. */
+/** Returns corrupted variants of the input, made by deleting, replacing or truncating at each byte. */
 function damage(bytes: string): string[] {
   return Array.from(bytes, (_, at) => [
     bytes.slice(0, at),
@@ -68,26 +68,23 @@ function damage(bytes: string): string[] {
   ]).flat();
 }
 
-it.each(sampled(Object.entries(CONVERSATIONS), 1))(
-  'no damage to the bytes of %s makes its reader throw',
-  (_, turns) => {
-    const stepsOf = (sent: readonly string[]): Step[] => [
-      ...sent.map((bytes, turn): Step => [turn % 2 === 0 ? 'client' : 'server', bytes]),
-      ['end', CLOSED],
-    ];
-    expect(linesOf(stepsOf(turns))).toContainEqual(expect.stringMatching(/^reply/));
-    const errors = turns.flatMap((bytes, turn) =>
-      damage(bytes).flatMap((damaged) => {
-        try {
-          for (const pieceBytes of [3, Infinity]) linesOf(stepsOf(turns.with(turn, damaged)), { pieceBytes });
-          summarizePacket(damaged, turn % 2 === 0 ? 'server' : 'client');
-          namePacket(damaged);
-          return [];
-        } catch (error) {
-          return `${JSON.stringify(damaged)}: ${String(error)}`;
-        }
-      }),
-    );
-    expect(errors.slice(0, 5)).toEqual([]);
-  },
-);
+it.each(sampled(Object.entries(CONVERSATIONS), 1))('the %s reader never throws on corrupted input', (_, turns) => {
+  const stepsOf = (sent: readonly string[]): Step[] => [
+    ...sent.map((bytes, turn): Step => [turn % 2 === 0 ? 'client' : 'server', bytes]),
+    ['end', CLOSED],
+  ];
+  expect(linesOf(stepsOf(turns))).toContainEqual(expect.stringMatching(/^reply/));
+  const errors = turns.flatMap((bytes, turn) =>
+    damage(bytes).flatMap((damaged) => {
+      try {
+        for (const pieceBytes of [3, Infinity]) linesOf(stepsOf(turns.with(turn, damaged)), { pieceBytes });
+        summarizePacket(damaged, turn % 2 === 0 ? 'server' : 'client');
+        namePacket(damaged);
+        return [];
+      } catch (error) {
+        return `${JSON.stringify(damaged)}: ${String(error)}`;
+      }
+    }),
+  );
+  expect(errors.slice(0, 5)).toEqual([]);
+});

@@ -13,7 +13,7 @@ it.each([
   ['a big-endian length that looks like a brace', `\0\0\0{${JSON_TEXT}`],
   ['a little-endian length', `|\0\0\0${JSON_TEXT}`],
   ['a little-endian length that looks like a brace', `{\0\0\0${JSON_TEXT}`],
-  ['a length in digits', `123#${JSON_TEXT}`],
+  ['a decimal length', `123#${JSON_TEXT}`],
 ])('finds JSON messages with %s, byte by byte', (_name, frame) => {
   const reader = newReader();
   const found = frame
@@ -23,14 +23,14 @@ it.each([
   expect(found.map(({ bytes }) => bytes)).toEqual([JSON_TEXT, JSON_TEXT]);
 });
 
-it('gives a reply of HTTP its request', () => {
+it('pairs an HTTP response with its request', () => {
   const reader = newReader();
   const [request] = reader.read('client', 'POST /vote HTTP/1.1\r\ncontent-length: 2\r\n\r\n{}');
   expect(reader.read('server', 'HTTP/1.1 200 OK\r\n\r\nyes')).toEqual([]);
   expect(reader.close()).toEqual([{ type: 'http', path: '/vote', status: 200, bytes: 'yes', request }]);
 });
 
-it('joins and unmasks the fragments of a WebSocket', () => {
+it('reassembles and unmasks WebSocket fragments', () => {
   const reader = newReader();
   reader.read('client', 'GET / HTTP/1.1\r\nupgrade: websocket\r\n\r\n');
   expect(reader.read('server', 'HTTP/1.1 101 OK\r\nupgrade: websocket\r\n\r\n\x81\x02hi')).toEqual([
@@ -39,27 +39,27 @@ it('joins and unmasks the fragments of a WebSocket', () => {
   expect(reader.read('client', '\x01\x81\x01\0\0\0`\x89\0\x80\x01b')).toEqual([{ type: 'websocket', bytes: 'ab' }]);
 });
 
-it('waits for the end of a request line that a reset has cut', () => {
+it('waits for the rest of a request line that was truncated by a reset', () => {
   const reader = new PayloadReader(() => expect.unreachable());
   expect(reader.read('client', 'POST /append-entries HTTP')).toEqual([]);
   const found = reader.read('client', '/1.1\r\ncontent-length: 2\r\n\r\n{}');
   expect(found).toEqual([{ type: 'http', path: '/append-entries', bytes: '{}' }]);
 });
 
-it('waits for the rest of the settings with which a server of HTTP/2 starts', () => {
+it("waits for the rest of an HTTP/2 server's initial SETTINGS frame", () => {
   const reader = new PayloadReader(() => expect.unreachable());
   expect(reader.read('server', '\0\0\0\x04\0\0\0\0')).toEqual([]);
   expect(reader.read('client', 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n')).toEqual([]);
 });
 
-it('leaves the bytes after an upgrade to an unknown protocol to the splitter', () => {
+it('falls back to the splitter after an upgrade to an unknown protocol', () => {
   const reader = newReader();
   reader.read('client', 'GET / HTTP/1.1\r\nupgrade: raft\r\n\r\n');
   const found = reader.read('server', 'HTTP/1.1 101 OK\r\nupgrade: raft\r\n\r\n{}\n');
   expect(found).toEqual([{ type: 'tcp', bytes: '{}' }]);
 });
 
-it('reads a new protocol once the table has it, even if its start is cut', () => {
+it('detects a newly registered protocol even if its first message is split', () => {
   const shouting: Protocol = {
     name: 'shouting',
     replies: 'unknown',

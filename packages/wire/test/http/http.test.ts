@@ -6,7 +6,7 @@ import { eventsOf, linesOf, type Step } from '../connection.ts';
 
 const GET: Step = ['client', 'GET /orders/7 HTTP/1.1\r\nHost: shop\r\n\r\n'];
 
-it.each([1, 3, 1_000])('finds the ends of responses that arrive in pieces of %i bytes', (size) => {
+it.each([1, 3, 1_000])('finds the ends of responses that arrive in %i-byte chunks', (size) => {
   const text = [
     'HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\nContent-Length: 12\r\n\r\nHTTP/1.1 500',
     'HTTP/1.1 204 No Content\r\n\r\n',
@@ -25,14 +25,14 @@ it.each([1, 3, 1_000])('finds the ends of responses that arrive in pieces of %i 
   expect(seen.at(-1)).toBe('end');
 });
 
-it.each([1, 1_000])('each complete event of a stream is a push, in pieces of %i bytes', (pieceBytes) => {
+it.each([1, 1_000])('emits a push for each server-sent event, in %i-byte chunks', (pieceBytes) => {
   const head = 'HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n\r\n';
   const body = 'id: 1\r\ndata: a\r\n\r\n: ping\n\ndata: b\n\ndata: c\n';
   const lines = linesOf([GET, ['server', head + body]], { pieceBytes });
   expect(lines.slice(1)).toEqual(['push id: 1\r\ndata: a', 'push data: b']);
 });
 
-it('has one call with the request and the response', () => {
+it('combines a request and its response into one call', () => {
   const events = eventsOf([
     ['client', 'POST /orders HTTP/1.1\r\n'],
     ['client', 'Host: shop\r\nContent-Length: 18\r\n\r\n'],
@@ -58,16 +58,16 @@ it.each([
   ['Content-Length: 9\r\n', GIVEN_UP, 'break GET /orders/7 -> 200 OK, given up after 3 of 9 bytes!'],
   ['', CLOSED, 'reply GET /orders/7 -> 200 OK'],
   ['', 'ECONNRESET', 'break GET /orders/7 -> 200 OK, cut after 3 bytes: ECONNRESET!'],
-])('tells a cut body from a whole one: %j, %s', (header, cause, line) => {
+])('distinguishes truncated bodies from complete ones: %j, %s', (header, cause, line) => {
   expect(linesOf([GET, ['server', `HTTP/1.1 200 OK\r\n${header}\r\nabc`], ['end', cause]]).at(-1)).toBe(line);
 });
 
-it('lets a fault cut only the body, and close the connection only if the client can notice it', () => {
+it('lets a fault truncate only the body, and reports whether the client can detect it', () => {
   expect(HTTP.findCut!('HTTP/1.1 200 OK\r\n\r\nabc')).toEqual({ minBytes: 19, isNoticeable: false });
   expect(HTTP.findCut!(HTTP.refuse!('503 Busy', 'later'))).toMatchObject({ isNoticeable: true });
 });
 
-it.each([1, Infinity])('reads the frames of a WebSocket after the upgrade, in pieces of %d bytes', (pieceBytes) => {
+it.each([1, Infinity])('reads WebSocket frames after an upgrade, in %d-byte chunks', (pieceBytes) => {
   const steps: Step[] = [
     GET,
     ['server', 'HTTP/1.1 101 Switching Protocols\r\nUpgrade: WebSocket\r\n\r\n\x81\x05hello'],
@@ -85,7 +85,10 @@ it.each([1, Infinity])('reads the frames of a WebSocket after the upgrade, in pi
 it.each<[string, Step[]]>([
   ['an empty line after a body', [['client', 'POST /a HTTP/1.1\r\nContent-Length: 2\r\n\r\n{}\r\n\r\n']]],
   ['a body without a length', [['client', 'POST /a HTTP/1.1\r\n\r\n{"token":"abcdefgh"}']]],
-  ['a body without a length that has an empty line', [['client', 'POST /a HTTP/1.1\r\n\r\nDear\r\n\r\nBob']]],
+  [
+    'a body that contains an empty line and has no declared length',
+    [['client', 'POST /a HTTP/1.1\r\n\r\nDear\r\n\r\nBob']],
+  ],
   [
     'a body that is never sent',
     [['client', 'POST /a HTTP/1.1\r\nExpect: 100-continue\r\nContent-Length: 500\r\n\r\n']],
@@ -99,12 +102,12 @@ it.each<[string, Step[]]>([
   ]);
 });
 
-it('takes a request within the body of another one for a part of that body', () => {
+it("treats a request embedded in another request's body as body data", () => {
   const upload: Step = ['client', `PUT /a HTTP/1.1\r\nContent-Length: ${GET[1].length}\r\n\r\n`];
   expect(linesOf([upload, GET])).toEqual(['PUT peer/a: PUT /a']);
 });
 
-it('keeps only a limited part of a head that never ends', () => {
+it('limits buffering for headers that never end', () => {
   let longest = 0;
   const reader = new MessageReader('request', {
     onHead: () => true,

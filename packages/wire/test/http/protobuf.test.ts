@@ -4,20 +4,20 @@ import { showProtobuf } from '../../src/http/protobuf.ts';
 
 const field = (number: number, bytes: string): string => String.fromCharCode(number * 8 + 2, bytes.length) + bytes;
 const framed = (message: string): string => `\0${encodeWord(message.length)}${message}`;
-/** The field 3, with the number 300. */
+/** Field 3, holding the value 300. */
 const NUMBER = '\x18\xac\x02';
 
-it('shows the strings of nested messages, each once', () => {
+it('shows the strings in nested messages, without duplicates', () => {
   const entry = field(1, `election/${'a'.repeat(30)}`) + NUMBER + field(5, 'app2');
   const body = framed(field(2, entry)) + framed(field(1, 'app2') + field(2, 'caf\xc3\xa9'));
   expect(showProtobuf('application/grpc', body)).toBe(`(protobuf: "election/${'a'.repeat(30)}", "app2", "café")`);
 });
 
-it('gives the size of a message without strings', () => {
+it('shows the size of a message that contains no strings', () => {
   expect(showProtobuf('application/x-protobuf', NUMBER + field(1, '\xff\xfe'))).toBe('(7 bytes of protobuf)');
 });
 
-it('leaves out a message of a stream that is not complete', () => {
+it('omits an incomplete message from a stream', () => {
   const body = framed(field(1, 'one')) + framed(field(1, 'two')).slice(0, -1);
   expect(showProtobuf('application/grpc+proto', body)).toBe('(protobuf: "one")');
 });

@@ -19,7 +19,7 @@ function headers(stream: number, fields: Record<string, string>, flags = 0): str
 const SETTINGS = frameOf(FRAME.settings, 0);
 const request = (stream: number, path: string): string => headers(stream, { ':method': 'POST', ':path': path });
 
-it.each([1, Infinity])('keeps the streams of a connection apart, in pieces of %d bytes', (pieceBytes) => {
+it.each([1, Infinity])('demultiplexes streams, in %d-byte chunks', (pieceBytes) => {
   const steps: Step[] = [
     ['server', SETTINGS],
     ['client', PREFACE + SETTINGS + request(1, '/a') + request(3, '/b') + request(5, '/c')],
@@ -37,7 +37,7 @@ it.each([1, Infinity])('keeps the streams of a connection apart, in pieces of %d
   ]);
 });
 
-it('shows an error of gRPC as a failure', () => {
+it('shows a gRPC error as a failure', () => {
   const steps: Step[] = [
     ['client', PREFACE + SETTINGS + request(1, '/Bank/Pay')],
     ['server', SETTINGS + headers(1, { ':status': '200', 'grpc-status': '13' }, FLAG.endStream)],
@@ -45,7 +45,7 @@ it('shows an error of gRPC as a failure', () => {
   expect(linesOf(steps).at(-1)).toBe('reply POST /Bank/Pay -> 200, grpc-status 13!');
 });
 
-it('ends a call of gRPC with its trailers', () => {
+it('completes a gRPC call when its trailers arrive', () => {
   const reply = headers(1, { ':status': '200' }) + frameOf(FRAME.data, 1, 'paid');
   const last = eventsOf([
     ['client', PREFACE + SETTINGS + request(1, '/Bank/Pay')],
@@ -58,7 +58,7 @@ it('ends a call of gRPC with its trailers', () => {
 });
 
 describe('header fields', () => {
-  it('decodes the compressed requests of RFC 7541, appendix C.4', () => {
+  it('are decoded as in RFC 7541, appendix C.4', () => {
     const decoder = new FieldDecoder();
     const decode = (hex: string): string =>
       [...decoder.decode(Buffer.from(hex, 'hex').toString('latin1'))]
@@ -78,7 +78,7 @@ describe('header fields', () => {
   };
   const frame = headers(7, fields);
 
-  it('name their request in a story, also if the segment ends within them', () => {
+  it('identify their request in a story, even if the segment ends partway through them', () => {
     expect(namePacket(`other${frame.slice(0, 60)}`)).toBe('POST /pay');
   });
 
@@ -98,7 +98,7 @@ describe('payloads', () => {
     return [...reader.read('client', PREFACE + SETTINGS + sent), ...reader.read('server', SETTINGS + received)];
   }
 
-  it('are whole bodies without padding, and a response has its request', () => {
+  it('are complete, unpadded bodies, with each response linked to its request', () => {
     const sent = request(1, '/a') + data('\x02wo..', FLAG.padded) + data('of', FLAG.endStream);
     const asked = { type: 'http', path: '/a', bytes: 'woof' };
     expect(payloadsOf(sent, OK + data('yes', FLAG.endStream))).toEqual([
@@ -107,7 +107,7 @@ describe('payloads', () => {
     ]);
   });
 
-  it('are single gRPC messages, and a response to several of them has no request', () => {
+  it('are individual gRPC messages, with no linked request if the client sent several', () => {
     const call = { type: 'grpc', path: '/a' };
     expect(payloadsOf(GRPC_CALL + grpc('one') + grpc('two'), OK + grpc('yes'))).toEqual([
       { ...call, bytes: 'one' },

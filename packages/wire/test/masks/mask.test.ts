@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { Mask, maskText, maskVariable } from '../../src/masks/mask.ts';
 import { isSecretColumn } from '../../src/secret-names.ts';
 
-/** Each `<…>` is a credential. Returns the text, and the text with its masks. */
+/** Returns the plain and masked versions of an example in which `<…>` marks each credential. */
 function marked(text: string): [string, string] {
   const credential = /<([^>]*)>/g;
   return [text.replaceAll(credential, '$1'), text.replaceAll(credential, (_, part: string) => '*'.repeat(part.length))];
 }
 
-/** Returns a function that masks a text, as a run does. */
+/** Returns a function that masks strings the way a run does. */
 function maskWith(secrets: Mask): (text: string) => string {
   return (text) => {
     secrets.refresh();
@@ -22,7 +22,7 @@ function maskOf(variables: Record<string, string>): (text: string) => string {
   return maskWith(secrets);
 }
 
-describe('a credential in its usual place', () => {
+describe('a credential in a recognizable context', () => {
   it.each([
     'GET / HTTP/1.1\r\nAuthorization: Bearer <abc>\r\nHost: a\r\n',
     'proxy-authorization: Basic <YTpi>\r\n',
@@ -74,7 +74,7 @@ describe('an environment variable', () => {
     ['TOKEN_TTL', '3600000'],
     ['PASSWORD_FILE', '/run/password'],
     ['PWD', '/home/app'],
-  ])('%s=%s has a mask only for its credential', (name, example) => {
+  ])('%s=%s has only its credential masked', (name, example) => {
     const [value, masked] = marked(example);
     expect(maskVariable(name, value)).toBe(masked);
   });
@@ -96,11 +96,11 @@ describe('an environment variable', () => {
       expect(mask(Buffer.from(`${before}${SECRET}...`).toString(encoding))).toMatch(/^[^*]{0,3}\*{27,}[^*]{4,8}$/);
   });
 
-  it('is masked if a report has cut it off', () => {
+  it('is masked even if a report truncated it', () => {
     expect(mask(`a "${SECRET.slice(0, 6)}" …`)).toBe('a "******" …');
   });
 
-  it('is not masked where it reappears if it is a placeholder', () => {
+  it('is not masked elsewhere if it is a placeholder', () => {
     expect(maskOf({ DB_PASSWORD: 'test' })('test/db.js')).toBe('test/db.js');
   });
 
@@ -114,7 +114,7 @@ describe('an environment variable', () => {
 });
 
 describe('a column', () => {
-  it('is secret unless it only describes a secret', () => {
+  it('is not sensitive if it only holds metadata about a secret', () => {
     const names = ['password', 'password_hash', 'apiKey', 'token_expires_at', 'password_state', 'token', 'sort_key'];
     expect(names.filter(isSecretColumn)).toEqual(['password', 'password_hash', 'apiKey']);
   });
@@ -128,7 +128,7 @@ describe('a column', () => {
   });
 });
 
-describe('a value that a program has sent or printed in the place of a credential', () => {
+describe('a value that a program sent or printed as a credential', () => {
   it.each([
     ['Authorization: Bearer abcd1234\r\n', 'no user for <abcd1234>'],
     ['Cookie: theme=light; sid=abcd1234\r\n', 'light <abcd1234>'],

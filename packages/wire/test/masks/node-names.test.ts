@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Mask } from '../../src/index.ts';
 
-it('keeps the name of a node with which a password starts', () => {
+it('does not mask a node name that is a prefix of a password', () => {
   const mask = new Mask();
   mask.watch('email-server', { SMTP_PASSWORD: 'email-server-x1' });
   mask.refresh();

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Mask, maskPrivateValues, maskText, maskVariable } from '../../src/masks/mask.ts';
 import { declareOrigins } from '../../src/masks/origins.ts';
 
-// Origins cannot be withdrawn, so no other test has these values.
+// Origins are global state, so these values must not appear in any other test.
 const ODD = 'k4/Yw+ü"8(sD1n&Qe5Tz~Hb7Jm';
 const PEM = '-----BEGIN KEY-----\nMIIEvQIBADANBgkqhkiG\nw0BAQEFAASCBKcwggSjA\n-----END KEY-----';
 
@@ -63,7 +63,7 @@ describe('a private value', () => {
     Buffer.from(ODD).toString('base64'),
     ODD.slice(0, 12),
     ODD.slice(-16),
-  ])('is masked whatever its name, in parts, encoded and cut: %s', (text) => {
+  ])('is masked regardless of its name, even when split, encoded or truncated: %s', (text) => {
     expect(maskText(`a ${text} b`)).toBe(`a ${stars(text)} b`);
   });
 
@@ -76,15 +76,15 @@ describe('a private value', () => {
     '-----BEGIN KEY-----',
     'corner-shop/sim/failures',
     'field-of-a-sample',
-  ])('is no short word, local address or part of a name: %s', (text) => {
+  ])('is never a short word, a local address or part of a displayed name: %s', (text) => {
     expect(maskText(text)).toBe(text);
   });
 
-  it('is masked in a variable of another name', () => {
+  it('is masked in other variables too', () => {
     expect(maskVariable('PAINT', 'maps-0815')).toBe('*********');
   });
 
-  it('is masked in finished JSON, which stays valid', () => {
+  it('is masked in serialized JSON without making it invalid', () => {
     const text = JSON.stringify({ micros: 4_711_471_147, text: ODD });
     expect(JSON.parse(maskPrivateValues(text))).toEqual({
       micros: 4_711_471_147,
@@ -93,7 +93,7 @@ describe('a private value', () => {
   });
 });
 
-it('a public value is masked nowhere, even in the place of a credential', () => {
+it('a public value is never masked, even when used as a credential', () => {
   const mask = new Mask();
   mask.watch('n1', { SAMPLE_SECRET: 'copied-from-sample', URL: 'mysql://app:sample-word@other/shop' });
   mask.add('copied-from-sample');

@@ -1,4 +1,4 @@
-/** Compares the conversions with those of MongoDB's own library. */
+/** Checks our BSON conversions against MongoDB's own library. */
 import { EJSON, serialize } from 'bson';
 import { expect, it } from 'vitest';
 import { BsonReader, encodeDocument, type BsonValue } from '../../src/mongo/bson.ts';
@@ -22,6 +22,6 @@ it.each(VALUES.map((value) => ({ value })))('reads and writes %j', (document) =>
   expect(new BsonReader(bytes).document()).toEqual(document);
 });
 
-it.each([{ $oid: '65f0' }, { $date: 'soon' }, { $numberLong: '1.5' }])('refuses %j', (value) => {
+it.each([{ $oid: '65f0' }, { $date: 'soon' }, { $numberLong: '1.5' }])('rejects %j', (value) => {
   expect(() => encodeDocument({ value })).toThrow(`invalid value ${JSON.stringify(value)}`);
 });

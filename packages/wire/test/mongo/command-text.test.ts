@@ -18,7 +18,7 @@ it.each<[string, BsonDocument]>([
   ['c.findOneAndUpdate({ a: 1 }, { $inc: { a: 1 } })', { findAndModify: 'c', query: q, update: u, upsert: false }],
   ['c.count({ query: { a: 1 } })', { count: 'c', query: q, $db: 'shop' }],
   ['commitTransaction()', { commitTransaction: 1, txnNumber: 3 }],
-])('a command reads as %s', (text, body) => {
+])('formats a command as %s', (text, body) => {
   expect(describeCommand(commandOf(body))).toBe(text);
 });
 
@@ -30,6 +30,6 @@ it.each<[BsonDocument, string]>([
   [{ n: 3, nModified: 1, upserted: [q] }, '2 matched, 1 modified, 1 upserted'],
   [{ writeErrors: [{ code: 11_000, errmsg: 'duplicate' }] }, 'error 11000: duplicate'],
   [{ ok: 0, code: 112, codeName: 'WriteConflict', errmsg: 'Caused by :: busy' }, 'error WriteConflict: busy'],
-])('the reply %j reads as %j', (reply, text) => {
+])('formats the reply %j as %j', (reply, text) => {
   expect(describeResult(reply)).toBe(text);
 });

@@ -22,7 +22,7 @@ function exchange(command: BsonDocument, reply: BsonDocument = {}): Step[] {
   ];
 }
 
-it.each([1, Infinity])('names commands like the methods of a driver, in pieces of %d bytes', (pieceBytes) => {
+it.each([1, Infinity])('formats commands as driver method calls, in %d-byte chunks', (pieceBytes) => {
   const steps = [
     ...exchange(FIND, found({ _id: 1 })),
     ...exchange(UPDATE, { n: 1, nModified: 0 }),
@@ -44,14 +44,14 @@ it('reads a sequence of documents', () => {
   expect(summarizePacket(encodeInt32(4 + rest.length) + rest)).toBe('log.insertMany([{ a: 1 }, { a: 2 }])');
 });
 
-it('takes a write for a commit only outside of a transaction', () => {
+it('treats a write as a commit only outside a transaction', () => {
   const commands = [FIND, UPDATE, { ...UPDATE, ...IN_TRANSACTION }, { commitTransaction: 1, ...IN_TRANSACTION }];
   const events = eventsOf(commands.flatMap((command) => exchange(command)));
   const commits = events.flatMap((event) => (event.type === 'call' ? event.call.isCommit : []));
   expect(commits).toEqual([false, true, false, true]);
 });
 
-it('has no calls for heartbeats, and for commands without a reply', () => {
+it('emits no calls for heartbeats or unacknowledged commands', () => {
   const steps: Step[] = [
     ...exchange({ hello: 1 }),
     ['client', withMoreToCome(encodeMessage(UPDATE))],
@@ -70,7 +70,7 @@ it('reports a refused login', () => {
   });
 });
 
-it('masks the values of secret fields, and reports them', () => {
+it('masks and reports the values of sensitive fields', () => {
   const steps = exchange({ find: 'users', filter: { 'keys.apiKey': { $in: ['abc'] } } }, found({ password: 'defg' }));
   expect(eventsOf(steps).flatMap((event) => (event.type === 'secret' ? event.value : []))).toEqual(['abc', 'defg']);
   expect(summarizePacket(steps[0]![1])).toBe("users.find({ 'keys.apiKey': { $in: ['***'] } })");
@@ -84,7 +84,7 @@ it.each([
     { distinct: 'users', key: 'apiKey' },
     { ok: 1, values: ['abc'] },
   ],
-])('reports the secret of %j', (command, reply) => {
+])('reports the secret in %j', (command, reply) => {
   expect(eventsOf(exchange(command, reply))).toContainEqual({ type: 'secret', value: 'abc' });
 });
 
@@ -97,7 +97,7 @@ it('reports a binary secret as bytes, in base64, and as programs print it', () =
   expect(reported({ apiKey: { $uuid } })).toContain($uuid);
 });
 
-it('tells whether a read has seen the document that an update changes', () => {
+it('detects whether a read saw the document that an update changes', () => {
   const read = (_id: number) => accessOf(commandOf({ ...FIND, filter: { name: 'Ann' } }), found({ _id, balance: 5 }))!;
   expect([1, 2].map((id) => conflicts(read(id), accessOf(commandOf(UPDATE), {})!))).toEqual([true, false]);
 });

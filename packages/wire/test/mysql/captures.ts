@@ -4,7 +4,7 @@ const inBase64: Record<string, string[]> = JSON.parse(
   fs.readFileSync(new URL('captures.json', import.meta.url), 'utf8'),
 );
 
-/** The bytes of real clients and servers for the same statements. The two take turns, and the client's first one is empty. */
+/** Traffic from real clients and servers running the same SQL. Turns alternate, starting with an empty client turn. */
 export const CAPTURES = Object.fromEntries(
   Object.entries(inBase64).map(([name, turns]) => [name, ['', ...turns.map(atob)]]),
 );

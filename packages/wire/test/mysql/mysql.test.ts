@@ -18,7 +18,7 @@ describe.each(Object.entries(CAPTURES))('%s', (_name, turns) => {
   const steps = stepsOf(turns);
   const login = turns[2]!;
 
-  it.each([1, Infinity])('has the statements and their results, in pieces of %d bytes', (pieceBytes) => {
+  it.each([1, Infinity])('parses statements and their results, in %d-byte chunks', (pieceBytes) => {
     expect(linesOf(steps, { pieceBytes }).filter((line) => /^reply (?!SET)/.test(line))).toEqual([
       'reply log in to shop -> done',
       'reply start transaction -> done',
@@ -31,29 +31,29 @@ describe.each(Object.entries(CAPTURES))('%s', (_name, turns) => {
     ]);
   });
 
-  it('has rows in binary form and as text', () => {
+  it('decodes binary and text rows', () => {
     const bodies = eventsOf(steps).flatMap((event) => (event.type === 'reply' && event.describe().reply?.body) || []);
     expect(bodies).toEqual(["(id -1, a NULL, b '2020-01-02 03:04:05')", "(note 'it''s ü?')"]);
   });
 
-  it('knows which calls commit, also after a failed statement', () => {
+  it('identifies the calls that commit, even after a failed statement', () => {
     const commits = eventsOf(steps).flatMap((event) =>
       event.type === 'call' && event.call.isCommit ? event.call.kind : [],
     );
     expect(commits).toEqual(['COMMIT of INSERT t to peer', 'DELETE t to peer']);
   });
 
-  it('finds the value of a secret column, and the hash in the login', () => {
+  it('finds sensitive column values and the password hash', () => {
     expect(eventsOf(steps)).toContainEqual({ type: 'secret', value: 'hunter22' });
     expect(maskText(login)).toContain(`${'*'.repeat(20)}shop`);
   });
 
-  it('summarizes packets by themselves', () => {
+  it('summarizes individual packets', () => {
     const lines = steps.map(([from, bytes]) => summarizePacket(bytes, from === 'client' ? 'server' : 'client'));
     expect(lines).toEqual(expect.arrayContaining(['greeting', 'log in', 'commit', 'OK', 'a result with note']));
   });
 
-  it('removes the password from bytes that arrive one by one, and changes no command', () => {
+  it('strips the password from byte-by-byte input, and leaves commands unchanged', () => {
     const remover = new PasswordRemover();
     const filter = (bytes: string): string => Array.from(bytes, (byte) => remover.filter(byte)).join('');
     expect(filter(login)).toContain('shop\0\0shop\0');
@@ -68,13 +68,13 @@ it('asks the client for a hash if the server wants an encrypted password', () =>
   );
 });
 
-it('takes no write for a commit if autocommit is off', () => {
+it('does not treat a write as a commit if autocommit is off', () => {
   const greeting = Object.values(CAPTURES)[0]![1]!;
   const turns = ['', greeting, encodeLogin('root', ''), encodePacket(2, '\0'.repeat(7)), encodeQuery('delete from t')];
   expect(eventsOf(stepsOf(turns)).at(-1)).toMatchObject({ call: { kind: 'DELETE t to peer', isCommit: false } });
 });
 
-it('reads an error in place of the greeting as a refusal', () => {
+it('treats an error sent instead of the greeting as a refusal', () => {
   const events = eventsOf([
     ['server', encodeRefusal(1040, 'Too many connections')],
     ['end', CLOSED],
@@ -85,7 +85,7 @@ it('reads an error in place of the greeting as a refusal', () => {
 it.each([
   ['select `shop`.`User`.`id` from `shop`.`User` where a = ?;', 'select "User"."id" from "User" where a = $1'],
   [String.raw`select 'a\'?', 'b''c', "d""'", ? # why?`, `select 'a''?', 'b''c', 'd"''', $1 -- why?`],
-])('brings %s into the standard form', (sql, text) => {
+])('normalizes %s', (sql, text) => {
   expect(toStandardForm(sql, 'shop')).toEqual({ text, parameterCount: 1 });
 });
 
@@ -94,7 +94,7 @@ it.each([
   ['replace into t values (1)', 'REPLACE t', true],
   ['select replace (a, 1, 2) from t', 'SELECT t', false],
   ['select get_lock($1, 5)', 'SELECT get_lock', false],
-])('names %s', (sql, name, isWrite) => {
+])('classifies %s', (sql, name, isWrite) => {
   expect(kindOfStatement(sql)).toMatchObject({ name, isWrite });
 });
 
@@ -106,7 +106,7 @@ it.each([
   expect(secretsOfStatement({ text: toStandardForm(sql).text, values: [] })).toContain('abc');
 });
 
-it('passes the bytes after the login of a compressed connection as they come', () => {
+it('passes compressed traffic through unchanged after the login', () => {
   const remover = new PasswordRemover();
   const loginWith = (hash: string): string => encodePacket(1, `\x20${'\0'.repeat(31)}shop\0${hash}`);
   const pieces = [`${loginWith('\x04hash')}\x05\0`, '\0\0\0', '\x01'];

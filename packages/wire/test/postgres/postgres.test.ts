@@ -1,4 +1,4 @@
-/** Follows connections to PostgreSQL from their bytes. The tests of `servers` do so with the real server. */
+/** Tests PostgreSQL parsing on handwritten bytes. The `servers` package tests it against the real server. */
 import { describe, expect, it } from 'vitest';
 import { PostgresConversation } from '../../src/postgres/conversation.ts';
 import { encodeLogin, encodeMessage, isPostgresStart } from '../../src/postgres/messages.ts';
@@ -18,7 +18,7 @@ const execute = (value: string, name = ''): string =>
 
 type Exchange = readonly [fromClient: string, fromServer: string];
 
-/** Returns the batches after the login. Each byte arrives by itself. */
+/** Feeds in a conversation one byte at a time, and returns the batches after the login. */
 function batchesOf(...exchanges: readonly Exchange[]): SqlBatch[] {
   const batches: SqlBatch[] = [];
   const conversation = new PostgresConversation({ onBatch: (batch) => void batches.push(batch) });
@@ -30,8 +30,8 @@ function batchesOf(...exchanges: readonly Exchange[]): SqlBatch[] {
   return batches.slice(1);
 }
 
-describe('the value of a secret column', () => {
-  it('is reported with the bytes of its statement or row', () => {
+describe('a sensitive column value', () => {
+  it('is reported as soon as its statement or row arrives', () => {
     const secrets: string[] = [];
     const conversation = new PostgresConversation({ onSecret: (value) => void secrets.push(value) });
     conversation.fromClient(LOGIN + parse('select api_key from a where password = $1') + execute('sent'));
@@ -70,7 +70,7 @@ describe('a conversation', () => {
     ]);
   });
 
-  it('expects no reply to a Sync during a COPY, but to one after it', () => {
+  it('expects a reply to a Sync after a COPY, but not during one', () => {
     const start = parse('copy item from stdin') + execute('') + SYNC;
     const end = encodeMessage('d', '1\n') + encodeMessage('c', '') + SYNC;
     const batches = batchesOf(
@@ -110,7 +110,7 @@ it('names a COMMIT after the first write of its transaction, and marks the calls
   ]);
 });
 
-it('gives each statement of a batch its own reply, and the statements of a transaction one id', () => {
+it('gives each statement in a batch its own reply, and all statements in a transaction the same id', () => {
   const error = encodeMessage('E', 'SERROR\0C23505\0Mduplicate key\0\0');
   const steps: Step[] = [
     ['client', LOGIN],

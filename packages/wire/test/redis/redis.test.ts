@@ -7,7 +7,7 @@ import { linesOf, type Step } from '../connection.ts';
 const list = (...words: string[]): string =>
   `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
 
-it.each([1, 7, Infinity])('gives pipelined commands their replies, in pieces of %d bytes', (pieceBytes) => {
+it.each([1, 7, Infinity])('pairs pipelined commands with their replies, in %d-byte chunks', (pieceBytes) => {
   const steps: Step[] = [
     ['client', list('ping')],
     ['client', list('get', 'user:7') + list('scan', '0') + list('incr', 'a')],
@@ -25,7 +25,7 @@ it.each([1, 7, Infinity])('gives pipelined commands their replies, in pieces of 
   ]);
 });
 
-it('takes the messages of a subscription for no replies', () => {
+it('does not treat pub/sub messages as replies', () => {
   const steps: Step[] = [
     ['client', list('subscribe', 'a', 'b') + list('ping')],
     ['server', list('subscribe', 'a') + list('subscribe', 'b') + list('message', 'a', 'hi')],
@@ -38,20 +38,20 @@ it('takes the messages of a subscription for no replies', () => {
   ]);
 });
 
-it('says what a command does', () => {
+it('classifies commands', () => {
   expect(describeCommand(['hget', 'a', 'b'])).toMatchObject({ isRead: true });
   expect(describeCommand(['client', 'setname', 'a'])).toMatchObject({ isHandshake: true });
   expect(describeCommand(['blpop', 'jobs', '1.5'])).toMatchObject({ blocksMicros: 1_500_000 });
 });
 
-it('names a script by its hash, and says where its arguments are', () => {
+it('identifies a script by its hash, and locates its arguments', () => {
   const { title, request, dataStart, scriptArguments } = describeCommand(['eval', 'return 1', '1', 'lock', 'a b']);
   expect([title, request.head]).toEqual(["EVAL (script e0e1f9f) 1 lock 'a b'", 'return 1']);
   expect(scriptArguments!.map(({ start }) => title.slice(start))).toEqual(["lock 'a b'", "'a b'"]);
   expect(title.slice(dataStart)).toBe("1 lock 'a b'");
 });
 
-it('says which arguments of a script are text', () => {
+it('reports which script arguments are text', () => {
   const { scriptArguments } = describeCommand(['eval', 'return 1', '1', 'lock', '\x93\x01job7']);
   expect(scriptArguments!.map(({ isText }) => isText)).toEqual([true, false]);
 });
@@ -61,7 +61,7 @@ it.each([0, 3, 55, 56, 64, 1_000])('computes the SHA-1 of %i bytes as Node.js do
   expect(sha1(bytes)).toBe(createHash('sha1').update(bytes, 'latin1').digest('hex'));
 });
 
-it('reads the commands of modules, and replies of any depth', () => {
+it('reads module commands and deeply nested replies', () => {
   const steps: Step[] = [
     ['client', list('json.get', 'user:7')],
     ['server', `${'*1\r\n'.repeat(20_000)}:1\r\n`],

@@ -25,6 +25,6 @@ it.each<[string, SessionFact]>([
   ['the session of transaction 7 of app ends, and rolls back', { type: 'session-end', session: open }],
   ['transaction 7 of app was open at the crash, and is rolled back', { type: 'session-lost', session: open }],
   ['app got no reply before the crash: delete from a', { type: 'session-lost', session, batch }],
-])('a story says: %s', (text, fact) => {
+])('formats a fact as: %s', (text, fact) => {
   expect(describeSessionFact(fact)).toBe(text);
 });

@@ -6,7 +6,7 @@ import { describeStatement } from '../../src/sql/statement-text.ts';
 import { SqlStatement } from '../../src/sql/statement.ts';
 import { accessOf, conflicts } from '../../src/sql/table-access.ts';
 
-describe('the value of a secret column', () => {
+describe('a sensitive column value', () => {
   it.each([
     ['update "a" set "name" = $1, "api_key" = $2 where a.password = crypt($3, salt)', ['b', 'c']],
     ['select 1 from a where api_key in ($1, $3) and password_changed_at = $2', ['a', 'c']],
@@ -39,12 +39,12 @@ it.each([
   ['call close_day()', 'CALL close_day', true],
   ["select set_config('role', $1, true)", 'SELECT set_config', false],
   ['begin; set local lock_timeout = 1; select create_queue(1); commit;', 'SELECT create_queue', true],
-])('names `%s` %s', (text, name, isWrite) => {
+])('classifies `%s` as %s', (text, name, isWrite) => {
   const [verb, table] = name.split(' ');
   expect(kindOfStatement(text)).toEqual({ verb, table, name, isWrite });
 });
 
-it('puts the values into a statement, but not into its literals', () => {
+it('fills in parameters, except inside string literals', () => {
   const text = `update "public"."item"\n  set note = '$1', name = $1, price = $2 -- comment\n where tag is $3`;
   expect(describeStatement({ text, values: ["it's", '1.5', null] })).toBe(
     "update item set note = '$1', name = 'it''s', price = 1.5 where tag is NULL",
@@ -63,11 +63,11 @@ it.each([
   ['select "item"."id" from "item" where "item"."name" = $1', "select id from item where name = 'a.b'"],
   ['select a.id from a join b on a.id = b.id', 'select a.id from a join b on a.id = b.id'],
   ['select pg_catalog.now() from shop.item', 'select pg_catalog.now() from shop.item'],
-])('leaves out only what says nothing: %s', (text, short) => {
+])('omits only redundant parts of %s', (text, short) => {
   expect(describeStatement({ text, values: ['a.b'] })).toBe(short);
 });
 
-it('has a line for each clause of SQL, but not inside of quotes', () => {
+it('puts each SQL clause on its own line, ignoring keywords inside quotes', () => {
   expect(formatSql("select a from t left join u on x where note = 'far from home' order by a\n-- $1 = 7")).toBe(
     "select a\nfrom t\nleft join u on x\nwhere note = 'far from home'\norder by a\n-- $1 = 7",
   );
@@ -86,11 +86,11 @@ describe('two statements', () => {
     ['select * from stock s join shelf on true where shelf.id = 1', false],
     ["insert into stock (name, id) values ('a, b', $1)", true],
     ['update stock set count = 0 where id in (3, 1) and count = 5', true],
-  ])('conflict if one writes a row of the other: %s', (text, isConflict) => {
+  ])('conflict if one writes a row that the other touches: %s', (text, isConflict) => {
     expect(conflicts(update, access(text))).toBe(isConflict);
   });
 
-  it('conflict by the rows that a query returns, also under the aliases of an ORM', () => {
+  it('conflict based on the rows that a query returns, even with ORM aliases', () => {
     const query = `SELECT "S"."id" AS "S_id" FROM "Stock" "S" WHERE "S"."name" = 'tea'`;
     expect(['1', '2'].map((id) => conflicts(update, access(query, ['S_id'], [id])))).toEqual([true, false]);
   });
@@ -99,7 +99,7 @@ describe('two statements', () => {
     expect(conflicts(access('select * from stock'), access('select * from stock'))).toBe(false);
   });
 
-  it('are read although a long list ends with something that is not a value', () => {
+  it('are analyzed even if a long list ends with an unsupported operand', () => {
     const list = Array.from({ length: 100 }, (_, n) => 1_700_000_000_000 + n).join(', ');
     expect(access(`select * from a where t in (${list}, null) and id in ( 1 ,'it''s' )`).known).toEqual([
       { column: 'id', values: ['1', "it''s"] },
@@ -112,11 +112,11 @@ describe('two statements', () => {
     ['select * from a', ['passwordHash']],
     ['select a."passwordHash" as "p" from a', ['p']],
     ['select p as "passwordHash" from a', ['passwordHash']],
-  ])('do not keep the value of a secret column in camel case: %s', (text, columns) => {
+  ])('do not retain values from a sensitive camelCase column: %s', (text, columns) => {
     expect(access(text, columns, ['abc']).known).toEqual([]);
   });
 
-  it('do not keep the value of a secret column', () => {
+  it('do not retain values from a sensitive column', () => {
     expect(access("update a set n = 1 where password = 'abc' and id = $1").known).toEqual([
       { column: 'id', values: ['1'] },
     ]);
@@ -127,7 +127,7 @@ it.each([
   ['"createdAt", id', '…'],
   ['id', 'id'],
   ['id, n + 1', 'id, n + 1'],
-])('shows the returned list %s as %s', (list, shown) => {
+])('shows the RETURNING list %s as %s', (list, shown) => {
   const start = 'delete from job returning';
   expect(describeStatement({ text: `${start} ${list}`, values: [] })).toBe(`${start} ${shown}`);
 });

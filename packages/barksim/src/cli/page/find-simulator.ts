@@ -5,7 +5,7 @@ import type {
   DifferentRun,
   OpenRun,
   SavedRun,
-  SimulatorAnswer,
+  SimulatorReply,
   SimulatorCall,
   WorkerScope,
 } from '@barksim/view/simulator';
@@ -41,7 +41,7 @@ function openLikeBrowser(program: string, saved: SavedRun): Promise<OpenRun | Di
   return new Promise((resolve, reject) => {
     const scope: WorkerScope = {
       onmessage: null,
-      postMessage({ result, error }: SimulatorAnswer) {
+      postMessage({ result, error }: SimulatorReply) {
         if (error === undefined) resolve(result as OpenRun | DifferentRun);
         else reject(new Error(error));
       },

@@ -1,4 +1,4 @@
-/** The fields at the selected event, for any protocol: a row for each node, and a column for each field or entry. */
+/** Shows any protocol's state at the selected event, with one row per node and one column per field or entry. */
 import type { JSX } from 'preact';
 import type { FieldTable } from '@barksim/debugger';
 import type { PageState } from '../state.ts';
@@ -8,7 +8,7 @@ import { classesOf, nameColumn, NodeTable } from './node-table.tsx';
 
 interface Column {
   readonly head: JSX.Element;
-  /** A cell for each node. */
+  /** One cell per node. */
   readonly cells: readonly JSX.Element[];
 }
 
@@ -40,7 +40,7 @@ function columnsAt({ fields, rows }: FieldTable, index: number): Column[] {
   });
 }
 
-/** A name such as `metadata.epoch` takes two lines. */
+/** Renders a field as a single column. A dotted name such as `metadata.epoch` is split over two lines. */
 function drawField(name: string, contents: readonly FieldContent[]): Column {
   const lastStep = name.lastIndexOf('.') + 1;
   const head = (
@@ -80,7 +80,8 @@ function drawEntries(name: string, contents: readonly FieldContent[]): Column[] 
       cells: cells.map((cell, node) => {
         const content = contents[node]!;
         const changed = content.replaced.has(first);
-        const look = cell !== undefined ? colorAt(cell.variant) : changed ? 'hole' : 'none';
+        const emptyLook = changed ? 'hole' : 'none';
+        const look = cell === undefined ? emptyLook : colorAt(cell.variant);
         return (
           <td key={`${name} ${first}`} class={classes} title={isFolded ? undefined : titleOf(content, first)}>
             <span class={classesOf({ cell: true, [look]: true, changed })}>

@@ -1,27 +1,27 @@
-/** Arranges a field of several nodes at an event. Each entry has a column, unless it's folded with its neighbors. */
+/** Lays out one field across all nodes. Each entry has its own column, unless it is folded in with its neighbors. */
 import type { FieldChange, FieldValue } from '@barksim/debugger';
 import type { ReplicaLog } from '@barksim/sim-core';
 import { chooseColumns } from './logs.ts';
 
 export type Key = FieldChange['key'];
 
-/** One field of a node. */
+/** The contents of one field on one node. */
 export interface FieldContent {
   readonly values: ReadonlyMap<Key, FieldValue>;
-  /** The earlier values of what the event has changed. */
+  /** The previous values of the entries that the event changed. */
   readonly replaced: ReadonlyMap<Key, FieldValue | undefined>;
 }
 
 export interface EntryColumn {
   readonly first: Key;
   readonly last: Key;
-  /** A cell for each node. Equal entries have the same `variant`, which counts from 0. */
+  /** One cell per node. Equal entries share a zero-based `variant` number. */
   readonly cells: readonly ({ readonly variant: number; readonly label: string } | undefined)[];
 }
 
 const MAX_LABEL_PARTS = 3;
 const MAX_PART_LENGTH = 24;
-/** The number of columns from which entries are folded. */
+/** Entries are folded if they would need more than this many columns. */
 const ROOM = 4;
 const ORDER = new Intl.Collator('en', { numeric: true });
 
@@ -37,7 +37,7 @@ export function contentAt(changes: readonly FieldChange[], index: number): Field
   return { values, replaced };
 }
 
-/** Never folds the first entry in which the nodes disagree, or the first one that the event has changed. */
+/** Returns a field's columns. The first entry that differs between nodes and the first changed entry stay unfolded. */
 export function arrangeEntries(contents: readonly FieldContent[]): EntryColumn[] {
   const keys = [...new Set(contents.flatMap(({ values, replaced }) => [...values.keys(), ...replaced.keys()]))];
   keys.sort((one, other) => ORDER.compare(String(one), String(other)));
@@ -46,7 +46,7 @@ export function arrangeEntries(contents: readonly FieldContent[]): EntryColumn[]
     const distinct = [...new Set(texts.filter((text) => text !== undefined))];
     return texts.map((text) => (text === undefined ? null : distinct.indexOf(text)));
   });
-  // Entries fold like Raft's logs, with positions in `keys` as indexes, and variants as terms.
+  // Reuse the folding logic for Raft logs by treating positions in `keys` as log indexes and variants as terms.
   const outlines = contents.map((_, node): ReplicaLog => {
     const spans = variants.map((column, at) => [column[node] ?? null, at + 1] as const);
     return { firstIndex: 1, commitIndex: 0, spans: spans.filter(([variant], at) => variant !== spans[at + 1]?.[0]) };
@@ -63,7 +63,7 @@ export function arrangeEntries(contents: readonly FieldContent[]): EntryColumn[]
   });
 }
 
-/** Adds the part that tells the entry from a different one with the same words. */
+/** Returns an entry's label. If a different entry would look the same, prepends the part that distinguishes them. */
 function labelOf(entry: FieldValue, column: readonly (FieldValue | undefined)[]): string {
   const words = wordsOf(entry);
   const twin = column.find((other) => other !== undefined && other.text !== entry.text && wordsOf(other) === words);
@@ -71,11 +71,11 @@ function labelOf(entry: FieldValue, column: readonly (FieldValue | undefined)[])
   return part === undefined ? words : `${part.name} ${part.text}: ${words}`;
 }
 
-/** Of many parts, the strings say the most without their names: `put x a`. Prefers short ones. */
+/** Summarizes a value, as in `put x a`. Prefers short parts, especially strings, which make sense without a name. */
 function wordsOf({ parts = [] }: FieldValue): string {
   const short = parts.filter(({ text }) => text.length <= MAX_PART_LENGTH);
-  const telling = short.filter(({ isString }) => isString || short.length <= MAX_LABEL_PARTS);
-  return (telling.length > 0 ? telling : parts)
+  const informative = short.filter(({ isString }) => isString || short.length <= MAX_LABEL_PARTS);
+  return (informative.length > 0 ? informative : parts)
     .slice(0, MAX_LABEL_PARTS)
     .map(({ text }) => text)
     .join(' ');

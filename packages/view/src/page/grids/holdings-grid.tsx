@@ -1,4 +1,4 @@
-/** The versioned items at the selected event, such as chunks: a row for each node, and a column for each item. */
+/** Shows versioned items, such as chunks, at the selected event, with one row per node and one column per item. */
 import type { JSX } from 'preact';
 import type { PageState } from '../state.ts';
 import { tableAt, type HoldingCell } from './holdings.ts';
@@ -29,7 +29,7 @@ export function HoldingsGrid({ state }: { state: PageState }): JSX.Element | nul
       </div>
       <p class="captions legend">
         <span>
-          <i class="holding leased" /> trusts its lease
+          <i class="holding leased" /> claims the lease
         </span>
         <span>
           <i class="holding behind" /> older version
@@ -47,15 +47,15 @@ export function HoldingsGrid({ state }: { state: PageState }): JSX.Element | nul
 function Cell({ cell, node }: { cell: HoldingCell; node: string }): JSX.Element {
   const { version, leaseHolder, detail, isBehind, isCorrupt = false, isChanged } = cell;
   const classes = { leased: leaseHolder === node, behind: isBehind, corrupt: isCorrupt, changed: isChanged };
-  const lease = leaseHolder === undefined ? undefined : `lease of ${leaseHolder}`;
+  const lease = leaseHolder === undefined ? undefined : `lease held by ${leaseHolder}`;
+  const leaseLabel = leaseHolder === node ? 'lease' : leaseHolder && `→ ${leaseHolder}`;
   return (
     <span
       class={classesOf({ holding: true, ...classes })}
       title={[`version ${version}`, lease, detail, isCorrupt && 'corrupt'].filter(Boolean).join(', ')}
     >
       <span>
-        <b>{`v${version}`}</b>{' '}
-        {isCorrupt ? 'corrupt' : leaseHolder === node ? 'lease' : leaseHolder && `→ ${leaseHolder}`}
+        <b>{`v${version}`}</b> {isCorrupt ? 'corrupt' : leaseLabel}
       </span>
       <small>{detail}</small>
     </span>

@@ -1,4 +1,4 @@
-/** Arranges the versioned items of all nodes at an event as a table of node by item. */
+/** Builds the table that shows which version of each item every node holds at a given event. */
 import type { RunOverview } from '@barksim/debugger';
 import type { HeldItem } from '@barksim/sim-core';
 
@@ -9,14 +9,14 @@ export interface HoldingsTable {
 
 export interface HoldingsRow {
   readonly node: number;
-  /** In the order of `items`. */
+  /** One cell per item, in the same order as `items`. */
   readonly cells: readonly (HoldingCell | undefined)[];
 }
 
 export interface HoldingCell extends HeldItem {
   /** Whether another node has a later version. */
   readonly isBehind: boolean;
-  /** Whether the event has changed it. */
+  /** Whether the event changed this item. */
   readonly isChanged: boolean;
 }
 
@@ -30,7 +30,7 @@ function hasItems({ holdings }: RunOverview['holdings'][number][number]): boolea
   return holdings !== null && holdings.length > 0;
 }
 
-/** Returns the table after an event. */
+/** Returns the table as it stands after the given event. */
 export function tableAt({ holdings }: Pick<RunOverview, 'holdings'>, index: number): HoldingsTable {
   const held = holdings.flatMap((changes, node) => {
     const [before, now] = [index - 1, index].map(

@@ -1,4 +1,4 @@
-/** The logs at the selected event: a row for each node, with its role, term and vote, and a column for each index. */
+/** Shows each node's role, term, vote and log at the selected event, with one column per log index. */
 import { useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
@@ -20,7 +20,7 @@ import {
 } from './logs.ts';
 import { classesOf, nameColumn, NodeTable, type NodeRow } from './node-table.tsx';
 
-/** Sizes in rem, as in the style sheet. */
+/** Sizes in rem. They must match the style sheet. */
 const CELL = 1.75;
 const HEADS = { usual: 24, onPhones: 12 };
 const NARROW = 40;
@@ -50,7 +50,7 @@ export function LogGrid({ state }: { state: PageState }): JSX.Element {
     hasLogs: logs.length > 0,
   };
 
-  // Shows the first marked entry, or else the ends of the logs.
+  // Scroll to the first marked entry, or to the end of the logs if nothing is marked.
   useLayoutEffect(() => {
     const element = scroller.current!;
     element.scrollLeft = element.scrollWidth;
@@ -115,7 +115,7 @@ export function LogGrid({ state }: { state: PageState }): JSX.Element {
 
 interface Grid {
   readonly columns: readonly GridColumn[];
-  /** A term has the color of its position. */
+  /** The terms of all log entries in the run. A term's position in this list determines its color. */
   readonly terms: readonly number[];
   readonly hasVotes: boolean;
   readonly hasLogs: boolean;
@@ -131,7 +131,7 @@ interface HeadProps {
   readonly before?: Replica | undefined;
 }
 
-/** Underlines what the event has changed, and adds what the disk has instead. */
+/** Shows a node's term, vote and commit index. Underlines changed values, and adds the on-disk value if it differs. */
 function Head({ grid, replica, before }: HeadProps): JSX.Element {
   const { term, vote, stored, log } = replica ?? {};
   const value = (read: (each: Replica) => unknown, text: string | number | undefined): JSX.Element => {
@@ -159,7 +159,7 @@ function Head({ grid, replica, before }: HeadProps): JSX.Element {
 
 const OTHER_CELLS = {
   snapshot: { sign: 'S', meaning: 'in the snapshot' },
-  unknown: { sign: '·', meaning: 'not in the view' },
+  unknown: { sign: '·', meaning: 'not exposed by the node' },
   hole: { sign: '?', meaning: 'missing' },
 } as const;
 
@@ -203,20 +203,20 @@ function Cell({ grid, cell }: { grid: Grid; cell: GridCell }): JSX.Element {
   return (
     <span
       class={`cell ${colorOf(grid, term)}${isCommitted ? '' : ' uncommitted'}${isStored ? '' : ' volatile'}`}
-      title={`term ${term}, ${isCommitted ? 'committed' : 'not committed'}${isStored ? '' : ', not on the disk'}`}
+      title={`term ${term}, ${isCommitted ? 'committed' : 'not committed'}${isStored ? '' : ', not on disk'}`}
     >
       {term}
     </span>
   );
 }
 
-/** Explains only what the grid has. */
+/** The grid's legend. Special kinds of cells are listed only when they appear in the grid. */
 function Legend({ grid, cells }: { grid: Grid; cells: readonly GridCell[] }): JSX.Element | null {
   if (grid.columns.length === 0) return grid.hasLogs ? <p class="legend">All logs are empty.</p> : null;
   const others = Object.entries(OTHER_CELLS).filter(([kind]) => cells.some((cell) => cell.kind === kind));
   return (
     <p class="legend">
-      <span>A cell shows the term of its entry.</span>
+      <span>Each cell shows the entry's term.</span>
       <span>
         <i class="cell" /> committed
       </span>
@@ -225,7 +225,7 @@ function Legend({ grid, cells }: { grid: Grid; cells: readonly GridCell[] }): JS
       </span>
       {cells.some((cell) => cell.kind === 'entry' && !cell.isStored) && (
         <span>
-          <i class="cell uncommitted volatile" /> not on the disk
+          <i class="cell uncommitted volatile" /> not on disk
         </span>
       )}
       {others.map(([kind, { sign, meaning }]) => (

@@ -1,32 +1,32 @@
-/** Arranges the logs of all nodes at an event as a grid of node by index. */
+/** Lays out all nodes' logs at a given event as a grid, with one row per node and one column per index. */
 import type { RunOverview } from '@barksim/debugger';
 import type { Replica, ReplicaLog } from '@barksim/sim-core';
 import { findLastAtMost } from '../rows.ts';
 
 export interface GridRow {
   readonly node: number;
-  /** Null while the node starts. */
+  /** The node's state, or null while it is starting. */
   readonly replica: Replica | null;
-  /** Set if the event has changed the node: its last known state. */
+  /** The node's last known state before the event. Set only if the event changed the node. */
   readonly before: Replica | undefined;
 }
 
-/** One index, or several in which no log changes. */
+/** A single log index, or a folded range of indexes whose columns would all look the same. */
 export interface GridColumn {
   readonly first: number;
   readonly last: number;
 }
 
 export type GridCell =
-  /** `unknown`: before the part of the log that the node shows. `hole`: a missing entry inside of it. */
+  /** An `unknown` entry precedes the part of the log that the node exposes. A `hole` is missing from that part. */
   | { readonly kind: 'none' | 'snapshot' | 'unknown' | 'hole' }
   | { readonly kind: 'entry'; readonly term: number; readonly isCommitted: boolean; readonly isStored: boolean };
 
-/** The width of a column for several indexes, in columns for one. */
+/** The width of a folded column, measured in regular columns. */
 const FOLDED_WIDTH = 2;
 const COLORS = 8;
 
-/** Returns the class that colors a cell. */
+/** Returns the CSS class for a cell's color. */
 export function colorAt(position: number): string {
   return `hue${position % COLORS}`;
 }
@@ -35,7 +35,7 @@ export function hasReplicas({ replicas }: RunOverview): boolean {
   return replicas.some((changes) => changes.some(({ replica }) => replica !== null));
 }
 
-/** Returns the nodes after an event. */
+/** Returns one row per replica, with its state after the given event. */
 export function rowsAt({ replicas }: RunOverview, index: number): GridRow[] {
   return replicas.flatMap((changes, node) => {
     if (changes.length === 0) return [];
@@ -47,12 +47,12 @@ export function rowsAt({ replicas }: RunOverview, index: number): GridRow[] {
   });
 }
 
-/** Whether the event has taken a term, a vote or an entry from the node. */
+/** Whether the node lost its term, its vote or a log entry in this event. */
 export function hasLost({ replica, before }: GridRow): boolean {
   if (replica === null || before === undefined) return false;
   const hadVote = typeof before.vote === 'string';
-  if (replica.term < before.term || (replica.term === before.term && hadVote && replica.vote !== before.vote))
-    return true;
+  const lostVote = hadVote && replica.term === before.term && replica.vote !== before.vote;
+  if (replica.term < before.term || lostVote) return true;
   const { log } = replica;
   return (before.log?.spans ?? []).some(([term, last]) => {
     const cell = cellAt(log, last);
@@ -74,8 +74,8 @@ export function cellAt(log: ReplicaLog | undefined, index: number): GridCell {
 }
 
 /**
- * Returns columns for all indexes. While there are more than `room`, it folds ranges in which no log changes, the oldest
- * first. A `marked` index keeps its own column.
+ * Returns columns that cover every log index. If there would be more than `room`, ranges of identical columns are
+ * folded, oldest first. A `marked` index always keeps its own column.
  */
 export function chooseColumns(logs: readonly ReplicaLog[], marked: readonly number[], room: number): GridColumn[] {
   const start = Math.min(1, ...logs.map(({ firstIndex }) => firstIndex));
@@ -103,7 +103,7 @@ export function chooseColumns(logs: readonly ReplicaLog[], marked: readonly numb
   });
 }
 
-/** Returns the terms of all entries of a run, in order. Neighbors get different colors, however far apart they are. */
+/** Returns the sorted terms of all log entries in a run. Coloring by list position keeps adjacent terms distinct. */
 export function listTerms({ replicas }: RunOverview): number[] {
   const terms = new Set<number>();
   for (const { replica } of replicas.flat())

@@ -1,4 +1,4 @@
-/** The frame of all grids: a row for each node, with its name, its side of a partition, and its role or outage. */
+/** The table that all grids share. Each row starts with a node's name, partition side, and role or status. */
 import type { ComponentChildren, JSX } from 'preact';
 import { SideBadge } from '../side-badge.tsx';
 import { sideOf, splitAt } from '../sides.ts';
@@ -6,11 +6,11 @@ import type { PageState } from '../state.ts';
 
 export interface NodeRow {
   readonly node: number;
-  /** Default: the role in the diagram. */
+  /** Defaults to the role shown in the lane diagram. */
   readonly role?: string | undefined;
   /** Whether the row shows the node before the event. */
   readonly isEarlier?: boolean;
-  /** Stays in view beside the name while the cells scroll. */
+  /** Content that stays visible next to the node's name while the cells scroll. */
   readonly pinned?: ComponentChildren;
   readonly cells: ComponentChildren;
 }
@@ -31,7 +31,8 @@ export function NodeTable({ state, head, rows }: NodeTableProps): JSX.Element {
     const name = run.nodeNames[node]!;
     const { kind = 'up' } = run.phases[node]!.findLast(({ since }) => since <= index) ?? {};
     const isStopped = !isEarlier && (kind === 'down' || kind === 'paused');
-    const status = isEarlier ? 'before' : isStopped ? kind : (role ?? kind);
+    const currentStatus = isStopped ? kind : (role ?? kind);
+    const status = isEarlier ? 'before' : currentStatus;
     return (
       <tr
         key={`${name} ${isEarlier}`}

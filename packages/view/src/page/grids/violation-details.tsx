@@ -1,4 +1,4 @@
-/** The start of the side pane at the violation of a protocol with logs: its nodes, and the events behind it. */
+/** The side pane's summary of a violation in a log-based protocol: the nodes involved and the events behind it. */
 import type { JSX } from 'preact';
 import type { ReportedViolation } from '@barksim/sim-core';
 import { textOf } from '../rows.ts';
@@ -25,7 +25,7 @@ export function ViolationDetails({ state, violation }: Props): JSX.Element {
   );
   return (
     <section aria-label="Violation">
-      {violation.nodes.length > 0 && <h3>Nodes of the violation</h3>}
+      {violation.nodes.length > 0 && <h3>Nodes involved</h3>}
       <ul>
         {violation.nodes.map((name) => (
           <li key={name}>

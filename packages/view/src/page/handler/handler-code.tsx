@@ -1,10 +1,10 @@
-/** The code that ran in the selected event: its lines, the outcomes of its conditions, and the values that it read. */
+/** Shows which lines ran in the selected event, how their conditions evaluated, and which values they read. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { TracedFunction, TracedRead } from '@barksim/debugger';
 import type { PageState } from '../state.ts';
 
-/** Lines that are further away from all lines that ran are left out. */
+/** The number of context lines to show around each executed line. */
 const CONTEXT = 2;
 
 export function HandlerCode({ state, eventIndex }: { state: PageState; eventIndex: number }): JSX.Element | null {
@@ -70,7 +70,7 @@ function Reads({ reads }: { reads: readonly TracedRead[] }): JSX.Element {
   );
 }
 
-/** Such as `1 → 2 → 3`, for a line that ran three times. */
+/** Formats the values that were read, such as `1 → 2 → 3` for a line that ran three times. */
 function listValues({ count, values }: TracedRead): string {
   if (count > values.length) return values.toSpliced(-1, 0, `(${count - values.length} more)`).join(' → ');
   return new Set(values).size === 1 ? values[0]! : values.join(' → ');

@@ -1,15 +1,15 @@
-/** Chooses the operations that fit below the events: the conflicting ones, and those around the selected event. */
+/** Picks the operations to show below the event list: all conflicting ones, plus those near the selected event. */
 import { groupBy } from '@barksim/checkers/internal';
 import type { RunOperation, RunOverview } from '@barksim/debugger';
 import { inRows, layOutAxis, type Span, type TimeAxis } from '../../bar-layout.ts';
 
-/** Its moments are indexes of events, plus a fraction that orders them within an event. */
+/** An operation's bar. `from` and `to` are event indexes, plus a fraction that orders them within an event. */
 export interface OperationBar extends RunOperation, Span {
   readonly label: string;
 }
 
 export interface OperationChart extends TimeAxis {
-  /** All bars of a row have the same client. */
+  /** All bars in a row belong to the same client. */
   readonly rows: readonly (readonly OperationBar[])[];
 }
 
@@ -24,12 +24,12 @@ export function listBars({ operations, phases, nodeNames }: RunOverview): Operat
       phases[nodeNames.indexOf(client)]!.find(({ kind, since }) => kind === 'down' && since >= start)?.since ??
       Infinity;
     const label = outcome === 'open' ? call : `${call} → ${outcome === 'ok' ? (result ?? outcome) : outcome}`;
-    // A client may start an operation in the event that ends its previous one, or end it at once.
+    // An operation can start in the same event that ends the previous one, and it can also end immediately.
     return { ...operation, label, from: start + 0.25, to: Math.max(start + 0.5, end) };
   });
 }
 
-/** Conflicting operations may exceed the `room`, which is in pixels. */
+/** Builds the chart around the given event. It fits in `room` pixels, unless the conflicting operations need more. */
 export function chartAt(
   bars: readonly OperationBar[],
   index: number,

@@ -1,4 +1,4 @@
-/** The clients' operations as bars in time. A click selects an operation's end, and a second click its start. */
+/** Shows client operations as bars on a time axis. Click a bar to jump to its end, and again to jump to its start. */
 import { useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
@@ -9,7 +9,7 @@ import { TextMeasure } from '../text-height.ts';
 import { useWidth } from '../use-width.ts';
 import { chartAt, listBars, type OperationBar } from './chart.ts';
 
-/** Sizes in pixels, as in the style sheet. */
+/** Sizes in pixels. They must match the style sheet. */
 const NAMES = 124;
 const TEXT = 11;
 const PADDING = 14;

@@ -1,4 +1,4 @@
-/** Relates the calls, output and crashes of a run to its events, and searches them. */
+/** Links a run's calls, console output and crashes to its events, and makes them searchable. */
 import {
   describeEntryChange,
   formatLatency,
@@ -20,7 +20,7 @@ export interface PaneItems {
   readonly calls: readonly RunCall[];
   readonly output: readonly OutputLine[];
   readonly source: readonly SourceLine[];
-  /** Only those of nodes with files. */
+  /** Crashes on nodes that have files. */
   readonly crashes: readonly RunCrash[];
   readonly exposed: readonly ExposedValue[];
 }
@@ -45,7 +45,7 @@ export function listItems({ precomputed, sources }: ShownRun): PaneItems {
   };
 }
 
-/** Returns the items that contain all words. The words are in lower case. */
+/** Returns the items that contain all of `words`, which must be lowercase. */
 export function searchItems(items: PaneItems, words: readonly string[]): PaneItems {
   if (words.length === 0) return items;
   const has = (...texts: readonly (string | null | undefined)[]): boolean => containsAll(texts.join('\n'), words);
@@ -70,7 +70,7 @@ export function eventsOf({ calls, output, crashes }: PaneItems): Set<number> {
   return new Set([...calls.map(({ start }) => start), ...output, ...crashes].map(({ eventIndex }) => eventIndex));
 }
 
-/** Returns the calls that start, end or arrive in an event: first those in its heading, then those with a fault. */
+/** Returns the calls that start, end or arrive in an event. Calls in the heading come first, then faulted calls. */
 export function callsAt(
   calls: readonly RunCall[],
   index: number | undefined,
@@ -84,7 +84,7 @@ export function callsAt(
   return [...new Set([...named, ...ordered])];
 }
 
-/** Returns the line of a call that the story names, which may be that of a caller. */
+/** Returns a call's source location. Prefers the location in the story, which may be further up the call stack. */
 export function placeOf({ id, place, start, arrival, end }: RunCall, { events }: RunOverview): SourcePlace | undefined {
   const first = events[0]!.index;
   const during = events.slice(
@@ -94,7 +94,7 @@ export function placeOf({ id, place, start, arrival, end }: RunCall, { events }:
   return during.flatMap(({ story = [] }) => story).find((line) => line.call === id && line.place)?.place ?? place;
 }
 
-/** Returns the calls that have started before an event, and have no end yet. The event may end their caller. */
+/** Returns the calls still in progress at an event, including calls whose process dies in that event. */
 export function callsInProgress(run: RunOverview, index: number): RunCall[] {
   return run.activity.calls.filter(
     (call) =>
@@ -103,9 +103,9 @@ export function callsInProgress(run: RunOverview, index: number): RunCall[] {
   );
 }
 
-/** Returns the index of the event in which the process that made a call has ended. */
+/** Returns the index of the event in which the calling process exited or crashed, if it did. */
 function callerEndOf({ node, start }: RunCall, { nodeNames, phases, activity }: RunOverview): number | undefined {
-  // A process that restarts at once is never down.
+  // Check the crashes too, because a process that restarts immediately has no `down` phase.
   const ends = [
     ...phases[nodeNames.indexOf(node)]!.filter(({ kind }) => kind === 'down').map(({ since }) => since),
     ...activity.crashes.filter((crash) => crash.node === node).map(({ eventIndex }) => eventIndex),
@@ -113,22 +113,22 @@ function callerEndOf({ node, start }: RunCall, { nodeNames, phases, activity }: 
   return ends.length === 0 ? undefined : Math.min(...ends);
 }
 
-/** A fault that targets a call has no event of its own. */
+/** Whether a fault occurs in this event. Targeted faults have no event of their own, so this also checks the story. */
 export function isFault({ kind, story = [] }: OverviewEvent): boolean {
   return kind === 'fault' || story.some((line) => line.isFault === true);
 }
 
-/** Whether a fault that targets calls takes effect on this one in an event. */
+/** Whether a targeted fault hits this call in the given event. */
 export function isHitIn({ node, faultedCalls = [] }: OverviewEvent, call: RunCall): boolean {
   return call.fault !== undefined && call.node === node && faultedCalls.includes(call.kind);
 }
 
-/** Says how a call has ended, or why it has not. */
+/** Describes how a call ended, or why it never did. */
 export function outcomeOf(call: RunCall, run: RunOverview): string {
-  return call.end?.outcome ?? (callerEndOf(call, run) === undefined ? 'still waits' : 'caller ended');
+  return call.end?.outcome ?? (callerEndOf(call, run) === undefined ? 'still waiting' : 'caller exited');
 }
 
-/** Such as `0.4 ms`, or `> 2.50 s` for a call that still waits. Empty for one that took no time, or lost its caller. */
+/** Formats a call's duration: `0.4 ms`, `> 2.50 s` if pending, or empty if it took no time or its caller exited. */
 export function durationOf(call: RunCall, run: RunOverview): string {
   const { start, end } = call;
   if (end !== undefined) return end.atMicros === start.atMicros ? '' : formatLatency(end.atMicros - start.atMicros);
@@ -139,11 +139,11 @@ export function describeChange({ before, after, lostEntry }: CrashedFile): strin
   if (before === after) return 'unchanged';
   if (lostEntry !== undefined) return `${describeEntryChange(lostEntry)} is lost: the directory was not synced`;
   if (after === null) return 'lost';
-  if (before === null) return 'back again';
+  if (before === null) return 'reappeared';
   return after === '' ? 'emptied' : 'changed';
 }
 
-/** Splits a text into the start that it shares with another one, the part that differs, and the shared end. */
+/** Splits `text` into the prefix it shares with `other`, the part that differs, and the shared suffix. */
 export function splitAtDifference(text: string, other: string): [start: string, differing: string, end: string] {
   const limit = Math.min(text.length, other.length);
   let start = 0;

@@ -1,4 +1,4 @@
-/** Requests, queries and operations on files: a table of all, and one in detail. */
+/** The table of requests, queries and file operations, and the detail view for the selected one. */
 import type { JSX } from 'preact';
 import { formatBody, type RunCall, type RunOverview } from '@barksim/debugger';
 import type { PageState } from '../state.ts';
@@ -8,7 +8,7 @@ import { Marked } from './marked.tsx';
 
 export function CallTable({ state }: { state: PageState }): JSX.Element {
   const { service, words, run } = state;
-  // A search does not move the columns.
+  // Check all calls, not just the matching ones, so that the columns don't shift during a search.
   const hasTransactions = service.items.value.calls.some(({ transaction }) => transaction !== undefined);
   return (
     <ItemTable
@@ -49,8 +49,9 @@ function describeFault({ node, fault }: RunCall): string {
 
 function Outcome({ call, run }: { call: RunCall; run: RunOverview }): JSX.Element {
   const text = outcomeOf(call, run);
+  const endedClass = call.end?.isFailed ? 'bad' : undefined;
   return (
-    <span class={call.end === undefined ? 'busy' : call.end.isFailed ? 'bad' : undefined} title={text}>
+    <span class={call.end === undefined ? 'busy' : endedClass} title={text}>
       {text}
     </span>
   );
@@ -63,13 +64,15 @@ export function CallDetails({ state, call }: { state: PageState; call: RunCall }
   const parent = service.items.value.calls.find(({ id }) => id === call.parent);
   const moments = call.isLocal ? [] : Object.entries({ sent: start, arrived: arrival, ended: end });
   const event = state.event.value;
-  const isTold = event !== undefined && isFault(event) && isHitIn(event, call);
+  const isFaultInHeading = event !== undefined && isFault(event) && isHitIn(event, call);
   const body = formatBody(call, request, true);
-  // The body of a query or a command has all that its title has.
+  const requestHeading = file ? 'File' : 'Request';
+  const replyHeading = call.replies === 'unknown' ? `Next data from ${call.target}` : 'Reply';
+  // For a query or command, the title would only repeat the body.
   const hasTitle = body === '' || call.isCommand !== true;
   return (
     <section aria-label="Selected request">
-      <h3>{call.isSql ? 'Query' : file ? 'File' : 'Request'}</h3>
+      <h3>{call.isSql ? 'Query' : requestHeading}</h3>
       <p class="meta">
         {nodesOf(call)}
         {transaction !== undefined && ` · transaction ${transaction}`}
@@ -95,8 +98,8 @@ export function CallDetails({ state, call }: { state: PageState; call: RunCall }
       </p>
       {hasTitle && <pre class="title">{title}</pre>}
       <Content content={{ ...request, body }} words={words.value} />
-      {fault !== undefined && !isTold && <p class="busy">{describeFault(call)}</p>}
-      <h3>{file ? 'Result' : call.replies === 'unknown' ? `Next data from ${call.target}` : 'Reply'}</h3>
+      {fault !== undefined && !isFaultInHeading && <p class="busy">{describeFault(call)}</p>}
+      <h3>{file ? 'Result' : replyHeading}</h3>
       <pre class="title">
         <Outcome call={call} run={run.value} /> <small>{durationOf(call, run.value)}</small>
       </pre>
@@ -111,7 +114,7 @@ export function CallDetails({ state, call }: { state: PageState; call: RunCall }
   );
 }
 
-/** Number of calls in progress that an event lists. */
+/** The maximum number of in-progress calls to list for an event. */
 const MAX_IN_PROGRESS = 8;
 
 export function CallsInProgress({ state: { service, run } }: { state: PageState }): JSX.Element | null {
@@ -139,12 +142,13 @@ export function CallsInProgress({ state: { service, run } }: { state: PageState 
 interface ContentProps {
   readonly content: RunCall['request'];
   readonly words: readonly string[];
-  /** Whether the body has not ended. */
+  /** Whether the body is still being received. */
   readonly isGrowing?: boolean;
 }
 
 function Content({ content, words, isGrowing = false }: ContentProps): JSX.Element {
   const { head = '', body, wholeBytes } = content;
+  const atLeast = isGrowing ? 'at least ' : '';
   return (
     <>
       {body !== '' && (
@@ -153,7 +157,7 @@ function Content({ content, words, isGrowing = false }: ContentProps): JSX.Eleme
         </pre>
       )}
       {wholeBytes !== undefined && (
-        <p class="busy">{`Cut here. The whole body has ${isGrowing ? 'at least ' : ''}${wholeBytes.toLocaleString('en')} bytes.`}</p>
+        <p class="busy">{`Truncated. The full body is ${atLeast}${wholeBytes.toLocaleString('en')} bytes.`}</p>
       )}
       {head !== '' && (
         <details open={words.some((word) => head.toLowerCase().includes(word))}>

@@ -1,4 +1,4 @@
-/** The files of a node before and after each crash. */
+/** Shows a node's files before and after each crash. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { formatJson, isJson, type CrashedFile, type RunCrash } from '@barksim/debugger';
@@ -7,7 +7,7 @@ import type { PageState } from '../state.ts';
 import { describeChange, splitAtDifference } from './activity.ts';
 import { Marked } from './marked.tsx';
 
-/** The number of characters that are shown before and after the difference in a long file. */
+/** The number of characters of context to show on each side of a change in a long file. */
 const CONTEXT = 200;
 
 export function FilesPane({ state }: { state: PageState }): JSX.Element {
@@ -35,14 +35,15 @@ export function FilesPane({ state }: { state: PageState }): JSX.Element {
 }
 
 function describeCrash({ node, loss }: RunCrash): string {
-  return loss === 'power' ? `${node} loses power` : `${node} ends, and its writes stay in the page cache`;
+  return loss === 'power' ? `${node} loses power` : `${node} exits, but its writes survive in the page cache`;
 }
 
 function FileChange({ file, words }: { file: CrashedFile; words: readonly string[] }): JSX.Element {
-  // Formatting only one side would add differences.
+  // Format both versions or neither, because formatting only one would create spurious differences.
   const canFormat = [file.before, file.after].every((text) => text === null || text === '' || isJson(text));
   const format = (text: string | null): string | null => (canFormat && text !== null ? formatJson(text) : text);
-  const [before, after] = [format(file.before), format(file.after)];
+  const before = format(file.before);
+  const after = format(file.after);
   const isChanged = file.before !== file.after;
   const [isUnfolded, setUnfolded] = useState(false);
   const shared = (text: string, place: 'start' | 'end'): JSX.Element => {
@@ -86,7 +87,7 @@ function FileChange({ file, words }: { file: CrashedFile; words: readonly string
   );
 }
 
-/** Lists the files that the selected event has damaged. */
+/** Lists the files damaged by the selected event. */
 export function DamagedFiles({ state }: { state: PageState }): JSX.Element | null {
   const { service } = state;
   const files = service.damagedFiles.value;

@@ -1,15 +1,15 @@
-/** A table of items in the order of their events. A long table has rows only for one part of them. */
+/** A table of items in event order. Long tables render only the rows around the current item. */
 import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { EventMoment } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
 
-/** Number of rows before and after the current one. */
+/** The number of rows initially rendered on each side of the current row. */
 const REACH = 150;
 
 interface ItemTableProps<Item> {
   readonly label: string;
-  /** Without the column of the event. */
+  /** The column titles, excluding the leading "Event" column. */
   readonly columns: readonly string[];
   readonly items: readonly Item[];
   /** Index of the selected event. */
@@ -24,7 +24,7 @@ export function ItemTable<Item>(props: ItemTableProps<Item>): JSX.Element {
   const { label, columns, items, index, momentOf, isSelected, onSelect, cellsOf } = props;
   const [reach, setReach] = useState(REACH);
   const selected = items.findIndex(isSelected);
-  // Without a selected row, a line shows where the selected event is.
+  // If no row is selected, a divider marks the selected event's position.
   const current = selected >= 0 ? selected : items.findLastIndex((item) => momentOf(item).eventIndex <= index);
   const first = Math.max(0, current - reach);
   const shown = items.slice(first, current + 1 + reach);

@@ -1,4 +1,4 @@
-/** Shows a text, and marks the words of the search in it. */
+/** Renders text with the search terms highlighted. */
 import type { JSX } from 'preact';
 
 export function Marked({ text, words }: { text: string; words: readonly string[] }): JSX.Element {

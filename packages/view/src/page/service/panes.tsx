@@ -1,4 +1,4 @@
-/** The panes below the events of a service. A run has only those for which it has items. */
+/** The tabbed panes below a service's event list. Empty panes are omitted. */
 import { formatJson } from '@barksim/debugger';
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
@@ -18,7 +18,7 @@ const PANES: Readonly<Record<Pane, { title: string; Content: (props: { state: Pa
   exposed: { title: 'Values', Content: ValuesPane },
 };
 
-/** Height of the choices or the head of a table, which cover the top of a pane. In pixels. */
+/** The height, in pixels, of the sticky filter buttons and table header that cover the top of a pane. */
 const COVERED = 64;
 
 export function Panes({ state }: { state: PageState }): JSX.Element | null {
@@ -29,7 +29,7 @@ export function Panes({ state }: { state: PageState }): JSX.Element | null {
   const isFolded = service.isFolded.value;
   const isSearching = state.words.value.length > 0;
   useEffect(() => {
-    // A pane may choose another file first.
+    // Wait one frame, because the pane may need to switch files first.
     const frame = requestAnimationFrame(() => panel.current !== null && revealCurrent(panel.current));
     return () => cancelAnimationFrame(frame);
   }, [shown, isFolded, found, state.event.value, service.call.value, service.place.value]);
@@ -61,7 +61,7 @@ export function Panes({ state }: { state: PageState }): JSX.Element | null {
   );
 }
 
-/** Scrolls only the pane. `scrollIntoView` would also move a narrow page. */
+/** Scrolls the current item into view. `scrollIntoView` would also scroll the whole page on narrow screens. */
 function revealCurrent(panel: HTMLElement): void {
   const current = panel.querySelector('.current')?.getBoundingClientRect();
   if (current === undefined) return;

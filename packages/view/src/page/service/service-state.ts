@@ -1,4 +1,4 @@
-/** The state of the panes of a service. The selected event decides what each of them selects. */
+/** The state of the service panes. Each pane's selection follows the selected event. */
 import { batch, computed, signal } from '@preact/signals';
 import type { RunCall } from '@barksim/debugger';
 import type { SourcePlace } from '@barksim/sim-core';
@@ -12,11 +12,11 @@ const PANES: readonly Pane[] = ['calls', 'output', 'source', 'crashes', 'exposed
 export class ServiceState {
   readonly #page: PageState;
   readonly #chosenPane = signal<Pane>('calls');
-  /** An event can have several calls and places. These are the ones that the reader has chosen in it. */
+  /** The call and source location that the user picked, since an event can have several of each. */
   readonly #choice = signal<{ index: number; call?: RunCall | undefined; place?: SourcePlace | undefined }>({
     index: -1,
   });
-  /** Whether only the tabs of the panes are shown, which leaves more room for the events. */
+  /** Whether the panes are collapsed to their tabs, which leaves more room for the events. */
   readonly isFolded = signal(true);
   readonly items = computed(() => listItems(this.#page.tab.value.source));
   /** The items that match the search. */
@@ -27,7 +27,7 @@ export class ServiceState {
       ? []
       : PANES.filter((pane) => this.items.value[pane].length > 0),
   );
-  /** The chosen pane, unless only others have something to show. */
+  /** The visible pane. If the pane that the user chose has no matches, falls back to one that does. */
   readonly pane = computed((): Pane | undefined => {
     const panes = this.panes.value;
     const candidates = [...panes.filter((pane) => pane === this.#chosenPane.value), ...panes];
@@ -42,7 +42,7 @@ export class ServiceState {
     return calls.find((call) => call === this.#chosen.value?.call) ?? this.#faultedCall.value ?? calls[0];
   });
   readonly callsInProgress = computed(() => callsInProgress(this.#page.run.value, this.#index.value ?? 0));
-  /** A fault can take effect long after its call has started. */
+  /** The call that a fault hits in the selected event. It may have started much earlier. */
   readonly #faultedCall = computed(() => {
     const event = this.#page.event.value;
     return event && this.callsInProgress.value.find((call) => isHitIn(event, call));
@@ -50,11 +50,11 @@ export class ServiceState {
   readonly #markedPlace = computed(
     () => this.#page.marks.value.find(({ eventIndex }) => eventIndex === this.#index.value)?.place,
   );
-  /** The line of the user's code at the selected event. */
+  /** The source location to show for the selected event. */
   readonly place = computed((): SourcePlace | undefined => {
     const index = this.#index.value;
     const call = this.call.value;
-    // The line of another call would seem to belong to the selected one.
+    // Never fall back to another call's location, because it would appear to belong to the selected call.
     const others =
       call === undefined
         ? this.#page.tab.value.source.precomputed?.places
@@ -68,7 +68,7 @@ export class ServiceState {
       others?.find(({ eventIndex }) => eventIndex === index)
     );
   });
-  /** The files that a crash in the selected event has changed. */
+  /** The files changed by a crash in the selected event. */
   readonly damagedFiles = computed(() =>
     this.items.value.crashes
       .filter(({ eventIndex }) => eventIndex === this.#index.value)
@@ -100,18 +100,16 @@ export class ServiceState {
     const { calls } = this.found.value;
     const index = this.#index.value ?? 0;
     const position = this.call.value === undefined ? -1 : calls.indexOf(this.call.value);
-    const next =
-      position >= 0
-        ? calls[position + direction]
-        : direction === 1
-          ? calls.find(({ start }) => start.eventIndex >= index)
-          : calls.findLast(({ start }) => start.eventIndex <= index);
+    let next: RunCall | undefined;
+    if (position >= 0) next = calls[position + direction];
+    else if (direction === 1) next = calls.find(({ start }) => start.eventIndex >= index);
+    else next = calls.findLast(({ start }) => start.eventIndex <= index);
     if (next === undefined) return;
     this.showPane('calls');
     this.selectCall(next);
   }
 
-  /** Selects the next event at a line of the source, or else the first one. */
+  /** Selects the next event at a source line, wrapping around after the last one. */
   selectPlace(place: SourcePlace): void {
     const isThere = (other?: SourcePlace): boolean => other?.file === place.file && other.line === place.line;
     const visits = this.#page.tab.value.source.precomputed!.places.filter(isThere);

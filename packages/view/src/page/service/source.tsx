@@ -1,4 +1,4 @@
-/** The user's code: a whole file, the lines that match the search, or the lines around the selected event. */
+/** Shows the user's code: a whole file, the lines that match the search, or an excerpt for the selected event. */
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { SourcePlace } from '@barksim/sim-core';
@@ -6,7 +6,7 @@ import type { PageState } from '../state.ts';
 import type { SourceLine } from './activity.ts';
 import { Marked } from './marked.tsx';
 
-/** Number of lines before and after the line of an excerpt. */
+/** The number of context lines on each side of an excerpt's main line. */
 const CONTEXT = 2;
 
 export function nameOf({ file, line }: SourcePlace): string {
@@ -30,7 +30,7 @@ export function SourcePane({ state }: { state: PageState }): JSX.Element {
             {file}
           </button>
         ))}
-        {place === undefined && <small>No line is known for the selected event.</small>}
+        {place === undefined && <small>The selected event has no known source line.</small>}
       </div>
       <Lines state={state} lines={source.filter(({ file }) => file === shown)} />
     </>
@@ -79,7 +79,7 @@ export function SourceExcerpt({ state }: { state: PageState }): JSX.Element | nu
   );
 }
 
-/** The number of a line with events leads to them. */
+/** Renders source lines. If a line has events, its line number links to the next one. */
 function Lines({ state, lines }: { state: PageState; lines: readonly SourceLine[] }): JSX.Element {
   const { service, words, tab } = state;
   const visited = new Set(tab.value.source.precomputed?.places.map(nameOf));
