@@ -126,7 +126,7 @@ it('shows the transactions in a race, with the lines of their statements', async
   });
   const story = await storyInAnyWords(scenarioOf({ db, app }));
   expect(new Set(story.match(/transaction \d+/g))).toEqual(new Set(['transaction 11', 'transaction 12']));
-  expect(story).toMatch(/transaction 12 of app waits for a lock of transaction 11 of app: update .*:\d+\)/);
+  expect(story).toMatch(/transaction 12 of app waits for a lock held by transaction 11 of app: update .*:\d+\)/);
 });
 
 it('trims long transactions to their shared rows, the checked tables and the relevant columns', async (context) => {

@@ -138,13 +138,13 @@ describe('the event details', () => {
         "a leader",
         "Message",
         ""yes"",
-        "State of a",
+        "a state",
         "vote null",
         "peers [1]",
         "log 2 entries",
         "0 "the first long entry"",
         "1 "the second long entry"",
-        "Disk of a",
+        "a disk",
         "cells",
         "term: 1",
       ]
@@ -162,7 +162,7 @@ describe('the event details', () => {
     [{ kind: 'start' }, []],
     [{ kind: 'sync', node: 'a' }, ['a had crashed here']],
     [{ node: 'a' }, ['this timer had not fired', 'it had fired 0.2 s later', 'a had crashed here']],
-    [{ node: 'a', arrival: VOTE }, ['this message had been lost', 'it had come 0.2 s later', 'a had crashed here']],
+    [{ node: 'a', arrival: VOTE }, ['this message had been lost', 'it had arrived 0.2 s later', 'a had crashed here']],
   ])('for %j offer the what-if changes %j', async (event, questions) => {
     const faults = [
       { kind: 'pause', position: 0, atMicros: 100_000, untilMicros: null, nodes: [], isPartition: false },
@@ -212,7 +212,7 @@ describe('the page for a Raft run that overwrites a committed entry', () => {
         "a A follower 2 disk: 1 none disk: a 2 | S | 1 | 2",
         "b B down follower 1 a 3 | S | 1 | 1",
         "Partition A a B b A cannot reach B",
-        "A cell shows the term of its entry. committed not committed not on the disk S in the snapshot",
+        "Each cell shows the entry's term. committed not committed not on disk S in the snapshot",
       ]
     `);
     expect(page.texts('ins')).toEqual(['2', 'none', '2']);
@@ -230,7 +230,7 @@ describe('the page for a Raft run that overwrites a committed entry', () => {
         "After #11 term vote commit | 1 | 2 | 3",
         "a leader 1 a 3 | S | 1 | 1",
         "b follower 1 a 3 | S | 1 | 1",
-        "A cell shows the term of its entry. committed not committed S in the snapshot",
+        "Each cell shows the entry's term. committed not committed S in the snapshot",
       ]
     `);
   });
@@ -239,7 +239,7 @@ describe('the page for a Raft run that overwrites a committed entry', () => {
     const state = await openState(RUN, { details: [{ ...NO_DETAILS, nodes: ['follower', ''] }] });
     expect((await mount(Details, { state })).all('section')[0]!.lines).toMatchInlineSnapshot(`
       [
-        "Nodes of the violation",
+        "Nodes involved",
         "a follower",
         "Conflicts with",
         "#12 step 12",
@@ -274,7 +274,7 @@ it('the chunk grid shows versions, leases and corruption', async () => {
       "After #15 | chunk 1 | chunk 2",
       "a | v2 lease |",
       "b paused | v1 → a | v1 corrupt",
-      "trusts its lease older version corrupt",
+      "claims the lease older version corrupt",
     ]
   `);
   expect(page.all('.involved')[0]!.texts('.leased')).toEqual(['v2 lease']);

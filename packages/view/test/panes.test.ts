@@ -69,8 +69,8 @@ describe('the panes', () => {
       [
         "Event | Nodes | Transaction | Request | Status | Duration",
         "#10 0.100000s | a → b | | GET /10 | ECONNRESET | 60.0 ms",
-        "#11 0.110000s | b → a | | GET /11 | still waits | > 90.0 ms",
-        "#12 0.120000s | a → b | | GET /12 | caller ended |",
+        "#11 0.110000s | b → a | | GET /11 | still waiting | > 90.0 ms",
+        "#12 0.120000s | a → b | | GET /12 | caller exited |",
         "#14 0.140000s | a → b | 3 | GET /14 Fault: a gets the reply late | 200 OK | 20.0 ms",
       ]
     `);
@@ -108,7 +108,7 @@ describe('the panes', () => {
       [
         "count changed Before {"n": 12 } After {"n": 3 }",
         "new lost Before x After does not exist",
-        "old back again Before does not exist After x",
+        "old reappeared Before does not exist After x",
         "cut emptied Before x After empty",
         "safe unchanged Before and after x",
       ]
@@ -149,7 +149,7 @@ describe('the details', () => {
         "a → b · transaction 3 · sent #14 · arrived #15 · ended #16 · for GET /11",
         "GET /14",
         "{"id": 7}",
-        "Cut here. The whole body has 9,000 bytes.",
+        "Truncated. The full body is 9,000 bytes.",
         "Headers",
         "accept: json",
         "Fault: a gets the reply late",
@@ -160,8 +160,8 @@ describe('the details', () => {
         "asking",
         "In progress",
         "#10 GET /10 a → b, later ECONNRESET",
-        "#11 GET /11 b → a still waits",
-        "#12 GET /12 a → b caller ended",
+        "#11 GET /11 b → a still waiting",
+        "#12 GET /12 a → b caller exited",
         "Packets, connections and timers",
       ]
     `);
@@ -172,7 +172,7 @@ describe('the details', () => {
     expect((await mount(Details, { state })).texts('li')).toEqual([
       'count changed',
       'new lost',
-      'old back again',
+      'old reappeared',
       'cut emptied',
     ]);
   });

@@ -21,7 +21,7 @@ import pg from 'pg';
 const spell = (word) => [...word].map((letter) => parseInt(letter, 36)).join('-');
 async function command(...words) {
   const socket = net.connect(6379, 'cache');
-  socket.write('*' + words.length + '\\r\\n' + words.map((word) => '$' + word.length + '\\r\\n' + word + '\\r\\n').join(''));
+  socket.write('*' + words.length + '\\r\\n' + words.map((w) => '$' + w.length + '\\r\\n' + w + '\\r\\n').join(''));
   await once(socket, 'data').catch(() => {});
   socket.destroy();
 }
@@ -38,7 +38,7 @@ const [one, other] = [1, 2].map(() => new pg.Client('postgres://postgres@db'));
 for (const client of [one, other]) await client.connect();
 await one.query('update account set password = $1 where id = $2', [spell('jdlhj'), 1]);
 await one.query('select id, balance, password from account order by id');
-const add = (client, id, amount) => client.query('update account set balance = balance + $1 where id = $2', [amount, id]);
+const add = (db, id, amount) => db.query('update account set balance = balance + $1 where id = $2', [amount, id]);
 for (const client of [one, other]) await client.query('begin');
 await add(one, 1, -10);
 await add(other, 2, -20);
@@ -100,8 +100,8 @@ describe('SQL', () => {
     const text = await events.innerText();
     expect(text).toMatch(/transaction 3 of bank: .*balance \+ -10 where id = 1 -> 1 row/);
     expect(text).toMatch(/transaction 4 of bank: .*balance \+ -20 where id = 2 -> 1 row/);
-    expect(text).toMatch(/transaction 3 of bank waits for a lock of transaction 4 of bank: .*\+ 10 where id = 2/);
-    expect(text).toMatch(/transaction 4 of bank waits for a lock of transaction 3 of bank: .*\+ 20 where id = 1/);
+    expect(text).toMatch(/transaction 3 of bank waits for a lock held by transaction 4 of bank: .*\+ 10 where id = 2/);
+    expect(text).toMatch(/transaction 4 of bank waits for a lock held by transaction 3 of bank: .*\+ 20 where id = 1/);
   });
 
   it('has a lane for each of the racing transactions', async () => {
@@ -157,7 +157,7 @@ it('marks truncated bodies, and keeps more of the body for important calls', asy
     ['PUT /report', 32_000],
   ] as const) {
     const [, body, note] = /(x{100,})…\s+(.*)/.exec(await select(name))!;
-    expect([body!.length, note]).toEqual([length, 'Cut here. The whole body has 140,000 bytes.']);
+    expect([body!.length, note]).toEqual([length, 'Truncated. The full body is 140,000 bytes.']);
   }
 });
 

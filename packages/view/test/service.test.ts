@@ -8,7 +8,8 @@ import { callsAt, splitAtDifference } from '../src/page/service/activity.ts';
 
 describe('a formatted body', () => {
   it('preserves numbers, keys and strings exactly as sent', () => {
-    const sent = String.raw`{"id":12345678901234567890,"id":1.0,"items":[{"name":"a,\"b\":{"},{"name":"a longer name"}],"no":{}}`;
+    const items = String.raw`[{"name":"a,\"b\":{"},{"name":"a longer name"}]`;
+    const sent = `{"id":12345678901234567890,"id":1.0,"items":${items},"no":{}}`;
     expect(formatJson(sent)).toBe(String.raw`{
   "id": 12345678901234567890,
   "id": 1.0,

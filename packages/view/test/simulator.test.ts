@@ -64,7 +64,7 @@ describe('the worker', () => {
 
   it('reports a missing scenario by name', async () => {
     const { state } = await open({ ...failure, scenario: 'gone' });
-    expect(state.problem.value).toBe('Cannot run this: the page has no scenario gone');
+    expect(state.problem.value).toBe('Simulator error: this page does not include the scenario gone');
   });
 });
 

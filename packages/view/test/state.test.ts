@@ -47,7 +47,7 @@ describe('the page', () => {
   it('reports that a precomputed run cannot be branched', async () => {
     const state = await openState(RUN);
     await state.branch({ action: 'drop', event: 12 });
-    expect(state.problem.value).toBe('Cannot run this: this page contains no simulator');
+    expect(state.problem.value).toBe('Simulator error: this page does not include the simulator');
     expect([state.isBusy.value, state.isAboutCalls.value]).toEqual([false, false]);
   });
 });

@@ -27,7 +27,7 @@ export interface Protocol {
   readPayloads?(connection: PayloadConnection): PayloadHandlers;
 
   // Fault injection.
-  /** Builds a proxy's reply that rejects a call and closes the connection, such as with `429 Too Many Requests`. */
+  /** Builds a proxy's error reply, such as `429 Too Many Requests`, which also closes the connection. */
   refuse?(status: string, reason: string): string;
   /** Limits where a reply may be truncated. If this is missing or returns undefined, any position is allowed. */
   findCut?(reply: string): Cut | undefined;

@@ -146,7 +146,7 @@ describe('faults', () => {
       bank('await add(1, 1, begin()); await add(1, 2); print(await balances(), performance.now() > 10_000)'),
     );
     expect([printed, report.violations]).toEqual([['102,100 true'], []]);
-    expect(told).toContain('the session of transaction 1 of app ends, and rolls back');
+    expect(told).toContain('transaction 1 of app rolls back because its session ends');
   });
 });
 

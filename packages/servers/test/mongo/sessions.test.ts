@@ -78,7 +78,7 @@ describe('a session', () => {
   it.each([
     [SECOND - 1, [], []],
     [SECOND, [TRANSACTION], []],
-    [SECOND, [], ['the session of transaction 1 of app ends, and rolls back']],
+    [SECOND, [], ['transaction 1 of app rolls back because its session ends']],
   ])('after %i µs, while the server has the transactions %j, shows %j', (micros, open, notes) => {
     const { protocol, run, node } = start(() => found(...open));
     run(BEGIN);

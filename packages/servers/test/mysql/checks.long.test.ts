@@ -32,7 +32,7 @@ it('finds a transaction that stays open after an error, and shows who waits for 
   const code =
     inSession('begin; delete from account where id = 7; selec') + inSession('insert into account values (8, 0)');
   const { report, told } = await run(scenarioOf(code + STAY));
-  expect(told).toContain('app waits for a lock of transaction 1 of app: insert into account values (8, 0)');
+  expect(told).toContain('app waits for a lock held by transaction 1 of app: insert into account values (8, 0)');
   expect(report.violations[0]).toMatchObject({
     property: 'database/transactions-end',
     seen: expect.stringContaining('is idle after: selec -> error 1064'),
@@ -41,7 +41,7 @@ it('finds a transaction that stays open after an error, and shows who waits for 
 
 it('warns of a named lock that stays held, and shows who waits for it', async () => {
   const { report, told } = await run(scenarioOf(inSession("select get_lock('job', 1)").repeat(2) + STAY));
-  expect(told).toContain("app waits for a lock of app: select get_lock('job', 1)");
+  expect(told).toContain("app waits for a lock held by app: select get_lock('job', 1)");
   expect(report.remarks?.[0]?.seen).toContain("app has held the advisory lock 'job' for");
 });
 

@@ -39,7 +39,7 @@ it('shows who waits for whom, names both in a violation, and replays from its se
   const scenario = scenarioOf(code, { nodes: { db } });
   const { told, report } = await run(scenario);
   expect(told.slice(-4).map((line) => line.replace(/ \[.*/, ''))).toEqual([
-    `transaction 2 of app waits for a lock of transaction 1 of app: ${withdraw(1)}`,
+    `transaction 2 of app waits for a lock held by transaction 1 of app: ${withdraw(1)}`,
     'transaction 1 of app: commit',
     `transaction 2 of app: ${withdraw(1)} -> 1 row`,
     'transaction 2 of app: commit',

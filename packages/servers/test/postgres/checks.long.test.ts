@@ -157,7 +157,7 @@ describe('the built-in rules', () => {
       }),
     );
     expect(report.verdict).toBe('pass');
-    expect(told).toContain('the session of transaction 2 of app ends, and rolls back');
+    expect(told).toContain('transaction 2 of app rolls back because its session ends');
     expect(told).toContainEqual(expect.stringContaining(`waiter: ${setBalance(2)} -> 1 row`));
   });
 

@@ -64,8 +64,8 @@ describe('the server', () => {
         await timed(ask(b, 'select 1 from pg_advisory_lock(7)')));`),
     );
     expect(printed).toEqual(['2', '55P03 after 700 ms', '40P01 after 1000 ms 1', 'false 1 after 200 ms']);
-    expect(told).toContain(`transaction 1 of app waits for a lock of transaction 4 of app: ${lock(2)}`);
-    expect(told).toContain(`transaction 4 of app waits for a lock of transaction 1 of app: ${lock(1)}`);
+    expect(told).toContain(`transaction 1 of app waits for a lock held by transaction 4 of app: ${lock(2)}`);
+    expect(told).toContain(`transaction 4 of app waits for a lock held by transaction 1 of app: ${lock(1)}`);
     expect(told).toContainEqual(expect.stringMatching(/^transaction 1 of app: .* error 40P01: deadlock detected/));
   });
 
@@ -75,7 +75,7 @@ describe('the server', () => {
       scenarioOf(`${TWO_SESSIONS}
       await Promise.all([ask(a, '${holder}'), sleep(100).then(() => ask(b, 'select pg_advisory_xact_lock(7)'))]);`),
     );
-    expect(told).toContain(`app waits for a lock of app (which runs \`${holder}\`): select pg_advisory_xact_lock(7)`);
+    expect(told).toContain(`app waits for a lock held by app (running \`${holder}\`): select pg_advisory_xact_lock(7)`);
   });
 
   it('cancels statements, terminates sessions and delivers notifications', async () => {

@@ -43,7 +43,7 @@ it('shows what a crash did to a transaction, and does not reuse its number', asy
   );
   expect(told.slice(0, 3)).toEqual([
     'transaction 1 of app: begin',
-    'transaction 1 of app was open at the crash, and is rolled back',
+    'transaction 1 of app is rolled back because it was still open at the crash',
     'transaction 2 of app: begin',
   ]);
 });

@@ -106,7 +106,7 @@ describe('sessions', () => {
     bob('commit');
     expect(protocol.isServing()).toBe(false);
     expect(node.notes.slice(1)).toEqual([
-      `ann waits for a lock of transaction 1 of bob: ${UPDATE}`,
+      `ann waits for a lock held by transaction 1 of bob: ${UPDATE}`,
       'transaction 1 of bob: commit',
       `ann: ${UPDATE} -> 1 row [after 20ms]`,
     ]);
@@ -142,7 +142,7 @@ describe('sessions', () => {
     connect('ann');
     connect('bob')('begin');
     for (const connection of [0, 1]) link.close(connection);
-    expect(node.notes.slice(1)).toEqual(['the session of transaction 1 of bob ends, and rolls back']);
+    expect(node.notes.slice(1)).toEqual(['transaction 1 of bob rolls back because its session ends']);
     expect(protocol.watch.sessions.size).toBe(0);
   });
 

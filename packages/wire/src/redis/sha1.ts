@@ -1,4 +1,4 @@
-/** SHA-1 (RFC 3174), which Redis uses to identify scripts. We implement it because browsers only offer it async. */
+/** SHA-1 (RFC 3174), which Redis uses to identify scripts. Browsers have no synchronous implementation. */
 import { encodeWord, readUnsigned, toHex } from '../bytes.ts';
 
 const BLOCK_BYTES = 64;

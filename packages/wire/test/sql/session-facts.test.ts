@@ -18,12 +18,15 @@ it.each<[string, SessionFact]>([
   ['app: delete from a -> 1 row', { ...statement, result: '1 row' }],
   ['transaction 7 of app: delete from a', { ...statement, session: open, result: '' }],
   [
-    'app waits for a lock of transaction 7 of app and job (which runs `vacuum`): delete from a',
+    'app waits for a lock held by transaction 7 of app and job (running `vacuum`): delete from a',
     { type: 'lock-wait', session, batch, holders: [open, open, { client: 'job', sql: 'vacuum' }] },
   ],
-  ['the session of app ends with 57P01', { type: 'session-end', session, error: '57P01' }],
-  ['the session of transaction 7 of app ends, and rolls back', { type: 'session-end', session: open }],
-  ['transaction 7 of app was open at the crash, and is rolled back', { type: 'session-lost', session: open }],
+  ["app's session ends with 57P01", { type: 'session-end', session, error: '57P01' }],
+  ['transaction 7 of app rolls back because its session ends', { type: 'session-end', session: open }],
+  [
+    'transaction 7 of app is rolled back because it was still open at the crash',
+    { type: 'session-lost', session: open },
+  ],
   ['app got no reply before the crash: delete from a', { type: 'session-lost', session, batch }],
 ])('formats a fact as: %s', (text, fact) => {
   expect(describeSessionFact(fact)).toBe(text);

@@ -72,7 +72,7 @@ describe("a failure's page", () => {
     await page.keyboard.press('v');
     await page.keyboard.press('ArrowLeft');
     expect(await selected.getAttribute('id')).not.toBe(violating);
-    await page.getByRole('heading', { name: 'State of server' }).waitFor();
+    await page.getByRole('heading', { name: 'server state' }).waitFor();
     await page.keyboard.press('v');
     expect(await selected.getAttribute('id')).toBe(violating);
     await page.keyboard.press('/');
@@ -114,7 +114,7 @@ describe('a page whose run differs from its file', () => {
     fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replace(failure.fingerprint, '0123456789abcdef'));
     expect(await barksim(['view', file])).toMatchObject({ status: 0 });
     const page = await openPage(context, file.replace('.small.json', '.html'));
-    expect(await page.getByRole('alert').innerText()).toContain(`gave the fingerprint ${failure.fingerprint}`);
+    expect(await page.getByRole('alert').innerText()).toContain(`produced the fingerprint ${failure.fingerprint}`);
     const text = await page.locator('body').innerText();
     for (const shown of [failure.violation.seen, ...failure.story!.lines.map((line) => line.text)])
       expect(text).toContain(shown);
