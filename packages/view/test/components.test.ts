@@ -29,6 +29,7 @@ describe('the header', () => {
         "one leader",
         "Seen",
         "two leaders",
+        "Back Next",
         "Story Causes Everything",
         "Look here #12 Violation #15 Dark Keys",
         "shop, seed 7 barksim run shop",
