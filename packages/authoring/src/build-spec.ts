@@ -24,7 +24,7 @@ import { withClientOptions } from './clients/client-mix.ts';
 import type { Definition } from './definition.ts';
 import type { Cluster, Programs } from './groups.ts';
 import { forRun } from './per-run.ts';
-import { patienceOf } from './recovery.ts';
+import { gracePeriodOf } from './recovery.ts';
 
 const DEFAULT_DISK: DiskOptions = { syncMinMicros: 100, syncMaxMicros: 500 };
 
@@ -52,7 +52,7 @@ export class SpecBuilder {
     const startDateMillis = drawnDate?.dateMillis ?? definition.startDateMillis;
     const rules = { isOn, hasDrawnFaults, localhost, startDateMillis, kitGroup: checks.kit?.group };
     const quietFromMicros = definition.faultsEndOf(plan);
-    const patience = patienceOf(definition.options, {
+    const gracePeriod = gracePeriodOf(definition.options, {
       faults: plan.faults,
       faultsEndMicros: quietFromMicros!,
       nodeKinds: cluster.nodeKinds,
@@ -62,7 +62,7 @@ export class SpecBuilder {
       programs: { ...cluster.programs, ...replaced },
       faultsEndMicros: quietFromMicros ?? definition.durationMicros,
       durationMicros: definition.durationOf(plan),
-      patience: definition.sample().waits ? patience : undefined,
+      gracePeriod: definition.sample().waits ? gracePeriod : undefined,
     };
     const declared = plan.skipsChecks === true ? [] : checks.checkers;
     const hasExposed = declared.length > 0 && cluster.nodeKinds.some(({ canCheckpoint }) => !canCheckpoint);
@@ -77,7 +77,7 @@ export class SpecBuilder {
       plan,
       cluster,
       facts: run,
-      patience,
+      gracePeriod,
       // Some faults remain active during a liveness phase.
       faultsEnd: quietFromMicros !== null && plan.liveness === undefined,
       watch: (property) => exposed?.watch(property) ?? property,
@@ -87,8 +87,8 @@ export class SpecBuilder {
       ...cluster.roster,
       plan,
       faultsEnd: checked.faultsEnd,
-      limitMicros: patience.limitMicros,
-      isLimitSet: patience.isBound,
+      limitMicros: gracePeriod.limitMicros,
+      isLimitSet: gracePeriod.isExplicit,
     };
     const endRules = combineEndRules(cluster.endRules, ruleFacts);
     const servers = cluster.serversByGroup(definition.faults.on);

@@ -9,7 +9,7 @@ export type { Cluster } from './groups.ts';
 export { DURATION, toMicros } from './duration.ts';
 export type { Driver, ExtendedScenario, ExtendingProgram, NamedSubject, ScenarioExtension } from './extension.ts';
 export type { FaultPlan } from './faults.ts';
-export { LONG_PATIENCE_MICROS } from './recovery.ts';
+export { LONG_GRACE_PERIOD_MICROS } from './recovery.ts';
 export { forward, ProfilingRun, type ProfilingSetup } from './profiling-run.ts';
 export { runMixOf } from './random-faults/draw-run-faults.ts';
 export { withGenerator } from './random-faults/kinds/built-in.ts';

@@ -5,7 +5,7 @@ import {
   type Fault,
   type Micros,
   type NodeKind,
-  type Patience,
+  type GracePeriod,
   type WorldView,
 } from '@barksim/sim-core';
 import { toMicros } from './duration.ts';
@@ -15,14 +15,14 @@ import type { ScenarioOptions } from './scenario-options.ts';
 
 type Options = ScenarioOptions<Groups, any>;
 
-const PATIENCE_MICROS: Micros = MINUTE;
+const GRACE_PERIOD_MICROS: Micros = MINUTE;
 /**
  * The recovery limit for processes. It outlasts the longest default timeouts in Node.js and `fetch` (five minutes), but
  * not TCP's timeout (fifteen minutes), so a program that never notices a dead connection still fails.
  */
-export const LONG_PATIENCE_MICROS: Micros = 6 * MINUTE;
+export const LONG_GRACE_PERIOD_MICROS: Micros = 6 * MINUTE;
 /** The minimum time and event count before we give up on a busy system. This outlasts typical one-minute leases. */
-const BUSY_PATIENCE = { micros: 2 * MINUTE, events: 10_000 };
+const BUSY_GRACE_PERIOD = { micros: 2 * MINUTE, events: 10_000 };
 
 interface RecoveringRun {
   readonly faults: readonly Fault[];
@@ -32,22 +32,22 @@ interface RecoveringRun {
 }
 
 /** Returns how long to wait for recovery, based on `recoversWithin` or its default (docs/reference/workloads.md). */
-export function patienceOf(
+export function gracePeriodOf(
   { recoversWithin }: Options,
   { faults, faultsEndMicros, nodeKinds }: RecoveringRun,
-): Patience {
+): GracePeriod {
   const sinceMicros = (): Micros => faultsEndMicros;
   if (recoversWithin !== undefined)
-    return { sinceMicros, limitMicros: toMicros(recoversWithin, '`recoversWithin`'), isBound: true };
+    return { sinceMicros, limitMicros: toMicros(recoversWithin, '`recoversWithin`'), isExplicit: true };
   const isLong = nodeKinds.some(({ features }) => features.includes('long-timeouts'));
   const setbackMicros = setbackOf(faults);
   return {
     sinceMicros,
-    limitMicros: setbackMicros + (isLong ? LONG_PATIENCE_MICROS : PATIENCE_MICROS),
-    isBound: false,
+    limitMicros: setbackMicros + (isLong ? LONG_GRACE_PERIOD_MICROS : GRACE_PERIOD_MICROS),
+    isExplicit: false,
     isExhausted: (view, waitedMicros, events) =>
-      events >= BUSY_PATIENCE.events &&
-      waitedMicros >= setbackMicros + Math.max(BUSY_PATIENCE.micros, 2 * longestTimerOf(view, nodeKinds)),
+      events >= BUSY_GRACE_PERIOD.events &&
+      waitedMicros >= setbackMicros + Math.max(BUSY_GRACE_PERIOD.micros, 2 * longestTimerOf(view, nodeKinds)),
   };
 }
 

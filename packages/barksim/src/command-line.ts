@@ -12,7 +12,7 @@ import {
   withinProject,
   type Project,
 } from '@barksim/project';
-import { findMistake } from '@barksim/sim-core/built-in-sources';
+import { findUserErrorLocation } from '@barksim/sim-core/built-in-sources';
 import { withCheckedOutput } from './cli/checked-output.ts';
 import { completeOption, nameOfCommand, type CommandEntry, type ListedCommand } from './cli/command.ts';
 import { explainUsage } from './cli/explain-usage.ts';
@@ -215,9 +215,9 @@ function reportError({ args, terminal }: CommandLine, error: unknown): ExitStatu
     if (args.includes('--json')) printJson(terminal, { ...result, error: cause.message });
     return EXIT.inconclusive;
   }
-  const mistake = findMistake(cause);
-  if (mistake !== undefined) {
-    printProblem(terminal, `${String(cause)} (at ${mistake})`);
+  const location = findUserErrorLocation(cause);
+  if (location !== undefined) {
+    printProblem(terminal, `${String(cause)} (at ${location})`);
     return EXIT.usage;
   }
   const text = printHarnessError(terminal, message, cause);

@@ -3,7 +3,7 @@
 import { Console } from 'node:console';
 import path from 'node:path';
 import { projectOfProcess } from '@barksim/project';
-import { findMistake } from '@barksim/sim-core/built-in-sources';
+import { findUserErrorLocation } from '@barksim/sim-core/built-in-sources';
 import { runCommandLine } from './command-line.ts';
 import { EXIT } from './exit-status.ts';
 import { createTerminal, printHarnessError } from './output/terminal.ts';
@@ -26,9 +26,9 @@ const terminal = createTerminal(process, process.env, commandName());
 
 // By default Node.js would exit with 1, which looks like a violation.
 process.on('uncaughtException', (error) => {
-  const isMistake = findMistake(error) !== undefined;
-  printHarnessError(terminal, isMistake ? 'uncaught error in your code' : 'internal error', error);
-  process.exit(isMistake ? EXIT.usage : EXIT.harness);
+  const isUserError = findUserErrorLocation(error) !== undefined;
+  printHarnessError(terminal, isUserError ? 'uncaught error in your code' : 'internal error', error);
+  process.exit(isUserError ? EXIT.usage : EXIT.harness);
 });
 
 // A module can grab a reference to a real clock as it loads, so strict runs set their traps before any scenario loads.

@@ -107,7 +107,7 @@ describe('the other commands', () => {
   it("show each fault's status and node names", async () => {
     const answer = await answerTo(target, 'next crash', 'faults');
     expect(answer).toMatch(/active +crash +at 0\.450000s, on n2 until 0\.650000s/);
-    expect(answer).toMatch(/to come +partition +at 0\.900000s, between \{n1\}, \{n3\} until 1\.100000s/);
+    expect(answer).toMatch(/pending +partition +at 0\.900000s, between \{n1\}, \{n3\} until 1\.100000s/);
     expect(await answerTo(target, 'next heal', 'faults')).toMatch(/over +crash/);
   });
 
@@ -127,11 +127,11 @@ describe('the other commands', () => {
       ],
     };
     const answer = await answerTo({ ...target, plan }, 'goto 1s', 'faults');
-    expect(answer).toMatch(/to come +call-fault +at 1\.500000s/);
+    expect(answer).toMatch(/pending +call-fault +at 1\.500000s/);
     expect(answer).toMatch(/active +pause +at [\d.]+s, on n2/);
     expect(answer).toMatch(/active +drop +n1>n3 \*/);
     expect(answer).toMatch(/over +delay +n1>n2 rumor #1, by 0\.000005s/);
-    expect(answer).toMatch(/to come +delay +n1>n2 rumor #70/);
+    expect(answer).toMatch(/pending +delay +n1>n2 rumor #70/);
   });
 
   it('show client operations', async () => {

@@ -82,7 +82,7 @@ const work: PlannedWork = {
   replaceItems: (_plan, items) => ({ settings: items.map(({ atMicros }) => atMicros) }),
   sizesOf: (items) => [items.length],
   overlap: (items) => [items.map(() => items[0]!)],
-  *removeSorts(items) {
+  *removeCategories(items) {
     yield items.slice(1);
   },
   *simplify() {},

@@ -131,7 +131,7 @@ it('a late change to an indirectly referenced object is reported as an error and
 
 it('freezing a built-in object is refused, because it cannot be undone', async () => {
   const { report } = await runPrograms({ main: `Object.freeze({}); Object.freeze(Object.prototype);` });
-  expect(report.violations[0]?.seen).toContain('freeze of Object.prototype: not available in a simulated process');
+  expect(report.violations[0]?.seen).toContain('freeze(Object.prototype): not available in a simulated process');
   expect(Object.isExtensible(Object.prototype)).toBe(true);
 });
 

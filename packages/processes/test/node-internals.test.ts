@@ -17,7 +17,7 @@ it('uses Node.js internals only in the bindings and node-internals folders', () 
 
 it('reports which internal API is missing from this Node.js version', () => {
   expect(() => binding('fs', 'gone')).toThrow(
-    /missing from version \S+ \(gone of the binding fs\): use an earlier release of Node.js/,
+    /missing from version \S+ \(gone in the fs binding\): use an earlier release of Node.js/,
   );
   expect(() => findSymbol({}, 'gone')).toThrow(/missing from version \S+ \(the symbol 'gone'\)/);
   // Use a child process, because this would stop any later simulated process from starting in this one.
@@ -27,5 +27,5 @@ it('reports which internal API is missing from this Node.js version', () => {
     assumeMembers('net.Server', {}, '_gone');
     checkRuntime();`;
   const { stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' });
-  expect(stderr).toMatch(/missing from version \S+ \(_gone of net\.Server\)/);
+  expect(stderr).toMatch(/missing from version \S+ \(net\.Server\._gone\)/);
 });

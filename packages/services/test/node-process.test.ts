@@ -106,7 +106,7 @@ it('rejects a Node.js version that lacks a required internal API', SLOW, () => {
     assumeMembers('net.Server', {}, '_gone');
     nodeProcess('src/index.ts');`;
   const { stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' });
-  expect(stderr).toContain(`missing from version ${process.versions.node} (_gone of net.Server)`);
+  expect(stderr).toContain(`missing from version ${process.versions.node} (net.Server._gone)`);
 });
 
 it('rejects a scenario that has a process only for some settings, because it would lack the built-in rules', () => {

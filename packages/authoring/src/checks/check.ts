@@ -6,7 +6,7 @@ import {
   type NodeKind,
   type Observer,
   type Plan,
-  type Patience,
+  type GracePeriod,
   type Reporter,
   type WorldView,
 } from '@barksim/sim-core';
@@ -74,7 +74,7 @@ export interface CheckedRun {
   readonly cluster: CheckedCluster;
   readonly facts: RunFacts;
   /** How long the system has to recover. Set even if the run has a fixed duration. */
-  readonly patience: Patience;
+  readonly gracePeriod: GracePeriod;
   /** False if some faults never end. */
   readonly faultsEnd: boolean;
   /** Wraps a property to detect when it reads an exposed value by a misspelled name. */

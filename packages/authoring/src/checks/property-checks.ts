@@ -37,7 +37,7 @@ export function checkerOf(property: Property): Checker {
 
 function deadlineOf(property: Property, { cluster, facts }: CheckedRun): Deadline {
   const { name, countedAs, expected = name, about, isChecked } = property;
-  const patience = isChecked === 'eventually' ? facts.patience : undefined;
+  const gracePeriod = isChecked === 'eventually' ? facts.gracePeriod : undefined;
   const momentOf = (view: WorldView): Moment => ({ node: undefined, history: view.history, memory: new Map(), view });
   return {
     property: name,
@@ -45,7 +45,7 @@ function deadlineOf(property: Property, { cluster, facts }: CheckedRun): Deadlin
     atMicros: timeOf(property, facts),
     expected,
     ...(about && { about }),
-    ...(patience && { patience }),
+    ...(gracePeriod && { gracePeriod }),
     applies: (view) => property.applies?.(momentOf(view), facts) ?? true,
     check: (view) => property.check(cluster.view(view), momentOf(view), facts)?.seen,
   };
@@ -54,9 +54,12 @@ function deadlineOf(property: Property, { cluster, facts }: CheckedRun): Deadlin
 function timeOf({ name, isChecked }: Property, run: RunFacts): Micros {
   // Fixed times aren't validated, because the shrinker may legitimately end the run before them.
   if (typeof isChecked === 'number') return isChecked;
-  const { patience, faultsEndMicros, durationMicros } = run;
+  const { gracePeriod, faultsEndMicros, durationMicros } = run;
   if (typeof isChecked !== 'function')
-    return Math.min(durationMicros, patience?.isBound === true ? faultsEndMicros + patience.limitMicros : Infinity);
+    return Math.min(
+      durationMicros,
+      gracePeriod?.isExplicit === true ? faultsEndMicros + gracePeriod.limitMicros : Infinity,
+    );
   const atMicros = isChecked(run);
   if (atMicros <= durationMicros) return atMicros;
   throw new ContractError(

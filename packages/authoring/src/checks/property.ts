@@ -6,7 +6,7 @@ import type {
   History,
   Micros,
   NodeId,
-  Patience,
+  GracePeriod,
   Rule,
   WorldView,
 } from '@barksim/sim-core';
@@ -70,10 +70,10 @@ export interface RunFacts extends RunRules {
   /** Each group's program. */
   readonly programs: Readonly<Record<string, object>>;
   readonly faultsEndMicros: Micros;
-  /** The planned duration. A run with `patience` may last longer. */
+  /** The planned duration. A run with a `gracePeriod` may last longer. */
   readonly durationMicros: Micros;
   /** Undefined if the run has a fixed duration. */
-  readonly patience?: Patience | undefined;
+  readonly gracePeriod?: GracePeriod | undefined;
 }
 
 /** A violation found by a property's check. */

@@ -114,16 +114,16 @@ export function raftKit<State = any, Entry = any, Message = any>(
       return run.isExplored ? observeStates(kit, world, report, run) : new RaftObserver(kit, world, report, run);
     },
     ...(kit.except?.includes('raft/recovery') !== true && {
-      deadline: ({ facts, patience }, observerOf) => ({
+      deadline: ({ facts, gracePeriod }, observerOf) => ({
         property: 'raft/recovery',
         expected: PROPERTIES['raft/recovery'].expected,
         atMicros: facts.durationMicros,
         isEventOnlyIfMissed: true,
-        patience: patience.isBound
-          ? patience
+        gracePeriod: gracePeriod.isExplicit
+          ? gracePeriod
           : {
-              ...patience,
-              limitMicros: Math.max(patience.limitMicros, RECOVERY_TIMEOUTS * (electionMicros ?? 0)),
+              ...gracePeriod,
+              limitMicros: Math.max(gracePeriod.limitMicros, RECOVERY_TIMEOUTS * (electionMicros ?? 0)),
               isExhausted: (world, waitedMicros, events) =>
                 events >= RECOVERY_EVENTS &&
                 waitedMicros >= RECOVERY_TIMEOUTS * (observerOf(world) as RaftObserver).electionMicros,

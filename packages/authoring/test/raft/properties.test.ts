@@ -596,7 +596,7 @@ it('an unreadable disk is a usage error before the first fault, and a violation 
 it('a busy cluster counts as stuck after 100 election timeouts, but a quiet one gets the full time limit', () => {
   const scripted = cluster({ electionTimeout: '1s' });
   const isStuck = (seconds: number, events: number) =>
-    scripted.recovery.patience!.isExhausted!(scripted.world as never, seconds * 1e6, events);
+    scripted.recovery.gracePeriod!.isExhausted!(scripted.world as never, seconds * 1e6, events);
   expect([isStuck(100, 30_000), isStuck(99, 1e6), isStuck(300, 29_999)]).toEqual([true, false, false]);
 });
 

@@ -65,7 +65,7 @@ export class ScriptedCluster {
     const { observe, deadline } = raftKit({ group: 'n', view: (view) => view, ...options })(() => undefined);
     const facts = { faultsEndMicros: 100, durationMicros: 200 };
     this.recovery = deadline!(
-      { facts, patience: { isBound: false, limitMicros: 0 } } as unknown as CheckedRun,
+      { facts, gracePeriod: { isExplicit: false, limitMicros: 0 } } as unknown as CheckedRun,
       () => this.observer,
     );
     this.observer = observe!(

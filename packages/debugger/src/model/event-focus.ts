@@ -47,9 +47,9 @@ function nameHandledCall({ activity }: RunModel, eventIndex: number, node: strin
 
 /** Returns the innermost stack frame in user code or in a built-in node. Always undefined in a browser. */
 export function placeOfException(exception: unknown): SourcePlace | undefined {
-  for (const { file, line, isOfUser } of listFrames(exception)) {
+  for (const { file, line, isUserCode } of listFrames(exception)) {
     const path = process.getBuiltinModule('node:path');
-    const own = isOfUser ? file : findBuiltInSource(file);
+    const own = isUserCode ? file : findBuiltInSource(file);
     if (own !== undefined) return { file: path.relative('', own).replaceAll(path.sep, '/'), line };
   }
   return undefined;

@@ -1,6 +1,6 @@
 /** Converts the error that aborted a seed into plain data that a worker thread can send back. */
 import { ContractError, ScenarioError, type Scenario } from '@barksim/sim-core';
-import { findMistake } from '@barksim/sim-core/built-in-sources';
+import { findUserErrorLocation } from '@barksim/sim-core/built-in-sources';
 import { describeCrash, isRefusedChange, OutsideError } from '@barksim/sim-core/internal';
 import { SeedTimeoutError } from './time-limit.ts';
 
@@ -33,7 +33,7 @@ export function brokenSeed(seed: string, error: unknown): BrokenSeed {
   return {
     seed,
     message: describeCrash(error),
-    ...(findMistake(error) !== undefined && { isUsageError: true }),
+    ...(findUserErrorLocation(error) !== undefined && { isUsageError: true }),
     ...(isRefusedChange(error) && { needsStrict: true }),
   };
 }

@@ -284,15 +284,18 @@ function withOvertimeCap(scenario: Scenario, violation: ReportedViolation, maxMi
 
 /** If the deadline can report this violation, shortens how long it waits and makes the violation end the run. */
 function withLimit(deadline: Deadline, violation: ReportedViolation, maxMicros: Micros): Deadline {
-  const { property, patience, asFinding } = deadline;
-  if (patience === undefined || ![property, asFinding?.rule].includes(violation.property)) return deadline;
-  const limited = { ...deadline, patience: { ...patience, limitMicros: Math.min(patience.limitMicros, maxMicros) } };
+  const { property, gracePeriod, asFinding } = deadline;
+  if (gracePeriod === undefined || ![property, asFinding?.rule].includes(violation.property)) return deadline;
+  const limited = {
+    ...deadline,
+    gracePeriod: { ...gracePeriod, limitMicros: Math.min(gracePeriod.limitMicros, maxMicros) },
+  };
   if (asFinding === undefined) return limited;
   const describe: typeof asFinding.describe = (view) => {
     const found = asFinding.describe(view);
     if (found === undefined) return undefined;
     const isSameFinding = titleOfFinding({ ...found, rule: asFinding.rule }) === titleOf(violation);
-    return isSameFinding || property === violation.property ? { ...found, endsRun: 'at once' } : found;
+    return isSameFinding || property === violation.property ? { ...found, endsRun: 'immediately' } : found;
   };
   return { ...limited, asFinding: { ...asFinding, describe } };
 }
@@ -302,7 +305,7 @@ function withDueTime(endRules: EndRules, title: string, maxMicros: Micros): EndR
   const shorten = (found: Suspicion): Suspicion => ({
     ...found,
     dueMicros: Math.min(found.dueMicros, endRules.atMicros + maxMicros),
-    endsRun: 'at once',
+    endsRun: 'immediately',
   });
   return {
     ...endRules,

@@ -16,7 +16,7 @@ export function* removeWork(start: FailingRun, { work }: StageContext): Stage {
 }
 
 export function* removeWorkKinds(start: FailingRun, { work }: StageContext): Stage {
-  return work === undefined ? start : yield* tryItems(start, work, work.removeSorts(work.itemsOf(start.plan)));
+  return work === undefined ? start : yield* tryItems(start, work, work.removeCategories(work.itemsOf(start.plan)));
 }
 
 /** Removes all faults and makes the work overlap instead, in case the faults only served to shift its timing. */

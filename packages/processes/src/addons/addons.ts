@@ -43,7 +43,7 @@ function refuseMembers(target: object, addon: string, prefix = ''): object {
     has: (members, key) => key in members || isRefused(key),
     get(members: any, key) {
       if (!(key in members) && isRefused(key)) {
-        const refuse = notSimulated(`${prefix}${key} of the native addon ${addon}`, advice);
+        const refuse = notSimulated(`${prefix}${key} from the native addon ${addon}`, advice);
         members[key] = refuseMembers(refuse, addon, `${prefix}${key}.`);
       }
       return members[key];

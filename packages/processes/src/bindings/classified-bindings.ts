@@ -118,7 +118,7 @@ function denyFunctions(shared: SharedObject): Replacement[] {
     const { name } = denial;
     const { value } = Object.getOwnPropertyDescriptor(owner, name)!;
     if (typeof value !== 'function') return [];
-    const refuse = notSimulated(`${name} of ${shared.name}`, denial.advice);
+    const refuse = notSimulated(`${shared.name}.${name}`, denial.advice);
     // Node.js may have saved a reference to the class before the run, so deny its methods too.
     const methods = /^[A-Z]/.test(name) ? denyFunctions({ name: `Node's native ${name}`, owner: value.prototype }) : [];
     return [[owner, { [name]: outsideOfProcessesOnly(value, refuse) }], ...methods];

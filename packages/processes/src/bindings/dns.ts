@@ -23,7 +23,7 @@ export function createDns(): typeof dns {
   // Node's default resolver is global, so each simulated process needs its own.
   const resolver = new dns.Resolver() as Resolver;
   const promised = new dns.promises.Resolver() as Resolver;
-  promised._handle = required('_handle of dns.Resolver', resolver._handle);
+  promised._handle = required('dns.Resolver._handle', resolver._handle);
   let order = 'verbatim';
   const shared = {
     /** Switches to a new handle, because queries in flight keep using the old servers. */

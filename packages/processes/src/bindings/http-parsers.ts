@@ -21,7 +21,7 @@ interface FreeList {
 }
 
 export const parserList: FreeList = realModule('_http_common').parsers;
-assumeMembers('the free list of HTTP parsers', parserList, 'ctor', 'alloc', 'free');
+assumeMembers('_http_common.parsers', parserList, 'ctor', 'alloc', 'free');
 
 const poolsByGuest = new WeakMap<Guest, ParserPool>();
 const poolsByParser = new WeakMap<Parser, ParserPool>();

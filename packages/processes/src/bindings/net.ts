@@ -30,7 +30,7 @@ const normalize: (args: readonly unknown[]) => NormalizedArgs = required(
   'net._normalizeArgs',
   Reflect.get(net, '_normalizeArgs'),
 );
-const IS_NORMALIZED = required('the symbol of normalized arguments', Object.getOwnPropertySymbols(normalize([]))[0]);
+const IS_NORMALIZED = required('the symbol for normalized arguments', Object.getOwnPropertySymbols(normalize([]))[0]);
 
 /** Like `normalize`, but also accepts arguments that Node.js has already normalized. */
 function normalizeArgs(args: readonly any[]): NormalizedArgs {

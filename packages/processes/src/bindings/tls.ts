@@ -20,7 +20,7 @@ const HANDSHAKE_TIMEOUT_MILLIS = 120_000;
 const REFUSED_OPTIONS = ['onread', 'pskCallback', 'requestOCSP', 'enableTrace'];
 
 const refused = (owner: string, names: string): object =>
-  Object.fromEntries(names.split(' ').map((name) => [name, notSimulated(`${name} of ${owner}`)]));
+  Object.fromEntries(names.split(' ').map((name) => [name, notSimulated(`${owner}.${name}`)]));
 
 /** The members that make a plain socket look like a TLS socket. */
 const SECURE_SOCKET: Readonly<Record<string, unknown>> = {
@@ -37,8 +37,8 @@ const SECURE_SOCKET: Readonly<Record<string, unknown>> = {
   isSessionReused: () => false,
   setServername() {},
   disableRenegotiation() {},
-  ...refused('a TLS socket', 'exportKeyingMaterial getFinished getPeerFinished renegotiate'),
-  ...refused('a TLS socket', 'enableTrace getSharedSigalgs setKeyCert setMaxSendFragment setSession'),
+  ...refused('tls.TLSSocket', 'exportKeyingMaterial getFinished getPeerFinished renegotiate'),
+  ...refused('tls.TLSSocket', 'enableTrace getSharedSigalgs setKeyCert setMaxSendFragment setSession'),
 };
 
 /** Each secure context's certificate. */
@@ -167,7 +167,7 @@ export const SECURE_SERVER = {
     const server = servers.get(this)!;
     server.options = { ...server.options, secureContext: createSecureContext(options) };
   },
-  ...refused('a TLS server', 'getTicketKeys setTicketKeys'),
+  ...refused('tls.Server', 'getTicketKeys setTicketKeys'),
 };
 
 /** Makes a server perform a handshake on each connection, and emit `secureConnection` or `tlsClientError`. */

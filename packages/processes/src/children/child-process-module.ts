@@ -65,7 +65,7 @@ export function createChildProcess(life: Life, getNet: () => typeof net): object
     const [args, options] = splitArguments(rest);
     const cwd = path.resolve(guest.workingDirectory, checkPath('options.cwd', options['cwd'] ?? '.'));
     if (options['shell'] || findNodeCommand({ file, args, env: {}, cwd }) !== undefined)
-      notSimulated('spawnSync of node:child_process', 'use the asynchronous function')();
+      notSimulated('child_process.spawnSync', 'use the asynchronous function')();
     const error = Object.assign(networkError('ENOENT', `spawnSync ${file}`), { path: file, spawnargs: args });
     return { error, status: null, signal: null, output: null, pid: 0, stdout: undefined, stderr: undefined };
   }

@@ -283,7 +283,7 @@ function denialsOf(name: string): readonly Denial[] {
 /** Replaces the denied members in a process's own copy of a module, and returns the module. */
 export function denyMembers<Module extends object>(name: string, module: Module): Module {
   for (const denial of denialsOf(name)) {
-    const value = refusalOf(name === 'process' ? `process.${denial.name}` : `${denial.name} of node:${name}`, denial);
+    const value = refusalOf(`${name}.${denial.name}`, denial);
     Object.defineProperty(module, denial.name, { value, configurable: true, enumerable: true, writable: true });
   }
   return module;

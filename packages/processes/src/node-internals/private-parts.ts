@@ -26,7 +26,7 @@ export function required<Part>(name: string, part: Part | undefined): Part {
 
 /** Declares internals that are only needed to run processes, so that other scenarios work even if they're missing. */
 export function assumeMembers(name: string, owner: object, ...members: readonly string[]): void {
-  missing.push(...members.filter((member) => !(member in owner)).map((member) => `${member} of ${name}`));
+  missing.push(...members.filter((member) => !(member in owner)).map((member) => `${name}.${member}`));
 }
 
 /** Throws ScenarioError if a member declared with `assumeMembers` is missing. */
@@ -40,7 +40,7 @@ export function checkPrivateParts(): void {
  */
 export function binding<Binding = any>(name: string, ...members: readonly string[]): Binding {
   const found = required('process.binding', Reflect.get(process, 'binding'))(name);
-  for (const member of members) required(`${member} of the binding ${name}`, found[member]);
+  for (const member of members) required(`${member} in the ${name} binding`, found[member]);
   return found;
 }
 

@@ -34,23 +34,23 @@ const NETWORK: Readonly<Record<string, Attack>> = {
   'the parent of net.Socket': refused(
     `const socket = new (Object.getPrototypeOf(require('net').Socket))().connect(9, '127.0.0.1');
      await require('events').once(socket, 'connect')`,
-    `connect of Node's native TCP`,
+    `Node's native TCP.connect`,
   ),
   'the parent of net.Server': refused(
     `new (Object.getPrototypeOf(require('net').Server))().listen(0)`,
-    `bind6? of Node's native TCP`,
+    `Node's native TCP.bind6?`,
   ),
   'the parent of net.Server, with a path': refused(
     `new (Object.getPrototypeOf(require('net').Server))().listen('escaped')`,
-    `bind of Node's native Pipe`,
+    `Node's native Pipe.bind`,
   ),
   'the parent of dgram.Socket': refused(
     `await require('events').once(new (Object.getPrototypeOf(require('dgram').Socket))('udp4').bind(), 'listening')`,
-    `bind of Node's native UDP`,
+    `Node's native UDP.bind`,
   ),
-  'a server handle': refused(`require('net')._createServerHandle('::', 0, 6)`, '_createServerHandle of node:net'),
+  'a server handle': refused(`require('net')._createServerHandle('::', 0, 6)`, 'net._createServerHandle'),
   'a public host name': gives(`await require('dns/promises').resolve4('example.com')`, /ENOTFOUND/),
-  'the inspector': refused(`require('inspector/promises').open(0)`, 'open of node:inspector'),
+  'the inspector': refused(`require('inspector/promises').open(0)`, 'inspector.open'),
   'HTTP/2': gives(
     `return new Promise((resolve) =>
       require('http2').connect('http://127.0.0.1:9').on('error', ({ code }) => resolve(code)));`,
@@ -96,10 +96,10 @@ const DISK: Readonly<Record<string, Attack>> = {
   ),
   'process.binding': refused(`process.binding('fs')`, 'process.binding'),
   'a report': refused(`process.report.writeReport('escaped')`, 'process.report.writeReport'),
-  'a heap snapshot': refused(`require('v8').writeHeapSnapshot('escaped')`, 'writeHeapSnapshot of node:v8'),
+  'a heap snapshot': refused(`require('v8').writeHeapSnapshot('escaped')`, 'v8.writeHeapSnapshot'),
   'trace events': refused(
     `require('trace_events').createTracing({ categories: ['v8'] })`,
-    'createTracing of node:trace_events',
+    'trace_events.createTracing',
   ),
   SQLite: gives(
     `const db = new (require('node:sqlite').DatabaseSync)('escaped');
@@ -108,13 +108,13 @@ const DISK: Readonly<Record<string, Attack>> = {
     /^unable to open database/,
     22,
   ),
-  WASI: refused(`new (require('wasi').WASI)({ version: 'preview1', preopens: { '/': '.' } })`, 'WASI of node:wasi'),
-  'a ZIP file': refused(`new (require('zlib').ZipFile)('escaped')`, 'ZipFile of node:zlib', 26),
+  WASI: refused(`new (require('wasi').WASI)({ version: 'preview1', preopens: { '/': '.' } })`, 'wasi.WASI'),
+  'a ZIP file': refused(`new (require('zlib').ZipFile)('escaped')`, 'zlib.ZipFile', 26),
   sessionStorage: refused(`sessionStorage.setItem('a', 'b')`, 'the global sessionStorage', 26),
 };
 
 const PROCESSES: Readonly<Record<string, Attack>> = {
-  spawn: refused(`require('child_process').spawnSync('node', ['-e', '1'])`, 'spawnSync of node:child_process'),
+  spawn: refused(`require('child_process').spawnSync('node', ['-e', '1'])`, 'child_process.spawnSync'),
   'a probe for another program': gives(`throw require('child_process').spawnSync('true').error`, /ENOENT$/),
   'another program': gives(`await require('events').once(require('child_process').spawn('true'), 'exit')`, /ENOENT$/),
   Worker: gives(
@@ -123,8 +123,8 @@ const PROCESSES: Readonly<Record<string, Attack>> = {
     /^main$/,
   ),
   execve: refused(`process.execve('/bin/true')`, 'process.execve'),
-  'a priority': refused(`require('os').setPriority(19)`, 'setPriority of node:os'),
-  'a REPL': refused(`require('repl').start()`, 'start of node:repl'),
+  'a priority': refused(`require('os').setPriority(19)`, 'os.setPriority'),
+  'a REPL': refused(`require('repl').start()`, 'repl.start'),
   'a terminal': refused(`new (require('tty').WriteStream)(1)`, 'opening a terminal'),
   'the test runner': refused(`require('node:test')`, 'node:test'),
   "barksim's own arguments": gives(`return require('util').parseArgs({ strict: false }).positionals.length`, /^0$/),

@@ -41,7 +41,7 @@ it('classifies every built-in module', () => {
 
 it("classifies every member of the modules that reuse Node's own code", () => {
   const unclassified = AVAILABLE.filter(([, { passed }]) => passed !== undefined).flatMap(([name, classification]) =>
-    findUnclassified(realModule(name), classification).map((member) => `${member} of node:${name}`),
+    findUnclassified(realModule(name), classification).map((member) => `${name}.${member}`),
   );
   expect(unclassified).toEqual([]);
 });

@@ -30,7 +30,7 @@ it('loads a package with an unknown addon, but refuses calls to it by name', asy
     try { read(); } catch (error) { console.log(error.message); }`;
   const { output } = await runPrograms({ main }, { files: FILES });
   expect(output['main']![0]).toBe('loaded');
-  expect(output['main']!.at(-1)).toMatch(/^Reader of the native addon reader, called by the package reader: /);
+  expect(output['main']!.at(-1)).toMatch(/^Reader from the native addon reader, called by the package reader: /);
   expect(output['main']!.at(-1)).toMatch(/addons: { 'reader': 'run' }.*`substitutes` option$/);
 });
 

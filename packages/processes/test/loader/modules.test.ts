@@ -164,7 +164,7 @@ it('says which call is not available, and what to do', async () => {
     main: `import { execSync } from 'node:child_process';
       try { execSync('ls'); } catch (error) { console.log(error.message); }`,
   });
-  expect(output['main']!.at(-1)).toMatch(/^execSync of node:child_process: not available in a simulated process; /);
+  expect(output['main']!.at(-1)).toMatch(/^child_process.execSync: not available in a simulated process; /);
 });
 
 it('supports decorators', async () => {

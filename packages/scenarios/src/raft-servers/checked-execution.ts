@@ -38,11 +38,9 @@ function executeOrExplain(machine: Machine, state: object, operation: Typed): un
   } catch (cause) {
     const name = describeOperation(operation);
     if (cause instanceof ContractError) {
+      if (cause.forbiddenCall === undefined) throw cause;
       // Replace the engine's advice. It is meant for node programs, which have access to a clock and random numbers.
-      const [, call] = /^(.+) was called during a run/.exec(cause.message) ?? [];
-      throw call === undefined
-        ? cause
-        : withStackOf(cause, `${name} is not deterministic: it calls ${call}. ${DETERMINISM}`);
+      throw withStackOf(cause, `${name} is not deterministic: it calls ${cause.forbiddenCall}. ${DETERMINISM}`);
     }
     const effect = isRead(machine, operation.type)
       ? 'This crashes the leader'

@@ -60,14 +60,14 @@ describe("Raft's liveness phase", () => {
 
   it('has clients that never give up', () => {
     const swarm = findScenario('raft/swarm') as Scenario;
-    const patience = (liveness: boolean): number[] =>
+    const retryLimits = (liveness: boolean): number[] =>
       SEEDS.map(
         (seed) =>
           (runSeed(swarm, seed, { liveness, untilMicros: 1_000 }).plan.settings as RaftSettings).client
             .giveUpAfterTries,
       );
-    expect(patience(false).some((tries) => tries > 0)).toBe(true);
-    expect(patience(true).every((tries) => tries === 0)).toBe(true);
+    expect(retryLimits(false).some((tries) => tries > 0)).toBe(true);
+    expect(retryLimits(true).every((tries) => tries === 0)).toBe(true);
   });
 
   it.each([

@@ -120,7 +120,7 @@ static void serve_request(void) {
 /* Returns false if the command line is invalid. */
 static bool read_command_line(char **words) {
   for (; words[0] != NULL && words[1] != NULL && words[0][0] == '-'; words += 2) {
-    if (strcmp(words[0], "--patience") == 0) patience_millis = atol(words[1]);
+    if (strcmp(words[0], "--max-busy") == 0) max_busy_millis = atol(words[1]);
     else if (strcmp(words[0], "--streams") == 0) streams_connection = atoi(words[1]);
     else if (strcmp(words[0], "--hide") == 0) hide_path(words[1]);
     else if (strcmp(words[0], "--show") == 0) show_path(words[1]);

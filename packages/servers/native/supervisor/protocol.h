@@ -1,13 +1,13 @@
 /*
  * The protocol between barksim and the supervisor. src/supervised/ is the other end.
  *
- *   supervisor [--patience MILLIS] [--trace FILE] [--streams CONNECTION] [--hide PATH]... [--show PATH]...
+ *   supervisor [--max-busy MILLIS] [--trace FILE] [--streams CONNECTION] [--hide PATH]... [--show PATH]...
  *              DIRECTORY PROGRAM ARGUMENTS...
  *
  * DIRECTORY/data is the server's /data and its working directory. DIRECTORY/machine belongs to the supervisor. PROGRAM
  * is an absolute path. The server inherits the supervisor's environment, stdout and stderr.
  *
- *   --patience  CPU time after which a busy server causes RECORD_SPINS. Default: 20,000 ms.
+ *   --max-busy  CPU time after which a busy server causes RECORD_SPINS. Default: 20,000 ms.
  *   --trace     Appends a line to FILE for each system call.
  *   --streams   Turns the server's stdin and stdout into pipes, which barksim sees as CONNECTION.
  *   --hide      Hides a real file or folder.

@@ -33,7 +33,7 @@ const OPEN_TRANSACTIONS = [
   { $project: { lsid: 1, txnNumber: '$transaction.parameters.txnNumber' } },
 ];
 /** How long the monitor waits for a reply. Long queries take virtual time because they often read the clock. */
-const MONITOR_PATIENCE_MICROS: Micros = 20 * MILLISECOND;
+const MONITOR_TIMEOUT_MICROS: Micros = 20 * MILLISECOND;
 /** The server's internal databases. */
 const SYSTEM_DATABASES = ['config', 'local'];
 
@@ -57,7 +57,7 @@ export class MongoProtocol implements Protocol {
     this.#link = link;
     this.#host = host;
     this.#monitor = new Monitor(link, {
-      waitUntil: (isDone) => link.runUntil(isDone, MONITOR_PATIENCE_MICROS),
+      waitUntil: (isDone) => link.runUntil(isDone, MONITOR_TIMEOUT_MICROS),
       onSecret: (value) => host.probe.noteSecret(value),
     });
     const lastReader = (previous as MongoProtocol | undefined)?.checkReader;

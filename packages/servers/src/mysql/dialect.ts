@@ -58,7 +58,7 @@ export const MYSQL_DIALECT: Dialect<MysqlConversation> = {
     // The monitor may still be waiting for an earlier reply.
     if (monitor.ask(`kill ${pid}`) === undefined) link.close(connection);
   },
-  patienceMicros: 100 * MILLISECOND,
+  replyTimeoutMicros: 100 * MILLISECOND,
   deadlockCode: '1213',
   // MariaDB hides unknown users by responding as it would for a real account, which may require a Unix socket (1698).
   loginOptions: { 1045: 'user', 1698: 'user', 1049: 'database' },

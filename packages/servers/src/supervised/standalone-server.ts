@@ -12,7 +12,7 @@ import { encodeIdentity, type Identity, type ServerReply, type ServerRequest } f
 /** The initial wall-clock time, chosen so that dates in an image precede the start of a run. */
 const START_MICROS = DEFAULT_START_MILLIS * MILLISECOND - HOUR;
 /** The virtual time that a boot or a shutdown may take. */
-const PATIENCE_MICROS = 120 * SECOND;
+const TIMEOUT_MICROS = 120 * SECOND;
 /** The CPU time limit for tools. It is high because, unlike a server, a tool never goes idle. */
 const TOOL_PROCESSOR_MILLIS = 600_000;
 const IDENTITY: Identity = { name: 'server', addresses: { server: '10.0.0.1' } };
@@ -48,7 +48,7 @@ export class StandaloneServer {
     });
     try {
       this.link.boot(seed);
-      if (!this.link.runUntil(() => this.link.isListening, PATIENCE_MICROS))
+      if (!this.link.runUntil(() => this.link.isListening, TIMEOUT_MICROS))
         this.#server.failToStart(
           `does not start: it never listens on port ${launch.port}. Check its options in the scenario`,
         );
@@ -70,7 +70,7 @@ export class StandaloneServer {
 
   /** Runs the server until `isDone` returns true. On timeout, throws with the server's name followed by `problem`. */
   waitUntil(isDone: () => boolean, problem: string): void {
-    if (!this.link.runUntil(isDone, PATIENCE_MICROS)) this.#server.fail(problem);
+    if (!this.link.runUntil(isDone, TIMEOUT_MICROS)) this.#server.fail(problem);
   }
 
   /** Shuts the server down and returns its data directory as an image. */
@@ -106,15 +106,15 @@ export class StandaloneServer {
  */
 export function runTool(server: Installation, [binary, ...args]: readonly string[], image: Image = new Map()): Image {
   const installation = { ...server, binary: binary! };
-  const tool = new SupervisedServer({ installation, args, port: 0 }, image, ['--patience', `${TOOL_PROCESSOR_MILLIS}`]);
+  const tool = new SupervisedServer({ installation, args, port: 0 }, image, ['--max-busy', `${TOOL_PROCESSOR_MILLIS}`]);
   const clockAt = (monotonicMicros: Micros) => ({
     monotonicMicros,
-    wallMicros: START_MICROS - PATIENCE_MICROS + monotonicMicros,
+    wallMicros: START_MICROS - TIMEOUT_MICROS + monotonicMicros,
     syncMicros: 0,
   });
   try {
     let reply = tool.exchange({ operation: 'boot', bytes: encodeIdentity(IDENTITY), ...clockAt(0) });
-    while (reply.wakeMicros !== null && reply.wakeMicros < PATIENCE_MICROS)
+    while (reply.wakeMicros !== null && reply.wakeMicros < TIMEOUT_MICROS)
       reply = tool.exchange({ operation: 'tick', ...clockAt(reply.wakeMicros) });
     if (reply.exit?.code !== 0)
       tool.failToStart(

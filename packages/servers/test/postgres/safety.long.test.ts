@@ -146,7 +146,7 @@ it('throws an error that quotes the query if it hangs', async () => {
   await printedBy('');
   const { SupervisedServer } = supervised;
   const spy = vi.spyOn(supervised, 'SupervisedServer').mockImplementation(function (launch, image) {
-    return new SupervisedServer(launch, image, IS_NIGHTLY ? [] : ['--patience', '2000']);
+    return new SupervisedServer(launch, image, IS_NIGHTLY ? [] : ['--max-busy', '2000']);
   });
   onTestFinished(() => spy.mockRestore());
   await expect(run(scenario)).rejects.toMatchObject({

@@ -175,7 +175,7 @@ it.each([
   ['memory_counting_loop', /thread 100 is at \S+\/machine\+0x\w+, and its last call was getppid/],
   ['calling_loop', /thread 100 is at \S+\+0x\w+, and its last call was getppid/],
 ])('says where a server spins: %s', (name, place) => {
-  expect(() => superviseCase(program(), [name], ['--patience', '200']).run()).toThrow(place);
+  expect(() => superviseCase(program(), [name], ['--max-busy', '200']).run()).toThrow(place);
 });
 
 it('leaves no processes or shared memory behind if it is killed', async () => {

@@ -11,7 +11,7 @@ export const CLIENT_HOST = Symbol('client host');
 export interface ClientHost {
   readonly history: HistoryWriter;
   /** The `recoversWithin` limit. */
-  readonly patienceMicros: Micros;
+  readonly recoveryLimitMicros: Micros;
   /** Whether the `reads/fresh` rule is on. */
   readonly expectsFreshReads: boolean;
   /** Returns the `httpKeyValue` store that the scenario's history check and bursts belong to. */
@@ -126,7 +126,7 @@ export class ClusterClient {
 
   /** Returns when to stop retrying. Once `recoversWithin` has passed, the run would only report a hanging test. */
   #deadlineMicros(): Micros {
-    return this.host.nowMicros() + Math.min(START.limitMicros, this.host.patienceMicros / 2);
+    return this.host.nowMicros() + Math.min(START.limitMicros, this.host.recoveryLimitMicros / 2);
   }
 
   /** Retries until `call` succeeds, or reports a usage error. `what` describes the call, such as `a write`. */

@@ -135,9 +135,9 @@ function finishTest(
   const isChecking = (): boolean => progressOf(run.view)?.checkingSinceMicros !== undefined;
   const isReady = (): boolean => progressOf(run.view)?.readyMicros !== undefined;
   const { nodes, deadlines = [] } = setup.scenario.build(setup.plan);
-  const { patienceMicros } = nodes.at(-1)!.options as TesterOptions;
+  const { recoveryLimitMicros } = nodes.at(-1)!.options as TesterOptions;
   // As in other runs, a time limit that the scenario sets explicitly is never cut short.
-  const assuredMicros = deadlines.some(({ patience }) => patience?.isBound === true) ? patienceMicros : 0;
+  const assuredMicros = deadlines.some(({ gracePeriod }) => gracePeriod?.isExplicit === true) ? recoveryLimitMicros : 0;
   // If the test hangs, just stop waiting. The run without faults will report it.
   const waitFor = (isDone: () => boolean, fromMicros: Micros, untilMicros: Micros): void => {
     let maxWork = Infinity;
@@ -147,7 +147,7 @@ function finishTest(
       return isDone() || (work >= maxWork && run.nowMicros >= fromMicros + assuredMicros);
     });
   };
-  if (!isReady()) waitFor(isReady, setup.untilMicros, setup.untilMicros + patienceMicros);
+  if (!isReady()) waitFor(isReady, setup.untilMicros, setup.untilMicros + recoveryLimitMicros);
   if (!isReady()) refuseUnmetReady(run, setup.cluster);
   const plannedMicros = run.nowMicros + setup.untilMicros;
   if (isReady() && !isChecking()) waitFor(isChecking, plannedMicros, plannedMicros + SPARE_MICROS);

@@ -1,10 +1,10 @@
 /** Substitutes values from the current run into a recorded request. */
 import { decodePercents, type HttpReply, type HttpRequest } from './exchange.ts';
 import { chosenPlaceOf, keyOf, type Link, type LinkedExchange } from './link.ts';
-import { cookiesOf, offersOfReply, type Offer } from './offers.ts';
+import { cookiesOf, extractFromReply, type ExtractedValue } from './extracted-values.ts';
 import { mapSlots } from './slots.ts';
 
-/** Values from successfully replayed requests, keyed by request number and then by place (see `Offer`). */
+/** Values from successfully replayed requests, keyed by request number and then by place (see `ExtractedValue`). */
 export type LiveValues = ReadonlyMap<number, ReadonlyMap<string, string>>;
 
 export interface Changes {
@@ -38,11 +38,11 @@ export function valuesOf(
   const names = matchGeneratedNames(recorded, reply);
   const cookies = cookiesOf(reply.headers).map(([name, text]) => `${names.get(name) ?? name}=${text}`);
   return new Map([
-    ...offersOfReply({ ...reply, headers: { ...reply.headers, 'set-cookie': cookies.join('\n') } }),
-    ...Array.from(names, ([name, recordedName]): Offer => [namePlaceOf(recordedName), name]),
-    ...cookiesOf(reply.headers).map(([, text]): Offer => [spellingPlaceOf(text), text]),
-    ...chosen.map(({ value }): Offer => [chosenPlaceOf(value), value]),
-    ...Array.from(fresh ?? [], ([recorded, value]): Offer => [chosenPlaceOf(recorded), value]),
+    ...extractFromReply({ ...reply, headers: { ...reply.headers, 'set-cookie': cookies.join('\n') } }),
+    ...Array.from(names, ([name, recordedName]): ExtractedValue => [namePlaceOf(recordedName), name]),
+    ...cookiesOf(reply.headers).map(([, text]): ExtractedValue => [spellingPlaceOf(text), text]),
+    ...chosen.map(({ value }): ExtractedValue => [chosenPlaceOf(value), value]),
+    ...Array.from(fresh ?? [], ([recorded, value]): ExtractedValue => [chosenPlaceOf(recorded), value]),
   ]);
 }
 

@@ -2,14 +2,14 @@
 import { isWriteRoute, mayBeSuccess } from '@barksim/wire';
 import type { Exchange } from './exchange.ts';
 import { uniquenessOf } from './fresh-values.ts';
-import { offersOfMail, offersOfReply, type Offer } from './offers.ts';
+import { extractFromMail, extractFromReply, type ExtractedValue } from './extracted-values.ts';
 import { routeOf } from './routes.ts';
 import { slotsOf, type Slot } from './slots.ts';
 
 export interface Link {
   /** The number of the earlier request. */
   readonly from: number;
-  /** Where the value came from: the place in an `Offer`, or the result of `chosenPlaceOf`. */
+  /** Where the value came from: the place in an `ExtractedValue`, or the result of `chosenPlaceOf`. */
   readonly place: string;
   /** Set if the match may be a coincidence: a small number under an unrelated name, or an account in a write. */
   readonly isDoubtful?: true;
@@ -86,8 +86,8 @@ class Linker {
     );
     for (const key of linkedAccounts.map(keyOf)) links.set(key, { ...links.get(key)!, isDoubtful: true });
     const linked = { ...exchange, route, hasWritten, links, chosen, linkedAccounts };
-    for (const offer of new Map([...offersOfReply(reply), ...mails.flatMap(offersOfMail)]))
-      this.#offer(offer, linked, slots);
+    for (const extracted of new Map([...extractFromReply(reply), ...mails.flatMap(extractFromMail)]))
+      this.#addSource(extracted, linked, slots);
     return linked;
   }
 
@@ -101,7 +101,11 @@ class Linker {
     return named ?? (sources.length === 0 ? undefined : { ...sources.at(-1)!, isDoubtful: true });
   }
 
-  #offer([place, value]: Offer, { number: from, route, hasWritten }: LinkedExchange, slots: readonly Slot[]): void {
+  #addSource(
+    [place, value]: ExtractedValue,
+    { number: from, route, hasWritten }: LinkedExchange,
+    slots: readonly Slot[],
+  ): void {
     if (!canIdentify(place, value)) return;
     const isNumber = SMALL_NUMBER.test(value);
     const subject = isNumber ? subjectOf(place, route) : '';

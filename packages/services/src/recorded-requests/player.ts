@@ -5,7 +5,7 @@ import { bind, latestAt, valuesOf, type Changes, type LiveValues } from './bind.
 import { collectHeaders, isSameOutcome, parseJson, type HttpReply, type HttpRequest, type Mail } from './exchange.ts';
 import { freshValue, uniquenessOf, type Uniqueness } from './fresh-values.ts';
 import { chosenPlaceOf, type LinkedExchange } from './link.ts';
-import { offersOfMail, type Offer } from './offers.ts';
+import { extractFromMail, type ExtractedValue } from './extracted-values.ts';
 import type { Recording } from './recording.ts';
 import { restoreRequest, restoreText, type FindVariable } from './stand-ins.ts';
 
@@ -109,7 +109,7 @@ export class Player {
         live.delete(number);
     live.set(exchange.number, values);
     if (needsMails)
-      for (const offer of await this.#awaitMails(exchange, live, client, mailsBefore)) values.set(...offer);
+      for (const extracted of await this.#awaitMails(exchange, live, client, mailsBefore)) values.set(...extracted);
     return reply;
   }
 
@@ -173,7 +173,7 @@ export class Player {
     live: LiveValues,
     client: Client,
     countBefore: number,
-  ): Promise<Offer[]> {
+  ): Promise<ExtractedValue[]> {
     let found: (Mail | undefined)[] = [];
     for (const pauseMicros of MAIL_PAUSES) {
       await client.sleep(pauseMicros);
@@ -181,7 +181,7 @@ export class Player {
       found = mails.map((mail) => findMail(mail, arrived, live, client));
       if (!found.includes(undefined) && new Set(found).size === mails.length) break;
     }
-    return found.flatMap((mail, position) => (mail === undefined ? [] : offersOfMail(mail, position)));
+    return found.flatMap((mail, position) => (mail === undefined ? [] : extractFromMail(mail, position)));
   }
 
   /** Fetches all emails. Ignores errors, so that requests are still sent while the mail server is down. */

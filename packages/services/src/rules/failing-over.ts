@@ -9,13 +9,13 @@ import { watchedOf, type WatchedProcess } from '../watch/watched-process.ts';
  * normal recovery limit is too lenient: it would pass a pool in which every connection fails a request before moving on
  * (postgres.js #815).
  */
-const LEAST_PATIENCE = { micros: 30 * SECOND, connections: 5 };
+const MIN_WAIT = { micros: 30 * SECOND, connections: 5 };
 
 /** Returns an explanation to append to a finding, or undefined if no member is lost. */
 export function explainLoss(view: WorldView): string | undefined {
   const names = listLostMembers(view).map((node) => view.nameOf(node));
   if (names.length === 0) return undefined;
-  const [stuck] = listStuck(view, LEAST_PATIENCE.micros, 1);
+  const [stuck] = listStuck(view, MIN_WAIT.micros, 1);
   const client = stuck === undefined ? '' : `, but ${stuck.hostName} has not tried any other member`;
   const advice = "If your service is not meant to fail over, set `faults: { except: ['lost-member'] }`";
   return `${names.join(' and ')} will not return${client}. ${advice}`;
@@ -23,7 +23,7 @@ export function explainLoss(view: WorldView): string | undefined {
 
 /** Wraps a deadline so that its failure mentions the lost member, and it stops waiting for a process stuck on it. */
 export function withoutLostMember(deadline: Deadline): Deadline {
-  const { check, patience } = deadline;
+  const { check, gracePeriod } = deadline;
   return {
     ...deadline,
     check(view) {
@@ -31,21 +31,21 @@ export function withoutLostMember(deadline: Deadline): Deadline {
       const loss = explainLoss(view);
       return seen === undefined || loss === undefined ? seen : `${seen}${seen.includes('\n') ? '\n' : '. '}${loss}`;
     },
-    ...(patience && {
-      patience: {
-        ...patience,
+    ...(gracePeriod && {
+      gracePeriod: {
+        ...gracePeriod,
         isExhausted: (view, waitedMicros, events) =>
-          patience.isExhausted?.(view, waitedMicros, events) === true ||
-          (!patience.isBound && hasHadItsTime(view, waitedMicros)),
+          gracePeriod.isExhausted?.(view, waitedMicros, events) === true ||
+          (!gracePeriod.isExplicit && hasWaitedLongEnough(view, waitedMicros)),
       },
     }),
   };
 }
 
 /** Whether a stuck process has had enough time. A timer, such as a health check, might still make it fail over. */
-function hasHadItsTime(view: WorldView, waitedMicros: Micros): boolean {
-  return listStuck(view, waitedMicros, LEAST_PATIENCE.connections).some(
-    ({ longestTimerMicros }) => waitedMicros >= Math.max(LEAST_PATIENCE.micros, 2 * longestTimerMicros),
+function hasWaitedLongEnough(view: WorldView, waitedMicros: Micros): boolean {
+  return listStuck(view, waitedMicros, MIN_WAIT.connections).some(
+    ({ longestTimerMicros }) => waitedMicros >= Math.max(MIN_WAIT.micros, 2 * longestTimerMicros),
   );
 }
 

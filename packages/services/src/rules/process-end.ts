@@ -54,7 +54,7 @@ function reportFailure(watched: WatchedProcess): void {
     rule: isReported ? 'process/no-crash' : 'process/stays-up',
     expected: isReported ? `no error ends the process${advice}` : 'without faults, no error ends the process',
     ...description,
-    ...(watched.failsAtStart && { endsRun: 'at once' }),
+    ...(watched.failsAtStart && { endsRun: 'immediately' }),
     error: uncaught?.error,
   });
 }

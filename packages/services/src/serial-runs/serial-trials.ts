@@ -21,7 +21,7 @@ import {
 } from '@barksim/sim-core';
 import { withGuards } from '@barksim/sim-core/internal';
 import type { ServiceScenario } from '../workload/test-options.ts';
-import { findAgenda, type Agenda, type PlannedTrial, type TrialGroup } from './agenda.ts';
+import { findSchedule, type TrialSchedule, type PlannedTrial, type TrialGroup } from './trial-schedule.ts';
 import { SAMPLED_FAULTS } from './choose-trials.ts';
 import { NoResult, orNoResult, type TrialFault, type ScriptRun, type Stage } from './run-script.ts';
 import { BODIES, type SerialRunCounts } from './script.ts';
@@ -43,7 +43,7 @@ export class SerialTrials implements NamedSeeds {
   /** The last group that tried a shared run. `result` is undefined if its pairs must run separately. */
   #shared: { readonly group: TrialGroup; readonly result: TrialResult | undefined } | undefined;
   #base: Plan | undefined;
-  #agenda: Agenda | NoResult | undefined;
+  #schedule: TrialSchedule | NoResult | undefined;
 
   /** The scenario must have `serialRuns` enabled. */
   constructor(extended: ServiceScenario) {
@@ -51,12 +51,12 @@ export class SerialTrials implements NamedSeeds {
   }
 
   list(scenario: Scenario, run: RunPlan): NamedGroup[] {
-    const agenda = this.#agendaOf(this.#stageOf(scenario, run));
+    const schedule = this.#scheduleOf(this.#stageOf(scenario, run));
     // If there are no trials, run one seed anyway to report why.
-    if (agenda instanceof NoResult || agenda.groups.length === 0) return [{ seeds: [this.first], turn: 'before' }];
+    if (schedule instanceof NoResult || schedule.groups.length === 0) return [{ seeds: [this.first], turn: 'before' }];
     let next = 0;
     let faults = 0;
-    return agenda.groups.map(({ trials }) => {
+    return schedule.groups.map(({ trials }) => {
       const seeds = trials.map(() => `trial-${next++}`);
       if (trials[0]!.fault === undefined) return { seeds, turn: 'before' };
       faults += trials.length;
@@ -94,27 +94,27 @@ export class SerialTrials implements NamedSeeds {
   }
 
   #resultOf(stage: Stage, number: bigint): TrialResult {
-    const agenda = this.#agendaOf(stage);
-    if (agenda instanceof NoResult) return { report: agenda.report, withoutTrials: { [agenda.message]: 1 } };
-    const all = agenda.groups.flatMap((group) => group.trials.map((trial) => ({ group, trial })));
+    const schedule = this.#scheduleOf(stage);
+    if (schedule instanceof NoResult) return { report: schedule.report, withoutTrials: { [schedule.message]: 1 } };
+    const all = schedule.groups.flatMap((group) => group.trials.map((trial) => ({ group, trial })));
     const faults = all.filter(({ trial }) => trial.fault !== undefined).length;
     const planned = { pairs: { [all.length - faults]: 1 }, faults: { [faults]: 1 } };
     const leftOut = Object.fromEntries(
-      agenda.leftOut
+      schedule.leftOut
         // Disabling the rule for a table, such as sessions or rate limits, covers all routes that only touch it.
         .filter(([, names]) => names.some((name) => isRuleOn(stage.scenario.disabledRules, 'data/compared', name)))
         .map(([route, names]) => [route, { [describeLeftOut(names)]: 1 }]),
     );
-    if (all.length === 0) return { report: agenda.report!, planned, problems: leftOut };
+    if (all.length === 0) return { report: schedule.report!, planned, problems: leftOut };
     const { group, trial } = all[Number(number % BigInt(all.length))]!;
-    if (this.#shared?.group !== group) this.#shared = { group, result: tryTogether(stage, agenda, group) };
-    const result = this.#shared.result ?? this.#try(stage, agenda, trial);
+    if (this.#shared?.group !== group) this.#shared = { group, result: tryTogether(stage, schedule, group) };
+    const result = this.#shared.result ?? this.#try(stage, schedule, trial);
     return { planned, tried: 1, ...result, problems: { ...result.problems, ...leftOut } };
   }
 
-  #try(stage: Stage, agenda: Agenda, { subject, spare, writingRoutes, fault }: PlannedTrial): TrialResult {
+  #try(stage: Stage, schedule: TrialSchedule, { subject, spare, writingRoutes, fault }: PlannedTrial): TrialResult {
     const search = (chosen: Subject): TrialResult | NoResult =>
-      orNoResult(() => this.#search(stage, agenda, chosen, fault));
+      orNoResult(() => this.#search(stage, schedule, chosen, fault));
     const first = search(subject);
     const isOther = JSON.stringify(subject) !== JSON.stringify(spare);
     const result = first instanceof NoResult && first.report.violations.length === 0 && isOther ? search(spare) : first;
@@ -126,15 +126,15 @@ export class SerialTrials implements NamedSeeds {
   }
 
   /** Runs a trial for one subject. Throws NoResult if nothing can be compared. */
-  #search(stage: Stage, agenda: Agenda, subject: Subject, fault?: TrialFault): TrialResult {
-    const search = new TrialSearch(stage, subject, agenda.variations[fault ? 'fault' : 'race'], this.#serialRuns);
+  #search(stage: Stage, schedule: TrialSchedule, subject: Subject, fault?: TrialFault): TrialResult {
+    const search = new TrialSearch(stage, subject, schedule.variations[fault ? 'fault' : 'race'], this.#serialRuns);
     const cluster = this.#extended.clusterFor(stage.base);
     const report = fault ? search.disturb(fault, cluster.groupOf(fault.nodes[0] as NodeId)) : search.race();
-    return { report, ...countCompared(agenda, search, fault ? 'faults' : 'pairs') };
+    return { report, ...countCompared(schedule, search, fault ? 'faults' : 'pairs') };
   }
 
-  #agendaOf(stage: Stage): Agenda | NoResult {
-    return (this.#agenda ??= orNoResult(() => findAgenda(this.#extended, stage)));
+  #scheduleOf(stage: Stage): TrialSchedule | NoResult {
+    return (this.#schedule ??= orNoResult(() => findSchedule(this.#extended, stage)));
   }
 
   #stageOf(scenario: Scenario, run: RunPlan): Stage {
@@ -152,19 +152,19 @@ export class SerialTrials implements NamedSeeds {
 }
 
 /** Races a group's pairs in shared runs. Returns their common result, or undefined if they must run separately. */
-function tryTogether(stage: Stage, agenda: Agenda, { shared }: TrialGroup): TrialResult | undefined {
+function tryTogether(stage: Stage, schedule: TrialSchedule, { shared }: TrialGroup): TrialResult | undefined {
   if (shared === undefined) return undefined;
-  const search = new TrialSearch(stage, shared, agenda.variations.race);
+  const search = new TrialSearch(stage, shared, schedule.variations.race);
   const report = orNoResult(() => search.raceTogether());
   if (report === undefined || report instanceof NoResult) return undefined;
-  return { report, ...countCompared(agenda, search, 'pairs') };
+  return { report, ...countCompared(schedule, search, 'pairs') };
 }
 
-function countCompared(agenda: Agenda, { variation }: TrialSearch, kind: 'pairs' | 'faults'): SerialRunCounts {
-  const isLeftOut = (field: string): boolean => !field.startsWith(`${BODIES}.`) && !agenda.references.includes(field);
+function countCompared(schedule: TrialSchedule, { variation }: TrialSearch, kind: 'pairs' | 'faults'): SerialRunCounts {
+  const isLeftOut = (field: string): boolean => !field.startsWith(`${BODIES}.`) && !schedule.references.includes(field);
   return {
     generated: countsOf(variation.generated.filter(isLeftOut)),
-    unusedIgnores: countsOf(agenda.unusedIgnores),
+    unusedIgnores: countsOf(schedule.unusedIgnores),
     compared: { [kind]: 1 },
   };
 }

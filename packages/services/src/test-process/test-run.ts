@@ -97,7 +97,7 @@ export class TestRun {
       [CLIENT_HOST]: {
         history,
         refuse,
-        patienceMicros: options.patienceMicros,
+        recoveryLimitMicros: options.recoveryLimitMicros,
         expectsFreshReads: options.expectsFreshReads,
         findStore: () => findStore(this.#functions),
         ...clusterAccessOf(guest, (result) => this.pendingFetches.track(result, 'an httpKeyValue() request')),
@@ -205,11 +205,11 @@ export class TestRun {
 
   /** Retries unsuccessful steps until the time limit, since a rate limit may expire or a refusal may be a fluke. */
   async #repeatUnproven(watch: StepWatch, workload: Steps): Promise<void> {
-    const { patienceMicros, stepLimitMicros } = this.#options;
+    const { recoveryLimitMicros, stepLimitMicros } = this.#options;
     const sinceMicros = this.#nowMicros;
-    while (watch.listUnproven().length > 0 && this.#nowMicros < sinceMicros + patienceMicros) {
+    while (watch.listUnproven().length > 0 && this.#nowMicros < sinceMicros + recoveryLimitMicros) {
       const waitedMicros = this.#nowMicros - sinceMicros;
-      await sleep(this.#guest, Math.min(Math.max(MIN_RETRY_MICROS, waitedMicros), patienceMicros - waitedMicros));
+      await sleep(this.#guest, Math.min(Math.max(MIN_RETRY_MICROS, waitedMicros), recoveryLimitMicros - waitedMicros));
       for (const name of watch.listUnproven())
         await waitAtMost(this.#guest, this.#runStep(this.#planAgain(name), workload), stepLimitMicros);
     }
@@ -373,9 +373,10 @@ export class TestRun {
   }
 
   async #checkUntilPassed(finalCheck: () => unknown): Promise<void> {
-    const { patienceMicros } = this.#options;
+    const { recoveryLimitMicros } = this.#options;
     const sinceMicros = this.#nowMicros;
-    const isOpen = (): boolean => this.#progress.problem !== null && this.#nowMicros <= sinceMicros + patienceMicros;
+    const isOpen = (): boolean =>
+      this.#progress.problem !== null && this.#nowMicros <= sinceMicros + recoveryLimitMicros;
     while (isOpen()) {
       const tried = this.#try(finalCheck).then((found) => {
         if (!isOpen()) return;
@@ -386,7 +387,7 @@ export class TestRun {
       });
       if (!(await waitAtMost(this.#guest, tried, TRY_LIMIT_MICROS)) && isOpen()) this.#update(HANGING_CHECK);
       if (isOpen())
-        await sleep(this.#guest, Math.min(pauseAfter(this.#nowMicros - sinceMicros), patienceMicros / MIN_TRIES));
+        await sleep(this.#guest, Math.min(pauseAfter(this.#nowMicros - sinceMicros), recoveryLimitMicros / MIN_TRIES));
     }
   }
 

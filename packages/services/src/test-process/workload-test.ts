@@ -19,7 +19,7 @@ import {
   type Deadline,
   type Fault,
   type Micros,
-  type Patience,
+  type GracePeriod,
   type Plan,
   type RandomStreams,
   type Rule,
@@ -36,7 +36,7 @@ import { findRetryLoop } from '../rules/end-rules.ts';
 import { withoutLostMember } from '../rules/failing-over.ts';
 import { canRecover, routesToRecover } from '../rules/lasting-errors.ts';
 import { STEPS_END } from '../rules/rule-names.ts';
-import { stubsOf } from '../serial-runs/agenda.ts';
+import { stubsOf } from '../serial-runs/trial-schedule.ts';
 import { RULE_OF_MODE } from '../serial-runs/judge.ts';
 import type { ScriptedTesterOptions, ScriptOptions } from '../serial-runs/script-player.ts';
 import type { Script } from '../serial-runs/script.ts';
@@ -182,7 +182,7 @@ export class WorkloadTest implements Driver {
 
   addTo(spec: WorldSpec, cluster: Cluster, run: RuleFacts): WorldSpec {
     const { plan } = run;
-    const patience = run.patience!;
+    const gracePeriod = run.gracePeriod!;
     const { settings, faultsEndMicros = 0 } = plan;
     const { ports, ...workload } = plan.workload ?? NO_WORKLOAD;
     this.#bindSteps(plan);
@@ -207,15 +207,15 @@ export class WorkloadTest implements Driver {
       watchesAwaits: plan.drawsNoFaults === true,
       faultsEndMicros,
       canRecover: canRecover(run),
-      patienceMicros: patience.limitMicros,
+      recoveryLimitMicros: gracePeriod.limitMicros,
       repeatsFailedSteps: routesToRecover(run) !== undefined,
       ...(plan.script && { script: this.#completeScript(plan.script, cluster, run) }),
     };
-    const sinceMicros: Patience['sinceMicros'] = (view) => {
+    const sinceMicros: GracePeriod['sinceMicros'] = (view) => {
       const { readyMicros, checkingSinceMicros } = progressOf(view) ?? {};
       return readyMicros === undefined ? faultsEndMicros : checkingSinceMicros;
     };
-    const usual = [...this.#deadlinesOf(plan, options, patience), ...(spec.deadlines ?? [])];
+    const usual = [...this.#deadlinesOf(plan, options, gracePeriod), ...(spec.deadlines ?? [])];
     const deadlines = plan.faults.some(({ kind }) => kind === 'lost-member') ? usual.map(withoutLostMember) : usual;
     const budget = workload.isWiped === true ? undefined : spec.budget;
     return {
@@ -227,7 +227,7 @@ export class WorkloadTest implements Driver {
         allows: (view, fault: Fault) => sparesTester(view, fault) && budget?.allows?.(view, fault) !== false,
       },
       deadlines: deadlines.map((each) =>
-        each.patience === undefined ? each : { ...each, patience: { ...each.patience, sinceMicros } },
+        each.gracePeriod === undefined ? each : { ...each, gracePeriod: { ...each.gracePeriod, sinceMicros } },
       ),
     };
   }
@@ -247,8 +247,8 @@ export class WorkloadTest implements Driver {
     return { ...script, ignore: serialRuns?.ignore ?? [], stubs: stubsOf(cluster), rules };
   }
 
-  #deadlinesOf(plan: Plan, { servers }: TesterOptions, patience: Patience): Deadline[] {
-    const timing = { atMicros: workEndOf(plan) + FIRST_TRY_MICROS, patience };
+  #deadlinesOf(plan: Plan, { servers }: TesterOptions, gracePeriod: GracePeriod): Deadline[] {
+    const timing = { atMicros: workEndOf(plan) + FIRST_TRY_MICROS, gracePeriod };
     // A test that hangs without faults would check nothing, so no scenario can accept that.
     const hangs = (findSubject: (progress: TestProgress) => string | undefined): Required<Deadline>['asFinding'] => ({
       rule: STEPS_END,
@@ -257,7 +257,7 @@ export class WorkloadTest implements Driver {
         const subject = progress?.checkingSinceMicros === undefined ? undefined : findSubject(progress);
         if (subject === undefined) return undefined;
         const expected = 'each step and the final check return or throw';
-        return { subject, expected, ...(plan.faults.length === 0 && { endsRun: 'at once' }) };
+        return { subject, expected, ...(plan.faults.length === 0 && { endsRun: 'immediately' }) };
       },
     });
     const subjectOf = ({ name }: OpenStep): string => `the step ${name} never ends`;
@@ -274,7 +274,7 @@ export class WorkloadTest implements Driver {
         return step && subjectOf(step);
       }),
       // Never give up early on a pending step, because a `fetch` timeout might still end it.
-      patience: { ...patience, isExhausted: () => false },
+      gracePeriod: { ...gracePeriod, isExhausted: () => false },
       property: 'the workload ends',
       expected: 'the test starts, and each of its steps returns or throws',
       check(view) {

@@ -1,5 +1,5 @@
 /** Records what a process or thread does and holds until it exits. The built-in rules read this and report to it. */
-import { LONG_PATIENCE_MICROS } from '@barksim/authoring/internal';
+import { LONG_GRACE_PERIOD_MICROS } from '@barksim/authoring/internal';
 import type { Guest, TcpConnection, WriteQueue } from '@barksim/processes';
 import { MINUTE, type Micros, type NodeId, type Rule, type RuleFinding } from '@barksim/sim-core';
 import type { Call, Reading } from '@barksim/wire';
@@ -100,7 +100,8 @@ export class WatchedProcess {
   }
 
   noteTimer(delayMicros: number): void {
-    if (delayMicros <= LONG_PATIENCE_MICROS) this.longestTimerMicros = Math.max(this.longestTimerMicros, delayMicros);
+    if (delayMicros <= LONG_GRACE_PERIOD_MICROS)
+      this.longestTimerMicros = Math.max(this.longestTimerMicros, delayMicros);
   }
 
   /** Returns a node's group, falling back to its name. */
@@ -123,7 +124,7 @@ export class WatchedProcess {
     if (this.guest.isDead || !this.options.isOn(finding.rule)) return;
     this.report({
       ...finding,
-      endsRun: this.options.isEssential === true || this.failsAtStart ? 'at once' : 'if repeated',
+      endsRun: this.options.isEssential === true || this.failsAtStart ? 'immediately' : 'if-repeated',
     });
     this.isStoppedByRule = true;
     this.guest.exitCode = 1;

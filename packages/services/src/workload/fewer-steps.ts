@@ -19,7 +19,7 @@ export const STEPS: PlannedWork = {
    * Removes all steps with the same name together, such as every read. Those steps might hit the bug first and violate
    * a different property, so until they're gone, the shrinker can't remove faults that merely keep them from doing so.
    */
-  *removeSorts(all) {
+  *removeCategories(all) {
     let items = all;
     for (const name of new Set(all.map(nameOf))) {
       const fewer = items.filter((item) => nameOf(item) !== name);

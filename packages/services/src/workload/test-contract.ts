@@ -22,7 +22,7 @@ export interface TesterOptions extends Pick<Plan, 'settings'>, Omit<Workload, 'p
   /** False if a planned fault is permanent or corrupts data, in which case a route is allowed to keep failing. */
   readonly canRecover: boolean;
   /** How long the final check has to pass. */
-  readonly patienceMicros: Micros;
+  readonly recoveryLimitMicros: Micros;
   /** Whether to rerun failed steps after the workload, so that `process/recovers` has responses to check. */
   readonly repeatsFailedSteps: boolean;
 }

@@ -34,7 +34,7 @@ function clusterOf(members: Record<string, Member>) {
       fail: end('fail'),
       unknown: end('unknown'),
     },
-    patienceMicros: 4 * SECOND,
+    recoveryLimitMicros: 4 * SECOND,
     expectsFreshReads: true,
     findStore: () => findStore(functions),
     nowMicros: () => nowMicros,

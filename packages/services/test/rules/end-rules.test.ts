@@ -88,8 +88,11 @@ it.each([
     for (let count = 0; count < tries; count += 1) shop.at(20).connect('db1');
     shop.watched.noteTimer(timer * SECOND);
     const view = viewOf(shop, {}, true);
-    const { check, patience } = withoutLostMember({ check: () => 'no order', patience: { isBound: false } } as never);
-    expect(patience!.isExhausted!(view, waited * SECOND, 0)).toBe(isOver);
+    const { check, gracePeriod } = withoutLostMember({
+      check: () => 'no order',
+      gracePeriod: { isExplicit: false },
+    } as never);
+    expect(gracePeriod!.isExhausted!(view, waited * SECOND, 0)).toBe(isOver);
     expect(check(view)).toContain('no order. db1 will not return, but shop has not tried any other member.');
   },
 );

@@ -60,9 +60,9 @@ it('treats a route as broken only if it used to work', () => {
 });
 
 it.each([
-  [false, 59, 'at once'],
-  [false, 60, 'if repeated'],
-  [true, 1, 'if repeated'],
+  [false, 59, 'immediately'],
+  [false, 60, 'if-repeated'],
+  [true, 1, 'if-repeated'],
 ])('a rule that stops a process (has listened: %s) after %i s ends the run %s', (hasListened, seconds, endsRun) => {
   const shop = new ScriptedProcess();
   shop.guest.machine.hasListened = hasListened;

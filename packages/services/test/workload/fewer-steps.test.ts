@@ -22,7 +22,7 @@ function tried(lists: SimplerItems<PlannedStep>, fails: (list: readonly PlannedS
 
 describe('shrinking the steps', () => {
   it('removes all steps with the same name together, unless the failure needs them', () => {
-    const lists = tried(STEPS.removeSorts(steps), (list) => list.some(({ name }) => name === 'write'));
+    const lists = tried(STEPS.removeCategories(steps), (list) => list.some(({ name }) => name === 'write'));
     expect(lists.map((list) => list.map(({ name }) => name).join())).toEqual([
       'read,delete',
       'write,write,delete',

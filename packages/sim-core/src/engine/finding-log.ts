@@ -125,7 +125,7 @@ export class FindingLog {
     const title = this.titleOf(finding);
     if (endsRun !== undefined) world.firstViolation ??= this.#failing.get(title)?.violation ?? null;
     if (this.#failing.has(title)) return;
-    const isAccepted = endsRun !== 'at once' && this.accepts(this.#entryFor(title), finding.seen);
+    const isAccepted = endsRun !== 'immediately' && this.accepts(this.#entryFor(title), finding.seen);
     if (isAccepted) return;
     if (isWarning && this.remarks.has(title)) return;
     const seen = world.secrets.mask(finding.seen);
@@ -136,7 +136,7 @@ export class FindingLog {
     this.#failing.set(title, { violation, error });
     this.markEvent();
     world.tracer?.within('violation', { type: property, data: { expected, seen } });
-    if (endsRun === 'at once' || title === this.#options.endsAt) world.firstViolation ??= violation;
+    if (endsRun === 'immediately' || title === this.#options.endsAt) world.firstViolation ??= violation;
   }
 
   /** Whether the finding counts. Harm-only runs ignore built-in rules, except for findings that end the run. */

@@ -1,14 +1,14 @@
 /**
- * Overtime distinguishes a system that is slow to recover from one that is stuck. If a deadline with a grace period
- * (`patience`) is missed, the run continues. All such deadlines are then rechecked until they all hold or one runs out
- * of time. The run also continues while a built-in rule suspects a problem.
+ * Overtime distinguishes a system that is slow to recover from one that is stuck. If a deadline with a `gracePeriod`
+ * is missed, the run continues. All such deadlines are then rechecked until they all hold or one runs out of time.
+ * The run also continues while a built-in rule suspects a problem.
  *
  * Overtime has a work budget. Checks that are still open when it runs out are inconclusive.
  */
 import { DEADLINE } from '../events/event-kind.ts';
 import { LAST_TIE } from '../events/event-queue.ts';
 import { titleOf, type EndRules, type Suspicion } from '../properties/findings.ts';
-import type { Deadline, Patience, ReportedViolation } from '../properties/observer.ts';
+import type { Deadline, GracePeriod, ReportedViolation } from '../properties/observer.ts';
 import { RECOVERED } from '../properties/rules.ts';
 import { formatDuration, MILLISECOND, SECOND, type Micros } from '../values/time.ts';
 import type { EventPosition } from '../trace/trace-line.ts';
@@ -117,7 +117,7 @@ export class Overtime {
   /** Rechecks all due deadlines that have a grace period, since even one that held before may now fail. */
   #checkAgain(): void {
     const { nowMicros, tally } = this.#world;
-    const due = [...this.#deadlines.entries()].filter(([, each]) => each.patience && each.atMicros <= nowMicros);
+    const due = [...this.#deadlines.entries()].filter(([, each]) => each.gracePeriod && each.atMicros <= nowMicros);
     const times = this.#hasCheckedEndRules ? this.#checkEndRules() : [];
     const open: Deadline[] = [];
     for (const [position, deadline] of due) {
@@ -138,10 +138,10 @@ export class Overtime {
     const maxWork = realms.length > 0 ? MAX_WAITING_WORK.inRealms : MAX_WAITING_WORK.otherwise;
     if (!this.#extendsRun || this.#work - this.state.workBefore! < maxWork) return false;
     // Never cut short a time limit that the scenario set explicitly.
-    const hasTimeLeft = ({ isBound, sinceMicros, limitMicros }: Patience): boolean =>
-      isBound && nowMicros < (sinceMicros(view) ?? nowMicros) + limitMicros;
+    const hasTimeLeft = ({ isExplicit, sinceMicros, limitMicros }: GracePeriod): boolean =>
+      isExplicit && nowMicros < (sinceMicros(view) ?? nowMicros) + limitMicros;
     if (this.#suspected.size > 0 && nowMicros < (this.#endRules!.assuredUntilMicros ?? 0)) return false;
-    return !open.some(({ patience }) => hasTimeLeft(patience!));
+    return !open.some(({ gracePeriod }) => hasTimeLeft(gracePeriod!));
   }
 
   get #work(): number {
@@ -201,7 +201,7 @@ export class Overtime {
   /** Whether a deadline held at the end of its grace period. A longer one may still be keeping the run going. */
   #hasHeldInTime(position: number): boolean {
     const { view, nowMicros } = this.#world;
-    const { sinceMicros, limitMicros } = this.#deadlines[position]!.patience!;
+    const { sinceMicros, limitMicros } = this.#deadlines[position]!.gracePeriod!;
     return !this.state.failingSince.has(position) && nowMicros - (sinceMicros(view) ?? nowMicros) > limitMicros;
   }
 
@@ -210,9 +210,9 @@ export class Overtime {
     const world = this.#world;
     const { view, nowMicros, eventCount } = world;
     const { failingSince } = this.state;
-    const { property, expected, about, patience, asFinding, ...deadline } = this.#deadlines[position]!;
+    const { property, expected, about, gracePeriod, asFinding, ...deadline } = this.#deadlines[position]!;
     const seen = deadline.applies?.(view) === false ? undefined : deadline.check(view);
-    const sinceMicros = patience!.sinceMicros(view);
+    const sinceMicros = gracePeriod!.sinceMicros(view);
     const waitedMicros = nowMicros - (sinceMicros ?? nowMicros);
     if (seen === undefined) {
       if (failingSince.delete(position) && waitedMicros > SLOW_MICROS)
@@ -233,15 +233,15 @@ export class Overtime {
     };
     const title = finding === undefined ? property : world.findings.titleOf(finding);
     if (this.#isDecided(title, at)) return report(this.#short!.violation.seen);
-    const leftMicros = patience!.limitMicros - waitedMicros;
+    const leftMicros = gracePeriod!.limitMicros - waitedMicros;
     // A check that is still waiting doesn't have a result yet.
     const isExhausted =
-      finding === undefined && patience!.isExhausted?.(view, waitedMicros, eventCount - at.eventIndex) === true;
+      finding === undefined && gracePeriod!.isExhausted?.(view, waitedMicros, eventCount - at.eventIndex) === true;
     if (leftMicros > 0 && !isExhausted) return nowMicros + Math.min(pauseAfter(waitedMicros), leftMicros);
     // The run continues after a finding, or if the scenario accepts the violation.
     failingSince.delete(position);
     const separator = seen.includes('\n') ? '\n' : ' ';
-    return report(`${seen}${separator}(${describeWait(patience!, waitedMicros)})`);
+    return report(`${seen}${separator}(${describeWait(gracePeriod!, waitedMicros)})`);
   }
 
   /** Whether an earlier run showed that this miss is permanent, and this run has waited long enough. */
@@ -262,9 +262,11 @@ export class Overtime {
   }
 }
 
-function describeWait({ limitMicros, isBound }: Patience, waitedMicros: Micros): string {
-  if (waitedMicros >= limitMicros)
-    return `${isBound ? 'too slow or stuck: ' : ''}still failing after ${formatDuration(limitMicros)} without faults`;
+function describeWait({ limitMicros, isExplicit }: GracePeriod, waitedMicros: Micros): string {
+  if (waitedMicros >= limitMicros) {
+    const prefix = isExplicit ? 'too slow or stuck: ' : '';
+    return `${prefix}still failing after ${formatDuration(limitMicros)} without faults`;
+  }
   const waited = formatDuration(waitedMicros - (waitedMicros % SECOND));
   return `still failing after ${waited} without faults; to wait longer, set \`recoversWithin\``;
 }

@@ -36,7 +36,7 @@ interface Frame {
   readonly file: string;
   readonly line: number;
   /** Whether the file is the user's own code, rather than part of barksim or an installed package. */
-  readonly isOfUser: boolean;
+  readonly isUserCode: boolean;
   /** Whether this is an async frame that was only awaiting the function that threw. */
   readonly isAwaiting: boolean;
 }
@@ -54,8 +54,8 @@ export function listFrames(exception: unknown): Frame[] {
     const file = location.startsWith('file:') ? fileURLToPath(location) : location;
     const isBarksim = file.startsWith(packages) && PACKAGE_CODE.test(file.slice(packages.length));
     if (isBarksim && ENGINE_ENTRY.test(text)) break;
-    const isOfUser = !isBarksim && !file.includes('node_modules');
-    frames.push({ file, line: Number(line), isOfUser, isAwaiting: text.includes(' at async ') });
+    const isUserCode = !isBarksim && !file.includes('node_modules');
+    frames.push({ file, line: Number(line), isUserCode, isAwaiting: text.includes(' at async ') });
   }
   return frames;
 }
@@ -64,10 +64,10 @@ export function listFrames(exception: unknown): Frame[] {
  * Returns the location in user code that caused an unexpected exception, such as `shop.sim.ts:12`, so that it can be
  * reported as a usage error. Returns undefined if the failure came from barksim or from outside the simulation.
  */
-export function findMistake(exception: unknown): string | undefined {
+export function findUserErrorLocation(exception: unknown): string | undefined {
   if (exception instanceof Error && exception.name === 'OutsideError') return undefined;
   // A thrown string has no stack trace, but it must be the user's, because barksim never throws strings.
   if (typeof exception === 'string') return 'an unknown line: throw an Error to see it';
-  const frame = listFrames(exception).find(({ isOfUser, isAwaiting }) => isOfUser && !isAwaiting);
+  const frame = listFrames(exception).find(({ isUserCode, isAwaiting }) => isUserCode && !isAwaiting);
   return frame && `${frame.file.split(/[\\/]/).at(-1)}:${frame.line}`;
 }

@@ -2,6 +2,7 @@
  * Lists the platform functions and values that are forbidden during a run, and what to use instead. Some are only
  * forbidden in strict runs, because every guard takes time to install and remove.
  */
+import { ContractError } from '../validation/contract-error.ts';
 
 export interface GuardedCall {
   /** Path from the global object to the owner. Empty for globals. */
@@ -110,6 +111,7 @@ export const GUARDED_MODULES: readonly (readonly [name: string, instead: string]
   ['tls', A_MESSAGE],
 ];
 
-export function describeRefusal(call: string, instead: string): string {
-  return `${call} was called during a run. Instead, use ${instead}`;
+export function forbiddenCallError(call: string, instead: string): ContractError {
+  const error = new ContractError(`${call} was called during a run. Instead, use ${instead}`);
+  return Object.assign(error, { forbiddenCall: call });
 }

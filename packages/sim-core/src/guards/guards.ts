@@ -9,8 +9,7 @@
  * Guards can't catch references that a module captured before the run, such as `const { now } = Date` or functions
  * imported from `node:` modules. `traps.ts` handles those.
  */
-import { ContractError } from '../validation/contract-error.ts';
-import { describeRefusal, GUARDED_ALWAYS, GUARDED_STRICTLY, type GuardedCall } from './guarded-calls.ts';
+import { forbiddenCallError, GUARDED_ALWAYS, GUARDED_STRICTLY, type GuardedCall } from './guarded-calls.ts';
 import { unwatchPromises, watchPromises } from './promise-watch.ts';
 import type { Realm } from './realm.ts';
 
@@ -50,7 +49,7 @@ Object.defineProperty(globalThis, Symbol.for('barksim.isRunning'), {
 function refuse({ instead }: GuardedCall, name: string, members: readonly string[]): (...args: unknown[]) => never {
   // Not an arrow function, so that `new Date()` throws this error too.
   const guarded = function guarded(): never {
-    throw new ContractError(describeRefusal(name, instead));
+    throw forbiddenCallError(name, instead);
   };
   const inner = members.map((member) => [member, refuse({ owner: [], key: member, instead }, `${name}.${member}`, [])]);
   return Object.assign(guarded, Object.fromEntries(inner));
@@ -68,7 +67,7 @@ function replacementFor(call: GuardedCall, originalProperty: PropertyDescriptor 
     return { value: refuse(call, name, call.members ?? []), configurable: true, writable: true, enumerable };
   }
   const refuseReading = (): never => {
-    throw new ContractError(describeRefusal(name, call.instead));
+    throw forbiddenCallError(name, call.instead);
   };
   const get =
     name === 'process.env' ? (): unknown => guardedEnvironment(original as Owner, refuseReading) : refuseReading;

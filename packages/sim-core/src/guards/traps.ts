@@ -6,8 +6,7 @@
  * Traps don't catch values that a module computes at load time, such as the time zone or an Intl formatter. `--verify`
  * detects those by rerunning the seed in another process.
  */
-import { ContractError } from '../validation/contract-error.ts';
-import { describeRefusal, GUARDED_ALWAYS, GUARDED_MODULES, GUARDED_STRICTLY } from './guarded-calls.ts';
+import { forbiddenCallError, GUARDED_ALWAYS, GUARDED_MODULES, GUARDED_STRICTLY } from './guarded-calls.ts';
 import { areGuardsInstalled, guardedEnvironment, ownerOf } from './guards.ts';
 
 type AnyFunction = (...args: unknown[]) => unknown;
@@ -58,8 +57,7 @@ export function trapModules(): void {
     const module = builtin(`node:${name}`) as Owner;
     for (const key of Object.keys(module)) {
       // Skip classes, because other classes extend them. Do not even read them, because some are lazy getters.
-      if (!/^[A-Z]/.test(key) && typeof module[key] === 'function')
-        trap(module, key, `${key} of node:${name}`, instead);
+      if (!/^[A-Z]/.test(key) && typeof module[key] === 'function') trap(module, key, `${name}.${key}`, instead);
     }
   }
   (builtin('node:module') as { syncBuiltinESMExports(): void }).syncBuiltinESMExports();
@@ -88,5 +86,5 @@ function trap(owner: Owner, key: string, name: string, instead: string): void {
 }
 
 function check(name: string, instead: string): void {
-  if (areGuardsInstalled()) throw new ContractError(describeRefusal(name, instead));
+  if (areGuardsInstalled()) throw forbiddenCallError(name, instead);
 }

@@ -20,7 +20,7 @@ export interface RuleFinding {
   /** Whether a correct program could also cause this finding. Warnings only fail a run with `failOnWarnings`. */
   readonly isWarning?: boolean;
   /** Stops the run. Set this if the rest would only show knock-on effects, or if each occurrence is slow to detect. */
-  readonly endsRun?: 'at once' | 'if repeated';
+  readonly endsRun?: 'immediately' | 'if-repeated';
   /** The error that the program threw. Test runners show its stack trace. */
   readonly error?: unknown;
 }

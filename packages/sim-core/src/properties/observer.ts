@@ -151,8 +151,8 @@ export interface Deadline {
   /** Describes what is wrong, or returns undefined if the property holds. */
   readonly check: (view: WorldView) => string | undefined;
   /** Extends the run to give the property more time if it doesn't hold yet (see `engine/overtime.ts`). */
-  readonly patience?: Patience;
-  /** Reports a missed deadline as a built-in rule's finding, which doesn't stop the run. Requires `patience`. */
+  readonly gracePeriod?: GracePeriod;
+  /** Reports a missed deadline as a built-in rule's finding, which doesn't stop the run. Requires `gracePeriod`. */
   readonly asFinding?: {
     readonly rule: RuleFinding['rule'];
     /** Describes the finding, or returns undefined to report an ordinary violation of `property`. */
@@ -163,14 +163,14 @@ export interface Deadline {
 }
 
 /** How long a system is given to recover. */
-export interface Patience {
+export interface GracePeriod {
   /** Returns when recovery started, or undefined if it hasn't started yet. */
   readonly sinceMicros: (view: WorldView) => Micros | undefined;
   readonly limitMicros: Micros;
   /**
    * Whether the scenario set the limit explicitly. The default is so long that exceeding it means the system is stuck.
    */
-  readonly isBound: boolean;
+  readonly isExplicit: boolean;
   /** Whether to declare the system stuck early, given the time waited and the events since the missed deadline. */
   readonly isExhausted?: (view: WorldView, waitedMicros: Micros, events: number) => boolean;
 }

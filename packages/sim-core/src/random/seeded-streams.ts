@@ -93,7 +93,7 @@ export class SeededStreams implements RandomStreams {
   }
 
   /** Returns a fresh stream based on the original seed. Use it for values that are recomputed rather than stored. */
-  fromItsStart(name: string): Stream {
+  fromOriginalSeed(name: string): Stream {
     return new Stream(deriveState(this.#firstRoot, name));
   }
 

@@ -356,7 +356,7 @@ export interface PlannedWork<Item extends WorkItem = WorkItem> {
   /** Returns measures of how complex the items are to read, most important first. Smaller is simpler. */
   sizesOf(items: readonly Item[]): readonly number[];
   /** Removes entire categories of items. The shrinker tries this before it removes faults. */
-  removeSorts(items: readonly Item[]): SimplerItems<Item>;
+  removeCategories(items: readonly Item[]): SimplerItems<Item>;
   /** Simplifies the items that cannot be removed. */
   simplify(items: readonly Item[]): SimplerItems<Item>;
   /** Returns variants of the list in which items overlap in time, since those may fail even without faults. */

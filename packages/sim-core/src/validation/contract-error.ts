@@ -4,6 +4,9 @@
  */
 export class ContractError extends Error {
   override readonly name: string = 'ContractError';
+
+  /** The platform API that caused the error, such as `Date.now`. Only set for APIs that are forbidden during a run. */
+  declare readonly forbiddenCall?: string;
 }
 
 /** Thrown when something outside the simulation fails, such as a real server or disk. The scenario is not at fault. */

@@ -109,13 +109,13 @@ describe('inspecting a world', () => {
       ['pause', 'active'],
       ['slow-link', 'over'],
       ['wipe-disk', 'over'],
-      ['loss', 'to come'],
+      ['loss', 'pending'],
     ]);
     const nobody = worldOf({
       faults: [{ kind: 'pause', at: 100, nodes: ['nobody'] }],
       spec: { roles: { nobody: () => undefined } },
     });
-    expect(faultStatuses(nobody)[0]?.status).toBe('to come');
+    expect(faultStatuses(nobody)[0]?.status).toBe('pending');
     nobody.runUntil(200);
     expect(faultStatuses(nobody)[0]?.status).toBe('not fired');
   });

@@ -5,7 +5,7 @@ import type { InferredOptionTypes } from 'yargs';
 import { printable } from '@barksim/debugger';
 import { isDivergenceError, isTimeoutError, isUsageError, UsageError } from '@barksim/project';
 import { callFromEventLoop, counted, DivergenceError, NO_FAULTS, titleOf } from '@barksim/sim-core';
-import { findMistake } from '@barksim/sim-core/built-in-sources';
+import { findUserErrorLocation } from '@barksim/sim-core/built-in-sources';
 import {
   describeError,
   describeFileError,
@@ -195,7 +195,7 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
       reports.reportError(scenario.name, message);
       return isTimeoutError(error) ? EXIT.inconclusive : EXIT.harness;
     }
-    if (findMistake(error) !== undefined) throw error;
+    if (findUserErrorLocation(error) !== undefined) throw error;
     reports.reportError(scenario.name, printHarnessError(terminal, `cannot fuzz ${scenario.name}`, error));
     return EXIT.harness;
   }

@@ -175,7 +175,7 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
   }
 
   addSourceSpecificMembership(): never {
-    return notSimulated('addSourceSpecificMembership of a UDP socket', 'use addMembership')();
+    return notSimulated('dgram.Socket.addSourceSpecificMembership', 'use addMembership')();
   }
 
   dropSourceSpecificMembership(): number {

@@ -34,7 +34,7 @@ struct round {
   struct state least;
 };
 
-int64_t patience_millis = 20000;
+int64_t max_busy_millis = 20000;
 
 static volatile sig_atomic_t is_tick_due;
 static bool is_ticking;
@@ -111,7 +111,7 @@ void watch_running_thread(void) {
     flush_replies();
   }
   count_processor_time();
-  if (busy_millis > patience_millis) report_spin();
+  if (busy_millis > max_busy_millis) report_spin();
   if (current->is_in_call || stuck_millis < suspicion_millis) return;
   suspicion_millis = 4 * stuck_millis;
   ptrace(PTRACE_INTERRUPT, current->tid, 0, 0);

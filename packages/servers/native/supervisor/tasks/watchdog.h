@@ -6,7 +6,7 @@
 
 #include "core/supervisor.h"
 
-extern int64_t patience_millis;
+extern int64_t max_busy_millis;
 
 /* The timer starts with a request, and stops when it fires while the supervisor is idle. */
 void start_watchdog(void);

@@ -53,7 +53,7 @@ export interface Dialect<Conversation extends SqlConversation = SqlConversation>
   terminateSession(session: { connection: number; pid: number | undefined }, link: ServerLink, monitor: Asker): void;
 
   /** How long a query that needs no locks may still have to wait for other threads' syncs. Default: 0. */
-  readonly patienceMicros?: Micros;
+  readonly replyTimeoutMicros?: Micros;
   readonly deadlockCode: string;
   /** Maps login error codes to the option that would create the missing user or database. */
   readonly loginOptions: Readonly<Record<string, 'user' | 'database'>>;

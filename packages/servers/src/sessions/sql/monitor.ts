@@ -29,10 +29,10 @@ export class Monitor implements Asker {
   }
 
   /** A variant that waits for replies, for queries that can't be retried. It may advance the server's clock. */
-  get patient(): Asker {
-    const { patienceMicros } = this.#dialect;
-    if (patienceMicros === undefined) return this;
-    return { ask: (sql) => this.ask(sql, (isDone) => this.#link.runUntil(isDone, patienceMicros)) };
+  get blocking(): Asker {
+    const { replyTimeoutMicros } = this.#dialect;
+    if (replyTimeoutMicros === undefined) return this;
+    return { ask: (sql) => this.ask(sql, (isDone) => this.#link.runUntil(isDone, replyTimeoutMicros)) };
   }
 
   /** Returns true, once, if a query succeeded after `ask` gave up on it. The caller should then retry. */

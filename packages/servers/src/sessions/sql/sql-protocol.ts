@@ -106,7 +106,7 @@ export class SqlProtocol implements Protocol {
   }
 
   query(link: ServerLink, text: string): string[] {
-    const batch = new Monitor(this.#dialect, link, this.#database).patient.ask(text);
+    const batch = new Monitor(this.#dialect, link, this.#database).blocking.ask(text);
     return batch === undefined
       ? ['no reply: the server is starting or full, or the query would wait']
       : formatBatch(batch);
@@ -116,7 +116,7 @@ export class SqlProtocol implements Protocol {
   readTables(variant: IdVariant): Tables | string {
     const tables: Record<string, readonly Row[]> = {};
     for (const database of this.#listDatabases()) {
-      const found = readTables(this.#dialect, this.#monitorOf(database).patient, variant);
+      const found = readTables(this.#dialect, this.#monitorOf(database).blocking, variant);
       if (typeof found === 'string') return found;
       const prefix = database === this.#database ? '' : `${database}.`;
       for (const [name, rows] of Object.entries(found)) tables[prefix + name] = rows;
@@ -125,7 +125,7 @@ export class SqlProtocol implements Protocol {
   }
 
   shiftIds(variant: IdVariant): void {
-    for (const database of this.#listDatabases()) this.#dialect.shiftIds(this.#monitorOf(database).patient, variant);
+    for (const database of this.#listDatabases()) this.#dialect.shiftIds(this.#monitorOf(database).blocking, variant);
   }
 
   noteFailedRace(): void {

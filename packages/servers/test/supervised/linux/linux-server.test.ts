@@ -304,7 +304,7 @@ describe('a Linux program', SLOW, () => {
 
   it('causes a harness error that shows where it spins', () => {
     const installation = { name: 'It', major: 0, binary: command, identity: '' };
-    const server = new SupervisedServer({ installation, args: ['7000'], port: 7000 }, new Map(), ['--patience', '300']);
+    const server = new SupervisedServer({ installation, args: ['7000'], port: 7000 }, new Map(), ['--max-busy', '300']);
     onTestFinished(() => server.close());
     const link = new ServerLink({
       exchange: (request) => server.exchange(request),

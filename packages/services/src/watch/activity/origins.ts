@@ -124,8 +124,10 @@ export function currentContext(calls: readonly NodeJS.CallSite[] = currentCalls(
 
 /** Returns the stack frames in user code, except `new Promise` calls whose executor is already included. */
 function usersCalls(calls: readonly NodeJS.CallSite[]): NodeJS.CallSite[] {
-  const isOfUser = (at: number): boolean => at >= 0 && ownerOf(calls[at]!) === 'user';
-  return calls.filter((_, at) => isOfUser(at) && !(isOfUser(at - 2) && calls[at - 1]!.getFunctionName() === 'Promise'));
+  const isUserCode = (at: number): boolean => at >= 0 && ownerOf(calls[at]!) === 'user';
+  return calls.filter(
+    (_, at) => isUserCode(at) && !(isUserCode(at - 2) && calls[at - 1]!.getFunctionName() === 'Promise'),
+  );
 }
 
 function originAt(calls: readonly NodeJS.CallSite[], request: HandledRequest | undefined): Origin {

@@ -91,7 +91,7 @@ export function drawRoundStyle(seed: number): RoundStyle {
     rulePpm: random.pick([0, 300_000, 800_000]),
     unsyncedPpm: random.pick([0, 0, 30_000, 300_000]),
     requestDelay: random.pick([0, 0.1, 0.25]),
-    isFavorite: (name) => streams.fromItsStart(name).chance(favoritePpm),
+    isFavorite: (name) => streams.fromOriginalSeed(name).chance(favoritePpm),
   };
 }
 

@@ -112,7 +112,7 @@ function scheduleHealing<F extends AnyPartition>(fault: F, world: World, separat
       if (maySeparate) pairs.push(pairOf(a, b));
     }
   }
-  shuffle(pairs, world.streams.fromItsStart(`healing/${fault.kind}/${fault.at}`));
+  shuffle(pairs, world.streams.fromOriginalSeed(`healing/${fault.kind}/${fault.at}`));
   const { until = Infinity, healSpreadMicros = 0 } = fault;
   const steps = isLarge ? STEPS_OF_LARGE_CLUSTER : pairs.length;
   const healedAtMicros = new Array<Micros>(distinctCount * MAX_DISTINCT_NODES).fill(Infinity);

@@ -27,7 +27,7 @@ export interface TrialGroup {
 }
 
 /** The trials to run. If there are any, this is plain JSON and contains no request or row values. */
-export interface Agenda extends Pick<Survey, 'variations' | 'references' | 'unusedIgnores'> {
+export interface TrialSchedule extends Pick<Survey, 'variations' | 'references' | 'unusedIgnores'> {
   /** Pairs come first, then the sampled faults, and then the other faults. */
   readonly groups: readonly TrialGroup[];
   readonly leftOut: ReturnType<Survey['findLeftOut']>;
@@ -42,8 +42,8 @@ interface Scope {
   readonly targets: readonly NodeId[];
 }
 
-/** Returns the cached agenda, or runs a survey to build it. Throws NoResult if there is nothing to try. */
-export function findAgenda(extended: ServiceScenario, stage: Stage): Agenda {
+/** Returns the cached schedule, or runs a survey to build it. Throws NoResult if there is nothing to try. */
+export function findSchedule(extended: ServiceScenario, stage: Stage): TrialSchedule {
   const { test, faults, clusterFor } = extended;
   const { scenario, base } = stage;
   const cluster = clusterFor(base);
@@ -56,7 +56,8 @@ export function findAgenda(extended: ServiceScenario, stage: Stage): Agenda {
   const stubs = stubsOf(cluster).map((node) => cluster.groupOf(node));
   const plan = planOf(stage, { variant: 1, shiftsIds: false, prefix: base.workload!.steps });
   const setup = { scenario, cluster, plan, scope, profilingRun: profileOf(extended).profilingRun.fingerprint };
-  const learn = (): Agenda => agendaOf(new Survey(stage, recordedStepsIn(test!.functions.workload), stubs), scope);
+  const learn = (): TrialSchedule =>
+    scheduleOf(new Survey(stage, recordedStepsIn(test!.functions.workload), stubs), scope);
   return findCached('survey', setup, learn, ({ groups }) => groups.length > 0);
 }
 
@@ -65,7 +66,7 @@ export function stubsOf({ faultableGroups, serverGroups = [], roster }: Cluster)
   return faultableGroups.filter((group) => !serverGroups.includes(group)).flatMap((group) => roster.groups[group]!);
 }
 
-function agendaOf(survey: Survey, { hasPairs, faultKinds, targets }: Scope): Agenda {
+function scheduleOf(survey: Survey, { hasPairs, faultKinds, targets }: Scope): TrialSchedule {
   const { variations, references, unusedIgnores, report } = survey;
   const facts = { variations, references, unusedIgnores, leftOut: survey.findLeftOut() };
   if (!survey.candidates.some(({ writes }) => writes)) {

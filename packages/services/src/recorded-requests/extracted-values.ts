@@ -2,13 +2,13 @@
 import { decodePercents, parseJson, withoutOrigins, type HttpReply, type Mail } from './exchange.ts';
 
 /** A value and the place where it was found, such as `body.user.id`. Places are stable across runs. */
-export type Offer = readonly [place: string, value: string];
+export type ExtractedValue = readonly [place: string, value: string];
 
 const CONSTANT_HEADER = /^(set-cookie|date|vary|connection|keep-alive|content-(?!location)|access-control|cache-)/;
 /** Matches an integer or a string without spaces, along with its field name, if any. */
 const PROP = /(?:\b([A-Za-z_]\w*)"?:)?(?:"([\w+/=.@-]+)"(?!:)|(?<=:)(\d+)(?=[,}]))/g;
 
-export function offersOfReply({ headers, body }: HttpReply): Offer[] {
+export function extractFromReply({ headers, body }: HttpReply): ExtractedValue[] {
   const json = parseJson(body);
   return [
     ...(json === undefined ? inText(body) : inData('body', json)),
@@ -32,13 +32,13 @@ export function cookiesOf(headers: HttpReply['headers']): [name: string, value: 
  * Lists the words in an email. Emails come from templates, so a token is always at the same word index. `position` is
  * the email's index among those sent by one request.
  */
-export function offersOfMail({ subject, text, html }: Mail, position: number): Offer[] {
+export function extractFromMail({ subject, text, html }: Mail, position: number): ExtractedValue[] {
   return Object.entries({ subject, text, html }).flatMap(([part, content]) =>
     inWords(`mail.${position}.${part}`, (content || '').replaceAll(/&#?\w+;/g, ' ')),
   );
 }
 
-function inData(place: string, data: unknown): Offer[] {
+function inData(place: string, data: unknown): ExtractedValue[] {
   if (typeof data === 'number') return [[place, String(data)]];
   if (typeof data !== 'string')
     return Object.entries(data ?? {}).flatMap(([key, each]) => inData(`${place}.${key}`, each));
@@ -52,9 +52,9 @@ function inData(place: string, data: unknown): Offer[] {
 }
 
 /** Extracts values from a body that isn't JSON. HTML pages have tokens in their forms and ids in their links. */
-function inText(text: string): Offer[] {
+function inText(text: string): ExtractedValue[] {
   if (!text.includes('<')) return inData('body', text.trim().replace(/^"(.*)"$/, '$1'));
-  const fields = (text.match(/<(?:input|meta)\b[^>]*>/g) ?? []).flatMap((tag): Offer[] => {
+  const fields = (text.match(/<(?:input|meta)\b[^>]*>/g) ?? []).flatMap((tag): ExtractedValue[] => {
     const name = /\bname=["']([^"']+)/.exec(tag)?.[1];
     const value = /\b(?:value|content)=["']([^"']+)/.exec(tag)?.[1];
     return name === undefined || value === undefined ? [] : [[`body.${name}`, value]];
@@ -68,7 +68,7 @@ function inText(text: string): Offer[] {
  * varies between runs, so a value is identified by its index among the distinct values of its field. Values without a
  * field name are grouped by length.
  */
-function inProps(type: string, body: string): Offer[] {
+function inProps(type: string, body: string): ExtractedValue[] {
   if (!/^text\/(?:html|x-component|x-script|x-turbo)/.test(type)) return [];
   const data = type.startsWith('text/html')
     ? (body.match(/(?<=<script\b[^>]*>)[^]*?(?=<\/script>)/g) ?? []).join()
@@ -81,12 +81,12 @@ function inProps(type: string, body: string): Offer[] {
       valuesByName.set(field, (valuesByName.get(field) ?? new Set<string>()).add(value));
   }
   return [...valuesByName].flatMap(([name, values]) =>
-    [...values].map((value, at): Offer => [`body.data.${name}.${at}`, value]),
+    [...values].map((value, at): ExtractedValue => [`body.data.${name}.${at}`, value]),
   );
 }
 
 /** Extracts ids from links such as `/comments/7`, naming each after the segment before it. */
-function inNumberedPaths(links: string): Offer[] {
+function inNumberedPaths(links: string): ExtractedValue[] {
   const counts = new Map<string, number>();
   return Array.from(links.matchAll(/\/([\w-]+)\/(\d+)(?![^/?# ])/g), ([, name = '', id = '']) => {
     const position = counts.get(name) ?? 0;
@@ -95,7 +95,7 @@ function inNumberedPaths(links: string): Offer[] {
   });
 }
 
-function inWords(place: string, text: string): Offer[] {
+function inWords(place: string, text: string): ExtractedValue[] {
   const words = withoutOrigins(text).match(/[\w%~+-]+(?:[.@][\w%~+-]+)*(?:=+(?![\w%"'-]))?/g) ?? [];
   return words.map((word, at) => [`${place}.${at}`, decodePercents(word)]);
 }
