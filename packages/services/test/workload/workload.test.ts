@@ -297,7 +297,7 @@ describe('defineScenario', () => {
     [{ workload, duration: '5s' }, 'ends automatically, so it cannot use `duration`'],
     [
       { workload: { ...workload, finalCheck: () => false } },
-      '`workload` of defineScenario() has the key "finalCheck"; expected only steps here',
+      '`workload` of defineScenario() has the key "finalCheck"; expected only steps here, so move it out of `workload`',
     ],
     [{ rules: { disable: ['steps/succeed:ad'] } }, "unknown step 'ad' in the `rules.disable` entry 'steps/succeed:ad'"],
     [{ faults: { on: ['test'] } }, "unknown group 'test' in `faults.on`"],

@@ -84,6 +84,6 @@ test('an editor can stop on a condition, inspect awaiting frames and run termina
 test('a condition can use getters that V8 flags as possible side effects', async () => {
   const commands = ['break doubler.sim.ts:11 if response.ok && response.url.endsWith("/2")', 'continue', 'print asked'];
   const [, stopped, asked] = await debug(DOUBLER, commands);
-  expect(stopped).not.toContain('has failed');
+  expect(stopped).not.toContain('threw an error');
   expect(asked).toBe('2\n');
 });

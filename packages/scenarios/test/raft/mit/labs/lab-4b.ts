@@ -114,7 +114,7 @@ function onePartition(): Scenario {
     title: 'OnePartition (4B)',
     summary: 'operations complete on the majority side, and on the other side only after the partition ends',
     description:
-      'The leader and one follower are partitioned from the other three servers. No server may apply commands from' +
+      'The leader and one follower are partitioned from the other three servers. No server may apply commands from ' +
       'their side for two seconds. The majority elects a leader and commits commands. After the partition ends, ' +
       'all five servers agree.',
     servers: 5,
