@@ -21,5 +21,5 @@ export { drawFocusedRun, FOCUSES, stallsMicrosFor, type Focus } from './random-f
 export { planFirstOutage, planOutages } from './random-faults/focused/lasting-outage.ts';
 export { drawMinorityOutages } from './random-faults/outage-chains.ts';
 export type { Dependency, FaultTargets, LongTimers, MemberGroup } from './random-faults/fault-targets.ts';
-export type { ActivityProfile, ProfiledCall } from './random-faults/profile.ts';
+export type { ActivityProfile } from './random-faults/profile.ts';
 export { moveFaults } from './simplifications.ts';

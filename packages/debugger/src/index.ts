@@ -38,7 +38,6 @@ export { wrapped } from './rendering/wrapped.ts';
 
 // Front ends
 export { nameTarget, targetOfFailure, targetOfSeed, type DebugTarget, type LineSource } from './target.ts';
-export { openSession } from './session/open-session.ts';
 export type * from './lines/line-types.ts';
 export { traceHandlers } from './lines/start-thread.ts';
 export { isTracingThread, serveLines } from './lines/serve-lines.ts';

@@ -3,7 +3,7 @@ export { digestSources } from './images/inputs.ts';
 export { findActions, withStableIds, type ServerActions } from './builds/next.ts';
 export { restoreOutputs } from './builds/outputs.ts';
 export { confineCommand, throughShell } from './confinement/confine-command.ts';
-export { isSqliteFile, ProjectCopy, withWorkspace } from './confinement/project-copy.ts';
+export { isSqliteFile, ProjectCopy } from './confinement/project-copy.ts';
 export { LiveServer, wallMillis } from './live/live-server.ts';
 export type { LiveDatabaseSetup, LiveRedisSetup, LiveSetup } from './live/live-setup.ts';
 export { offerLiveTls } from './live/live-tls.ts';

@@ -29,7 +29,7 @@ export { listenToHeartbeat, type Heartbeat } from './engine/heartbeat.ts';
 export { allowsOvertime, learnAndDraw, NO_FAULTS, usualEndMicros } from './run/build-world.ts';
 export { ContractError, ScenarioError, UnreadableStateError } from './validation/contract-error.ts';
 export { callOptions, checkArguments, listCallers, rememberCaller } from './guards/call-site.ts';
-export { didYouMean, similarNames } from './validation/did-you-mean.ts';
+export { didYouMean } from './validation/did-you-mean.ts';
 export { checkName } from './validation/option-names.ts';
 export { DiskError, type DiskOperation } from './disk/disk-error.ts';
 export * from './network/network-options.ts';

@@ -46,8 +46,8 @@ export function detectUpgrade(upgrade: string, protocols: readonly Protocol[]): 
 }
 
 /** Returns a label, such as `POST /orders`, for the first request or response that starts in a packet. */
-export function namePacket(bytes: string, protocols = PROTOCOLS): string | undefined {
-  return firstText(protocols, (protocol) => protocol.nameStart?.(bytes));
+export function namePacket(bytes: string): string | undefined {
+  return firstText(PROTOCOLS, (protocol) => protocol.nameStart?.(bytes));
 }
 
 /** Summarizes a packet's requests, statements, commands or results on one line. Other text is returned as is. */

@@ -71,9 +71,7 @@ function orProblem(
 }
 
 /** Options for building a story. `foundIn` is set if the run was shrunk. */
-export interface StoryOptions extends Pick<Failure, 'foundIn'> {
-  readonly maxEvents?: number;
-}
+export type StoryOptions = Pick<Failure, 'foundIn'>;
 
 export interface BuiltStory {
   readonly story: LinkedStory;
@@ -84,11 +82,11 @@ export interface BuiltStory {
 }
 
 /** Builds the story and its narration. The run must have a violation. */
-export function buildStory(model: RunModel, options: StoryOptions = {}): BuiltStory {
+export function buildStory(model: RunModel, { foundIn }: StoryOptions = {}): BuiltStory {
   const { timeline, nodes } = model;
   const violation = model.violation!;
   const { eventIndex, atMicros } = violation;
-  const { foundIn, maxEvents = countCoveredEvents(model) } = options;
+  const maxEvents = countCoveredEvents(model);
   const narration = model.narrate(eventIndex - maxEvents, eventIndex, { withAccesses: timeline.hasCheckpoints });
   const { events, ending } = narration;
   const steps = new Steps(model, narration);

@@ -19,8 +19,6 @@ export interface DebugSessionOptions {
   readonly output: Writable;
   /** Whether to print colors. The session does not check NO_COLOR. */
   readonly hasColor: boolean;
-  /** Maximum number of characters in a line. Default: the width of the terminal, or 120. */
-  readonly width?: number;
 }
 
 const DEFAULT_WIDTH = 120;
@@ -30,7 +28,7 @@ const EXIT_INVALID_COMMAND = 2;
 export async function startDebugSession(options: DebugSessionOptions): Promise<number> {
   const { target, input, output, hasColor } = options;
   const isTerminal = isTty(input) && isTty(output);
-  const width = options.width ?? (isTerminal ? terminalWidth(output) : DEFAULT_WIDTH);
+  const width = isTerminal ? terminalWidth(output) : DEFAULT_WIDTH;
   const open = () => {
     const opened = openSession(target, hasColor, () => width);
     return { ...opened, greeting: opened.session.open(target) };
