@@ -107,7 +107,6 @@ function statement(index: number, transaction: number, sql: string): Fact {
     result: '',
     accesses: table === undefined ? [] : [{ ...access, table }],
     isFailed: false,
-    hasEffect: true,
     tookMicros: 0,
   } as const;
   return { kind: 'statement', node: 'db', at: at(index), step };
@@ -240,7 +239,6 @@ it('shows the read that a write was based on, even if it contains no identifier'
       result: '',
       accesses: [],
       isFailed: false,
-      hasEffect: true,
       tookMicros: 0,
     } as const;
     return [

@@ -12,7 +12,7 @@ import {
 } from '@barksim/wire/mongo';
 import { ClientSession, type BatchEnd } from '../sessions/client-session.ts';
 
-const UNANSWERED = { result: 'no reply, because the connection has closed', accesses: [], hasEffect: true };
+const UNANSWERED = { result: 'no reply, because the connection has closed', accesses: [] };
 
 export class MongoSession extends ClientSession<MongoCommand> {
   /** The command that started the explicit transaction. */
@@ -63,6 +63,5 @@ function describeEnd(command: MongoCommand, reply: BsonDocument): ReturnType<Bat
     result: describeResult(reply),
     ...(!isFailed && documents !== undefined && documents.length > 0 && { returned: firstDocumentsOf(documents) }),
     accesses: access === undefined ? [] : [access],
-    hasEffect: isFailed || (command.role !== 'commit' && documents?.length !== 0),
   };
 }

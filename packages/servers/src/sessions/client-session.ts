@@ -46,7 +46,7 @@ export interface BatchEnd {
   readonly changesNothing?: boolean;
   /** Whether stories omit the batch because drivers send it automatically. */
   readonly isDetail: boolean;
-  describe(): Pick<StatementFact, 'result' | 'returned' | 'accesses' | 'hasEffect'>;
+  describe(): Pick<StatementFact, 'result' | 'returned' | 'accesses'>;
 }
 
 export interface SessionEvents {

@@ -44,13 +44,13 @@ function start(
 
 describe('a session', () => {
   it.each<[BsonDocument, BsonDocument, object, boolean]>([
-    [{ find: 'jobs' }, found(), { hasEffect: false, isFailed: false }, true],
-    [{ find: 'jobs' }, found({ a: 1 }), { hasEffect: true, returned: { count: 1 } }, true],
-    [INSERT, { n: 1, ok: 1 }, { hasEffect: true, accesses: [{}] }, true],
+    [{ find: 'jobs' }, found(), { isFailed: false }, true],
+    [{ find: 'jobs' }, found({ a: 1 }), { returned: { count: 1 } }, true],
+    [INSERT, { n: 1, ok: 1 }, { accesses: [{}] }, true],
     [{ ping: 1 }, { ok: 1 }, { isFailed: false }, false],
     [{ createIndexes: 'jobs' }, { ok: 1 }, { isFailed: false }, false],
-    [{ createIndexes: 'jobs' }, failed(2), { hasEffect: true, isFailed: true }, true],
-    [{ getMore: 1, collection: 'jobs' }, found(), { hasEffect: false }, false],
+    [{ createIndexes: 'jobs' }, failed(2), { isFailed: true }, true],
+    [{ getMore: 1, collection: 'jobs' }, found(), { isFailed: false }, false],
   ])('describes %j with the reply %j', (command, reply, fact, isInStory) => {
     const { run, node } = start();
     run({ hello: 1 });

@@ -71,13 +71,13 @@ describe('sessions', () => {
   });
 
   it.each<[string, Result | undefined, object]>([
-    ['begin', undefined, { hasEffect: false, isFailed: false, result: '' }],
-    ['commit', undefined, { hasEffect: false }],
-    ['commit', { tag: 'ROLLBACK' }, { hasEffect: true, result: 'rolled back, because of its error' }],
-    ['rollback', undefined, { hasEffect: true, result: '' }],
-    [CHECK, [], { hasEffect: false }],
-    [CHECK, [{ id: 1 }], { hasEffect: true, returned: { count: 1 } }],
-    [UPDATE, errorOf('23514'), { hasEffect: true, isFailed: true, result: 'error 23514: no' }],
+    ['begin', undefined, { isFailed: false, result: '' }],
+    ['commit', undefined, { result: '' }],
+    ['commit', { tag: 'ROLLBACK' }, { result: 'rolled back, because of its error' }],
+    ['rollback', undefined, { result: '' }],
+    [CHECK, [], { isFailed: false }],
+    [CHECK, [{ id: 1 }], { returned: { count: 1 } }],
+    [UPDATE, errorOf('23514'), { isFailed: true, result: 'error 23514: no' }],
   ])('describe %s with the result %j', (sql, result, fact) => {
     const { connect, node, results } = start();
     results[sql] = result;

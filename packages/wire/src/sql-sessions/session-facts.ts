@@ -30,8 +30,6 @@ export interface StatementFact {
   /** One entry for each statement that touches a table. */
   readonly accesses: readonly TableAccess[];
   readonly isFailed: boolean;
-  /** False for `BEGIN`, a successful `COMMIT`, or a `SELECT` that returns no rows. */
-  readonly hasEffect: boolean;
   /** The duration in microseconds, with millisecond precision. */
   readonly tookMicros: number;
 }

@@ -10,7 +10,6 @@ const statement = {
   batch,
   accesses: [],
   isFailed: false,
-  hasEffect: true,
   tookMicros: 0,
 } as const;
 

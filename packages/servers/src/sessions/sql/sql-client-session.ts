@@ -125,14 +125,10 @@ function describeOutcome(batch: SqlBatch): ReturnType<BatchEnd['describe']> {
   const { statements, results, error } = batch;
   const result = resultOf(batch);
   const last = error === undefined ? results.at(-1) : undefined;
-  const isIdle = statements.every(({ kind: { verb } }, at) =>
-    verb === 'SELECT' ? results[at]?.rows.length === 0 : (verb === 'BEGIN' || verb === 'COMMIT') && result === '',
-  );
   return {
     result,
     ...(last !== undefined && last.rows.length > 0 && { returned: firstRowsOf(last) }),
     accesses: statements.flatMap((statement, at) => accessOf(statement, results[at]) ?? []),
-    hasEffect: error !== undefined || !isIdle,
   };
 }
 
