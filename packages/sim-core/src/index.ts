@@ -1,6 +1,7 @@
 /** The main entry point, for writing, running and inspecting scenarios. The engine is exported from `internal.ts`. */
 
 export * from './values/counts.ts';
+export * from './values/json.ts';
 export * from './values/time.ts';
 export type * from './contract/node-contract.ts';
 export type * from './values/ids.ts';

@@ -1,5 +1,5 @@
 /** Extracts Raft messages from the datagrams and TCP segments that processes send. */
-import type { NarratedEvent } from '@barksim/sim-core';
+import { tryParseJson, type NarratedEvent } from '@barksim/sim-core';
 import { Framer, JsonSplitter, PayloadReader, type Payload, type Splitter } from '@barksim/wire';
 import { isSameData } from './same-data.ts';
 import { findInvalidField, type ViewReader } from './view-reader.ts';
@@ -153,15 +153,7 @@ function toPacket(
   route: Pick<RaftPacket, 'from' | 'to' | 'memory'>,
 ): RaftPacket {
   const buffer = toBuffer(bytes);
-  return { ...rest, ...route, bytes: buffer, json: /^\s*[{[]/.test(bytes) ? parseJson(String(buffer)) : undefined };
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
+  return { ...rest, ...route, bytes: buffer, json: /^\s*[{[]/.test(bytes) ? tryParseJson(String(buffer)) : undefined };
 }
 
 /** Avoids importing Buffer, because this package also runs in browsers. Processes only ever run in Node.js. */

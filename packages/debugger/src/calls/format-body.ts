@@ -1,5 +1,6 @@
 /** Pretty-prints call bodies. Only whitespace changes, so large numbers and duplicate keys are preserved. */
 import { formatSql, type CallContent } from '@barksim/wire';
+import { tryParseJson } from '@barksim/sim-core';
 import type { RunCall } from '../model/run-activity.ts';
 
 /** An object or array up to this length stays on one line. */
@@ -40,10 +41,5 @@ function joinEntries(entries: readonly string[], depth: number): string {
 }
 
 export function isJson(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
+  return tryParseJson(text) !== undefined;
 }

@@ -1,5 +1,5 @@
 /** The JSON events and effects exchanged with a WebAssembly guest, as documented in `docs/reference/formats.md`. */
-import type { Micros, Typed } from '@barksim/sim-core';
+import { tryParseJson, type Micros, type Typed } from '@barksim/sim-core';
 
 /** The event that the guest handles in one step. */
 export type GuestEvent =
@@ -51,22 +51,13 @@ const QUOTED_LENGTH = 120;
 
 /** Parses an effect. Throws GuestError if it is malformed. */
 export function readEffect(text: string, node: string): Effect {
-  const effect = parseJson(text);
+  const effect = tryParseJson(text);
   if (effect === undefined) throw malformed(text, node, 'JSON');
   const fields = FIELDS.get(effect?.effect);
   if (fields === undefined) throw malformed(text, node, `\`effect\` to be one of ${[...FIELDS.keys()].join(', ')}`);
   for (const [name, [test, expected]] of Object.entries(fields))
     if (!test(effect[name])) throw malformed(text, node, `${expected} in \`${name}\``);
   return effect;
-}
-
-/** Returns undefined for invalid JSON. The parser's own error is dropped because it varies by Node.js version. */
-function parseJson(text: string): any {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 function malformed(text: string, node: string, expected: string): GuestError {

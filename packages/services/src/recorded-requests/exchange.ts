@@ -1,5 +1,5 @@
 /** A recording's requests and responses, as plain data. */
-import type { Micros } from '@barksim/sim-core';
+import { tryParseJson, type Micros } from '@barksim/sim-core';
 import { mayBeSuccess } from '@barksim/wire';
 
 export interface HttpRequest {
@@ -54,11 +54,7 @@ export function collectHeaders(lines: Iterable<readonly [string, string]>): Reco
 
 /** Parses a JSON object or array. Returns undefined for anything else. */
 export function parseJson(text: string): object | undefined {
-  try {
-    return /^\s*[[{]/.test(text) ? JSON.parse(text) : undefined;
-  } catch {
-    return undefined;
-  }
+  return /^\s*[[{]/.test(text) ? tryParseJson(text) : undefined;
 }
 
 /** Whether two responses have the same outcome. For a form, the redirect may be the only sign of failure. */

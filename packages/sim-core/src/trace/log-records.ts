@@ -1,4 +1,5 @@
 /** Parses JSON log lines from loggers such as pino, bunyan and winston, and classifies log lines by template. */
+import { tryParseJson } from '../values/json.ts';
 
 export interface LogRecord {
   /** The message, followed by any fields that the story doesn't already show. */
@@ -17,7 +18,7 @@ const ROUTINE_LEVEL = /^(?:trace|silly|debug|verbose|http|info)$/i;
 
 /** Returns undefined unless the line is a JSON object with a level and a message. */
 export function readLogRecord(line: string): LogRecord | undefined {
-  const fields = JSON_LINE.test(line) ? parseObject(line) : {};
+  const fields: Record<string, unknown> = JSON_LINE.test(line) ? (tryParseJson(line) ?? {}) : {};
   const { level, msg, message = msg } = fields;
   if (level === undefined || typeof message !== 'string') return undefined;
   const others = Object.entries(fields).filter(([name]) => !COMMON_FIELDS.has(name));
@@ -28,14 +29,6 @@ export function readLogRecord(line: string): LogRecord | undefined {
     text: others.length === 0 ? message : `${message} ${JSON.stringify(Object.fromEntries(others))}`,
     isRoutine: typeof level === 'number' ? level < WARNING : typeof level === 'string' && ROUTINE_LEVEL.test(level),
   };
-}
-
-function parseObject(json: string): Record<string, unknown> {
-  try {
-    return JSON.parse(json) as Record<string, unknown>;
-  } catch {
-    return {};
-  }
 }
 
 const MAX_KIND_LENGTH = 160;
