@@ -42,13 +42,18 @@ export function searchLevel(history: AtomicHistory, level: SearchedLevel, maxSte
   if (order.cycle !== undefined) return { holds: 'no', cycle: inNodes(order.cycle, units), steps: 0 };
 
   const indexes = [...units.keys()];
+  // Of a unit's predecessors in one session, the last one implies all the others.
+  const isLastBefore = (other: number, index: number): boolean => {
+    const isImplied = units[other + 1]?.previous === other && order.isBefore(other + 1, index);
+    return !isImplied && order.isBefore(other, index);
+  };
   const search = new SerialSearch(
     (locksWrites ? withLocks(units, history) : units).map((unit, index) => ({
       ...unit,
       // If the level requires real-time order, `predecessors` already enforces it.
       invokedOrder: 0,
       returnedOrder: Infinity,
-      predecessors: indexes.filter((other) => order.isBefore(other, index)),
+      predecessors: indexes.filter((other) => isLastBefore(other, index)),
     })),
   );
   const outcome = search.run(maxSteps);

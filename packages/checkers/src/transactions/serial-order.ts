@@ -3,7 +3,7 @@
  * overwrites a version that still has readers, so a dead end depends only on which units have been placed, not on their
  * order.
  */
-import { byInvocation } from '../history/operation.ts';
+import { byInvocation, byReturn } from '../history/operation.ts';
 import type { SearchOutcome } from '../linearizability/linearization-search.ts';
 import { INITIAL, type AtomicHistory, type OutsideRead } from './atomic-history.ts';
 
@@ -48,10 +48,14 @@ export class SerialSearch {
   /** The number of units that the search has tried. */
   steps = 0;
   readonly #units: readonly SerialUnit[];
-  /** A linked list of the units not yet placed, in invocation order. INITIAL is its sentinel. */
+  /** A linked list of the units not yet placed, in the order they returned. INITIAL is its sentinel. */
   readonly #next: number[] = [];
   readonly #before: number[] = [];
-  readonly #isTaken: boolean[] = [true];
+  readonly #isTaken: boolean[];
+  /** Each session's first unplaced unit. The earliest invocation is last, where it's cheapest to remove. */
+  readonly #heads: number[] = [];
+  /** The next unit in each unit's session. */
+  readonly #successors = new Map<number, number>();
   /** The writer of each key's current version. */
   readonly #writers = new Map<string, number>();
   /** For each writer and key, the number of reads that haven't been placed yet. */
@@ -61,7 +65,13 @@ export class SerialSearch {
     this.#units = units;
     this.#unread = units.map(() => new Map());
     for (const { reads } of units) this.#countReads(reads, 1);
-    const sorted = [...units.keys()].slice(1).sort((left, right) => byInvocation(units[left]!, units[right]!));
+    this.#isTaken = units.map((_, unit) => unit === INITIAL);
+    const sorted = [...units.keys()].slice(1).sort((left, right) => byReturn(units[left]!, units[right]!));
+    for (const unit of sorted.toReversed()) {
+      const { previous } = units[unit]!;
+      if (previous === INITIAL) this.#addHead(unit);
+      else this.#successors.set(previous, unit);
+    }
     let last = INITIAL;
     for (const unit of [...sorted, INITIAL]) {
       this.#next[last] = unit;
@@ -78,7 +88,8 @@ export class SerialSearch {
       const candidates = this.#listCandidates();
       // A read-only unit can't have blocked another unit, so there's no point in trying it later instead.
       const hasAlternatives = lastTried === INITIAL || this.#units[lastTried]!.writes.length > 0;
-      const isDeadEnd = !hasAlternatives || (deadEnds.size > 0 && deadEnds.has(candidates.join()));
+      const mayBeKnown = lastTried === INITIAL && deadEnds.size > 0;
+      const isDeadEnd = !hasAlternatives || (mayBeKnown && deadEnds.has(candidates.join()));
       const untried = isDeadEnd ? [] : candidates.slice(candidates.indexOf(lastTried) + 1);
       const unit = untried.find((candidate) => this.#mayFollow(this.#units[candidate]!));
       if (this.steps > maxSteps) return 'out-of-steps';
@@ -100,15 +111,20 @@ export class SerialSearch {
    * Lists the units that real time and session order allow next. The list also uniquely identifies the search state.
    */
   #listCandidates(): number[] {
-    const candidates: number[] = [];
-    let earliestReturn = Infinity;
-    for (let unit = this.#next[INITIAL]!; unit !== INITIAL; unit = this.#next[unit]!) {
-      const { invokedOrder, returnedOrder, previous } = this.#units[unit]!;
-      if (invokedOrder > earliestReturn) break;
-      if (this.#isTaken[previous]) candidates.push(unit);
-      earliestReturn = Math.min(earliestReturn, returnedOrder);
-    }
-    return candidates;
+    const earliestReturn = this.#units[this.#next[INITIAL]!]!.returnedOrder;
+    const lastBlocked = this.#heads.findLastIndex((head) => this.#units[head]!.invokedOrder > earliestReturn);
+    return this.#heads.slice(lastBlocked + 1).reverse();
+  }
+
+  #addHead(unit: number | undefined): void {
+    if (unit === undefined) return;
+    const isLater = (head: number): boolean =>
+      (byInvocation(this.#units[head]!, this.#units[unit]!) || head - unit) > 0;
+    this.#heads.splice(this.#heads.findLastIndex(isLater) + 1, 0, unit);
+  }
+
+  #removeHead(unit: number | undefined): void {
+    if (unit !== undefined) this.#heads.splice(this.#heads.lastIndexOf(unit), 1);
   }
 
   /** Whether the unit can go next: it reads current versions and doesn't overwrite any that others still need. */
@@ -126,6 +142,8 @@ export class SerialSearch {
     this.#countReads(reads, -1);
     for (const key of writes) this.#writers.set(key, unit);
     this.#isTaken[unit] = true;
+    this.#removeHead(unit);
+    this.#addHead(this.#successors.get(unit));
     this.#next[this.#before[unit]!] = this.#next[unit]!;
     this.#before[this.#next[unit]!] = this.#before[unit]!;
     return { unit, overwritten };
@@ -136,6 +154,8 @@ export class SerialSearch {
     for (const [place, key] of writes.entries()) this.#writers.set(key, overwritten[place]!);
     this.#countReads(reads, 1);
     this.#isTaken[unit] = false;
+    this.#removeHead(this.#successors.get(unit));
+    this.#addHead(unit);
     this.#next[this.#before[unit]!] = unit;
     this.#before[this.#next[unit]!] = unit;
   }
