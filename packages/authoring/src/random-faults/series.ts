@@ -1,5 +1,5 @@
 /** Draws the times for a series of faults. The scenario supplies the ranges and the faults themselves. */
-import type { Fault, Micros, RandomStream } from '@barksim/sim-core';
+import { ContractError, type Fault, type Micros, type RandomStream } from '@barksim/sim-core';
 
 /** A fixed time, or a range to pick from. The bounds are multiples of `unit`, which defaults to one microsecond. */
 export type TimeRange = Micros | readonly [least: number, most: number, unit?: Micros];
@@ -37,14 +37,23 @@ export function drawSeries(
   faultsIn: (window: { readonly at: Micros; readonly until: Micros }) => readonly Fault[],
 ): Fault[] {
   const { first, length = 0, gap, overlaps = false, endMicros, startsBeforeMicros = endMicros } = options;
+  const limitMicros = Math.min(startsBeforeMicros, endMicros);
+  if (!Number.isFinite(limitMicros))
+    throw new ContractError('drawSeries() would never end: expected a finite `endMicros` or `startsBeforeMicros`');
+  const advances = canBePositive(gap) || (!overlaps && canBePositive(length));
+  if (!advances) throw new ContractError('drawSeries() would never end: expected a positive `gap`');
   const faults: Fault[] = [];
   let at = drawTime(random, first);
-  while (at < startsBeforeMicros) {
+  while (at < limitMicros) {
     const until = Math.min(at + drawTime(random, length), endMicros);
     faults.push(...faultsIn({ at, until }));
     at = (overlaps ? at : until) + drawTime(random, gap);
   }
   return faults;
+}
+
+function canBePositive(range: TimeRange): boolean {
+  return (typeof range === 'object' ? range[1] : range) > 0;
 }
 
 function drawTime(random: RandomStream, range: TimeRange): Micros {
