@@ -66,7 +66,9 @@ const RUN_LIMIT_MILLIS = 300_000;
 
 export async function tryFile(base: string, file: string): Promise<DryRun> {
   const output: string[] = [];
-  const trace = ({ kind, type, node, data }: TraceLine): void => {
+  const trace = ({ kind, type, node, data, fact }: TraceLine): void => {
+    // The to-do list already names these files.
+    if (fact?.type === 'hidden-file') return;
     if (kind === 'note' && type !== 'detail' && node === 'service') output.push(String(data));
   };
   try {

@@ -261,7 +261,6 @@ function checkPrisma({ terminal, project }: Context, service: Package): boolean 
 function printAssessment(terminal: Terminal, { facts, todos, output }: Assessment): void {
   if (facts.length > 0) printParagraph(terminal, facts.join(' '));
   const lines = [...new Set(output.map((text) => text.replace(OUTER_FRAMES, '$1')))]
-    .filter((text) => !todos.includes(`${text}.`))
     .slice(-OUTPUT_LINES)
     .flatMap((text) => text.split('\n').map((line) => line.slice(0, MAX_LINE_LENGTH)));
   if (lines.length > 0)

@@ -427,7 +427,8 @@ export class Guest {
 
   #reportHidden(file: string, remedy: string): void {
     const hint = `${file} (not in git: if the program needs it, ${remedy})`;
-    this.note(() => `barksim refused reading ${hint}`);
+    const describe = (): string => inOneLine(`barksim refused reading ${hint}`);
+    if (!this.isDead) this.probe.noteFact(() => ({ type: 'hidden-file' }), describe);
     this.probe.sometimes(HIDDEN_FILE + hint);
   }
 }
