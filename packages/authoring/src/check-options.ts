@@ -12,6 +12,7 @@ import {
 } from '@barksim/sim-core';
 import { DISK_OPTIONS, LINK_OPTIONS } from '@barksim/sim-core/internal';
 import * as s from '@barksim/sim-core/schema';
+import { CHECKS } from './checks/check.ts';
 import { DURATION } from './duration.ts';
 import type { ExploreOptions } from './explore-scope.ts';
 import type { DrawnRun, FaultOptions, FaultPlan } from './faults.ts';
@@ -74,6 +75,27 @@ const EXPLORE = s.object<ExploreOptions<string, unknown>>({
 const NODES_BY_PORT = "node names by port, such as { 5001: 'n1', 5002: 'n2' }";
 const PORT_KEY = s.satisfying((port) => /^[1-9]\d*$/.test(port) && Number(port) <= 65_535, NODES_BY_PORT);
 
+/** A time of day must include a time zone, or it would be parsed differently on different machines. */
+const DATE_WITH_ZONE = /^\d{4}-\d\d-\d\d(?:T[\d:.]+(?:Z|[+-]\d\d:\d\d))?$/;
+const START_DATE = s.satisfying((date) => {
+  const millis = parseStartDate(date ?? '');
+  return millis >= 0 && millis <= LATEST_START_MILLIS;
+}, "a date from 1970 to 2200 with a time zone, such as '2026-03-29T00:59:55Z'");
+
+const BUG = s.object(
+  { id: s.text, programs: s.callable('a function, such as () => ({ server })') },
+  { required: ['id', 'programs'], others: s.anything, expected: 'a bug such as { id, programs: () => ({ server }) }' },
+);
+const BUGS = s.either([s.listOf(BUG), s.anObject()], "programs by bug name, such as { 'no-sync': { server } }");
+
+/** Checks are easily mistaken for options. */
+const CHECK_HINTS = new Map([
+  ['always', "it in `checks`, such as checks: [always('no debt', (nodes) => …)]"],
+  ['eventually', "it in `checks`, such as checks: [eventually('all paid', (nodes) => …)]"],
+  ['liveness', "it in `checks`, such as checks: [liveness({ within: '5s' })]"],
+  ['properties', '`checks`, such as checks: [linearizable()]'],
+]);
+
 /** Options that accept `anything` here are checked later, when they are read. */
 const SCENARIO: s.Entries<Omit<Options, keyof AddedOptions<unknown>>> = {
   name: s.nonBlank("a name such as 'shop'"),
@@ -83,17 +105,19 @@ const SCENARIO: s.Entries<Omit<Options, keyof AddedOptions<unknown>>> = {
   network: s.anything,
   localhost: s.recordOf(s.text, NODES_BY_PORT, PORT_KEY),
   disk: s.anything,
-  startDate: s.anything,
+  startDate: START_DATE,
   faults: s.either([FAULTS, KINDS], "'all', or a list such as ['crash']"),
   duration: DURATION,
   recoversWithin: DURATION,
-  checks: s.anything,
+  // A check is a function too, but not one that returns a list.
+  checks: s.byValue((checks) => (checks?.isCheck ? CHECKS : s.anything)),
   rules: RULES,
-  bugs: s.anything,
+  bugs: BUGS,
   explore: EXPLORE,
 };
 const WITHOUT_EXTENSION = s.object(SCENARIO, {
   required: ['name', 'nodes'],
+  hints: new Map([...CHECK_HINTS, ['clients', 'a group in `nodes`, such as nodes: { server, client: [2, client] }']]),
   remark: '. Options for services, such as `test`, need a nodeProcess()',
 });
 
@@ -130,7 +154,8 @@ export function checkAddedOptions(options: Options, added?: s.Entries): void {
 /** Throws ContractError if an option is misspelled, invalid or missing. Skips options that may be an extension's. */
 export function checkOptions(options: Options): void {
   // The extension isn't known yet. It comes from the nodes, which can't be created until the other options are valid.
-  const isOwn = (name: string): boolean => Object.hasOwn(SCENARIO, name) || s.suggestKeys(name, SCENARIO).length > 0;
+  const isOwn = (name: string): boolean =>
+    Object.hasOwn(SCENARIO, name) || CHECK_HINTS.has(name) || s.suggestKeys(name, SCENARIO).length > 0;
   const own = Object.entries(options ?? {}).filter(([name]) => isOwn(name));
   s.checkOptions(Object.fromEntries(own), WITHOUT_EXTENSION, OWNER);
 }
@@ -199,18 +224,9 @@ export function checkFaultTimes({ isDrawn, fixed }: FaultPlan, durationMicros: M
     );
 }
 
-/** A time of day must include a time zone, or it would be parsed differently on different machines. */
-const DATE_WITH_ZONE = /^\d{4}-\d\d-\d\d(?:T[\d:.]+(?:Z|[+-]\d\d:\d\d))?$/;
-
-/** Returns milliseconds since 1970. Throws ContractError if the date is invalid. */
-export function readStartDate(given: string | Date | undefined): number | undefined {
-  if (given === undefined) return undefined;
-  const hasZone = typeof given !== 'string' || DATE_WITH_ZONE.test(given);
+/** Returns milliseconds since 1970, or NaN if the date is invalid. */
+export function parseStartDate(given: string | Date): number {
+  if (typeof given !== 'string') return Number(given);
   // oxlint-disable-next-line no-restricted-globals -- doesn't read the clock
-  const millis = typeof given === 'string' ? Date.parse(given) : Number(given);
-  if (hasZone && millis >= 0 && millis <= LATEST_START_MILLIS) return millis;
-  throw new ContractError(
-    `invalid \`startDate\` ${String(given)}: expected a date from 1970 to 2200 with a time zone, ` +
-      "such as '2026-03-29T00:59:55Z'",
-  );
+  return DATE_WITH_ZONE.test(given) ? Date.parse(given) : NaN;
 }

@@ -21,7 +21,7 @@ import {
   checkRunOptions,
   listAddedOptions,
   readDrawnRun,
-  readStartDate,
+  parseStartDate,
 } from './check-options.ts';
 import { CheckList } from './checks/check.ts';
 import { DeclaredNames } from './declared-names.ts';
@@ -85,7 +85,7 @@ export class Definition {
     checkOptions(options);
     this.options = options;
     this.locate = locate;
-    this.startDateMillis = readStartDate(options.startDate);
+    this.startDateMillis = options.startDate === undefined ? undefined : parseStartDate(options.startDate);
     this.faultOptions = readFaultOptions(options.faults);
     this.durationMicros = toMicros(options.duration ?? defaultDurationOf(this.faultOptions), '`duration`');
     this.declared = new DeclaredNames(options.nodes, (streams) => this.drawRun(streams).settings);

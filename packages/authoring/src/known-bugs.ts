@@ -21,14 +21,12 @@ export class BugList {
   readonly #bugs: readonly KnownBug[];
   readonly #programs = new Map<string, Programs>();
 
-  /** Throws ContractError if a bug is invalid. */
+  /** Throws ContractError if two bugs have the same id. */
   constructor(bugs: KnownBugs) {
     this.#bugs = Array.isArray(bugs)
       ? bugs
       : Object.entries(bugs).map(([id, programs]) => ({ id, programs: () => programs }));
-    const ids = this.#bugs.map((bug) => bug?.id);
-    if (this.#bugs.some((bug) => typeof bug?.id !== 'string' || typeof bug.programs !== 'function'))
-      throw new ContractError('invalid list of `bugs`: expected entries such as { id, programs: () => ({ server }) }');
+    const ids = this.#bugs.map((bug) => bug.id);
     const repeated = ids.find((id, position) => ids.indexOf(id) < position);
     if (repeated !== undefined) throw new ContractError(`two bugs have the id '${repeated}': expected different ids`);
   }

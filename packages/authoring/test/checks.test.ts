@@ -98,14 +98,18 @@ it("the first line of the description is the scenario's summary", () => {
 const kit = raftKit({ group: 'clock', view: (state) => state });
 
 it.each<[object, string]>([
-  [{ always: {} }, "unknown option 'always' of defineScenario(); expected one of name, description"],
+  [{ always: {} }, "unknown option 'always' of defineScenario(); expected it in `checks`, such as checks: [always("],
+  [{ properties: [] }, 'expected `checks`, such as checks: [linearizable()]'],
+  [{ startDate: null }, '`startDate` of defineScenario() is null; expected a date from 1970'],
+  [{ bugs: true }, '`bugs` of defineScenario() is true; expected programs by bug name'],
+  [{ bugs: [{ id: 'a' }] }, '`bugs[0].programs` of defineScenario() is missing; expected a function'],
   [{ until: '6s' }, 'did you mean faults.until?'],
-  [{ clients: 2 }, "unknown option 'clients' of defineScenario(); expected one of name, description"],
+  [{ clients: 2 }, "unknown option 'clients' of defineScenario(); expected a group in `nodes`"],
   [{ accept: {} }, "unknown option 'accept' of defineScenario(); did you mean rules.accept?"],
   [{ rules: { accept: { 'is small': '' } } }, 'expected a reason'],
   [{ rules: { disabled: [] } }, 'did you mean disable?'],
-  [{ checks: { a: () => true } }, 'invalid `checks`: expected a list'],
-  [{ checks: linearizable() }, 'invalid `checks`: expected a list'],
+  [{ checks: { a: () => true } }, '`checks` is {"a":"[function]"}; expected a list'],
+  [{ checks: linearizable() }, '`checks` of defineScenario() is a function; expected a list'],
   [{ checks: [() => true] }, '`checks[0]` is a function: expected a call'],
   [
     { checks: [kit, undefined] },

@@ -10,11 +10,14 @@ import {
   type Reporter,
   type WorldView,
 } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
 import type { NodeView } from '../node-view.ts';
 import type { Roster } from '../program.ts';
 import type { Kit } from './kit.ts';
 import type { LivenessOptions } from './liveness.ts';
 import type { Property, RunFacts } from './property.ts';
+
+export const CHECKS = s.listOf(s.anything, "a list, such as [always('no debt', (nodes) => …)]");
 
 /**
  * An entry in the `checks` option. Create one with `always`, `eventually`, `at`, `observer`, `liveness`, `raftKit`, or
@@ -96,8 +99,7 @@ export class CheckList {
 
   /** Throws ContractError if the list or one of its checks is invalid. */
   constructor(checks: readonly Check[], locate: Locate) {
-    if (!Array.isArray(checks))
-      throw new ContractError("invalid `checks`: expected a list, such as [always('no debt', (nodes) => …)]");
+    s.checkValue(checks, CHECKS, '`checks`');
     this.checkers = numberDuplicates(checks.map((check, position) => readCheck(check, position, locate)));
     this.#checkNames();
     this.kit = this.#findOnly('kit', 'kit, such as raftKit()');

@@ -4,6 +4,7 @@
 export type { AnyProgram, Host, NodeProgram, Typed } from '@barksim/sim-core';
 export { ContractError, copyData, STATE_MACHINE, withWrappedHost, wrapHost } from '@barksim/sim-core';
 export type { Groups, PlacedProgram } from '../groups.ts';
+export { checkOverrides } from '../check-overrides.ts';
 
 // Disks and bytes
 export { DiskError, type Disk, type Log, type Payload } from '@barksim/sim-core';

@@ -9,7 +9,7 @@ import {
   type MasterOptions,
 } from 'barkfs/nodes';
 import { nodeIdOf, SetupError, MILLISECOND, SECOND, type NodeOptions } from 'barksim/host';
-import type { AnyProgram } from 'barksim/protocols';
+import { checkOverrides, type AnyProgram } from 'barksim/protocols';
 import { DEFAULT_RAFT_OPTIONS } from 'barksim/raft';
 import { readCredentials, revisionOf, type BarkfsCluster, type Role } from './cluster-folder.ts';
 import { messageFilterOf } from './message-filter.ts';
@@ -90,11 +90,10 @@ export function masterOptionsOf({ nodes, capture, options = {} }: BarkfsCluster)
   const masters = idsOf('master').filter((id) => nodes[id]!.isRemoved !== true);
   // Removed chunk servers keep their positions in `racks`.
   const defaults = makeBarkfsOptions({ masters, chunkServers: idsOf('chunkserver') }, REAL_OPTIONS);
-  for (const [name, value] of Object.entries(options)) {
-    const expected = typeof defaults[name as keyof BarkfsOptions];
-    if (typeof value === expected) continue;
-    const hint = expected === 'undefined' ? `one of ${Object.keys(defaults).join(', ')}` : `a ${expected}`;
-    throw new SetupError(`invalid option "${name}" in cluster.json: expected ${hint}`);
+  try {
+    checkOverrides(options, defaults, 'cluster.json');
+  } catch (error) {
+    throw new SetupError((error as Error).message);
   }
   const firstMasterCount = nodes.findIndex(({ role }) => role !== 'master');
   // Reserve room for masters that are added later. Nodes can't be added while capturing, so no room is needed then.

@@ -1,6 +1,7 @@
 /** Replicates a machine with the built-in Raft. Provides servers and clients for both scenarios and real hosts. */
 import type { Check, NodeId } from '@barksim/authoring';
 import {
+  checkOverrides,
   ContractError,
   STATE_MACHINE,
   type AnyProgram,
@@ -92,8 +93,8 @@ export function raftServers<State extends object, Operation extends Typed = any>
   { group = 'server', ...given }: RaftServersOptions = {},
 ): RaftServers<State, Operation> {
   checkMachine(machine);
-  checkRaftOptions(given);
-  const options = { ...SAFE_DEFAULTS, ...given };
+  checkOverrides({ group, ...given }, { group: 'server', ...pickOptions({}) }, 'raftServers()');
+  const options = { ...SAFE_DEFAULTS, ...pickOptions(given) };
   const serverProgram = (ids: readonly NodeId[], run: Execute): AnyProgram => {
     const program = makeRaftProgram(undefined, { machine: replicated(machine, run) });
     const placed = { ...options, firstNode: ids[0] ?? 0, clusterSize: (ids.at(-1) ?? -1) + 1 };
@@ -136,15 +137,9 @@ export function raftServers<State extends object, Operation extends Typed = any>
   };
 }
 
-function checkRaftOptions(options: object): void {
-  for (const [name, value] of Object.entries(options)) {
-    if (!(RAFT_OPTION_NAMES as readonly string[]).includes(name))
-      throw new ContractError(
-        `unknown option '${name}' for raftServers(): expected one of group, ${RAFT_OPTION_NAMES.join(', ')}`,
-      );
-    if (!Number.isInteger(value) || value < 0)
-      throw new ContractError(`the raftServers() option \`${name}\` is ${String(value)}: expected an integer >= 0`);
-  }
+/** Returns the Raft options that users can set, with defaults filled in. */
+function pickOptions(given: RaftServersOptions): Partial<RaftOptions> {
+  return Object.fromEntries(RAFT_OPTION_NAMES.map((name) => [name, given[name] ?? SAFE_DEFAULTS[name]]));
 }
 
 function firstIds(count: number): NodeId[] {

@@ -19,7 +19,7 @@ it("starts at the scenario's start date", async () => {
 
 it("rejects a start date that depends on the machine's time zone", () => {
   const options = { name: 'local', nodes: { main: processOf('main', '') }, startDate: '2026-03-29T00:59' };
-  expect(() => defineScenario(options)).toThrow(/invalid `startDate` 2026-03-29T00:59: expected .* with a time zone/);
+  expect(() => defineScenario(options)).toThrow(/`startDate` .* is "2026-03-29T00:59"; expected .* with a time zone/);
 });
 
 describe('default faults', () => {

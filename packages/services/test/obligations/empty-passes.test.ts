@@ -406,7 +406,7 @@ describe('a check', () => {
 describe('an invalid option', () => {
   it.each<[string, () => object]>([
     ['returned a promise', () => ({ checks: [eventually('rule', (async () => 'wrong') as never)] })],
-    ['invalid `checks`', () => ({ checks: () => 'wrong' })],
+    ['`checks` is "wrong"; expected a list', () => ({ checks: () => 'wrong' })],
     ["not from 'barksim/inside'", () => ({ checks: [inside.always('rule' as never, (() => true) as never)] })],
     ["unknown option 'atEnd'", () => ({ atEnd: {} })],
     ['too short for faults', () => ({ duration: 30_000, faults: ['pause'] })],

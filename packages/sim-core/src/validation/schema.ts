@@ -124,6 +124,8 @@ export interface ObjectDetails<Shape> {
   readonly expected?: string;
   /** Text to append to the list of known keys when reporting an unknown key. */
   readonly remark?: string;
+  /** What to expect instead of an unknown key that is a likely guess, rather than a typo. */
+  readonly hints?: ReadonlyMap<string, string>;
   /** The schema for unlisted keys. By default they are rejected, because nothing would read them. */
   readonly others?: Schema | undefined;
 }
@@ -137,6 +139,7 @@ export function object<Shape>(entries: Entries<Shape>, details: ObjectDetails<No
   const explainKey = (issue: v.GenericIssue): string => {
     const { key, input } = issue.path![0] as v.ObjectPathItem;
     if (!isUnknownKey(issue)) return v.safeParse(schemas[key]!, undefined).issues?.[0].message ?? 'a value';
+    if (details.hints?.has(key)) return `expected ${details.hints.get(key)}`;
     // If just one required key is missing, the user may know it by another name.
     const missing = required.filter((name) => !(name in input));
     const similar = [...new Set([...(missing.length === 1 ? missing : []), ...suggestKeys(key, entries)])].join(' or ');

@@ -1,0 +1,24 @@
+/** Gives protocols the same option validation and error messages as barksim's own functions. */
+import * as s from '@barksim/sim-core/schema';
+
+/**
+ * Throws ContractError unless each option has a default and is of the same type. If the default is a non-negative
+ * integer, the option must be one too. `owner` tells the user where the options were passed.
+ *
+ * @example
+ * import { checkOverrides } from 'barksim/protocols';
+ *
+ * checkOverrides({ fanout: 5 }, { fanout: 3, pushes: true }, 'gossip()');
+ */
+export function checkOverrides(options: unknown, defaults: object, owner: string): void {
+  const entries = Object.entries(defaults).map(([name, value]) => [name, schemaLike(value)]);
+  s.checkOptions(options, s.object(Object.fromEntries(entries)), owner);
+}
+
+function schemaLike(sample: unknown): s.Schema {
+  if (sample === null || sample === undefined) return s.anything;
+  if (Array.isArray(sample)) return s.listOf(s.anything);
+  if (typeof sample === 'object') return s.anObject();
+  if (Number.isInteger(sample) && Number(sample) >= 0) return s.count;
+  return s.satisfying((value) => typeof value === typeof sample, `a ${typeof sample}`);
+}
