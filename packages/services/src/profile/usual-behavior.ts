@@ -1,5 +1,6 @@
 /** How services behave without faults. It's stored in the plan, as a baseline for the end-of-run rules. */
 import type { Plan, RunReport } from '@barksim/sim-core';
+import { maskName } from '@barksim/sim-core/internal';
 import { listOf, recordOf, text } from '@barksim/sim-core/schema';
 import type { ProfilingProbe } from '../watch/service-status.ts';
 
@@ -24,13 +25,16 @@ export const USUAL_FIELDS = { usualRoutes: recordOf(listOf(text)), usualLines: t
 export class UsualBehavior {
   /** One map per node, keyed by group. It holds each route that has worked, and is false if the route failed later. */
   readonly #routes = new Map<string, Map<string, boolean>[]>();
+  /** The run's mask. It's applied last, once it knows all of the run's credentials. */
+  #mask = (text: string): string => text;
 
   /** Returns the probe method that records one node's responses. */
   watchNode(group: string): Pick<ProfilingProbe, 'watchAnswer'> {
     const routes = new Map<string, boolean>();
     this.#routes.set(group, [...(this.#routes.get(group) ?? []), routes]);
     return {
-      watchAnswer(route, isError) {
+      watchAnswer: (route, isError, mask = this.#mask) => {
+        this.#mask = mask;
         // Ignore errors before the first success, because the server may still be starting.
         if (isError ? routes.has(route) : !routes.has(route)) routes.set(route, !isError);
       },
@@ -43,7 +47,7 @@ export class UsualBehavior {
       // A server may stop when its work is done.
       if (!Object.keys(tested.nodes[group] ?? {}).every((name) => processes[name]?.ports.length)) return [];
       const routes = [...nodes[0]!.keys()].filter((route) => nodes.every((each) => each.get(route) === true));
-      return routes.length === 0 ? [] : [[group, routes] as const];
+      return routes.length === 0 ? [] : [[group, routes.map((route) => maskName(route, this.#mask))] as const];
     });
     return groups.length === 0 ? {} : { usualRoutes: Object.fromEntries(groups) };
   }

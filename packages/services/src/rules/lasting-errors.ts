@@ -1,6 +1,7 @@
 /** The `process/recovers` rule: a route that works without faults must work again once the faults are over. */
 import type { RuleFacts } from '@barksim/authoring/internal';
 import { findFaultDefinition, SECOND, type Micros, type Plan } from '@barksim/sim-core';
+import { standsFor } from '@barksim/sim-core/internal';
 import { SERVICE_FAULTS } from '../faults/kinds/all.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
 import type { ProcessSuspicion, Surroundings } from './suspicion.ts';
@@ -13,8 +14,9 @@ export function findLastingErrors(
   { usualRoutes, faultsEndMicros }: Surroundings,
 ): ProcessSuspicion[] {
   const fromMicros = Math.max(faultsEndMicros, watched.clock.eventMicros - RECENT);
-  return usualRoutes.flatMap((route) => {
-    const errors = watched.requests.errorsInARow.get(route);
+  const failing = [...watched.requests.errorsInARow];
+  return usualRoutes.flatMap((usual) => {
+    const [route, errors] = failing.find(([name]) => standsFor(usual, name)) ?? [];
     if (errors === undefined || errors.lastMicros < fromMicros) return [];
     const how = errors.status === undefined ? 'by closing the connection' : `with status ${errors.status}`;
     const seen =

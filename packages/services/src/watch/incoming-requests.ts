@@ -130,7 +130,8 @@ export class IncomingRequests {
       this.errorsInARow.delete(route);
       this.#workedRoutes.add(route);
     }
-    if (status !== undefined) (this.#watched.guest.probe as ProfilingProbe).watchAnswer?.(route, isError);
+    const { probe, mask } = this.#watched.guest;
+    if (status !== undefined) (probe as ProfilingProbe).watchAnswer?.(route, isError, mask);
   }
 
   #noteWrite(request: IncomingRequest, chunk: string | Uint8Array, isLast: boolean): void {

@@ -5,7 +5,7 @@ import type { Micros, ProcessStatus, RuntimeProbe, RunReport } from '@barksim/si
 /** The extra probe methods that are available during the profiling run. */
 export interface ProfilingProbe extends RuntimeProbe {
   /** Reports that the program responded on a route such as `GET /orders/*`. */
-  watchAnswer?(route: string, isError: boolean): void;
+  watchAnswer?(route: string, isError: boolean, mask?: (text: string) => string): void;
   /** Reports a line of output, with credentials masked. */
   watchLine?(line: string): void;
   /** Reports a timer that the program or a package sets at `site`, such as `src/jobs.ts:7`. */

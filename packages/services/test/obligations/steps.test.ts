@@ -91,3 +91,12 @@ it('masks a secret in a counted route', async () => {
   const { tested } = await callFromEventLoop(() => runSeed(scenarios.secretRoute, '1'));
   expect(Object.keys(tested.routes!)).toEqual([expect.stringMatching(/^POST board\/(?!opensesame).{10}$/)]);
 });
+
+it("masks the secrets in a failed run's plan, which still replays", async () => {
+  const { plan, verdict, fingerprint, faultsFired } = await callFromEventLoop(() => runSeed(scenarios.secretCall, '1'));
+  expect(JSON.stringify(plan)).not.toMatch(/opensesame|hocuspocus/);
+  expect(new Set(plan.usualRoutes!['board']).size).toBe(2);
+  expect(plan.faults).toContain(faultsFired[0]);
+  const replayed = await callFromEventLoop(() => runSeed(scenarios.secretCall, '1', { plan }));
+  expect(replayed).toMatchObject({ verdict, fingerprint, plan });
+});

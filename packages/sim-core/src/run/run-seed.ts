@@ -1,5 +1,6 @@
 /** Runs one seed of a scenario from start to finish and reports the result. */
 import { usualEndMicros, WorldSource } from './build-world.ts';
+import { maskFaults } from './mask-faults.ts';
 import type { FaultController } from '../engine/faults/fault-controller.ts';
 import { ImmerRunner } from '../engine/handlers/immer-runner.ts';
 import { watchHandlers, withMoment } from '../engine/handlers/moment.ts';
@@ -334,6 +335,10 @@ function reportRun(
   const serverRecordings = hasFailed ? reportRecordings(world, plan) : {};
   const isInconclusive = world.inconclusive.length > 0 || Object.keys(tested.skipped).length > 0;
   const verdictWithoutViolation = isInconclusive ? 'inconclusive' : 'pass';
+  const runFaults = {
+    plan: resolvedPlan(plan, world),
+    faultsFired: faults.fired.map((position) => faults.faults[position] as Fault),
+  };
   return {
     scenario: scenario.name,
     seed: source.seed,
@@ -353,8 +358,7 @@ function reportRun(
     ...(hasFailed && { fingerprintsAt: findings.fingerprints }),
     strict: world.strict,
     coverage: Object.fromEntries([...coverage, ...networkCoverage(world.network), ...faultCoverage(faults, coverage)]),
-    plan: resolvedPlan(plan, world),
-    faultsFired: faults.fired.map((position) => faults.faults[position] as Fault),
+    ...(hasFailed ? maskFaults(runFaults, world.secrets) : runFaults),
     faultOutcomes: (scenario.declaredFaults?.written ?? []).map((_, position) => faults.outcomeOf(position)),
     affectedCalls: faults.calls.affectedCalls,
     unmatchedInterventions: plan.interventions === undefined ? [] : (world.interventions?.unmatched ?? []),

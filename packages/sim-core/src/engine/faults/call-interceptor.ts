@@ -11,6 +11,7 @@ import type { FaultWindow, Target } from '../../values/fault-data.ts';
 import type { NodeId, Typed } from '../../values/ids.ts';
 import { formatMicros, MILLISECOND, type Micros } from '../../values/time.ts';
 import type { CallFaultFact } from '../../trace/facts.ts';
+import { standsFor } from '../../trace/masked-names.ts';
 import { StopSignal } from '../handlers/exit-signal.ts';
 import { endOutage, losePower, pauseNode, resumeNode } from '../node/node-life.ts';
 import type { SimNode } from '../node/sim-node.ts';
@@ -144,7 +145,7 @@ export class CallInterceptor {
 
   #matches({ position, made }: CallTarget, call: Call): boolean {
     const { call: kind = call.kind, follows } = this.#faultAt(position);
-    if (kind !== call.kind) return false;
+    if (!standsFor(kind, call.kind)) return false;
     if (follows === undefined) return true;
     const isAfter = this.#targets.some((target) => target.position === position - 1 && target.affected > 0);
     return isAfter && (follows === 'any-call' || made.get(call.kind) === 1);
@@ -163,11 +164,12 @@ export class CallInterceptor {
   #releaseCompeting(caller: SimNode, call: Call): boolean {
     const waiting = this.#effects.filter(
       // A state machine that sends the same message to its next peer does not compete with itself.
-      ({ awaits, message, node }) => awaits === call.kind && (message?.payload.type !== awaits || node !== caller.id),
+      ({ awaits, message, node }) =>
+        standsFor(awaits, call.kind) && (message?.payload.type !== call.kind || node !== caller.id),
     );
     for (const { id, position, awaits: _awaits, ...effect } of waiting) {
       const fault = this.#faultAt(position);
-      const delay = fault.call === call.kind ? 0 : OVERTAKING_MICROS;
+      const delay = standsFor(fault.call, call.kind) ? 0 : OVERTAKING_MICROS;
       this.#effects = this.#effects.map((each) => (each.id === id ? { id, position, ...effect } : each));
       if (effect.release === undefined) this.#world.faults.scheduleStep(fault, this.#world.nowMicros + delay, id);
       else effect.release(delay);

@@ -1,0 +1,29 @@
+/** Masks the calls that a failed run's faults name, because its plan ends up in a failure file. */
+import type { Fault } from '../faults/fault.ts';
+import { maskName } from '../trace/masked-names.ts';
+import type { Secrets } from '../trace/secrets.ts';
+import type { RunReport } from './run.ts';
+
+type RunFaults = Pick<RunReport, 'plan' | 'faultsFired'>;
+
+export function maskFaults({ plan, faultsFired }: RunFaults, secrets: Secrets): RunFaults {
+  // The shrinker compares the lists by identity, so each fault gets only one copy.
+  const copies = new Map<Fault, Fault>();
+  const copyOf = (fault: Fault): Fault => {
+    if (!copies.has(fault)) copies.set(fault, maskFault(fault, secrets));
+    return copies.get(fault)!;
+  };
+  const drawn = plan.drawn && { ...plan.drawn, faults: plan.drawn.faults.map(copyOf) };
+  return {
+    plan: { ...plan, faults: plan.faults.map(copyOf), ...(drawn && { drawn }) },
+    faultsFired: faultsFired.map(copyOf),
+  };
+}
+
+function maskFault(fault: Fault, { mask }: Secrets): Fault {
+  if (fault.kind !== 'call-fault') return fault;
+  const call = fault.call && maskName(fault.call, mask);
+  const awaits = fault.awaits && maskName(fault.awaits, mask);
+  if (call === fault.call && awaits === fault.awaits) return fault;
+  return { ...fault, ...(call && { call }), ...(awaits && { awaits }) };
+}
