@@ -1,4 +1,4 @@
-/** Compiles the guest to store.wasm. The argument is the version of etcd/raft. */
+/** Compiles the Go program to store.wasm. The optional argument selects the etcd/raft version. */
 import { spawnSync } from 'node:child_process';
 
 const FLAGS = new Map([
@@ -12,7 +12,7 @@ function fail(message) {
 }
 
 const [version = '3.7.0'] = process.argv.slice(2);
-if (!FLAGS.has(version)) fail(`unknown version ${version} of etcd/raft: expected ${[...FLAGS.keys()].join(' or ')}`);
+if (!FLAGS.has(version)) fail(`unknown etcd/raft version ${version}: expected ${[...FLAGS.keys()].join(' or ')}`);
 
 const args = [
   'build',

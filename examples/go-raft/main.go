@@ -93,7 +93,7 @@ func startRaft(id string, peers []string, state *store) *raft.Raft {
 	return node
 }
 
-// await reports whether the operation succeeds. If it fails, as on a follower, the client gets status 503.
+// await waits for an operation and reports whether it succeeded. On failure, such as on a follower, it sends a 503.
 func await(w http.ResponseWriter, operation raft.Future) bool {
 	err := operation.Error()
 	if err != nil {
@@ -126,7 +126,7 @@ func main() {
 		await(w, node.Apply(must(json.Marshal(command{r.PathValue("key"), string(value)})), time.Second))
 	})
 	http.HandleFunc("GET /keys/{key}", func(w http.ResponseWriter, r *http.Request) {
-		// The barrier proves that this node still leads, and that it has applied all earlier writes.
+		// The barrier proves that this node is still the leader and has applied all earlier writes.
 		if !await(w, node.Barrier(time.Second)) {
 			return
 		}

@@ -1,4 +1,4 @@
-// Raft as in figure 2 of the paper, with JSON over UDP and one file. It has one mistake, on purpose.
+// Raft from figure 2 of the paper, using JSON over UDP and a single state file. It contains one deliberate bug.
 import { createSocket } from 'node:dgram';
 import fs from 'node:fs';
 
@@ -112,7 +112,7 @@ export class Raft {
     this.#send(from, { type: 'append-reply', success: true, index });
   }
 
-  /** The logs are equal up to `index`. After a refusal, the leader continues from there. */
+  /** The follower's log matches up to `index`. After a rejection, the leader resumes from there. */
   #onAppendReply({ from, success, index }) {
     if (this.role !== 'leader') return;
     if (success) this.matchIndex[from] = Math.max(this.matchIndex[from], index);

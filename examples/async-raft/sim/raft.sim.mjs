@@ -18,10 +18,10 @@ function describe(path, request, reply) {
   return { type: 'append-entries', term, prevLogIndex: previous, prevLogTerm: previousTerm };
 }
 
-// Over HTTP and gRPC, a reply comes with its request.
+// For HTTP and gRPC, barksim pairs each reply with its request.
 const ofCall = ({ path, json, request }) => (request ? describe(path, request.json, json) : describe(path, json));
 
-// Over UDP and TCP, an id connects them. All nodes share `memory`, and two of them may choose the same id.
+// For UDP and TCP, we pair them by id. The key includes both nodes, because all nodes share `memory`.
 function ofEnvelope({ from, to, json, memory }) {
   const isRequest = json.path !== undefined;
   const key = isRequest ? `${from} ${to} ${json.id}` : `${to} ${from} ${json.id}`;
@@ -35,7 +35,7 @@ function scenario(name, TRANSPORT, message, ELECTION_MILLIS = '150') {
   const ids = { n1: 0, n2: 1, n3: 2 };
   return defineScenario({
     name,
-    // A node exits after an error of its disk. An uncaught error still fails the run.
+    // Nodes exit on purpose after a disk error. An uncaught error still fails the run.
     nodes: { n: [3, nodeProcess('./sim/server.mjs', { env, onError: 'report' })] },
     duration: '5s',
     checks: [raftKit({ group: 'n', view: (state) => state.exposed.raft, ids, disk, message })],

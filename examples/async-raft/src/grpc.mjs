@@ -1,4 +1,4 @@
-// Calls as unary gRPC. The messages are JSON, so that no .proto file is needed.
+// A unary gRPC transport. Messages are JSON, so no .proto file is needed.
 import grpc from '@grpc/grpc-js';
 
 const encode = (value) => Buffer.from(JSON.stringify(value));

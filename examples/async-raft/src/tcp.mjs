@@ -1,4 +1,4 @@
-// Calls as JSON on long-lived TCP connections. Each message follows its length in four bytes.
+// Sends JSON over long-lived TCP connections. Each message has a four-byte length prefix.
 import { connect, createServer } from 'node:net';
 
 const sockets = new Map();

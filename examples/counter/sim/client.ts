@@ -1,4 +1,4 @@
-/** Increments the counter again and again, at any of the servers. */
+/** Increments the counter in a loop, using a random server each time. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { history } from 'barksim/inside';
 
@@ -13,7 +13,7 @@ for (;;) {
     if (!response.ok) throw new Error(await response.text());
     history.ok(operation, await response.json());
   } catch (error) {
-    // The servers may have counted it or not.
+    // The increment may or may not have taken effect.
     history.unknown(operation, String(error));
   }
 }

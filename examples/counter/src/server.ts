@@ -1,7 +1,7 @@
 /**
- * A counter on several servers. Every increment gets a value of its own. The counter works while a majority of the
- * servers is running. The algorithm is CASPaxos (Rystsov, 2018): each increment is a round, which the server that gets the
- * request leads.
+ * A replicated counter in which every increment returns a unique value. It stays available as long as a majority of the
+ * servers is running. The algorithm is CASPaxos (Rystsov, 2018): each increment is one round, led by the server that
+ * received the request.
  */
 import { closeSync, existsSync, fsyncSync, openSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
@@ -19,7 +19,7 @@ const majority = Math.floor(servers.length / 2) + 1;
 
 let state: State = { round: 0, value: 0, storedIn: 0 };
 if (existsSync('state.json')) state = JSON.parse(readFileSync('state.json', 'utf8')) as State;
-/** The latest round in which another server has voted, as far as this one knows. */
+/** The latest round that this server has seen in a reply. */
 let latestRound = 0;
 
 /** Makes the state durable. */
@@ -35,7 +35,7 @@ function save(next: State): void {
   }
 }
 
-/** Votes once in each round, and never in an earlier one. */
+/** Grants a vote only if the round is later than any this server has voted in. */
 function vote(round: number): boolean {
   if (round <= state.round) return false;
   save({ ...state, round });
@@ -48,7 +48,7 @@ function store(round: number, value: number): boolean {
   return true;
 }
 
-/** Returns the states of a majority that agrees. Throws if there is none. */
+/** Sends a request to all servers and returns the states of those that accept it. Throws without a majority. */
 async function askMajority(path: string): Promise<State[]> {
   const agreed: State[] = [];
   const ask = async (server: string): Promise<void> => {
@@ -65,7 +65,7 @@ async function askMajority(path: string): Promise<State[]> {
 const latestOf = (states: State[]): State =>
   states.reduce((left, right) => (left.storedIn > right.storedIn ? left : right));
 
-/** The voters may know a later value than this server. */
+/** Runs one round. It starts from the voters' latest value, which may be newer than this server's. */
 async function increment(): Promise<number> {
   const round = Math.max(latestRound, state.round) + 1;
   const votes = await askMajority(`vote/${round}`);

@@ -1,7 +1,7 @@
 package main
 
-// This file has the formats of messages and records. They are plain JSON in place of Raft's protocol buffers, so that
-// the properties and the debugger can read them.
+// This file defines the message and disk record formats. They use plain JSON instead of Raft's protocol buffers, so
+// that checks and the debugger can read them.
 
 import (
 	"net/url"
@@ -9,7 +9,7 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 )
 
-// A message is a request of a client, its answer, or a message of Raft.
+// A message is a client request, a reply to a client, or a Raft message.
 type message struct {
 	Type string `json:"type"`
 
@@ -32,7 +32,7 @@ type message struct {
 	Context    string  `json:"context,omitzero"` // Escaped, because it may be binary.
 }
 
-// A record is what one Ready writes to the disk. Its entries replace all entries from their first index on.
+// A record holds the data that one Ready writes to disk. Its entries overwrite the log from their first index onward.
 type record struct {
 	hardState
 	Entries []entry `json:"entries,omitempty"`

@@ -1,4 +1,4 @@
-// Command guest is a replicated key-value store on etcd/raft that runs as a WebAssembly node of barksim.
+// Command guest is a replicated key-value store built on etcd/raft. It runs in barksim as a WebAssembly node.
 //
 // This file is the interface to the simulator: events come in, and effects go out, both as JSON.
 package main
@@ -45,7 +45,7 @@ var (
 // main never runs, because the module is a library.
 func main() {}
 
-// inbox returns the memory to which the host writes the next event.
+// inbox allocates the buffer that the host writes the next event into.
 //
 //go:wasmexport inbox
 func inbox(size int32) unsafe.Pointer {

@@ -4,7 +4,7 @@ package main
 
 import pb "go.etcd.io/raft/v3/raftpb"
 
-// Version 3.7 has pointers to its protocol buffers and their fields, where 3.6 has values.
+// Version 3.7 uses pointers for protocol buffers and their fields, whereas 3.6 uses values.
 type (
 	pbConfState = *pb.ConfState
 	pbEntry     = *pb.Entry

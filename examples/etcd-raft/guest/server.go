@@ -19,7 +19,7 @@ type options struct {
 	CheckQuorum bool `json:"checkQuorum"`
 }
 
-// status is what the properties see of a server, besides its log.
+// status is the server state that checks can see, apart from the log.
 type status struct {
 	hardState
 	Role   string `json:"role"`
@@ -33,11 +33,11 @@ var roles = map[raft.StateType]string{
 	raft.StateLeader:       "leader",
 }
 
-// A server drives a RawNode with asynchronous storage writes. It takes each Ready at once, so the properties see every
-// change in the event that causes it. The messages of a Ready wait until it is durable.
+// A server drives a RawNode with asynchronous storage writes. It consumes each Ready immediately, so checks see every
+// change in the event that caused it. A Ready's messages are held back until its data is durable.
 type server struct {
 	id      uint64
-	peers   []string // Raft knows peers[i] by the ID i+1.
+	peers   []string // peers[i] has Raft ID i+1.
 	node    *raft.RawNode
 	storage *raft.MemoryStorage
 	store   *store
@@ -87,13 +87,13 @@ func startServer(name string, peers []string, opts options, records []record) *s
 	s.store = newStore(s.node)
 	setTimer("tick", tickInterval)
 
-	// After a kill, the records may be only in the page cache. Nothing leaves the server until they are durable.
+	// After a kill, the records may exist only in the page cache, so send nothing until they are durable.
 	s.queue = []pendingReady{{awaitsSync: true}}
 	syncRecords()
 	return s
 }
 
-// restore replays the records of earlier lives.
+// restore replays the records written before the last restart.
 func (s *server) restore(records []record) {
 	var entries []entry
 	for _, r := range records {
@@ -107,7 +107,7 @@ func (s *server) restore(records []record) {
 	s.show(entries)
 }
 
-// show exposes the status, and entries that are new in the log.
+// show exposes the status and any new log entries to the checks.
 func (s *server) show(entries []entry) {
 	expose("status", s.status)
 	if len(entries) > 0 {
@@ -131,14 +131,14 @@ func (s *server) receive(from string, m message) {
 	}
 }
 
-// ignoreDropped accepts that Raft drops a proposal while it knows no leader. The client retries.
+// ignoreDropped tolerates proposals that Raft drops when there is no known leader, because the client will retry.
 func ignoreDropped(err error) {
 	if !errors.Is(err, raft.ErrProposalDropped) {
 		check(err)
 	}
 }
 
-// handleReadies continues until Raft has nothing to do.
+// handleReadies processes Readies until there are none left.
 func (s *server) handleReadies() {
 	for s.node.HasReady() {
 		ready := s.node.Ready()
@@ -155,7 +155,7 @@ func (s *server) handleReadies() {
 			s.show(entries)
 		}
 
-		// A new commit index alone need not be stored.
+		// Nothing needs to be stored if only the commit index changed.
 		if ready.MustSync {
 			appendRecord(record{s.status.hardState, entries})
 			syncRecords()

@@ -10,16 +10,16 @@ import (
 )
 
 // A store is the replicated state machine. Any server accepts requests, and Raft forwards them to the leader. A client
-// has one request at a time, and the IDs of its requests grow.
+// makes one request at a time, with increasing IDs.
 type store struct {
 	node    *raft.RawNode
 	applied uint64
 	values  map[string]string
 	lastPut map[string]int // By client. Keeps a retry from being applied twice.
 
-	// Requests that this server has received, and not yet answered.
+	// Requests that this server has received but not yet answered.
 	puts        map[string]int  // By client.
-	unconfirmed map[string]read // By the context of their ReadIndex.
+	unconfirmed map[string]read // By ReadIndex context.
 	confirmed   []read
 }
 
@@ -52,7 +52,7 @@ func (s *store) get(client string, m message) {
 	s.node.ReadIndex([]byte(context))
 }
 
-// confirm notes the entries that reads must wait for.
+// confirm records the index that each confirmed read must wait for.
 func (s *store) confirm(states []raft.ReadState) {
 	for _, state := range states {
 		context := string(state.RequestCtx)
@@ -74,7 +74,7 @@ func (s *store) answerReads() {
 
 func (s *store) apply(e entry) {
 	s.applied = e.Index
-	// The first entry of a leader is empty.
+	// A new leader's first entry is empty.
 	if e.Data == "" {
 		return
 	}

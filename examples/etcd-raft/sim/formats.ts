@@ -1,4 +1,4 @@
-/** The fields of the guest's JSON that the scenario reads. */
+/** Types for the parts of the Go program's JSON that the scenario reads. */
 import type { WasmState } from 'barksim';
 
 interface Entry {
@@ -24,7 +24,7 @@ export interface DiskRecord extends HardState {
   readonly entries?: readonly Entry[];
 }
 
-/** The guest leaves out fields that are 0 or false. */
+/** A message from the Go program, which omits fields that are 0 or false. */
 export interface Message {
   readonly type: string;
   readonly key?: string;

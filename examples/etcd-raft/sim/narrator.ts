@@ -1,4 +1,4 @@
-/** Adds to stories what a leader does about reads after it has been replaced. Narrators do not affect runs. */
+/** Describes, in failure reports, how a leader handles reads after it has been replaced. Doesn't affect the run. */
 import type { Narrator } from 'barksim/protocols';
 import type { Message, State } from './formats.ts';
 

@@ -1,4 +1,4 @@
-/** Tells the Raft kit how to read the state, the disk and the messages of the guest. */
+/** Tells the Raft kit how to read the Go program's state, disk and messages. */
 import type { DurableView } from 'barksim/protocols';
 import { raftKit, type RaftMessageView } from 'barksim/raft';
 import type { DiskRecord, Message, State } from './formats.ts';

@@ -1,4 +1,4 @@
-// Stands for the mail service of another company. `GET` tells the test whether a confirmation was sent.
+// Stands in for a third-party mail service. The test uses `GET` to check whether a confirmation was sent.
 import { createServer } from 'node:http';
 
 const sent = new Set<string>();

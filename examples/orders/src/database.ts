@@ -1,4 +1,4 @@
-// The tables of the shop, and its connections to PostgreSQL.
+// The shop's tables and its PostgreSQL connection pool.
 import { drizzle } from 'drizzle-orm/node-postgres';
 import { integer, pgTable, serial, text } from 'drizzle-orm/pg-core';
 import pg from 'pg';
@@ -15,7 +15,7 @@ export const orders = pgTable('orders', {
   product: text().notNull(),
 });
 
-/** The confirmations that have to be sent. It is also the queue of the workers. */
+/** Confirmations waiting to be sent. The workers use this table as their job queue. */
 export const outbox = pgTable('outbox', {
   id: serial().primaryKey(),
   cart: text().notNull(),
@@ -26,14 +26,14 @@ const pool = new pg.Pool({
   connectionTimeoutMillis: 2000,
   query_timeout: 5000,
 });
-// Without these listeners, a broken connection ends the process.
+// Without these listeners, a broken connection would crash the process.
 pool.on('error', () => {}).on('connect', (client) => client.on('error', () => {}));
 
 export const db = drizzle(pool);
 
 type Transaction = Parameters<Parameters<typeof db.transaction>[0]>[0];
 
-/** Like `db.transaction`, but closes the connection after an error. After a timeout, its transaction may still be open. */
+/** Like `db.transaction`, but closes the connection on error, because a timeout can leave the transaction open. */
 export async function transaction<Result>(body: (tx: Transaction) => Promise<Result>): Promise<Result> {
   const client = await pool.connect();
   try {

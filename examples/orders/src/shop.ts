@@ -1,4 +1,4 @@
-// Takes orders: `POST /carts/CART/PRODUCT` buys one item. The outbox gets a confirmation in the same transaction.
+// `POST /carts/CART/PRODUCT` orders one item and adds a confirmation to the outbox in the same transaction.
 import { createServer } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eq } from 'drizzle-orm';
@@ -6,7 +6,7 @@ import { orders, outbox, products, transaction } from './database.ts';
 
 const ATTEMPTS = 3;
 
-/** Returns the status of the response. */
+/** Places an order and returns the HTTP status to respond with. */
 function placeOrder(cart: string, product: string): Promise<number> {
   return transaction(async (tx) => {
     const [item] = await tx.select().from(products).where(eq(products.name, product));

@@ -1,9 +1,9 @@
-// Sends the confirmations of the outbox. Several workers share it: each skips the rows that another one has locked.
+// Sends confirmations from the outbox. Several workers can share it, because each one skips locked rows.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eq } from 'drizzle-orm';
 import { outbox, transaction } from './database.ts';
 
-/** The mail service sends one mail for each cart, however often it is asked. */
+/** Sends a confirmation. This is safe to repeat, because the mail service sends only one email per cart. */
 async function confirm(cart: string): Promise<void> {
   const response = await fetch(`http://mail/confirmations/${cart}`, {
     method: 'PUT',
@@ -12,7 +12,7 @@ async function confirm(cart: string): Promise<void> {
   if (!response.ok) throw new Error(`the mail service answers ${response.status}`);
 }
 
-/** Returns whether there was a job. */
+/** Runs the next job. Returns false if there was none. */
 async function runJob(): Promise<boolean> {
   const job = await transaction(async (tx) => {
     const [next] = await tx.select().from(outbox).orderBy(outbox.id).limit(1).for('update', { skipLocked: true });

@@ -1,6 +1,6 @@
 /**
  * Chain replication: writes pass through a chain of servers, and the last one answers reads (van Renesse and Schneider,
- * 2004). Clients see only what all servers have stored. This chain waits for failed servers, and does not replace them.
+ * 2004). Clients see only what all servers have stored. This version waits for failed servers to come back.
  */
 import { defineScenario, linearizable, program, progress, storeClients } from 'barksim';
 import type { Node, NodeId, StoreRequest } from 'barksim';
@@ -8,7 +8,7 @@ import type { Node, NodeId, StoreRequest } from 'barksim';
 interface Store {
   version: number;
   values: Record<string, string>;
-  /** The last `put` of each client. */
+  /** The id of each client's last `put`. */
   done: Record<NodeId, number>;
 }
 

@@ -1,6 +1,6 @@
 /**
- * A counter and a set without conflicts: replicas accept updates at once, also during a partition, and agree when they
- * have exchanged their states (Shapiro et al., "Conflict-free Replicated Data Types", 2011).
+ * A conflict-free counter and set. Replicas accept updates immediately, even during a partition, and converge once
+ * they have exchanged state (Shapiro et al., "Conflict-free Replicated Data Types", 2011).
  */
 import { always, defineScenario, eventually, MILLISECOND, program, type Node, type NodeId } from 'barksim';
 
@@ -12,14 +12,14 @@ interface Replica {
   counts: Record<NodeId, number>;
   /** Each addition to the set has its own tag. */
   added: Record<string, string>;
-  /** The tags that were removed. An addition that the remover has not seen stays. */
+  /** Removed tags. A removal only affects the additions that the replica had seen. */
   removed: Record<string, true>;
   justAdded: string | null;
 }
 type Message = { type: 'state'; replica: Replica };
 
 const rules = {
-  /** Replicas exchange their states many times. A count must not grow by that. */
+  /** Merging must be idempotent, because replicas exchange the same state many times. */
   mergeCounts: (mine: number, theirs: number) => Math.max(mine, theirs),
   tagOf: (_element: string, update: string) => update,
 };
@@ -78,11 +78,11 @@ export default defineScenario({
     always('no update is counted twice', ({ replica }) => {
       const updates = sum(replica.map(({ state }) => state.updates));
       const wrong = replica.find(({ state }) => sum(Object.values(state.counts)) > updates);
-      return wrong === undefined || `${wrong.name} has counted more than ${updates} updates`;
+      return wrong === undefined || `${wrong.name} counted more than the ${updates} updates that were made`;
     }),
     always('an added element is in the set', ({ replica }) => {
       const wrong = replica.find(({ state }) => state.justAdded !== null && !elements(state).includes(state.justAdded));
-      return wrong === undefined || `${wrong.name} has added ${wrong.state.justAdded}, and does not have it`;
+      return wrong === undefined || `${wrong.name} just added ${wrong.state.justAdded}, but it is not in the set`;
     }),
     eventually(
       'all updates are counted',

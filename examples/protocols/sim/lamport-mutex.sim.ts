@@ -2,7 +2,7 @@
  * Mutual exclusion with logical clocks (Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System",
  * 1978). Each worker has the same queue of requests. The oldest request wins.
  *
- * The algorithm needs links that keep the order of messages, and workers that do not crash.
+ * The algorithm assumes that messages arrive in order and that workers don't crash.
  */
 import { always, defineScenario, eventually, MILLISECOND, program, type Node, type NodeId } from 'barksim';
 
@@ -22,9 +22,9 @@ interface State {
 }
 
 const rules = {
-  /** Of two requests with the same time, that of the lower id is first. */
+  /** Orders requests by time. The lower worker id wins a tie. */
   isFirst: (mine: number, theirs: number, me: NodeId, id: NodeId) => mine < theirs || (mine === theirs && me <= id),
-  /** A later message from a worker shows that no older request of it is in flight. */
+  /** A later message from a worker proves that it has no older request still in flight. */
   hasHeard: (mine: number, heard: number) => heard > mine,
 };
 
@@ -84,11 +84,11 @@ export default defineScenario({
   checks: [
     always('one worker is inside', ({ worker }) => {
       const inside = worker.filter(({ state }) => state.isInside);
-      return inside.length <= 1 || `${inside.map(({ name }) => name).join(' and ')} are inside`;
+      return inside.length <= 1 || `${inside.map(({ name }) => name).join(' and ')} hold the lock at the same time`;
     }),
     eventually(
       'all workers get in',
-      ({ worker }) => worker.every(({ state }) => state.visits >= VISITS) || 'a worker still waits',
+      ({ worker }) => worker.every(({ state }) => state.visits >= VISITS) || 'a worker is still waiting',
     ),
   ],
   bugs: {

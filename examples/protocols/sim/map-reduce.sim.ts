@@ -1,6 +1,6 @@
 /**
- * MapReduce: workers count the words of some texts (Dean and Ghemawat, 2004). The master gives each task to another
- * worker if no result arrives, so that a task can have several results.
+ * MapReduce: workers count the words in a few sentences (Dean and Ghemawat, 2004). The master reassigns a task if its
+ * result doesn't arrive in time, so it may receive several results for the same task.
  */
 import { always, defineScenario, eventually, MILLISECOND, program, type Node } from 'barksim';
 
@@ -10,9 +10,9 @@ type Pairs = [word: string, count: number][];
 
 interface Task {
   id: string;
-  /** The text of a map task. */
+  /** The input to a map task. */
   text?: string;
-  /** The input of a reduce task: pairs with the same word. */
+  /** The input to a reduce task: all pairs for one word. */
   pairs?: Pairs;
 }
 
@@ -82,7 +82,7 @@ export default defineScenario({
       const wrong = master.state.reduced.find(
         ([word, count]) => words.filter((each) => each === word).length !== count,
       );
-      return wrong === undefined || `master counts '${wrong[0]}' ${wrong[1]} times`;
+      return wrong === undefined || `the master counted '${wrong[0]}' ${wrong[1]} times`;
     }),
     eventually(
       'all words are counted',

@@ -1,6 +1,6 @@
 /**
- * Multi-Paxos: servers agree on a log (Lamport, "Paxos Made Simple", 2001). A leader asks for earlier votes once. Then
- * each entry takes one round trip.
+ * Multi-Paxos: servers agree on a log (Lamport, "Paxos Made Simple", 2001). A new leader collects earlier votes once,
+ * and after that each entry takes a single round trip.
  */
 import { always, defineScenario, eventually, MILLISECOND, program, type Node, type NodeId } from 'barksim';
 
@@ -14,7 +14,7 @@ const promisedOf = (node: Node) => node.disk.cell<number>('promised');
 const votesOf = (node: Node) => node.disk.cell<Vote[]>('votes');
 
 const rules = {
-  /** The latest vote for a slot may have been chosen already. */
+  /** Reuses the value from the slot's latest vote, because it may already have been chosen. */
   valueFor: (votes: Vote[], own: string) => votes.toSorted((a, b) => b.ballot - a.ballot)[0]?.value ?? own,
   isChosen: (accepted: NodeId[], node: Node) => accepted.length === node.majority,
 };
@@ -33,7 +33,7 @@ const createServer = ({ valueFor, isChosen } = rules) =>
         node.sendToGroup({ type: 'prepare', ballot: state.ballot });
         state.timer = node.after(node.random.int(50, 150) * MILLISECOND, 'campaign');
       },
-      /** Proposes an entry, and repeats it until it is chosen. */
+      /** Proposes an entry, retrying until it is chosen. */
       propose({ ballot, promises, slot }, node, asked: number) {
         if (asked !== slot || Object.keys(promises).length < node.majority) return;
         const votes = Object.values(promises).flatMap((all) => all.filter((vote) => vote.slot === slot));
@@ -85,7 +85,7 @@ export default defineScenario({
     always('all servers learn the same log', (_nodes, { node, memory }) => {
       for (const [slot, value] of Object.entries(node?.state.log ?? {})) {
         if (!memory.has(slot)) memory.set(slot, value);
-        if (memory.get(slot) !== value) return `${node!.name} learns ${value}, but others ${memory.get(slot)}`;
+        if (memory.get(slot) !== value) return `${node!.name} learned ${value}, but others learned ${memory.get(slot)}`;
       }
       return true;
     }),

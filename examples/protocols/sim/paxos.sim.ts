@@ -1,5 +1,5 @@
 /**
- * Paxos: five nodes propose a value each, and agree on one (Lamport, "Paxos Made Simple", 2001).
+ * Paxos: five nodes each propose a value and agree on one of them (Lamport, "Paxos Made Simple", 2001).
  *
  * A proposer first asks a majority for their votes so far. It may propose its own value only if there are none.
  */
@@ -16,11 +16,11 @@ type Message =
   | { type: 'accept' | 'accepted'; vote: Vote }
   | { type: 'chosen'; value: string };
 
-/** What a node must remember after a crash. */
+/** The acceptor state, which must survive a crash. */
 const memoryOf = (node: Node) => node.disk.cell<{ promised: number; voted: Vote | null }>('acceptor');
 
 const rules = {
-  /** The value of the latest vote may have been chosen already. */
+  /** Reuses the value from the latest vote, because it may already have been chosen. */
   valueFor: (votes: Vote[], own: string) => votes.toSorted((a, b) => b.ballot - a.ballot)[0]?.value ?? own,
   /** A promise rules out all earlier ballots. */
   isOver: (ballot: number, promised: number) => ballot < promised,
@@ -37,7 +37,7 @@ const server = ({ valueFor, isOver } = rules) =>
       propose(state, node) {
         if (state.chosen !== null) return;
         const seen = Math.max(state.ballot, memoryOf(node).read()?.promised ?? 0);
-        // Higher than all ballots that this node has seen, and different from those of other nodes.
+        // Pick a ballot that is unique to this node and higher than any it has seen.
         state.ballot = (Math.floor(seen / 10) + 1) * 10 + node.id;
         state.promises = {};
         state.accepted = [];
@@ -89,7 +89,7 @@ export default defineScenario({
     }),
     eventually(
       'a value is chosen',
-      ({ server }) => server.some(({ state }) => state.chosen !== null) || 'no node knows a value',
+      ({ server }) => server.some(({ state }) => state.chosen !== null) || 'no node has learned a value',
     ),
   ],
   bugs: {

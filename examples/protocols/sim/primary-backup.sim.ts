@@ -1,6 +1,6 @@
 /**
- * Primary and backup: a store on two servers, of which one may fail. A monitor decides which server is the primary. The
- * backup answers each request, so that a replaced primary cannot. A backup without all data never becomes the primary.
+ * Primary and backup: a store on two servers that survives losing one. A monitor picks the primary, and only promotes
+ * a backup that is up to date. Replies go through the backup, which stops a replaced primary from answering clients.
  */
 import { defineScenario, linearizable, MILLISECOND, program, progress, storeClients } from 'barksim';
 import type { Node, NodeId, StoreRequest } from 'barksim';
@@ -24,7 +24,8 @@ const monitor = program({
       const isAlive = (id: NodeId) => node.clock.monotonic() - (state.heard[id] ?? 0) < 200 * MILLISECOND;
       const other = node.group('server').find((id) => id !== primary)!;
       const next = isAlive(primary) ? ([primary, isAlive(other) ? other : null] as const) : ([other, null] as const);
-      if ((next[0] !== primary && state.isReady) || (next[0] === primary && next[1] !== backup)) {
+      const shouldChange = next[0] === primary ? next[1] !== backup : state.isReady;
+      if (shouldChange) {
         state.view = { type: 'view', number: number + 1, primary: next[0], backup: next[1] };
         state.isReady = false;
         node.disk.cell('view').write(state.view);

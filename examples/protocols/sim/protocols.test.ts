@@ -41,7 +41,7 @@ const BUGS = [
   [vectorClocks, 'orders-each-author', 'no answer before its question', '5'],
 ] as const;
 
-// Paxos is over within milliseconds, so few of its runs lose a message.
+// Paxos finishes within milliseconds, so it needs more seeds before a run loses a message.
 for (const protocol of new Set(BUGS.map(([each]) => each)))
   simTest(protocol.name, protocol, { seeds: protocol === paxos ? 200 : 20 });
 

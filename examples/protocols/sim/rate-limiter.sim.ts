@@ -1,6 +1,6 @@
 /**
- * A rate limiter: gateways take a token from a bucket for each request, and lock the bucket meanwhile. A lock expires, so
- * it has a number, and the bucket refuses the holders of older locks (Kleppmann, "How to do distributed locking", 2016).
+ * A rate limiter: for each request, a gateway locks a shared bucket and takes a token. Locks expire, so each one has a
+ * fencing number that lets the bucket reject earlier holders (Kleppmann, "How to do distributed locking", 2016).
  */
 import { always, defineScenario, eventually, MILLISECOND, program, type Node } from 'barksim';
 
@@ -24,10 +24,10 @@ const locks = program({
   },
 });
 
-/** `added` counts the tokens that were added so far. `lock` is the latest lock that was used. */
+/** `added` counts the tokens added so far. `lock` is the highest lock number that the bucket has seen. */
 type Bucket = { tokens: number; added: number; lock: number };
 
-/** Locks matter for reads too: a gateway relies on the number that it has read. */
+/** Creates the bucket. Reads need fencing too, because a gateway computes its write from the count it read. */
 const createBucket = (checked: readonly ('read' | 'write')[] = ['read', 'write']) =>
   program({
     start(node: Node<Message>): Bucket {
@@ -87,11 +87,11 @@ export default defineScenario({
     always('gateways keep to the limit', ({ bucket, gateway }) => {
       const served = gateway.reduce((sum, { state }) => sum + state.served, 0);
       const allowed = CAPACITY + bucket.state.added;
-      return served <= allowed || `the gateways have served ${served} requests, but only ${allowed} were allowed`;
+      return served <= allowed || `the gateways served ${served} requests, but only ${allowed} were allowed`;
     }),
     eventually(
       'requests are served',
-      ({ gateway }) => gateway.every(({ state }) => state.served !== 0) || 'a gateway served none',
+      ({ gateway }) => gateway.every(({ state }) => state.served !== 0) || 'a gateway served no requests',
     ),
   ],
   bugs: {

@@ -1,6 +1,6 @@
 /**
- * A store with shards: each key has an owner among three servers, and moves to another one while clients use it. The key
- * takes along which requests it has executed. Without that, a retry after the move executes twice.
+ * A sharded store: each key is owned by one of three servers, and moves between them while clients use it. The record
+ * of executed requests moves with the key. Otherwise, a request retried after a move would execute twice.
  */
 import { defineScenario, linearizable, MILLISECOND, program, progress, storeClients } from 'barksim';
 import type { Node, NodeId, StoreRequest } from 'barksim';
@@ -10,7 +10,7 @@ interface Shard {
   epoch: number;
   owner: NodeId;
   value: string | null;
-  /** The last `put` of each client. */
+  /** The id of each client's last `put`. */
   done: Record<NodeId, number>;
 }
 
@@ -46,7 +46,7 @@ const createServer = ({ owns, pack } = rules) => {
       return Object.fromEntries(shards) as Record<string, Shard>;
     },
     timers: {
-      /** Repeats each shard that has moved away, because messages can be lost. */
+      /** Keeps resending each moved shard to its new owner, because messages can be lost. */
       'hand-over'(shards, node) {
         for (const shard of Object.values(shards))
           if (shard.owner !== node.id) node.sendWhenDurable(shard.owner, { type: 'shard', shard: pack(shard) });

@@ -1,6 +1,6 @@
 /**
- * SWIM: members find out which of them have failed, without a master (Das, Gupta and Motivala, 2002). Each pings one other
- * at a time, and asks a third one to try if no answer comes. All messages carry the beliefs of their sender.
+ * SWIM: members detect failures without a master (Das, Gupta and Motivala, 2002). Each member pings one peer at a
+ * time, and asks another peer to try if there is no answer. Every message carries its sender's beliefs.
  */
 import { defineScenario, eventually, MILLISECOND, program, SECOND, type Node, type NodeId } from 'barksim';
 
@@ -9,13 +9,13 @@ const RANK = { alive: 0, suspect: 1, dead: 2 };
 
 interface Belief {
   status: keyof typeof RANK;
-  /** Only the member itself increases it, to contradict a wrong belief. */
+  /** A member increments its own incarnation to refute a claim that it has failed. */
   incarnation: number;
 }
 
 type Message = { type: 'ping' | 'ping-for-me' | 'ack'; target: NodeId; asker: NodeId; beliefs: Belief[] };
 
-/** `awaited` is the member that was pinged, and has not answered. */
+/** `awaited` is the member that was pinged but hasn't answered yet. */
 type State = { beliefs: Belief[]; awaited: NodeId | null };
 
 const isNewer = (theirs: Belief, mine: Belief) =>
@@ -24,7 +24,7 @@ const isNewer = (theirs: Belief, mine: Belief) =>
 
 const rules = {
   nextIncarnation: (incarnation: number) => incarnation + 1,
-  /** Dead members are pinged too: a partition ends. */
+  /** Dead members are pinged too, because they may just have been behind a partition. */
   mayPing: (_belief: Belief) => true,
 };
 

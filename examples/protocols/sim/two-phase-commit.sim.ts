@@ -5,7 +5,7 @@ type Status = 'prepared' | 'commit' | 'abort';
 type Message = { type: 'prepare' | 'vote' | 'decision'; transaction: number; status: Status };
 const diskOf = (node: Node) => node.disk.cell<Record<number, Status>>('status');
 
-/** Announces a decision when it is on disk. The bug announces it at once. */
+/** The coordinator announces a decision once it is on disk. The buggy version announces it immediately. */
 const coordinator = (announce: 'sendWhenDurable' | 'send' = 'sendWhenDurable') => {
   function set(all: Record<number, Status>, transaction: number, status: Status, node: Node<Message>): void {
     all[transaction] = status;
@@ -40,7 +40,7 @@ const coordinator = (announce: 'sendWhenDurable' | 'send' = 'sendWhenDurable') =
   });
 };
 
-/** After a vote to commit, repeats the vote until the decision arrives. `inDoubt` is the status in the meantime. */
+/** A participant resends its commit vote until the decision arrives. `inDoubt` is its status while it waits. */
 const participant = (inDoubt: Status = 'prepared') =>
   program({
     start(node: Node<Message>) {

@@ -1,6 +1,6 @@
 /**
  * Causal broadcast: in a group chat, no member sees an answer before its question (Birman, Schiper and Stephenson,
- * 1991). A member shows a post when it has shown everything that the author had seen.
+ * 1991). A member shows a post only after showing everything that its author had seen.
  */
 import { always, defineScenario, eventually, MILLISECOND, program, type Node, type NodeId } from 'barksim';
 
@@ -12,10 +12,10 @@ interface Post {
   answers: string | null;
 }
 
-/** `seen` is the vector clock: how many posts of each member the author had seen. */
+/** `seen` is the vector clock: how many posts the author had seen from each member. */
 type Message = { type: 'post'; post: Post; author: NodeId; seen: number[] };
 
-/** Whether a member that has seen `mine` has seen everything that the author had seen. */
+/** Whether this is the author's next post, and the clock `mine` covers everything that the author had seen. */
 const isNext = ({ author, seen }: Message, mine: number[]) =>
   seen.every((count, member) => (member === author ? mine[member] === count : mine[member]! >= count));
 
@@ -52,7 +52,7 @@ export default defineScenario({
   name: 'vector-clocks',
   duration: '4s',
   nodes: { member: [4, createMember()] },
-  // Members do not repeat their posts, so no message may be lost.
+  // Members never resend a post, so these faults must not lose messages.
   faults: { kinds: ['slow-link', 'pause', 'reorder'], until: '1200ms' },
   checks: [
     always('no answer before its question', ({ member }, { node }) => {

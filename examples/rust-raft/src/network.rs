@@ -16,7 +16,7 @@ pub const RAFT_PORT: u16 = 7000;
 const MAX_QUEUED_MESSAGES: usize = 64;
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(1);
 
-/// Returns the queue of messages for a peer. It drops those that it cannot send, because Raft retries.
+/// Returns the send queue for a peer. Messages that can't be sent are dropped, because Raft will retry.
 pub fn connect(host: String) -> SyncSender<Message> {
     let (queue, messages) = mpsc::sync_channel::<Message>(MAX_QUEUED_MESSAGES);
     let send_until_error = move || -> Result<()> {

@@ -1,4 +1,4 @@
-//! Drives raft-rs, and applies its entries. One thread owns the node, so it needs no lock.
+//! Drives raft-rs and applies committed entries. A single thread owns the node, so no lock is needed.
 use std::collections::BTreeMap;
 use std::sync::mpsc::{Receiver, Sender, SyncSender};
 
@@ -28,7 +28,7 @@ impl Call {
     }
 }
 
-/// A key, and the value to write. A read has none. Reads go through the log too, so that they are never stale.
+/// A key and the value to write, or `None` for a read. Reads go through the log too, so they are never stale.
 type Command = (String, Option<String>);
 
 pub struct Node {
@@ -36,7 +36,7 @@ pub struct Node {
     peers: Vec<String>,
     queues: Vec<SyncSender<Message>>,
     values: BTreeMap<String, String>,
-    /// The calls that wait for a commit, by the term and index of their entries.
+    /// Calls waiting for their entries to commit, keyed by term and index.
     waiting: BTreeMap<(u64, u64), Call>,
 }
 
@@ -135,7 +135,7 @@ impl Node {
         self.raw.advance_append_async(ready);
         self.raw.on_persist_ready(number);
         self.raw.advance_apply();
-        // Without a report, the leader would wait forever for the ack of a lost snapshot.
+        // Without this report, the leader would wait forever for a lost snapshot to be acknowledged.
         for id in sent_snapshots {
             self.raw.report_snapshot(id, SnapshotStatus::Finish);
         }
@@ -145,7 +145,7 @@ impl Node {
         Ok(())
     }
 
-    /// Returns the nodes that were sent a snapshot.
+    /// Sends messages and returns the ids of the nodes that were sent a snapshot.
     fn send(&self, messages: Vec<Message>) -> Vec<u64> {
         let ids = messages.iter().filter(|message| message.has_snapshot()).map(|message| message.to).collect();
         for message in messages {

@@ -1,10 +1,10 @@
-//! The line for barksim's Raft kit.
+//! Formats the state line that barksim's Raft kit reads.
 use raft::{Raft, StateRole};
 use serde_json::json;
 
 use crate::storage::FileStorage;
 
-/// Describes a node that has stored all of its entries.
+/// Describes the node's state. Call this only after all of its entries have been stored.
 pub fn state_line(raft: &Raft<FileStorage>, peers: &[String]) -> String {
     let role = match raft.state {
         StateRole::Follower => "follower",

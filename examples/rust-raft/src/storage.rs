@@ -1,4 +1,4 @@
-//! Raft's storage, as one file that each change replaces. That is slow, but a power loss cannot tear it.
+//! Stores Raft's state in one file that is replaced on every change. This is slow, but safe from torn writes.
 use std::fs::{self, File};
 use std::io::Write;
 

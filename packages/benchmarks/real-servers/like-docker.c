@@ -1,8 +1,8 @@
 /*
  * Usage: like-docker PROGRAM ARGUMENTS...
  *
- * Runs a program without some of the system calls that Docker's default profile refuses: those with which a supervisor or
- * a server could control addresses, namespaces, other processes or the machine. It is not the whole profile.
+ * Runs a program under a subset of Docker's default seccomp profile. It blocks the system calls that a supervisor or
+ * server could use to control memory layout, namespaces, other processes or the machine.
  */
 #define _GNU_SOURCE
 #include <errno.h>

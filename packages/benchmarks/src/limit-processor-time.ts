@@ -1,4 +1,4 @@
-/** For `node --import`, with `?seconds=N` in the URL: sends the process SIGTERM after that much processor time. */
+/** Sends the process SIGTERM after N seconds of CPU time. Load it with `node --import` and `?seconds=N` in the URL. */
 import { isMainThread } from 'node:worker_threads';
 import { treeSeconds } from './real-servers/tree-time.ts';
 

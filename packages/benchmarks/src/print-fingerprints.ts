@@ -1,5 +1,5 @@
 /**
- * Prints the strict fingerprint of some seeds of every scenario, one per line. `npm run compare-nodes` checks that the
+ * Prints every scenario's strict fingerprints for a few seeds, one per line. `npm run compare-nodes` checks that the
  * output is the same on every Node.js version.
  */
 import { runSeed, SECOND } from '@barksim/sim-core';

@@ -1,4 +1,4 @@
-/** For `node --import`: prints the processor time as the last line of standard error, in microseconds. */
+/** Prints the CPU time in microseconds as the last line of standard error. Load it with `node --import`. */
 import fs from 'node:fs';
 import { isMainThread } from 'node:worker_threads';
 import { treeSeconds } from './real-servers/tree-time.ts';

@@ -1,4 +1,4 @@
-/** Copies of projects, so that campaigns leave no files in the repository, and can use any checkout of barksim. */
+/** Copies projects so that campaigns can use any barksim checkout and don't leave files in the repository. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -7,7 +7,7 @@ export const THIS_CHECKOUT = fileURLToPath(new URL('../../..', import.meta.url))
 
 const LEFT_OUT = new Set(['failures', 'barksim-failures', 'node_modules']);
 
-/** Copies a project without its saved failures, and links the barksim of a built checkout into the copy. */
+/** Copies a project without its saved failures, and links it to the barksim package in a built checkout. */
 export function copyProject(project: string | URL, directory: string, checkout: string): void {
   fs.cpSync(project, directory, { recursive: true, filter: (file) => !LEFT_OUT.has(path.basename(file)) });
   const modules = path.join(directory, 'node_modules');

@@ -1,7 +1,7 @@
 /** Reads and writes the committed JSON files that hold failing seeds and runs. */
 import fs from 'node:fs';
 
-/** For each bug, a scenario and a seed that it fails. */
+/** Maps each bug to a scenario and seed that expose it. */
 export type FailingSeeds = Record<string, { readonly scenario: string; readonly seed: number }>;
 
 export const KNOWN_BUGS_FILE = new URL('../../scenarios/test/golden/known-bugs.json', import.meta.url);

@@ -6,12 +6,12 @@ export function markdownRow(cells: readonly (string | number)[]): string {
   return `| ${cells.join(' | ')} |`;
 }
 
-/** Returns the lines of a table. */
+/** Formats a Markdown table as an array of lines. */
 export function markdown(head: readonly string[], body: readonly (readonly string[])[]): string[] {
   return [head, head.map(() => '---'), ...body].map(markdownRow);
 }
 
-/** Returns the names that the user typed, or all the known ones if there are none. Exits if a name is unknown. */
+/** Returns the names that the user typed, defaulting to all known names. Exits if a name is unknown. */
 export function chooseNames(noun: string, typed: readonly string[], known: readonly string[]): readonly string[] {
   const unknown = typed.find((name) => !known.includes(name));
   if (unknown === undefined) return typed.length > 0 ? typed : known;
@@ -25,13 +25,13 @@ export function chooseBugs<Bug extends { name: string }>(typed: readonly string[
   return chooseNames('bug', typed, known).map((name) => bugs[known.indexOf(name)]!);
 }
 
-/** Ends the script because of invalid arguments. */
+/** Prints a usage error and exits with status 2. */
 export function refuse(message: string): never {
   console.error(message);
   process.exit(2);
 }
 
-/** Parses the command line. Ends the script with `usage` if it is invalid. */
+/** Parses the command line. Prints `usage` and exits if it is invalid. */
 export function readArguments<Config extends ParseArgsConfig>(
   config: Config,
   usage: string,
@@ -43,9 +43,9 @@ export function readArguments<Config extends ParseArgsConfig>(
   }
 }
 
-/** Returns the value of an option that is a count. Ends the script if it is invalid. */
-export function parseCount(option: string, typed: string, least = 1): number {
-  if (!/^\d{1,8}$/.test(typed) || Number(typed) < least)
-    refuse(`invalid --${option} "${typed}": expected an integer from ${least} to 99999999`);
+/** Parses an integer option. Exits if it is invalid. */
+export function parseCount(option: string, typed: string, min = 1): number {
+  if (!/^\d{1,8}$/.test(typed) || Number(typed) < min)
+    refuse(`invalid --${option} "${typed}": expected an integer from ${min} to 99999999`);
   return Number(typed);
 }

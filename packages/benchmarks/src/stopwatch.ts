@@ -1,10 +1,10 @@
-/** Returns the processor time of this process so far. Other programs disturb it less than wall-clock time. */
+/** Returns this process's CPU time so far, which is less sensitive to background load than wall-clock time. */
 export function processorSeconds(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1e6;
 }
 
-/** Returns the processor time that `work` takes. */
+/** Returns the CPU time that `work` takes. */
 export function processorMillis(work: () => void): number {
   const start = processorSeconds();
   work();

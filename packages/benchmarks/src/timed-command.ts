@@ -1,9 +1,9 @@
-/** Runs the command line of any checkout of barksim, and measures its processor time. */
+/** Runs the CLI from any barksim checkout and measures its CPU time. */
 import { execFile, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 
-// These paths also hold for tests, which import this file from `src`.
+// These paths go through `dist` so that they also work in tests, which import this file from `src`.
 const PRINT_PROCESSOR_TIME = new URL('../dist/print-processor-time.js', import.meta.url).href;
 const LIMIT_PROCESSOR_TIME = new URL('../dist/limit-processor-time.js', import.meta.url).href;
 const OUTPUT = { encoding: 'utf8', maxBuffer: 2 ** 28 } as const;
@@ -12,11 +12,11 @@ export interface TimedCommand {
   readonly status: number | null;
   readonly stdout: string;
   readonly stderr: string;
-  /** The processor time of the whole command, including its threads and child processes. */
+  /** The CPU time of the whole command, including its threads and child processes. */
   readonly processorSeconds: number;
 }
 
-/** `checkout` is the root of a built checkout. */
+/** Runs and times a barksim command. `checkout` is the root of a built checkout. */
 export function runTimed(
   checkout: string,
   args: readonly string[],
@@ -25,7 +25,7 @@ export function runTimed(
   return readTime(spawnSync(process.execPath, nodeArguments(checkout, args), { ...options, ...OUTPUT }));
 }
 
-/** Like `runTimed`, but runs in the background, and interrupts the command after `limitSeconds` of processor time. */
+/** Like `runTimed`, but asynchronous. Interrupts the command after `limitSeconds` of CPU time. */
 export function runLimited(
   checkout: string,
   args: readonly string[],
@@ -35,7 +35,7 @@ export function runLimited(
   return new Promise((resolve) => {
     const child = execFile(process.execPath, limited, { cwd, ...OUTPUT }, (_error, stdout, stderr) => {
       const command = readTime({ status: child.exitCode, stdout, stderr });
-      // A process that dies of the signal doesn't print its time.
+      // A process killed by the signal doesn't print its time.
       resolve(child.signalCode === 'SIGTERM' ? { ...command, processorSeconds: limitSeconds } : command);
     });
   });

@@ -1,4 +1,4 @@
-/** Real nodes drop messages that their filter refuses. The simulator reaches messages that are rare on real machines. */
+/** Checks that the real nodes' message filter accepts every valid message, using the simulator to reach rare ones. */
 import { scenarios } from '@barksim/scenarios';
 import { runSeed, type AnyProgram, type Scenario } from '@barksim/sim-core';
 import { messageFilterOf } from 'barkfs';
@@ -12,7 +12,7 @@ function roleOf({ kind }: AnyProgram): 'master' | 'chunkserver' | 'gateway' {
   return kind === 'chunk-server' ? 'chunkserver' : 'gateway';
 }
 
-test.for(scenarios.filter(({ name }) => NAMES.test(name)))('real nodes accept all messages of $name', (scenario) => {
+test.for(scenarios.filter(({ name }) => NAMES.test(name)))('real nodes accept every message in $name', (scenario) => {
   const verdicts = new Set<string | undefined>();
   const build: Scenario['build'] = (...parameters) => {
     const built = scenario.build(...parameters);
@@ -21,7 +21,7 @@ test.for(scenarios.filter(({ name }) => NAMES.test(name)))('real nodes accept al
     const nodes = built.nodes.map((node, id) => {
       const refusalOf = messageFilterOf(cluster, roleOf(node.program), chunkBytes);
       const onMessage: AnyProgram['onMessage'] = (state, message, from, host) => {
-        // In barkfs/restore, `backup` stands for a file that the operator copies.
+        // In barkfs/restore, a `backup` message models a file that the operator copies.
         if (from !== id && message.type !== 'backup') verdicts.add(refusalOf(message, from));
         node.program.onMessage(state, message, from, host);
       };

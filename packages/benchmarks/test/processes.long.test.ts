@@ -8,7 +8,7 @@ import { describe, expect, it } from 'vitest';
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
 
-/** Runs a server and a client with many seeds. Returns the size of the heap after each of these numbers of runs, in MiB. */
+/** Runs a server and a client repeatedly, and returns the heap size in MiB after each run count in `runs`. */
 async function measureHeap(kind: 'http' | 'ws', runs: readonly number[]): Promise<number[]> {
   const program = (role: string): URL => new URL(`programs/${kind}-${role}.mjs`, import.meta.url);
   const scenario = defineScenario({
@@ -32,8 +32,8 @@ async function measureHeap(kind: 'http' | 'ws', runs: readonly number[]): Promis
 }
 
 describe('runs with Node.js processes', () => {
-  // A connection that is open at the end of a run once kept 0.5 MiB, which makes 20 MiB here. Without a leak, the heap
-  // varies by about 1 MiB, because V8 compiles and discards code in the background.
+  // Connections left open at the end of a run used to leak 0.5 MiB each, or 20 MiB in this test. Without a leak, the
+  // heap varies by about 1 MiB, because V8 compiles and discards code in the background.
   it.each(['http', 'ws'] as const)('free their memory: %s', async (kind) => {
     const heapMiB = await measureHeap(kind, [20, 60]);
     expect(heapMiB[1]! - heapMiB[0]!).toBeLessThan(6);

@@ -20,38 +20,38 @@ function run(variant: Variant, scenario: string) {
 }
 
 describe('the protocol zoo', () => {
-  it('has 54 bugs, six of them in two modes, and at least half are missing code', () => {
+  it('has 54 bugs, six of which run in two modes, and at least half are omissions', () => {
     expect(new Set(bugs.map(({ name }) => name)).size).toBe(60);
     expect(bugs.filter(({ isMissingCode }) => isMissingCode).length).toBeGreaterThanOrEqual(bugs.length / 2);
   });
 
-  it('has exactly one place for each edit', () => {
+  it('matches each edit exactly once in the source', () => {
     for (const bug of bugs) expect(sourceOf(bug)).not.toBe(sourceOf({ protocol: bug.protocol }));
   });
 
-  it('has exactly one place for each witness', () => {
+  it('matches each witness exactly once in the source', () => {
     for (const { protocol, edits, witness } of bugs.filter((bug) => ['raft', 'abd'].includes(bug.protocol.name)))
       expect(sourceOf({ protocol, edits: [...edits, witness!] })).toContain('wrongIf(');
   });
 
-  it.for(PROTOCOLS.filter((each) => !isInGo(each)))('holds out a third of the bugs of $name', (protocol) => {
+  it.for(PROTOCOLS.filter((each) => !isInGo(each)))('holds out a third of the $name bugs', (protocol) => {
     const own = bugs.filter((bug) => bug.protocol === protocol);
     expect(own.filter(({ set }) => set === 'held-out')).toHaveLength(own.length / 3);
   });
 
-  it.for(PROTOCOLS)('passes a seed of the correct $name', (protocol, { skip }) => {
+  it.for(PROTOCOLS)('passes $name when no bug is planted', (protocol, { skip }) => {
     skip(isInGo(protocol) && !hasGo);
     expect(run({ protocol }, protocol.scenario)).toMatchObject({ status: 0 });
   });
 
   const written = bugs.filter(({ protocol }) => protocol.name === 'go-raft');
-  it.runIf(hasGo).for(written)('has a written run that loses a key only with $name', (bug) => {
+  it.runIf(hasGo).for(written)('has a handwritten run that loses a key only with $name', (bug) => {
     const scenario = path.posix.basename(bug.name);
     expect(run(bug, scenario)).toMatchObject({ status: 1, stdout: expect.stringContaining('has lost the key a') });
     expect(run({ protocol: bug.protocol }, scenario)).toMatchObject({ status: 0 });
   });
 
-  it('ends a search when its processor time is used up', async () => {
+  it('ends a search when its CPU time is used up', async () => {
     expect(await search(THIS_CHECKOUT, { protocol: PROTOCOLS[0]! }, 0, 0.5)).toEqual({});
   });
 });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Comparison } from '../src/real-servers/comparison.ts';
 
-it('the comparison of two runs names the server recording that differs, even if the fingerprints are equal', () => {
+it('comparing two runs reports which server recording differs, even if the fingerprints match', () => {
   const comparison = new Comparison();
   const add = (seed: number, recording: string) =>
     comparison.add({

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import { runSeed, type Scenario } from 'barksim';
 import { describe, expect, it } from 'vitest';
 import { IS_NIGHTLY } from '../../../testing/test-kit.ts';
-// oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
+// oxlint-disable-next-line eslint/no-restricted-imports -- both packages' tests share the same skip logic
 import { needPostgres, needRedis } from '../../servers/test/installed-servers.ts';
 import { readBugs, ZOO_DIRECTORY } from '../src/service-zoo/catalog.ts';
 import { countFoundIn100Seeds, PAGE, savedSeedOf, updatedPage } from '../src/service-zoo/results.ts';
@@ -10,7 +10,7 @@ import { countFoundIn100Seeds, PAGE, savedSeedOf, updatedPage } from '../src/ser
 const NEEDS = { postgres: needPostgres, redis: needRedis };
 
 const bugs = readBugs();
-const names = [...new Set(bugs.flatMap(({ name, twin }) => [name, twin]))];
+const names = [...new Set(bugs.flatMap(({ name, control }) => [name, control]))];
 const files = fs
   .readdirSync(ZOO_DIRECTORY, { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.sim.mjs'))
@@ -19,38 +19,38 @@ const modules: Record<string, Scenario>[] = await Promise.all(files.map(({ href 
 const scenarios = modules.flatMap((exported) => Object.values(exported));
 
 describe('the service zoo', () => {
-  it('has a scenario for each listed bug and twin, and no others', () => {
+  it('has a scenario for each listed bug and control, and no others', () => {
     expect(scenarios.map(({ name }) => name).toSorted()).toEqual(names.toSorted());
   });
 
-  it('names no faults and no timeouts', () => {
+  it('does not configure faults or timeouts', () => {
     expect(files.filter((file) => /\b(faults|faultsEnd|timeouts)\b/.test(fs.readFileSync(file, 'utf8')))).toEqual([]);
   });
 
   // `npm run zoo:services -- --seeds 0 --write` updates the page.
-  it('has the figures that its page and the README give', () => {
+  it('matches the figures in its docs page and the README', () => {
     expect(fs.readFileSync(PAGE, 'utf8')).toBe(updatedPage(bugs));
     const readme = fs.readFileSync(new URL('../../../README.md', import.meta.url), 'utf8');
     const [, planted, found] = /Of (\d+) \[bugs that we planted.*?100 seeds find (\d+)/s.exec(readme) ?? [];
     expect([planted, found].map(Number)).toEqual([bugs.length, countFoundIn100Seeds(bugs)]);
   });
 
-  // Before a merge, each program runs once: a twin here, and a bug with its saved seed.
+  // Pre-merge tests run each program once: controls here, and bugs with their saved seeds below.
   const passing = names.filter((name) => {
     const bug = bugs.find((each) => each.name === name);
     return bug === undefined || (IS_NIGHTLY && bug.needsNoFault !== true);
   });
 
   it.for(passing)('passes %s without faults', async (wanted, context) => {
-    const { server } = bugs.find(({ name, twin }) => [name, twin].includes(wanted))!;
+    const { server } = bugs.find(({ name, control }) => [name, control].includes(wanted))!;
     if (server !== undefined) NEEDS[server](context);
     const scenario = scenarios.find(({ name }) => name === wanted)!;
     const { verdict, violations } = await runSeed(scenario, 'no-faults');
     expect({ verdict, violations }).toEqual({ verdict: 'pass', violations: [] });
   });
 
-  // If runs have changed on purpose, `npm run zoo:services -- NAME --write` records another seed.
-  it.for(bugs)('shows $name in its saved seed', async ({ name, properties, server }, context) => {
+  // If you changed runs on purpose, save a new seed with `npm run zoo:services -- NAME --write`.
+  it.for(bugs)('reproduces $name with its saved seed', async ({ name, properties, server }, context) => {
     if (server !== undefined) NEEDS[server](context);
     const { violations } = await runSeed(
       scenarios.find((scenario) => scenario.name === name)!,

@@ -1,4 +1,4 @@
-/** The stories of a sample of the planted mistakes. `npm run zoo:stories` checks all of them, and scores them. */
+/** Checks the stories for a sample of the planted mistakes. `npm run zoo:stories` checks and scores all of them. */
 import { spawnSync } from 'node:child_process';
 import { Timeline } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
@@ -6,19 +6,19 @@ import { temporaryFolder } from '../../../testing/test-kit.ts';
 import { MISTAKES, type StateMachineRun } from '../src/stories/planted-runs.ts';
 import { explainRun, isWrong } from '../src/stories/wrong-events.ts';
 
-/** Known bugs of different kinds, whose runs are short. */
+/** A varied selection of known bugs with short runs. */
 const BUGS = ['E1', 'R7', 'M1', 'M14', 'F3', 'X6', 'B19', 'S5', 'L1', 'C4'];
 
 describe.each(['Raft', 'BarkFS', 'course'])('%s', (group) => {
   const mistakes = MISTAKES[group]!;
   const sample = mistakes.filter(({ name }, index) => (group === 'course' ? index % 10 === 0 : BUGS.includes(name)));
 
-  it.each(sample)('$name has a story, and a place to look at in it', ({ load }) => {
+  it.each(sample)('$name has a story that includes its focus event', ({ load }) => {
     const { lines, focus } = explainRun(load(temporaryFolder('story-')) as StateMachineRun).story!;
     expect(lines.map(({ eventIndex }) => eventIndex)).toContain(focus?.eventIndex);
   });
 
-  it('no event of the correct programs counts as wrong', () => {
+  it('events in the correct programs do not count as wrong', () => {
     const { correct, seed } = mistakes[0]!.load(temporaryFolder('story-')) as StateMachineRun;
     const timeline = new Timeline(correct, seed);
     expect([1, 2, 3, 5, 8].filter((index) => isWrong({ scenario: correct, correct, seed }, timeline, index))).toEqual(
@@ -27,7 +27,7 @@ describe.each(['Raft', 'BarkFS', 'course'])('%s', (group) => {
   });
 });
 
-it('npm run zoo:stories says whether a story has the mistake', () => {
+it('npm run zoo:stories reports whether a story shows the mistake', () => {
   const args = ['dist/stories/main.js', 'E3', 'file-system/trusts-the-disk'];
   expect(spawnSync(process.execPath, args, { encoding: 'utf8' })).toMatchObject({
     status: 0,
@@ -35,7 +35,7 @@ it('npm run zoo:stories says whether a story has the mistake', () => {
   });
 });
 
-it("npm run zoo:stories finds the wrong events of the protocol zoo's state machines and processes", () => {
+it("npm run zoo:stories finds wrong events in the protocol zoo's state machines and processes", () => {
   const args = ['dist/stories/main.js', 'raft/commits-old-terms', 'bank/restart-commits-open-transfers/shrunk'];
   expect(spawnSync(process.execPath, args, { encoding: 'utf8' })).toMatchObject({
     status: 0,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { scoreOf } from '../src/stories/score.ts';
 
-it('a score counts the stories that show the mistake and those that point at it, and names the others', () => {
+it('a score counts the stories that show or point at the mistake, and lists the misses', () => {
   const verdicts = [
     { name: 'E1', lines: 30, isShown: true, isInFocus: true },
     { name: 'E2', lines: 9, isShown: false, isInFocus: false },

@@ -1,4 +1,4 @@
-/** Loads attempts at the exercises into this process, for tests and measurements. This file is not shipped. */
+/** Loads exercise solutions into this process for tests and benchmarks. This file is not shipped. */
 /* oxlint-disable eslint/no-restricted-imports -- the files are compiled outside of any simulation */
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
@@ -15,7 +15,7 @@ const require = createRequire(import.meta.url);
 
 export interface WrongSolution {
   readonly name: string;
-  /** The learner's file. */
+  /** The contents of the file that the learner edits. */
   readonly text: string;
   /** The property that it violates. */
   readonly violates: string;
@@ -30,7 +30,7 @@ export function wrongSolutionsOf(exercise: Exercise): WrongSolution[] {
   });
 }
 
-/** Replaces single lines, for a hole that is a whole program. */
+/** Applies a mistake's `INSTEAD OF` line replacements, which are used when the hole is an entire program. */
 function withLinesOf(solution: string, mistake: string): string {
   let text = solution;
   for (const [, line, replacement] of mistake.matchAll(/^\/\/ INSTEAD OF (.*)\n([^]*?)^\/\/ END$/gm)) {
@@ -41,7 +41,7 @@ function withLinesOf(solution: string, mistake: string): string {
   return text;
 }
 
-/** Returns the scenarios of an exercise, with `text` as the learner's file. Writes them to `folder`, which must be new. */
+/** Compiles an exercise into the empty `folder`, with `text` as the learner's file, and returns its scenarios. */
 export function loadAttempt(exercise: Exercise, text: string, folder: string): Scenario[] {
   for (const file of exercisePrograms(exercise)) {
     const source = file === exercise.file ? text : readExerciseFile(exercise, file);
@@ -53,8 +53,8 @@ export function loadAttempt(exercise: Exercise, text: string, folder: string): S
 }
 
 /**
- * Removes the types, because Node.js 20 cannot run TypeScript, and keeps the line numbers. The result imports barksim
- * without its bundle, and so shares the engine with the caller.
+ * Strips types while preserving line numbers, because Node.js 20 cannot run TypeScript. The output imports the
+ * unbundled barksim, so it shares the engine with the caller.
  */
 function compile(source: string): string {
   return transform(source, { transforms: ['typescript'], disableESTransforms: true })

@@ -1,7 +1,7 @@
 /**
- * Reads the files of exercises. A file can borrow code from the solution of an earlier exercise:
+ * Reads exercise files. A file can borrow code from the solution to another exercise:
  *
- * | line | stands for |
+ * | line | expands to |
  * |---|---|
  * | `//< file-system/client.ts` | the whole file |
  * | `//< replicated-log/log.ts: Part, termAt` | these declarations or handlers, with their doc comments |
@@ -13,12 +13,12 @@ import { withoutHoles } from './holes.ts';
 const EXERCISES = new URL('../exercises/', import.meta.url);
 const BORROWED = /^( *)\/\/< ([^\s:]+)(?:: (.*))?\n/gm;
 
-/** Returns a file of an exercise: its text, its scenario or its solution. */
+/** Reads one of an exercise's files and expands any borrowed code. */
 export function readExerciseFile({ name }: { readonly name: string }, file: string): string {
   return read(`${name}/${file}`);
 }
 
-/** Returns the names of the programs of an exercise: the file with the holes, its scenario, and files that are complete. */
+/** Lists an exercise's source files: the one with the holes, the scenario, and any provided code. */
 export function exercisePrograms({ name }: { readonly name: string }): string[] {
   return fs.readdirSync(new URL(`${name}/`, EXERCISES)).filter((file) => file.endsWith('.ts'));
 }
@@ -29,17 +29,17 @@ function read(file: string): string {
     const solution = withoutHoles(read(source));
     if (names === undefined) return solution;
     const blocks = names.split(', ').map((name) => findBlock(solution, name, source));
-    // Declarations have a blank line between them, and handlers do not.
+    // Separate top-level declarations with a blank line, but not handlers.
     return blocks.join(indent === '' ? '\n' : '').replace(/^(?=.)/gm, indent);
   });
 }
 
-/** Returns a declaration, or a method or table of an object, without its indentation. */
+/** Extracts the declaration or object member called `name`, with its indentation removed. */
 function findBlock(text: string, name: string, file: string): string {
   const comment = String.raw`(?:/\*\*(?:(?!\*/)[^])*\*/\n)?`;
   const declaration = String.raw`${comment}(?:export )?(?:const|function|interface|type) ${name}\b`;
   const member = String.raw`${name}(?=[(:].*\{\n)`;
-  // The block has all lines that are indented more, and the closing bracket.
+  // The block extends over all further-indented lines and the closing brace.
   const block = String.raw`^(?:${declaration}|( +)${member}).*\n(?:\1 .*\n)*(?:\1\}.*\n)?`;
   const [found, indent = ''] = new RegExp(block, 'm').exec(text) ?? [];
   if (found === undefined) throw new Error(`cannot borrow ${name}: ${file} does not declare it`);

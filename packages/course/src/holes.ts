@@ -1,11 +1,11 @@
 /**
- * The holes of an exercise. The file of an exercise is its solution. The text between `// HOLE 1: …` and `// END 1` is what
- * the learner has to find. Lines that start with `//|` are what the learner gets there instead.
+ * Exercises are stored as solutions. The code between `// HOLE 1: …` and `// END 1` is what the learner has to write.
+ * Inside a hole, lines that start with `//|` are the starter code that the learner sees instead.
  */
 const HOLE = /^( *)\/\/ HOLE (\d+)(.*)\n([^]*?)^ *\/\/ END \2$/gm;
 const GIVEN = /^( *)\/\/\|(?: |$)/;
 
-/** Returns the solution with other text in its holes. */
+/** Replaces the contents of each hole with the result of `textOf`. */
 function fill(solution: string, textOf: (number: string, text: string) => string): string {
   return solution.replace(HOLE, (_hole, indent: string, number: string, question: string, text: string) =>
     [`${indent}// HOLE ${number}${question}\n`, textOf(number, text), `${indent}// END ${number}`].join(''),
@@ -26,17 +26,17 @@ export function skeletonOf(solution: string): string {
   return fill(solution, (_number, text) => linesOf(text, (line) => GIVEN.test(line)));
 }
 
-/** Returns the solution without the lines for learners. */
+/** Returns the solution without the starter code. */
 export function solutionOf(solution: string): string {
   return fill(solution, (_number, text) => linesOf(text, (line) => !GIVEN.test(line)));
 }
 
-/** Returns the solution as ordinary code, without the marks of its holes. */
+/** Returns the solution as ordinary code, without hole markers. */
 export function withoutHoles(solution: string): string {
   return solutionOf(solution).replace(HOLE, (_hole, _indent, _number, _question, text: string) => text.slice(0, -1));
 }
 
-/** Replaces the holes that `other` has too. For tests of wrong solutions. */
+/** Builds a wrong solution for tests by overriding the holes that `other` defines. */
 export function withHolesOf(solution: string, other: string): string {
   const texts = new Map(Array.from(other.matchAll(HOLE), ([, , number, , text]) => [number!, text!]));
   return fill(solutionOf(solution), (number, text) => texts.get(number) ?? text);

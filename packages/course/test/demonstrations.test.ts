@@ -1,4 +1,4 @@
-/** Each demonstration shows its point with any seed. */
+/** Checks that each demonstration makes its point regardless of the seed. */
 import { runSeed } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { sized, SLOW } from '../../../testing/test-kit.ts';
@@ -7,31 +7,31 @@ import { compare, DEMONSTRATIONS } from '../src/demonstrations/index.ts';
 const SEEDS = Array.from({ length: sized(2, 5) }, (_, seed) => String(seed));
 
 it.each(Object.entries(DEMONSTRATIONS))(
-  '%s: the switch changes the result with each seed',
+  '%s: the variants give different results for every seed',
   SLOW,
   (_name, demonstration) => {
     for (const seed of SEEDS) {
       const results = compare(demonstration, (scenario) => runSeed(scenario, seed));
-      const { 'all answers are': model, ...others } = demonstration.rows;
+      const { 'consistency model': model, ...others } = demonstration.rows;
       const columns = results.map((result) =>
         Object.values(others)
           .map((row) => row(result))
           .join(),
       );
       if (model === undefined) expect(new Set(columns).size).toBe(results.length);
-      // Only the first position of these switches asks a majority.
+      // Only the first variant of these demonstrations waits for a majority.
       else expect(results.map((result) => model(result) === 'linearizable')).toEqual(results.map((_, at) => at === 0));
     }
   },
 );
 
-it('the tables of `barksim learn` are those in the golden file', async () => {
+it('the `barksim learn` tables match the golden file', async () => {
   const tables = Object.entries(DEMONSTRATIONS).flatMap(([name, demonstration]) => {
     const results = compare(demonstration, (scenario) => runSeed(scenario, '1'));
     const rows = Object.entries(demonstration.rows).map(
       ([label, row]) => `  ${label}: ${results.map(row).join(' | ')}\n`,
     );
-    return [`${name}: ${Object.keys(demonstration.positions).join(' | ')}\n`, ...rows];
+    return [`${name}: ${Object.keys(demonstration.variants).join(' | ')}\n`, ...rows];
   });
   await expect(tables.join('')).toMatchFileSnapshot('golden/demonstrations.txt');
 });

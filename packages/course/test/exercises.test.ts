@@ -1,4 +1,4 @@
-/** The exercises of `barksim learn`: solutions pass, and each wrong solution violates the property that it names. */
+/** Checks that each exercise's solution passes, and that each wrong solution violates the expected property. */
 import fs from 'node:fs';
 import { runSeed, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
@@ -22,7 +22,7 @@ function violatedBy(scenario: Scenario, seed: number): string | undefined {
   return runSeed(scenario, String(seed), { strict: seed === 0 }).violations[0]?.property;
 }
 
-/** Returns the lowest seed that violates the property in one of the scenarios. Default: any property. */
+/** Returns the lowest seed that violates `wanted` (by default, any property) in one of the scenarios. */
 function findFailingSeed(scenarios: readonly Scenario[], count: number, wanted?: string): FailingSeed | undefined {
   for (let seed = 0; seed < count; seed += 1) {
     for (const scenario of scenarios) {
@@ -33,7 +33,7 @@ function findFailingSeed(scenarios: readonly Scenario[], count: number, wanted?:
   return undefined;
 }
 
-/** Empties every handler of the programs in a solution. */
+/** Replaces every handler in a solution with a no-op. */
 function withEmptyHandlers(solution: string): string {
   return `${solution.replaceAll('= program', '= emptyProgram')}
     function emptyProgram(table) {
@@ -51,7 +51,7 @@ describe.each(sampled(LADDER, 1))('$name', (exercise) => {
     expect(findFailingSeed(scenarios, sized(5, 300))).toBeUndefined();
   });
 
-  it('its text names each check, and each rule of Raft that a wrong solution violates', () => {
+  it('the README mentions every check, and every Raft rule that a wrong solution violates', () => {
     const checks = load(solutionOf(file))
       .flatMap((scenario) => Object.keys(runSeed(scenario, '1').tested.checks))
       .filter((name) => !name.startsWith('raft/'));
@@ -61,7 +61,7 @@ describe.each(sampled(LADDER, 1))('$name', (exercise) => {
     expect(names.filter((name) => !rules.includes(name))).toEqual([]);
   });
 
-  it('the file that the learner starts with fails', () => {
+  it('the starter code fails', () => {
     expect(findFailingSeed(load(skeletonOf(file)), LEARNER_SEEDS)).toBeDefined();
   });
 
@@ -78,7 +78,7 @@ describe.each(sampled(LADDER, 1))('$name', (exercise) => {
   });
 });
 
-/** In the other exercises, the learner writes only functions that a given program calls. */
+/** The exercises in which the learner edits a program, rather than functions that a provided program calls. */
 const WITH_PROGRAMS = LADDER.filter((exercise) => readExerciseFile(exercise, exercise.file).includes('= program'));
 
 it.each(sampled(WITH_PROGRAMS, 1))('$name fails if its programs do nothing', (exercise) => {

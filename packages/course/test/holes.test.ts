@@ -5,11 +5,11 @@ import { exercisePrograms, LADDER, readExerciseFile } from '../src/index.ts';
 const hole = (number: number, text: string): string => `  // HOLE ${number}: why?\n${text}  // END ${number}\n`;
 const FILE = hole(1, '  //| guess();\n  solve();\n') + hole(2, '  finish();\n');
 
-it('the learner gets only the given lines of each hole', () => {
+it('the learner sees only the starter code in each hole', () => {
   expect(skeletonOf(FILE)).toBe(hole(1, '  guess();\n') + hole(2, ''));
 });
 
-it('the solution has the other lines, with or without the marks', () => {
+it('the solution omits the starter code, with or without hole markers', () => {
   expect(solutionOf(FILE)).toBe(hole(1, '  solve();\n') + hole(2, '  finish();\n'));
   expect(withoutHoles(FILE)).toBe('  solve();\n  finish();\n');
 });
@@ -18,7 +18,7 @@ it('a wrong solution replaces only its own holes', () => {
   expect(withHolesOf(FILE, hole(2, '  fail();\n'))).toBe(hole(1, '  solve();\n') + hole(2, '  fail();\n'));
 });
 
-it.each(LADDER)("$name has all the code that it borrows, and holes only in the learner's file", (exercise) => {
+it.each(LADDER)("$name resolves all borrowed code and has holes only in the learner's file", (exercise) => {
   const filesWith = (mark: string): string[] =>
     exercisePrograms(exercise).filter((file) => readExerciseFile(exercise, file).includes(mark));
   expect(filesWith('//<')).toEqual([]);

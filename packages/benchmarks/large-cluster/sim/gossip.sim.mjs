@@ -1,4 +1,4 @@
-/** Each node sends its highest number to a random node, ten times a second. A handler's work is the same at any size. */
+/** Ten times a second, each node sends the highest id it knows to a random node. Handlers do constant work. */
 import { always, defineScenario, program } from 'barksim';
 
 const NODES = 1_000;

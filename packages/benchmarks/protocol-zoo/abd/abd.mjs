@@ -1,4 +1,4 @@
-// Quorum registers over UDP (Attiya, Bar-Noy and Dolev, 1995). Each peer is a replica, and may read and write any key.
+// Quorum registers over UDP (Attiya, Bar-Noy and Dolev, 1995). Each peer is a replica and can read or write any key.
 import { randomUUID } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import fs from 'node:fs';
@@ -47,7 +47,7 @@ socket.bind(PORT).on('message', (data, { address }) => {
   }
 });
 
-/** Repeats a request until a majority has replied. Each peer gets its own id, because its address may change. */
+/** Retries a request until a majority replies. Uses a separate request id per peer, because addresses can change. */
 async function askMajority(request) {
   const ids = peers.map(() => randomUUID());
   const send = () => peers.forEach((peer, at) => socket.send(JSON.stringify({ ...request, id: ids[at] }), PORT, peer));

@@ -27,7 +27,7 @@ export default defineScenario({
       for (const { name, state } of loaded(peer)) {
         for (const [key, register] of Object.entries(state.exposed.written)) {
           const behind = loaded(peer).filter((node) => isNewer(register, registerOf(node, key)));
-          if (2 * behind.length >= peer.length) return `most peers lack the ${key} that ${name} has written`;
+          if (2 * behind.length >= peer.length) return `most peers are missing ${name}'s write to ${key}`;
         }
       }
       return true;

@@ -1,4 +1,4 @@
-// An application that embeds the registers, and uses them all the time.
+// An application that embeds the registers and continuously reads and writes them.
 import { randomUUID } from 'node:crypto';
 import { expose, history } from 'barksim/inside';
 import { get, put, registers } from './abd.mjs';

@@ -1,7 +1,7 @@
 import { always, defineScenario, MILLISECOND, program } from 'barksim';
 import { branch, clearing } from './bank.mjs';
 
-// Orders a transfer now and then.
+// Periodically requests a transfer.
 const teller = program({
   start(node) {
     node.after(node.random.int(5, 40) * MILLISECOND, 'order');
@@ -47,7 +47,7 @@ export default defineScenario({
       if (view.handled?.type !== 'outcome') return true;
       const { id, outcome } = view.handled;
       if (!memory.has(id)) memory.set(id, outcome);
-      return memory.get(id) === outcome || `clearing has both committed and aborted transfer ${id}`;
+      return memory.get(id) === outcome || `clearing both committed and aborted transfer ${id}`;
     }),
     always(
       { name: 'no debt', harm: 'impossible-result' },
@@ -56,7 +56,7 @@ export default defineScenario({
     always({ name: 'money is conserved', harm: 'loss' }, ({ branch }) => {
       if (branch.some(({ isUp, state }) => !isUp || state.hold !== null)) return true;
       const total = sum(branch.map(({ state }) => state.balance));
-      return total === 300 || `no transfer is open, and the branches have ${total} instead of 300`;
+      return total === 300 || `no transfer is open, but the branches have ${total} instead of 300`;
     }),
     always('an order is booked as one transfer', ({ clearing }, { view, memory }) => {
       const message = view.handledFrom === clearing.id ? view.handled : undefined;

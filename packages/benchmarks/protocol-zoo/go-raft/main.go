@@ -58,7 +58,7 @@ func main() {
 	log.Fatal(http.ListenAndServe(":8000", nil))
 }
 
-// await reports whether a request has succeeded. Otherwise, it sends the error.
+// await waits for a request and reports whether it succeeded. If not, it sends an error response.
 func await(response http.ResponseWriter, done <-chan bool) bool {
 	select {
 	case succeeded := <-done:

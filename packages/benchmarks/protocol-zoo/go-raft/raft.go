@@ -1,4 +1,4 @@
-// Raft with fixed members and without snapshots. Section numbers refer to the paper by Ongaro and Ousterhout (2014).
+// Raft with fixed membership and no snapshots. Section numbers refer to the paper by Ongaro and Ousterhout (2014).
 
 package main
 
@@ -33,7 +33,7 @@ type Message struct {
 	LogTerm int     `json:",omitempty"`
 	Entries []Entry `json:",omitempty"`
 	Commit  int     `json:",omitempty"`
-	// Counts the leader's reads. A reply repeats it, and so confirms those reads.
+	// A counter of the leader's reads. Followers echo it to confirm those reads.
 	Round   int  `json:",omitempty"`
 	Success bool `json:",omitempty"`
 }
@@ -52,7 +52,7 @@ type progress struct {
 	next, match, round int
 }
 
-// A request waits until its index is committed, and a quorum has confirmed its round.
+// A request waits until its index is committed and a quorum has confirmed its round.
 type request struct {
 	index, round int
 	done         chan bool
@@ -69,7 +69,7 @@ type Raft struct {
 	followers     map[string]*progress
 	round         int
 	requests      []request
-	// The messages and replies of the current step.
+	// Messages and replies queued during the current step.
 	outbox  []func()
 	printed string
 }
@@ -80,7 +80,7 @@ func StartRaft(config Config, storage *Storage) *Raft {
 	return r
 }
 
-// Propose appends a command. The channel reports whether it was applied; after false, it still may be.
+// Propose appends a command. The channel yields true once it is applied, or false if the outcome is unknown.
 func (r *Raft) Propose(data string) <-chan bool {
 	return r.asLeader(func(done chan bool) {
 		r.storeEntries(r.lastIndex()+1, Entry{r.term, data})
@@ -275,7 +275,7 @@ func (r *Raft) onAppendReply(m Message) {
 	}
 }
 
-// advanceCommitIndex counts replicas only for entries of the current term (§5.4.2).
+// advanceCommitIndex counts replicas only for entries from the current term (§5.4.2).
 func (r *Raft) advanceCommitIndex() {
 	for index := r.lastIndex(); index > r.commitIndex && r.termAt(index) == r.term; index-- {
 		if r.hasQuorum(func(peer string) bool { return r.followers[peer].match >= index }) {
@@ -307,7 +307,7 @@ func (r *Raft) asLeader(accept func(done chan bool)) <-chan bool {
 	return done
 }
 
-// readIndex covers all committed entries. A new leader doesn't know yet which of its entries those are.
+// readIndex returns an index that covers all committed entries, even if a new leader's commit index is behind.
 func (r *Raft) readIndex() int {
 	if r.termAt(r.commitIndex) != r.term {
 		return r.lastIndex()
@@ -325,7 +325,7 @@ func (r *Raft) tryToAnswer(waiting request) bool {
 	return true
 }
 
-// printState prints the line for barksim's Raft kit, if it has changed.
+// printState prints the node's state for barksim's Raft kit whenever it changes.
 func (r *Raft) printState() {
 	skipped := max(0, r.lastIndex()-printedEntries)
 	state := map[string]any{

@@ -17,7 +17,7 @@ type Storage struct {
 	entries  []Entry
 }
 
-// A record replaces the log from Index on. Without an index, it sets the term and the vote.
+// A record overwrites the log starting at Index. A record without an index sets the term and vote.
 type record struct {
 	Term     int     `json:",omitempty"`
 	VotedFor string  `json:",omitempty"`
@@ -25,7 +25,7 @@ type record struct {
 	Entries  []Entry `json:",omitempty"`
 }
 
-// OpenStorage reads the file in the working directory, and cuts off a torn write at its end.
+// OpenStorage reads the file in the working directory and truncates any torn write at the end.
 func OpenStorage() *Storage {
 	s := &Storage{file: must(os.OpenFile("raft.wal", os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o644)), entries: []Entry{}}
 	intactBytes := 0
@@ -57,12 +57,12 @@ func (s *Storage) termAt(index int) int {
 	return s.entries[index-1].Term
 }
 
-// writeVote is durable only after the next sync.
+// writeVote writes the term and vote, which only become durable after the next sync.
 func (s *Storage) writeVote(term int, votedFor string) {
 	s.write(record{Term: term, VotedFor: votedFor})
 }
 
-// storeEntries durably replaces the log from index on.
+// storeEntries durably overwrites the log starting at index.
 func (s *Storage) storeEntries(index int, entries ...Entry) {
 	s.write(record{Index: index, Entries: entries})
 	s.sync()

@@ -13,7 +13,7 @@ const (
 	queueLength = 16
 )
 
-// Transport sends JSON messages over one TCP connection to each peer. It may lose them.
+// Transport sends JSON messages over one TCP connection per peer. Delivery is not guaranteed.
 type Transport map[string]*link
 
 type link struct {
@@ -59,7 +59,7 @@ func (t Transport) read(connection net.Conn, receive func(Message)) {
 	}
 }
 
-// deliver reconnects after an error, and after a silence, because TCP retransmits ever more rarely in a partition.
+// deliver reconnects after an error or a long silence, because TCP's retransmissions back off during a partition.
 func (l *link) deliver(address string) {
 	var connection net.Conn
 	var expiry time.Time

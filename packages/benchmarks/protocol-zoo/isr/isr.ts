@@ -1,4 +1,4 @@
-// A store on one partition that is replicated in the manner of Kafka: a controller names the leader and the
+// A single-partition store with Kafka-style replication: a controller chooses the leader and the
 // in-sync replicas (ISR), followers fetch, and a record is committed once all in-sync replicas have it.
 import { program, type Node, type NodeId, type StoreRequest } from 'barksim';
 
@@ -58,7 +58,7 @@ export const controller = program({
 type Broker = {
   metadata: Metadata;
   role: 'starting' | 'leader' | 'follower';
-  resigned: number; // A restart has lost what a leader knew in this epoch.
+  resigned: number; // The epoch in which this replica can't lead, because a restart wiped its leader state.
   log: Entry[];
   highWatermark: number;
   values: Record<string, string>;

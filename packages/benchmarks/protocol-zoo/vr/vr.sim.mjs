@@ -43,7 +43,7 @@ export default defineScenario({
     always('a committed operation is on a majority', ({ replica }) => {
       for (const node of running(replica)) {
         const lacking = running(replica).filter((other) => !shares(other, node, node.state.commit));
-        if (2 * lacking.length >= replica.length) return `${node.name} has committed an operation that most lack`;
+        if (2 * lacking.length >= replica.length) return `${node.name} committed an operation without a majority`;
       }
       return true;
     }),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** For a setup: a cluster opens its ports before it has a leader. */
+/** Retries a setup call, because a cluster opens its ports before it has elected a leader. */
 export async function retry(call, triesLeft = 30) {
   try {
     await call();

@@ -18,7 +18,7 @@ async function list() {
 }
 
 function scenario(name, version) {
-  // `etcdServer` is for testing its clients, so no faults would target the server itself.
+  // `etcdServer` is meant for testing etcd's clients, so it wouldn't target faults at the server itself.
   const etcd = linuxServer({
     command: `${PROGRAMS}/etcd-${version}/bin/etcd`,
     args: ['--listen-client-urls=http://0.0.0.0:2379', '--advertise-client-urls=http://etcd:2379'],

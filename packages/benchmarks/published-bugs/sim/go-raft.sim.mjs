@@ -16,7 +16,7 @@ const member = linuxServer({
 
 const client = httpKeyValue({ write: 'PUT node:8000/keys/{key} {value}', read: 'GET node:8000/keys/{key}' });
 
-/** Tries the members from a random one on, until one accepts the request. */
+/** Tries each member in turn, starting with a random one, until the request is accepted. */
 async function post(random, path) {
   const first = random.int(0, MEMBERS.length - 1);
   for (const host of [...MEMBERS.slice(first), ...MEMBERS.slice(0, first)]) {

@@ -36,7 +36,7 @@ function configOf({ name, peers }, jetstream) {
 }
 
 function scenario(name, jetstream) {
-  // Unlike `natsServer`, this reads the assertions of the program.
+  // Unlike `natsServer`, `linuxServer` reports the program's own assertions.
   const member = linuxServer({
     command: `${PROGRAMS}/nats-2.12.1/nats-server`,
     args: ['--config', 'nats.conf'],

@@ -1,2 +1,2 @@
-/** The folder of the installed programs. `createProject` replaces this file in its copy of the project. */
+/** Where the programs are installed. `createProject` overwrites this file in its copy of the project. */
 export const PROGRAMS = '/opt/barksim-published-bugs';

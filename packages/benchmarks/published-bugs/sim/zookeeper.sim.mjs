@@ -16,7 +16,7 @@ const SETTINGS = [
   ...MEMBERS.map((host, index) => `server.${index + 1}=${host}:2888:3888`),
 ];
 
-/** Each call has its own connection. */
+/** Calls a ZooKeeper client method on a new connection. */
 function call(host, method, path) {
   const client = zookeeper.createClient(`${host}:2181`, { retries: 0 });
   return new Promise((resolve, reject) => {
@@ -25,7 +25,7 @@ function call(host, method, path) {
     client.once('connected', () => client[method](path, settle));
     client.connect();
   }).finally(() => {
-    // After `close`, the library still connects. It then takes the handshake for a reply, and throws.
+    // The library keeps connecting after `close`, then mistakes the handshake for a reply and throws.
     const manager = client.connectionManager;
     manager.onSocketData = () => manager.socket.destroy();
     if (client.getState() !== zookeeper.State.SYNC_CONNECTED) manager.socket?.destroy();

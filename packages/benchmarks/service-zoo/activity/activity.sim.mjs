@@ -1,9 +1,9 @@
 import { nodeProcess } from 'barksim';
 import { postgresServer } from 'barksim/servers';
-import { withTwin } from '../lib/scenarios.mjs';
+import { withControl } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
-export const [bug, twin] = withTwin('activity', 'activity/activity.mjs', (activity) => ({
+export const [bug, control] = withControl('activity', 'activity/activity.mjs', (activity) => ({
   nodes: {
     db: postgresServer({
       sql: 'activity/activity.sql',

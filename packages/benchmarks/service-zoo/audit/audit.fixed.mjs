@@ -6,7 +6,7 @@ import { serve } from '../lib/serve.mjs';
 const log = fs.openSync('audit.jsonl', 'a');
 syncDirectory();
 
-/** Returns a list with the entry, or an empty list for a damaged line. */
+/** Parses a line into a one-entry array, or an empty array if the line is corrupt. */
 function parse(line) {
   try {
     return [JSON.parse(line)];

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { nodeProcess } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { withControl } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 const confirmed = [];
@@ -12,8 +12,8 @@ async function list() {
   for (const id of expected) assert.ok(ids.has(id), `the entry ${id} is lost`);
 }
 
-export const [bug, twin] = withTwin('audit', 'audit/audit.mjs', (audit) => ({
-  // It ends if it cannot open its log.
+export const [bug, control] = withControl('audit', 'audit/audit.mjs', (audit) => ({
+  // The service exits if it cannot open its log.
   nodes: { audit: nodeProcess(audit, { onError: 'restart' }) },
   workload: {
     async record({ id, client }) {

@@ -1,4 +1,4 @@
-// Shows the balances of accounts. It asks the ledger over one connection, which replies in order.
+// Serves account balances. It queries the ledger over a single connection, and replies arrive in order.
 import net from 'node:net';
 import { serve } from '../lib/serve.mjs';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { nodeProcess, stub } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { withControl } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 async function read(account) {
@@ -8,7 +8,7 @@ async function read(account) {
   assert.equal(body, 100 * account, `account ${account} has the balance ${body}`);
 }
 
-export const [bug, twin] = withTwin('balances', 'balances/api.mjs', (api) => ({
+export const [bug, control] = withControl('balances', 'balances/api.mjs', (api) => ({
   nodes: { ledger: stub('balances/ledger.mjs'), api: nodeProcess(api) },
   workload: { read: ({ random }) => read(random.int(1, 50)) },
   finalCheck: () => read(1),

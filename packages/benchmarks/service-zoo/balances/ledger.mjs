@@ -1,4 +1,4 @@
-// Replies to each line with the balance of that account, which is 100 times its number.
+// Reads one account number per line and replies with its balance, which is 100 times the number.
 import net from 'node:net';
 
 net

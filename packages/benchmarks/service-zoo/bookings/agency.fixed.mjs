@@ -1,4 +1,4 @@
-// Sells a seat: holds it, has the payment authorized, and confirms it. An unused authorization lapses by itself.
+// Sells a seat by holding it, authorizing the payment and confirming. Unused authorizations expire automatically.
 import { call, retry } from '../lib/call.mjs';
 import * as rows from '../lib/rows.mjs';
 import { serve } from '../lib/serve.mjs';

@@ -1,7 +1,7 @@
 import { nodeProcess, stub } from 'barksim';
-import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withControl } from '../lib/scenarios.mjs';
 
-export const [bug, twin] = withTwin('bookings', 'bookings/agency.mjs', (agency) => ({
+export const [bug, control] = withControl('bookings', 'bookings/agency.mjs', (agency) => ({
   nodes: {
     database: nodeProcess('lib/database.mjs', SAVES_FILES),
     bank: stub('bookings/bank.mjs'),

@@ -1,4 +1,4 @@
-// Books two seats, and looks at each one afterward.
+// Books two seats and checks each one afterward.
 import { always } from 'barksim/inside';
 import { ask, newId, think } from '../lib/user.mjs';
 

@@ -1,4 +1,4 @@
-// Shows the meetings of an account that is connected through OAuth.
+// Lists the meetings for an account connected through OAuth.
 import { call } from '../lib/call.mjs';
 import { load, save } from '../lib/json-file.mjs';
 import { serve } from '../lib/serve.mjs';

@@ -1,4 +1,4 @@
-// Hosts the calendar of one account. It rotates tokens: the first use of a new pair revokes all other pairs.
+// Hosts one account's calendar. It rotates tokens: the first use of a new pair revokes all other pairs.
 import { load, save } from '../lib/json-file.mjs';
 import { serve } from '../lib/serve.mjs';
 

@@ -1,4 +1,4 @@
-// Shows products with the prices of a supplier, which it caches.
+// Serves products with cached prices from a supplier.
 import { serve } from '../lib/serve.mjs';
 
 const prices = new Map();

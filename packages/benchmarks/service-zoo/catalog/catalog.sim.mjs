@@ -1,7 +1,7 @@
 import { nodeProcess, stub } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { withControl } from '../lib/scenarios.mjs';
 
-export const [bug, twin] = withTwin('catalog', 'catalog/catalog.mjs', (catalog) => ({
+export const [bug, control] = withControl('catalog', 'catalog/catalog.mjs', (catalog) => ({
   nodes: {
     supplier: stub('catalog/supplier.mjs'),
     catalog: nodeProcess(catalog),

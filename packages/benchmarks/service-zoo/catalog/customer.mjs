@@ -1,4 +1,4 @@
-// Looks at some products.
+// Browses a few products.
 import { always } from 'barksim/inside';
 import { ask, think } from '../lib/user.mjs';
 

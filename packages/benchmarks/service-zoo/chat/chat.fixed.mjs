@@ -1,4 +1,4 @@
-// Publishes the messages of a chat room through Redis, and shows those that it receives from there.
+// Publishes chat messages to Redis and serves the messages that it receives as a subscriber.
 import net from 'node:net';
 import { redis } from '../lib/redis.mjs';
 import { serve } from '../lib/serve.mjs';

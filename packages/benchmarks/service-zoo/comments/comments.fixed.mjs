@@ -1,4 +1,4 @@
-// Stores the comments of readers.
+// Stores reader comments.
 import * as rows from '../lib/rows.mjs';
 import { listen } from '../lib/serve.mjs';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { nodeProcess } from 'barksim';
-import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withControl } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 const saved = [];
@@ -10,7 +10,7 @@ async function read({ id, text }) {
   assert.equal(body, text, `the comment ${id} has changed`);
 }
 
-export const [bug, twin] = withTwin('comments', 'comments/comments.mjs', (comments) => ({
+export const [bug, control] = withControl('comments', 'comments/comments.mjs', (comments) => ({
   nodes: { database: nodeProcess('lib/database.mjs', SAVES_FILES), comments: nodeProcess(comments) },
   workload: {
     async write({ id, random }) {

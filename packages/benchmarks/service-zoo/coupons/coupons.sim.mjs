@@ -1,7 +1,7 @@
 import { eventually, nodeProcess, stub } from 'barksim';
-import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withControl } from '../lib/scenarios.mjs';
 
-export const [bug, twin] = withTwin('coupons', 'coupons/shop.mjs', (shop) => ({
+export const [bug, control] = withControl('coupons', 'coupons/shop.mjs', (shop) => ({
   nodes: {
     database: nodeProcess('lib/database.mjs', SAVES_FILES),
     shop: nodeProcess(shop),
@@ -11,7 +11,7 @@ export const [bug, twin] = withTwin('coupons', 'coupons/shop.mjs', (shop) => ({
     eventually('a coupon buys one gift', ({ database }) => {
       const codes = Object.values(database.state.exposed.tables.gifts ?? {});
       const code = codes.find((each, position) => codes.indexOf(each) !== position);
-      return code === undefined || `coupon ${code} has bought two gifts`;
+      return code === undefined || `coupon ${code} was redeemed for two gifts`;
     }),
   ],
 }));

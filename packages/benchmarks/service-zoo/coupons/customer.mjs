@@ -1,4 +1,4 @@
-// Tries the two coupons that all customers know.
+// Tries to redeem the same two coupons as every other customer.
 import { hostname } from 'node:os';
 import { ask, think } from '../lib/user.mjs';
 

@@ -3,7 +3,7 @@ import { retry } from '../lib/call.mjs';
 import * as rows from '../lib/rows.mjs';
 import { serve } from '../lib/serve.mjs';
 
-/** Returns the customer who has the coupon. */
+/** Returns the customer who redeemed the coupon. */
 async function claim(code, customer) {
   const owner = await rows.get(`coupons/${code}`);
   if (owner !== null) return owner;

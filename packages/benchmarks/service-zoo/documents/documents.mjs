@@ -1,4 +1,4 @@
-// Counts the revisions of documents. It is the only writer, and caches a revision until the next edit.
+// Tracks document revisions. It is the only writer, so it caches a revision until the next edit.
 import * as rows from '../lib/rows.mjs';
 import { serve } from '../lib/serve.mjs';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { nodeProcess } from 'barksim';
-import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withControl } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 const names = ['plan', 'budget'];
@@ -17,7 +17,7 @@ async function read(name) {
   assert.ok(body >= least, `${name} has revision ${body} after revision ${least} was confirmed`);
 }
 
-export const [bug, twin] = withTwin('documents', 'documents/documents.mjs', (documents) => ({
+export const [bug, control] = withControl('documents', 'documents/documents.mjs', (documents) => ({
   nodes: { database: nodeProcess('lib/database.mjs', SAVES_FILES), documents: nodeProcess(documents) },
   async setup() {
     for (const name of names) await edit(name);

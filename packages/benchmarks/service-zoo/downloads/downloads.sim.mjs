@@ -1,6 +1,6 @@
 import { nodeProcess, stub } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { withControl } from '../lib/scenarios.mjs';
 
-export const [bug, twin] = withTwin('downloads', 'downloads/server.mjs', (server) => ({
+export const [bug, control] = withControl('downloads', 'downloads/server.mjs', (server) => ({
   nodes: { server: nodeProcess(server), visitor: stub('downloads/visitor.mjs') },
 }));

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { nodeProcess } from 'barksim';
-import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withControl } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 const names = ['letter', 'report'];
@@ -16,7 +16,7 @@ async function read(name) {
   assert.ok(texts.has(body), `nobody has written this ${name}: "${body}"`);
 }
 
-export const [bug, twin] = withTwin('drafts', 'drafts/drafts.mjs', (drafts) => ({
+export const [bug, control] = withControl('drafts', 'drafts/drafts.mjs', (drafts) => ({
   nodes: { drafts: nodeProcess(drafts, SAVES_FILES) },
   async setup() {
     for (const name of names) await write(name, 'untitled');

@@ -1,4 +1,4 @@
-// Converts rows to CSV, and streams them to an object store.
+// Converts rows to CSV and streams them to an object store.
 import http from 'node:http';
 import { Readable } from 'node:stream';
 import { retry } from '../lib/call.mjs';

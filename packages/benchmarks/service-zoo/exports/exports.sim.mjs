@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { nodeProcess } from 'barksim';
-import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withControl } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 const exported = [];
@@ -15,7 +15,7 @@ async function download({ id, csv }) {
   assert.equal((await request('GET', `http://storage/${id}.csv`)).body, csv, `the export ${id} lacks rows`);
 }
 
-export const [bug, twin] = withTwin('exports', 'exports/exports.mjs', (service) => ({
+export const [bug, control] = withControl('exports', 'exports/exports.mjs', (service) => ({
   nodes: { storage: nodeProcess('exports/storage.mjs', SAVES_FILES), exports: nodeProcess(service) },
   workload: {
     create: ({ id, random }) => create(id, random.int(1, 5)),

@@ -1,4 +1,4 @@
-// Stores texts by their path. It ignores an upload that breaks off.
+// Stores uploads by path, discarding any that are interrupted.
 import { text } from 'node:stream/consumers';
 import { load, save } from '../lib/json-file.mjs';
 import { listen } from '../lib/serve.mjs';

@@ -1,7 +1,7 @@
 import { nodeProcess, stub } from 'barksim';
-import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withControl } from '../lib/scenarios.mjs';
 
-export const [bug, twin] = withTwin('flags', 'flags/app.mjs', (app) => ({
+export const [bug, control] = withControl('flags', 'flags/app.mjs', (app) => ({
   nodes: {
     database: nodeProcess('lib/database.mjs', SAVES_FILES),
     app: nodeProcess(app),

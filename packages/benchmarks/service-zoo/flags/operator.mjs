@@ -1,4 +1,4 @@
-// Publishes new flags, and looks at the app three seconds later.
+// Publishes new flags and checks the app three seconds later.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { always } from 'barksim/inside';
 import { retry } from '../lib/call.mjs';

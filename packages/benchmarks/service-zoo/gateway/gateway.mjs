@@ -1,4 +1,4 @@
-// Streams the responses of an internal service to the outside.
+// Streams an internal service's responses to external clients.
 import { listen } from '../lib/serve.mjs';
 
 listen(async (request, response) => {

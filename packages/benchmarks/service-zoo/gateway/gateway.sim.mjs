@@ -1,7 +1,7 @@
 import { nodeProcess, stub } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { withControl } from '../lib/scenarios.mjs';
 
-export const [bug, twin] = withTwin('gateway', 'gateway/gateway.mjs', (gateway) => ({
+export const [bug, control] = withControl('gateway', 'gateway/gateway.mjs', (gateway) => ({
   rules: { failOnWarnings: true },
   nodes: {
     reports: stub('gateway/reports.mjs'),

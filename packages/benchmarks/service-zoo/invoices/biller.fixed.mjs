@@ -1,4 +1,4 @@
-// Writes four invoices. Their numbers have no gaps, so the billers take turns with a lock in Redis.
+// Writes four invoices. Invoice numbers must be consecutive, so the billers take turns using a Redis lock.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { retry } from '../lib/call.mjs';
 import { redis } from '../lib/redis.mjs';
@@ -22,7 +22,7 @@ async function writeInvoice(order) {
   if ((await rows.get(`invoices/${order}`)) !== null) return;
   const last = await rows.get('counters/invoice');
   const number = (last ?? 0) + 1;
-  // Stands for rendering the document.
+  // Simulates rendering the document.
   await sleep(200);
   const isWritten = await rows.transact([
     { table: 'counters', id: 'invoice', value: number, expected: last },

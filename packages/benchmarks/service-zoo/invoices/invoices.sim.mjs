@@ -1,8 +1,8 @@
 import { eventually, nodeProcess } from 'barksim';
 import { redisServer } from 'barksim/servers';
-import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withControl } from '../lib/scenarios.mjs';
 
-export const [bug, twin] = withTwin('invoices', 'invoices/biller.mjs', (biller) => ({
+export const [bug, control] = withControl('invoices', 'invoices/biller.mjs', (biller) => ({
   nodes: {
     redis: redisServer(),
     database: nodeProcess('lib/database.mjs', SAVES_FILES),

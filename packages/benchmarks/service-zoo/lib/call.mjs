@@ -3,10 +3,10 @@ import http from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** The statuses from 400 on with which the services answer a request that they have handled. */
+/** The 4xx statuses that the services use for deliberate rejections, as opposed to errors. */
 const REFUSALS = [402, 404, 409, 410];
 
-/** Returns the status and the body of the response. Throws if it is late or incomplete, or reports an error. */
+/** Sends a request and returns the status and body. Throws on a timeout, a truncated response or an error status. */
 export async function call(method, url, { body, timeoutMillis = 1000, ...options } = {}) {
   const response = await new Promise((resolve, reject) => {
     http
@@ -14,12 +14,13 @@ export async function call(method, url, { body, timeoutMillis = 1000, ...options
       .on('error', reject)
       .end(JSON.stringify(body));
   });
-  const [status, json] = [response.statusCode, await text(response)];
+  const status = response.statusCode;
+  const json = await text(response);
   if (status >= 400 && !REFUSALS.includes(status)) throw new Error(`${method} ${url}: status ${status}`);
   return { status, body: json === '' ? undefined : JSON.parse(json) };
 }
 
-/** Repeats an action until it succeeds, with exponential backoff and jitter. Throws the error of the last attempt. */
+/** Retries an action with exponential backoff and jitter. Throws the last error if every attempt fails. */
 export async function retry(action, attempts = 5) {
   for (let attempt = 1; ; attempt += 1) {
     try {

@@ -8,7 +8,7 @@ expose('tables', () => structuredClone(tables));
 
 const read = (table, id) => tables[table]?.[id] ?? null;
 
-/** Writes all rows or none. A write with `expected` requires that the row has this value; null stands for no row. */
+/** Writes rows atomically. A write with `expected` requires the row to have that value, or to be absent if null. */
 function commit(writes) {
   const conflict = writes.find(({ table, id, expected }) => expected !== undefined && read(table, id) !== expected);
   if (conflict) return [409, read(conflict.table, conflict.id)];

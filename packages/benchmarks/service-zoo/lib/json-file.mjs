@@ -9,7 +9,7 @@ export function load(file, initial) {
   return JSON.parse(fs.readFileSync(file, 'utf8'));
 }
 
-/** Replaces a file, atomically and durably. A failure ends the process, whose memory is then ahead of the disk. */
+/** Replaces a file atomically and durably. Exits on failure, because memory would no longer match the disk. */
 export function save(file, value) {
   orExit(() => {
     fs.writeFileSync(`${file}.tmp`, JSON.stringify(value), { flush: true });
@@ -27,7 +27,7 @@ function orExit(useDisk) {
   }
 }
 
-/** Makes the names in the working directory durable. */
+/** Syncs the working directory, so that renames are durable. */
 export function syncDirectory() {
   const descriptor = fs.openSync('.', 'r');
   try {

@@ -1,6 +1,6 @@
-// The connections of a service to PostgreSQL.
+// A service's PostgreSQL connection pool.
 import pg from 'pg';
 
 export const pool = new pg.Pool({ host: 'db', user: 'postgres', connectionTimeoutMillis: 2000, query_timeout: 5000 });
-// A broken connection also fails its query, or leaves the pool.
+// These errors are safe to ignore, because a broken connection either fails its query or is dropped from the pool.
 pool.on('error', () => {}).on('connect', (client) => client.on('error', () => {}));

@@ -5,7 +5,7 @@ const TIMEOUT_MILLIS = 1000;
 
 let connection;
 
-/** Returns the reply. Throws if it is an error, if it is late, or if the connection breaks. */
+/** Sends a command and returns the reply. Throws on an error reply, a timeout or a broken connection. */
 export async function redis(...words) {
   if (connection === undefined || connection.socket.destroyed) connection = connect();
   const { socket, waiting } = connection;

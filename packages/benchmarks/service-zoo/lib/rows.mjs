@@ -1,4 +1,4 @@
-// The client of database.mjs. A key is `table/id`.
+// A client for database.mjs. Keys have the form `table/id`.
 import { call } from './call.mjs';
 
 /** Returns the value of a row, or null. */
@@ -10,13 +10,13 @@ export async function put(key, value) {
   await call('PUT', `http://database/${key}`, { body: { value } });
 }
 
-/** Writes a row if it has the expected value; null stands for no row. Returns the value that the row has afterward. */
+/** Writes a row if it has the expected value (null means absent). Returns the row's resulting value. */
 export async function putIf(key, expected, value) {
   const { status, body } = await call('PUT', `http://database/${key}`, { body: { expected, value } });
   return status === 409 ? body : value;
 }
 
-/** Applies all writes or none, and tells which. A write has `table`, `id`, `value`, and may have `expected`. */
+/** Applies writes atomically and returns whether it did. Each has `table`, `id`, `value` and optionally `expected`. */
 export async function transact(writes) {
   return (await call('POST', 'http://database/transactions', { body: writes })).status !== 409;
 }

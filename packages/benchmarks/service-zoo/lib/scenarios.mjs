@@ -1,7 +1,7 @@
-// Defines the scenarios of the zoo. None of them names faults or timeouts.
+// Defines the zoo's scenarios. None of them configures faults or timeouts.
 import { defineScenario } from 'barksim';
 
-/** The options of a program that uses `json-file.mjs`. It exits on purpose when its disk fails. */
+/** Options for programs that use `json-file.mjs`, which exits on purpose after a disk error. */
 export const SAVES_FILES = { onError: 'report' };
 
 /** Returns a scenario with the default faults. */
@@ -10,9 +10,9 @@ export function scenario(name, options) {
 }
 
 /**
- * Returns the scenarios `NAME` and `NAME-fixed`. `optionsFor` gets the program with the bug, or its twin: the file with
- * the extension `.fixed.mjs`.
+ * Returns the scenarios `NAME` and `NAME-fixed`. `optionsFor` is called once with the buggy program's file, and once
+ * with its control, the matching `.fixed.mjs` file.
  */
-export function withTwin(name, file, optionsFor) {
+export function withControl(name, file, optionsFor) {
   return [scenario(name, optionsFor(file)), scenario(`${name}-fixed`, optionsFor(file.replace(/mjs$/, 'fixed.mjs')))];
 }

@@ -7,7 +7,7 @@ export function serve(routes) {
   return listen(router(routes));
 }
 
-/** The same for a listener of `node:http`. */
+/** Like `serve`, but for a plain `node:http` request listener. */
 export function listen(listener) {
   const server = http.createServer((request, response) => {
     response.on('close', () => server.listening || server.closeIdleConnections());
@@ -18,7 +18,7 @@ export function listen(listener) {
 }
 
 /**
- * Returns a listener for routes such as `'GET /orders/:id'`. A handler gets the parameters of its route, `body` and
+ * Returns a listener for routes such as `'GET /orders/:id'`. A handler receives the route parameters, `body` and
  * `headers`. It returns a status and a body. If it throws, the status is 500.
  */
 export function router(routes) {

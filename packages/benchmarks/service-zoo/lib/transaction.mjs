@@ -1,8 +1,8 @@
-// Transactions on the pool of a service.
+// Runs transactions on the service's connection pool.
 import { always } from 'barksim/inside';
 import { pool } from './postgres.mjs';
 
-/** Runs `body` in a transaction, and returns its result. `body` gets a function that returns the rows of a query. */
+/** Runs `body` in a transaction and returns its result. `body` receives a query function that returns rows. */
 export async function transaction(body, begin = 'begin') {
   const client = await pool.connect();
   try {

@@ -1,7 +1,7 @@
-// Tells a scenario that something has stopped happening.
+// Lets a scenario detect that a recurring activity has stopped.
 import { expose } from 'barksim/inside';
 
-/** Returns a function to call each time it happens. `exposed.isSilent` is true after `millis` without a call. */
+/** Returns a function that resets the watchdog. `exposed.isSilent` becomes true after `millis` without a reset. */
 export function watchdog(millis) {
   let isSilent = false;
   const timer = setTimeout(() => (isSilent = true), millis);

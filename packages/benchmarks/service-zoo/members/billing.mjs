@@ -1,4 +1,4 @@
-// Manages subscriptions. It sends a webhook for each change, and repeats it until it is accepted.
+// Manages subscriptions. It sends a webhook for each change, retrying until it is accepted.
 import { load, save } from '../lib/json-file.mjs';
 import { serve } from '../lib/serve.mjs';
 import { ask } from '../lib/user.mjs';

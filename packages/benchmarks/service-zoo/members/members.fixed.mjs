@@ -1,4 +1,4 @@
-// Knows the plan of each member from the webhooks of a billing service.
+// Tracks each member's plan using webhooks from a billing service.
 import { load, save } from '../lib/json-file.mjs';
 import { serve } from '../lib/serve.mjs';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { nodeProcess } from 'barksim';
-import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withControl } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 const customers = ['bakery', 'garage', 'library'];
@@ -8,7 +8,7 @@ const plans = ['free', 'basic', 'team', 'business'];
 
 const planOf = async (host, customer) => (await request('GET', `http://${host}/plans/${customer}`)).body;
 
-export const [bug, twin] = withTwin('members', 'members/members.mjs', (members) => ({
+export const [bug, control] = withControl('members', 'members/members.mjs', (members) => ({
   nodes: { billing: nodeProcess('members/billing.mjs', SAVES_FILES), members: nodeProcess(members, SAVES_FILES) },
   workload: {
     change: ({ random }) => request('PUT', `http://billing/plans/${random.pick(customers)}`, random.pick(plans)),
@@ -16,7 +16,8 @@ export const [bug, twin] = withTwin('members', 'members/members.mjs', (members) 
   },
   async finalCheck() {
     for (const customer of customers) {
-      const [paid, granted] = [await planOf('billing', customer), await planOf('members', customer)];
+      const paid = await planOf('billing', customer);
+      const granted = await planOf('members', customer);
       assert.equal(granted, paid, `the ${customer} pays for the plan ${paid}, but has ${granted}`);
     }
   },

@@ -1,9 +1,9 @@
 import { eventually, nodeProcess } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { withControl } from '../lib/scenarios.mjs';
 
-export const [bug, twin] = withTwin('metrics', 'metrics/app.mjs', (app) => ({
+export const [bug, control] = withControl('metrics', 'metrics/app.mjs', (app) => ({
   nodes: { collector: nodeProcess('metrics/collector.mjs'), app: nodeProcess(app) },
   checks: [
-    eventually('metrics arrive', ({ collector }) => !collector.state.exposed.isSilent || 'none for three seconds'),
+    eventually('metrics arrive', ({ collector }) => !collector.state.exposed.isSilent || 'no metrics for 3 seconds'),
   ],
 }));

@@ -1,4 +1,4 @@
-// Serves the packages of a registry, and keeps a copy of each on its disk.
+// Serves packages from a registry and caches them on disk.
 import fs from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { serve } from '../lib/serve.mjs';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { nodeProcess, stub } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { withControl } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 const names = ['router', 'logger', 'parser', 'mailer', 'linter', 'bundler'];
@@ -10,7 +10,7 @@ async function install(name) {
   assert.equal(body.length, 40_000, `the package ${name} has ${body.length} bytes`);
 }
 
-export const [bug, twin] = withTwin('mirror', 'mirror/mirror.mjs', (mirror) => ({
+export const [bug, control] = withControl('mirror', 'mirror/mirror.mjs', (mirror) => ({
   nodes: { registry: stub('mirror/registry.mjs'), mirror: nodeProcess(mirror) },
   workload: { install: ({ random }) => install(random.pick(names)) },
   async finalCheck() {

@@ -1,7 +1,7 @@
 import { eventually, nodeProcess, stub } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { withControl } from '../lib/scenarios.mjs';
 
-export const [bug, twin] = withTwin('news', 'news/subscriber.mjs', (subscriber) => ({
+export const [bug, control] = withControl('news', 'news/subscriber.mjs', (subscriber) => ({
   nodes: { feed: stub('news/feed.mjs'), subscriber: nodeProcess(subscriber) },
   duration: '1800s',
   checks: [eventually('news arrive', (nodes) => !nodes.subscriber.state.exposed.isSilent || 'no news for ten minutes')],

@@ -1,4 +1,4 @@
-// Listens to the feed, and connects again when the connection ends.
+// Listens to the feed and reconnects when the connection closes.
 import net from 'node:net';
 import { watchdog } from '../lib/watchdog.mjs';
 

@@ -1,7 +1,7 @@
 import { eventually, nodeProcess, stub } from 'barksim';
-import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withControl } from '../lib/scenarios.mjs';
 
-export const [bug, twin] = withTwin('orders', 'orders/shop.mjs', (shop) => ({
+export const [bug, control] = withControl('orders', 'orders/shop.mjs', (shop) => ({
   nodes: {
     database: nodeProcess('lib/database.mjs', SAVES_FILES),
     shop: nodeProcess(shop),

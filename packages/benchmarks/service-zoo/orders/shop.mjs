@@ -1,4 +1,4 @@
-// Stores an order, and an event from which the warehouse learns of it.
+// Stores an order along with an event that notifies the warehouse.
 import { retry } from '../lib/call.mjs';
 import * as rows from '../lib/rows.mjs';
 import { serve } from '../lib/serve.mjs';

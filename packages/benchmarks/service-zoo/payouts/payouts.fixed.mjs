@@ -1,4 +1,4 @@
-// Records the payouts for invoices. It tries again if the database fails.
+// Records invoice payouts, retrying if the database fails.
 import { retry } from '../lib/call.mjs';
 import { serve } from '../lib/serve.mjs';
 import { transaction } from '../lib/transaction.mjs';

@@ -1,8 +1,8 @@
 import { nodeProcess } from 'barksim';
 import { postgresServer } from 'barksim/servers';
-import { withTwin } from '../lib/scenarios.mjs';
+import { withControl } from '../lib/scenarios.mjs';
 
-export const [bug, twin] = withTwin('payouts', 'payouts/payouts.mjs', (payouts) => ({
+export const [bug, control] = withControl('payouts', 'payouts/payouts.mjs', (payouts) => ({
   nodes: {
     db: postgresServer({
       sql: 'payouts/payouts.sql',

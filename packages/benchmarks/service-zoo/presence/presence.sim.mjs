@@ -1,7 +1,7 @@
 import { eventually, nodeProcess } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { withControl } from '../lib/scenarios.mjs';
 
-export const [bug, twin] = withTwin('presence', 'presence/server.mjs', (server) => ({
+export const [bug, control] = withControl('presence', 'presence/server.mjs', (server) => ({
   nodes: { server: nodeProcess(server), user: [2, nodeProcess('presence/user.mjs')] },
   duration: '60s',
   checks: [

@@ -1,4 +1,4 @@
-// Stays connected, and acknowledges what the server sends.
+// Stays connected and acknowledges whatever the server sends.
 import net from 'node:net';
 
 function connect() {

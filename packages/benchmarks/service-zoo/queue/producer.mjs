@@ -1,4 +1,4 @@
-// Submits six jobs, and keeps watching them.
+// Submits six jobs and keeps polling their status.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { always, expose } from 'barksim/inside';
 import { ask, newId } from '../lib/user.mjs';

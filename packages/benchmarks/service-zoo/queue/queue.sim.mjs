@@ -1,4 +1,4 @@
-// Three versions of the queue have one bug each. They share their twin.
+// Three versions of the queue have one bug each. They share one control.
 import { eventually, nodeProcess, stub } from 'barksim';
 import { SAVES_FILES, scenario } from '../lib/scenarios.mjs';
 
@@ -19,4 +19,4 @@ const withQueue = (name, queue) =>
   });
 
 export const [first, second, third] = [1, 2, 3].map((n) => withQueue(`queue-${n}`, `queue/queue-${n}.mjs`));
-export const twin = withQueue('queue-fixed', 'queue/queue.fixed.mjs');
+export const control = withQueue('queue-fixed', 'queue/queue.fixed.mjs');

@@ -1,4 +1,4 @@
-// Allows each account 100 requests in a minute, and counts them in Redis.
+// Allows each account 100 requests per minute, counted in Redis.
 import { redis } from '../lib/redis.mjs';
 import { serve } from '../lib/serve.mjs';
 

@@ -1,4 +1,4 @@
-// A payment provider. It handles requests with the same idempotency key once.
+// A payment provider. It deduplicates requests by idempotency key.
 import { always } from 'barksim/inside';
 import { load, save } from '../lib/json-file.mjs';
 import { serve } from '../lib/serve.mjs';

@@ -1,4 +1,4 @@
-// Returns two orders.
+// Requests refunds for two orders.
 import { ask, newId, think } from '../lib/user.mjs';
 
 for (const order of [newId(), newId()]) {

@@ -1,7 +1,7 @@
 import { nodeProcess, stub } from 'barksim';
-import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withControl } from '../lib/scenarios.mjs';
 
-export const [bug, twin] = withTwin('refunds', 'refunds/shop.mjs', (shop) => ({
+export const [bug, control] = withControl('refunds', 'refunds/shop.mjs', (shop) => ({
   nodes: {
     bank: nodeProcess('refunds/bank.mjs', SAVES_FILES),
     shop: nodeProcess(shop),

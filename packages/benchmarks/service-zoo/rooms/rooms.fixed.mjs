@@ -1,4 +1,4 @@
-// Upgrades the connection of a user who has a session, and echoes what the user sends.
+// Upgrades connections from logged-in users and echoes whatever they send.
 import * as rows from '../lib/rows.mjs';
 import { serve } from '../lib/serve.mjs';
 

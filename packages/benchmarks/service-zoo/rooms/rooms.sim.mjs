@@ -3,7 +3,7 @@ import http from 'node:http';
 import { text } from 'node:stream/consumers';
 import { nodeProcess } from 'barksim';
 import * as rows from '../lib/rows.mjs';
-import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withControl } from '../lib/scenarios.mjs';
 
 function join() {
   const headers = { connection: 'upgrade', upgrade: 'echo', session: 'guest' };
@@ -23,7 +23,7 @@ async function say(message) {
   return text(socket.end(message));
 }
 
-export const [bug, twin] = withTwin('rooms', 'rooms/rooms.mjs', (rooms) => ({
+export const [bug, control] = withControl('rooms', 'rooms/rooms.mjs', (rooms) => ({
   nodes: { database: nodeProcess('lib/database.mjs', SAVES_FILES), rooms: nodeProcess(rooms) },
   setup: () => rows.put('sessions/guest', 'Guest'),
   workload: { say: async ({ id, attempt }) => assert.ok(id.startsWith(await attempt(() => say(id)))) },

@@ -1,7 +1,7 @@
 import { eventually, nodeProcess, stub } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { withControl } from '../lib/scenarios.mjs';
 
-export const [bug, twin] = withTwin('scheduler', 'scheduler/scheduler.mjs', (scheduler) => ({
+export const [bug, control] = withControl('scheduler', 'scheduler/scheduler.mjs', (scheduler) => ({
   nodes: {
     archive: stub('scheduler/archive.mjs'),
     scheduler: nodeProcess(scheduler, { env: { TZ: 'America/New_York' } }),

@@ -1,4 +1,4 @@
-// Has one page for each word.
+// A search index with one page per word.
 import { serve } from '../lib/serve.mjs';
 
 serve({ 'GET /words/:word': ({ word }) => [200, [`${word}.html`]] });

@@ -1,4 +1,4 @@
-// Keeps the list of the doctors on call. A doctor may leave if another one stays.
+// Tracks which doctors are on call. A doctor may leave if another one stays.
 import { pool } from '../lib/postgres.mjs';
 import { serve } from '../lib/serve.mjs';
 import { transaction } from '../lib/transaction.mjs';

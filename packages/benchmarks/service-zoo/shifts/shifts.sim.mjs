@@ -1,11 +1,11 @@
 import { nodeProcess } from 'barksim';
 import { postgresServer } from 'barksim/servers';
-import { withTwin } from '../lib/scenarios.mjs';
+import { withControl } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 const DOCTORS = ['alice', 'bob'];
 
-export const [bug, twin] = withTwin('shifts', 'shifts/shifts.mjs', (shifts) => ({
+export const [bug, control] = withControl('shifts', 'shifts/shifts.mjs', (shifts) => ({
   nodes: {
     db: postgresServer({
       sql: 'shifts/shifts.sql',

@@ -1,4 +1,4 @@
-// Publishes a tariff.
+// Publishes shipping rates.
 import { serve } from '../lib/serve.mjs';
 
 serve({ 'GET /tariff': () => [200, { base: 400, perKilo: 50 }] });

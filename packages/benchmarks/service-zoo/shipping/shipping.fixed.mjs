@@ -1,4 +1,4 @@
-// Quotes the price of a parcel. It loads the tariff of the carrier when it first needs it.
+// Quotes the price of a parcel. It loads the carrier's rates on first use.
 import { call } from '../lib/call.mjs';
 import { serve } from '../lib/serve.mjs';
 

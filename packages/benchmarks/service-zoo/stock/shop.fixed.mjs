@@ -1,4 +1,4 @@
-// Shows the stock of products. A circuit breaker spares the warehouse while it fails.
+// Serves stock levels. A circuit breaker stops calls to the warehouse while it is failing.
 import { call } from '../lib/call.mjs';
 import { serve } from '../lib/serve.mjs';
 

@@ -1,4 +1,4 @@
-// Keeps the tags of a blog. The first use of a tag creates it.
+// Stores a blog's tags, creating each one on first use.
 import { pool } from '../lib/postgres.mjs';
 import { serve } from '../lib/serve.mjs';
 

@@ -1,9 +1,9 @@
 import { nodeProcess } from 'barksim';
 import { postgresServer } from 'barksim/servers';
-import { withTwin } from '../lib/scenarios.mjs';
+import { withControl } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
-export const [bug, twin] = withTwin('tags', 'tags/tags.mjs', (tags) => ({
+export const [bug, control] = withControl('tags', 'tags/tags.mjs', (tags) => ({
   nodes: {
     db: postgresServer({
       sql: tags.replace(/mjs$/, 'sql'),

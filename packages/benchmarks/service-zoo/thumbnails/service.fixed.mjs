@@ -1,4 +1,4 @@
-// Makes the thumbnail of a picture.
+// Generates image thumbnails.
 import http from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { router } from '../lib/serve.mjs';

@@ -1,4 +1,4 @@
-// Sends its 100 quotes to each subscriber as one line of JSON: at first, after each trade, and every 10 seconds.
+// Sends its 100 quotes to each subscriber as one line of JSON: on connect, after each trade, and every 10 seconds.
 import net from 'node:net';
 import { load, save } from '../lib/json-file.mjs';
 import { serve } from '../lib/serve.mjs';

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { nodeProcess } from 'barksim';
-import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withControl } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 const quotesOf = async (host) => (await request('GET', `http://${host}/quotes`)).body;
 
-export const [bug, twin] = withTwin('ticker', 'ticker/ticker.mjs', (ticker) => ({
+export const [bug, control] = withControl('ticker', 'ticker/ticker.mjs', (ticker) => ({
   nodes: { market: nodeProcess('ticker/market.mjs', SAVES_FILES), ticker: nodeProcess(ticker) },
   workload: {
     trade: ({ random }) =>

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { nodeProcess } from 'barksim';
 import { retry } from '../lib/call.mjs';
-import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withControl } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 const paid = [];
 
-/** Delivers the webhook as a payment provider does: again after an error. */
+/** Delivers the webhook and retries on errors, as a payment provider would. */
 async function pay(order, seats) {
   await retry(() => request('POST', 'http://tickets/events', { id: `paid-${order}`, order, seats }));
   paid.push(order);
@@ -17,7 +17,7 @@ async function show(order) {
   assert.notEqual(body, null, `the paid order ${order} has no ticket`);
 }
 
-export const [bug, twin] = withTwin('tickets', 'tickets/tickets.mjs', (tickets) => ({
+export const [bug, control] = withControl('tickets', 'tickets/tickets.mjs', (tickets) => ({
   nodes: { database: nodeProcess('lib/database.mjs', SAVES_FILES), tickets: nodeProcess(tickets) },
   workload: { pay: ({ id, random }) => pay(id, random.int(1, 4)), show: ({ random }) => show(random.pick(paid)) },
   async finalCheck() {

@@ -1,11 +1,11 @@
 import { nodeProcess } from 'barksim';
 import { postgresServer } from 'barksim/servers';
-import { withTwin } from '../lib/scenarios.mjs';
+import { withControl } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 const ACCOUNTS = [1, 2, 3];
 
-export const [bug, twin] = withTwin('transfers', 'transfers/transfers.mjs', (transfers) => ({
+export const [bug, control] = withControl('transfers', 'transfers/transfers.mjs', (transfers) => ({
   nodes: {
     db: postgresServer({
       sql: 'transfers/transfers.sql',

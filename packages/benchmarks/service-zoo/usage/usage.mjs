@@ -1,4 +1,4 @@
-// Adds up the records of a meter. It saves the total together with its position.
+// Adds up a meter's records. It saves the total together with its position.
 import { call } from '../lib/call.mjs';
 import { load, save } from '../lib/json-file.mjs';
 import { serve } from '../lib/serve.mjs';

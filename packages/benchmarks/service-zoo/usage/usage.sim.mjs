@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { nodeProcess } from 'barksim';
-import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withControl } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
-export const [bug, twin] = withTwin('usage', 'usage/usage.mjs', (usage) => ({
+export const [bug, control] = withControl('usage', 'usage/usage.mjs', (usage) => ({
   nodes: { meter: nodeProcess('usage/meter.mjs', SAVES_FILES), usage: nodeProcess(usage, SAVES_FILES) },
   workload: {
     use: ({ random }) => request('POST', 'http://meter/records', random.int(1, 9)),

@@ -1,4 +1,4 @@
-// Keeps the balances of wallets, and a record of each deposit.
+// Stores wallet balances and a record of each deposit.
 import { serve } from '../lib/serve.mjs';
 import { transaction } from '../lib/transaction.mjs';
 

@@ -1,9 +1,9 @@
 import { nodeProcess } from 'barksim';
 import { postgresServer } from 'barksim/servers';
-import { withTwin } from '../lib/scenarios.mjs';
+import { withControl } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
-export const [bug, twin] = withTwin('wallets', 'wallets/wallets.mjs', (wallets) => ({
+export const [bug, control] = withControl('wallets', 'wallets/wallets.mjs', (wallets) => ({
   nodes: {
     db: postgresServer({
       sql: 'wallets/wallets.sql',

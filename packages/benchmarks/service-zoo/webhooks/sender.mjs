@@ -1,4 +1,4 @@
-// Passes events on to a partner, and tries again until the partner has them.
+// Forwards events to a partner, retrying until they are accepted.
 import { call } from '../lib/call.mjs';
 import { serve } from '../lib/serve.mjs';
 

@@ -1,4 +1,4 @@
-// Causes three events.
+// Emits three events.
 import { ask, newId, think } from '../lib/user.mjs';
 
 for (const id of Array.from({ length: 3 }, newId)) {

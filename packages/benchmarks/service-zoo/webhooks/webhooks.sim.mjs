@@ -1,7 +1,7 @@
 import { nodeProcess, stub } from 'barksim';
-import { withTwin } from '../lib/scenarios.mjs';
+import { withControl } from '../lib/scenarios.mjs';
 
-export const [bug, twin] = withTwin('webhooks', 'webhooks/sender.mjs', (sender) => ({
+export const [bug, control] = withControl('webhooks', 'webhooks/sender.mjs', (sender) => ({
   rules: { failOnWarnings: true },
   nodes: {
     partner: stub('webhooks/partner.mjs'),

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { nodeProcess } from 'barksim';
-import { SAVES_FILES, withTwin } from '../lib/scenarios.mjs';
+import { SAVES_FILES, withControl } from '../lib/scenarios.mjs';
 import { request } from '../lib/user.mjs';
 
 const saved = [];
@@ -14,13 +14,13 @@ async function read(id) {
   assert.equal((await request('GET', `http://wiki/pages/${id}`)).body, `text of ${id}`, `the page ${id} is lost`);
 }
 
-export const [bug, twin] = withTwin('wiki', 'wiki/wiki.mjs', (wiki) => ({
+export const [bug, control] = withControl('wiki', 'wiki/wiki.mjs', (wiki) => ({
   nodes: { wiki: nodeProcess(wiki, SAVES_FILES) },
   rules: {
     accept: {
-      "process/no-crash: wiki throws Error: EIO: i/o error, * 'wiki.pid' in wiki/*": 'it ends if its disk fails',
+      "process/no-crash: wiki throws Error: EIO: i/o error, * 'wiki.pid' in wiki/*": 'it exits if its disk fails',
       "process/no-crash: wiki throws Error: ENOSPC: no space left on device, * 'wiki.pid' in wiki/*":
-        'it ends if its disk is full',
+        'it exits if its disk is full',
     },
   },
   setup: () => write('home'),

@@ -1,15 +1,15 @@
-/** Generates histories for the benchmark. They are the same on every machine. */
+/** Generates deterministic histories for the checker benchmark. */
 import type { Operation } from '@barksim/checkers';
 
 export interface HistoryShape {
   readonly operations: number;
   readonly clients: number;
   readonly keys: number;
-  /** `unique`: gets, and puts of unique values. `append`: gets and appends. Some texts are appended twice. */
+  /** Whether writes are puts of unique values, or appends of strings that sometimes repeat. */
   readonly writes: 'unique' | 'append';
 }
 
-/** The history is linearizable: every operation takes effect when it is called. */
+/** Returns a linearizable history in which every operation takes effect as soon as it is invoked. */
 export function generateHistory({ operations: count, clients, keys, writes }: HistoryShape): Operation[] {
   let state = 12_345;
   const draw = (bound: number): number => {
@@ -20,6 +20,7 @@ export function generateHistory({ operations: count, clients, keys, writes }: Hi
   const values = new Map<number, string | number>();
   const idle = Array.from({ length: clients }, (_, client) => client);
   const running: number[] = [];
+  const writeName = writes === 'unique' ? 'put' : 'append';
   let order = 0;
   for (let id = 0; id < count; id += 1) {
     while (idle.length === 0 || (running.length > 0 && draw(clients) < running.length / 2)) {
@@ -32,11 +33,10 @@ export function generateHistory({ operations: count, clients, keys, writes }: Hi
     const key = draw(keys);
     const isWrite = draw(2) === 0;
     const written = writes === 'unique' ? id + 1 : `x ${client} ${draw(3) === 0 ? draw(40) : id} y`;
-    const f = !isWrite ? 'get' : writes === 'unique' ? 'put' : 'append';
     operations.push({
       id,
       client,
-      f,
+      f: isWrite ? writeName : 'get',
       key,
       value: isWrite ? written : undefined,
       result: isWrite ? undefined : values.get(key),

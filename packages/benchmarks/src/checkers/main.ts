@@ -1,10 +1,10 @@
 /**
- * Benchmarks the checkers, and prints the times of Porcupine (Go) where they are known:
+ * Benchmarks the checkers, alongside the times for Porcupine (a Go checker) where we have them:
  *
  *     node packages/benchmarks/dist/checkers/main.js [folder with Porcupine's histories and verdicts.json]
  *
- * Each time is processor time, and the minimum of several runs. It includes the witness of a violation, but not reading
- * the file. The last row is the first run in a new process.
+ * Each figure is the lowest CPU time over several runs. It includes building a violation's witness, but not reading the
+ * file. The last row measures the first run in a new process.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
@@ -54,16 +54,16 @@ function printRow(data: string, ...cells: readonly string[]): void {
   console.log([data.padEnd(56), ...cells.map((cell) => cell.padStart(16))].join(' '));
 }
 
-/** The fastest run, in milliseconds. */
+/** Returns the CPU time of the fastest run, in milliseconds. */
 function measure(runs: number, run: () => void): number {
   return Math.min(...Array.from({ length: runs }, () => processorMillis(run)));
 }
 
-/** Rows for the sum of the etcd histories, two of them, and the key-value histories. */
+/** Measures Porcupine's corpus. Returns rows for the etcd total, two etcd histories and each key-value history. */
 function corpusRows(folder: string): Row[] {
   const verdicts = join(folder, 'verdicts.json');
   if (!existsSync(verdicts)) {
-    console.log(`skipping Porcupine's histories: there is no ${verdicts}; pass their folder as an argument`);
+    console.log(`skipping Porcupine's histories: ${verdicts} does not exist; pass their folder as an argument`);
     return [];
   }
   const { histories } = JSON.parse(readFileSync(verdicts, 'utf8')) as {

@@ -1,10 +1,10 @@
 /**
- * Writes a history of 100,000 puts and gets, for measuring `barksim check` as a whole:
+ * Writes a history of 100,000 puts and gets, for timing `barksim check` end to end:
  *
  *     node packages/benchmarks/dist/checkers/write-history.js edn > /tmp/history.edn
  *     /usr/bin/time -v node packages/barksim/dist/main.js check /tmp/history.edn
  *
- * `edn` is the format of Porcupine's key-value logs, which Porcupine also reads. `jsonl` is barksim's own format.
+ * Use `edn` for Porcupine's key-value log format, which both tools read, or `jsonl` for barksim's own format.
  */
 import { generateHistory } from './generate-history.ts';
 

@@ -1,4 +1,4 @@
-/** Searches for a protocol's bug with the command line, as a user does. */
+/** Searches for a protocol bug through the CLI, as a user would. */
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -6,10 +6,10 @@ import { NO_FAULTS } from '@barksim/sim-core';
 import { runLimited } from '../timed-command.ts';
 import { plant, type Variant } from './catalog.ts';
 
-/** The first half is for the campaign with all checks, and the second for `--only-harm`. */
+/** The size of each search's seed range. The first half runs with all checks, and the second with `--only-harm`. */
 export const SEEDS_PER_SEARCH = 1_000_000;
 
-/** Mostly fields of `fuzz --json`. */
+/** The relevant fields from `fuzz --json`, plus the CPU time. */
 export interface Campaign {
   readonly seedsRun: number;
   readonly failures: readonly { readonly seed: string; readonly property: string; readonly harm: string | null }[];
@@ -20,9 +20,9 @@ export interface Campaign {
 
 export interface Find {
   readonly property: string;
-  /** The seed or the step that found it. */
+  /** The seed or search step that found the violation. */
   readonly origin: string;
-  /** The total for all of the search's commands so far. */
+  /** The total CPU time that the search had used by then. */
   readonly processorSeconds: number;
 }
 
@@ -35,7 +35,7 @@ export interface Search {
 
 export const seedRange = (first: number, count: number): string => `--seeds=${first}..${first + count - 1}`;
 
-/** Runs `fuzz` in a new copy, which has no saved failures to replay. Throws if the command ends with an error. */
+/** Runs `fuzz` in a fresh copy of the project, with no saved failures. Throws if the command reports an error. */
 export async function fuzz(
   checkout: string,
   variant: Variant,
@@ -56,7 +56,7 @@ export async function fuzz(
   }
 }
 
-/** Takes the three steps of docs/internals/protocol-zoo.md, until one reaches harm or the processor time is used up. */
+/** Runs the three steps in docs/internals/protocol-zoo.md until one finds harm or the CPU budget runs out. */
 export async function search(
   checkout: string,
   bug: Variant,
@@ -66,9 +66,9 @@ export async function search(
   const half = SEEDS_PER_SEARCH / 2;
   const result: Search = {};
   let processorSeconds = 0;
-  const goesOn = (): boolean => result.harm === undefined && processorSeconds < budgetSeconds;
+  const shouldContinue = (): boolean => result.harm === undefined && processorSeconds < budgetSeconds;
 
-  /** Records what a command finds. Returns its failing seed, or NaN if it has no numbered one. */
+  /** Runs one command and records its findings. Returns the failing seed, or NaN if no numeric seed failed. */
   async function step(...options: string[]): Promise<number> {
     const campaign = await fuzz(checkout, bug, [...options, '--bail'], budgetSeconds - processorSeconds);
     processorSeconds += campaign.processorSeconds;
@@ -85,10 +85,10 @@ export async function search(
 
   try {
     const failing = await step(seedRange(firstSeed, half), '--no-shrink');
-    if (goesOn()) await step(seedRange(Number.isNaN(failing) ? firstSeed : failing, 1));
+    if (shouldContinue()) await step(seedRange(Number.isNaN(failing) ? firstSeed : failing, 1));
     // An exception in a handler also ends a campaign with --only-harm, but doesn't count as harm.
     let next = firstSeed + half;
-    while (goesOn() && !Number.isNaN(next))
+    while (shouldContinue() && !Number.isNaN(next))
       next = 1 + (await step(seedRange(next, half), '--only-harm', '--no-shrink'));
   } catch (error) {
     result.problem = (error as Error).message;

@@ -6,13 +6,13 @@ import path from 'node:path';
 import { copyProject, THIS_CHECKOUT } from '../project-copy.ts';
 
 const ZOO = 'packages/benchmarks/protocol-zoo';
-/** `npm run install-test-tools` puts Go there if the machine's own is missing or too old. */
+/** Where `npm run install-test-tools` installs Go if the system version is missing or too old. */
 const INSTALLED_GO = path.join(os.homedir(), '.barksim', 'go', 'bin', 'go');
 export const GO: string = fs.existsSync(INSTALLED_GO) ? INSTALLED_GO : 'go';
 
 export interface Protocol {
   readonly name: string;
-  /** Relative to the root of the repository. */
+  /** The project folder, relative to the repository root. */
   readonly project: string;
   /** The scenario's name on the command line. */
   readonly scenario: string;
@@ -33,7 +33,7 @@ export const PROTOCOLS: readonly Protocol[] = [
 
 export const SETS = ['tuning', 'held-out'] as const;
 
-/** A protocol with a bug, or the correct one if it has no edits. */
+/** A protocol and the edits that plant a bug in it. Without edits, this is the correct protocol. */
 export interface Variant {
   readonly protocol: Protocol;
   readonly edits?: readonly (readonly [right: string, wrong: string])[];
@@ -46,7 +46,7 @@ export interface ProtocolBug extends Required<Variant> {
   readonly set: (typeof SETS)[number];
   readonly mistake: string;
   readonly isMissingCode: boolean;
-  /** For Node.js processes: a further edit, which calls `wrongIf(condition)` where the planted code decides. */
+  /** An extra edit for Node.js processes that calls `wrongIf(condition)` where the planted code makes its decision. */
   readonly witness?: readonly [planted: string, witnessed: string];
 }
 
@@ -66,21 +66,21 @@ export function sourceOf({ protocol: { project, source }, edits = [] }: Variant)
   for (const [right, wrong] of edits) {
     const parts = text.split(right);
     if (parts.length !== 2)
-      throw new Error(`${source} has ${JSON.stringify(right)} ${parts.length - 1} times: expected once. Fix bugs.json`);
+      throw new Error(`expected one ${JSON.stringify(right)} in ${source}, found ${parts.length - 1}: fix bugs.json`);
     text = parts.join(wrong);
   }
   return text;
 }
 
-/** Writes a project with the variant into a new or empty directory. It uses the barksim of `checkout`. */
+/** Writes the variant's project to a new or empty directory, linked to the barksim package in `checkout`. */
 export function plant(variant: Variant, directory: string, checkout = THIS_CHECKOUT): void {
   const { project, source } = variant.protocol;
   copyProject(path.join(THIS_CHECKOUT, project), directory, checkout);
   fs.writeFileSync(path.join(directory, source), sourceOf(variant));
   if (!source.endsWith('.go')) return;
-  // Under root, servers run as the user nobody.
+  // When barksim runs as root, servers run as `nobody` and need access to the directory.
   fs.chmodSync(directory, 0o755);
-  // Without its path, the binary is the same in each copy, and so are its runs.
+  // Strip paths so that every copy builds the same binary and produces the same runs.
   const args = ['build', '-trimpath', '-buildvcs=false'];
   execFileSync(GO, args, { cwd: directory });
 }

@@ -1,4 +1,4 @@
-/** `npm run zoo:protocols`: measures the processor time to a violation and to harm, for bugs in users' protocols. */
+/** `npm run zoo:protocols`: measures the CPU time needed to find a violation, and then harm, for each protocol bug. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { THIS_CHECKOUT } from '../project-copy.ts';
@@ -8,13 +8,13 @@ import { PROTOCOLS, readBugs, SETS, type Protocol, type ProtocolBug } from './ca
 import { describeCampaign, describeResults, describeSearch, type BugResult } from './results.ts';
 
 const USAGE = `usage: npm run zoo:protocols -- [PROTOCOL | PROTOCOL/BUG ...] [options]
-  --set NAME      only the bugs of one set: ${SETS.join(' or ')} (default: both)
+  --set NAME      search only one set of bugs: ${SETS.join(' or ')} (default: both)
   --repeats N     search N times for each bug; 0 runs only the correct protocols (default: 3)
-  --seconds N     processor time for each search (default: 60)
+  --seconds N     CPU time per search (default: 60)
   --correct N     run N seeds of each correct protocol, with and without --only-harm (default: 0)
-  --range N       start at the Nth million of seeds; each repeat takes the next million (default: 0)
-  --jobs N        number of commands that run at once (default: 1)
-  --checkout DIR  measure another built checkout of barksim, with the protocols of this one`;
+  --range N       start at seed N * 1,000,000; each repeat uses the next million seeds (default: 0)
+  --jobs N        number of commands to run in parallel (default: 1)
+  --checkout DIR  measure another built barksim checkout, using the protocols from this one`;
 
 const OPTIONS = {
   set: { type: 'string' },
@@ -34,7 +34,7 @@ const firstSeed = parseCount('range', options.range, 0) * SEEDS_PER_SEARCH;
 const jobCount = parseCount('jobs', options.jobs);
 const { checkout } = options;
 if (!fs.existsSync(path.join(checkout, 'packages', 'barksim', 'bundle')))
-  refuse(`invalid --checkout "${checkout}": expected a checkout of barksim in which \`npm run build\` has run`);
+  refuse(`invalid --checkout "${checkout}": expected a barksim checkout built with \`npm run build\``);
 
 const bugs = chooseBugs();
 const results = bugs.map((bug): BugResult => ({ bug, searches: [] }));
@@ -51,7 +51,7 @@ async function work(): Promise<void> {
   while (queue.length > 0) await queue.shift()!();
 }
 
-/** A miss is a measurement, so only an error sets the exit status. The statuses are those of barksim. */
+/** Runs one search and prints the result. Missing the bug is a valid result, so only errors set the exit status. */
 async function measure({ bug, searches }: BugResult, repeat: number): Promise<void> {
   const result = await search(checkout, bug, firstSeed + repeat * SEEDS_PER_SEARCH, budgetSeconds);
   searches[repeat] = result;

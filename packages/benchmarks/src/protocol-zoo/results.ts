@@ -1,4 +1,4 @@
-/** The output of the protocol zoo. */
+/** Formats the protocol zoo's results. */
 import { markdown } from '../script.ts';
 import type { Campaign, Search } from './campaigns.ts';
 import { SETS, type ProtocolBug } from './catalog.ts';
@@ -25,7 +25,7 @@ export function describeCampaign({ verdict, failures, seedsRun, processorSeconds
   return [figures, ...failures.map(({ seed, property }) => `seed ${seed} (${property})`)].join('; ');
 }
 
-/** Returns a table for each set, with the time of each search, and the totals. */
+/** Returns one table per set, showing each search's time and the totals. */
 export function describeResults(results: readonly BugResult[]): string {
   return SETS.flatMap((set) => {
     const ofSet = results.filter(({ bug }) => bug.set === set);

@@ -1,4 +1,4 @@
-/** Runs the scenarios in a copy of their project, using any barksim build's command line. */
+/** Runs the scenarios in a copy of their project, using the CLI from any barksim build. */
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -24,7 +24,7 @@ export interface Search {
   readonly seeds: number;
   readonly processorSeconds: number;
   readonly found: Finding | undefined;
-  /** The number of violations with another symptom. */
+  /** The number of violations that don't match the bug's symptom. */
   readonly others: number;
   /** The last campaign's verdict. */
   readonly verdict: string | undefined;
@@ -37,7 +37,7 @@ export interface SearchOptions {
   readonly bug: Pick<PublishedBug, 'symptom'>;
   readonly firstSeed: number;
   readonly maxSeeds: number;
-  /** No seed starts after this processor time. */
+  /** The CPU time budget. No new seed starts once it is used up. */
   readonly maxSeconds: number;
 }
 
@@ -52,7 +52,7 @@ interface Report {
   readonly nondeterministic?: unknown;
 }
 
-/** Returns a temporary folder, which stays for replays. `barksim` is the folder of a built package. */
+/** Creates a temporary project, which is kept for replays. `barksim` is the path to a built package. */
 export function createProject(barksim: string): string {
   const project = fs.mkdtempSync(path.join(os.tmpdir(), 'published-bugs-'));
   fs.cpSync(SOURCE, project, { recursive: true, dereference: true });
@@ -62,7 +62,7 @@ export function createProject(barksim: string): string {
   return project;
 }
 
-/** Runs seeds until one has the symptom, and prints each violation. Throws if a campaign cannot run. */
+/** Runs seeds until one shows the bug's symptom, printing each violation. Throws if a campaign cannot run. */
 export async function search(scenario: string, options: SearchOptions): Promise<Search> {
   const { project, out, bug, firstSeed, maxSeeds, maxSeconds } = options;
   let seeds = 0;
@@ -76,7 +76,7 @@ export async function search(scenario: string, options: SearchOptions): Promise<
       // Each campaign starts without saved failures.
       `--out=${fs.mkdtempSync(path.join(out, `${scenario}-`))}`,
     ];
-    // This limit is wall-clock time, so a busy machine needs several campaigns.
+    // `--time` limits wall-clock time, so it can take several campaigns to use up the CPU budget on a busy machine.
     if (maxSeconds < Infinity) args.push(`--time=${Math.ceil(maxSeconds - processorSeconds)}s`);
     const [report, seconds] = await measure(() => fuzz(project, scenario, args));
     verdict = report.verdict;
@@ -95,7 +95,7 @@ export async function search(scenario: string, options: SearchOptions): Promise<
 async function fuzz(cwd: string, scenario: string, args: readonly string[]): Promise<Report> {
   const child = spawn(process.execPath, [MAIN, 'fuzz', scenario, ...args, ...FUZZ_OPTIONS], { cwd });
   const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr)]);
-  if (!stdout.startsWith('{')) throw new Error(`${scenario} does not run: ${stdout}${stderr}`);
+  if (!stdout.startsWith('{')) throw new Error(`${scenario} failed to run: ${stdout}${stderr}`);
   const report: Report = JSON.parse(stdout);
   const { verdict = 'broken', endedBy, error, gaps, nondeterministic, failures } = report;
   if (endedBy === 'first-run' || !['pass', 'violation', 'incomplete', 'inconclusive'].includes(verdict))
@@ -103,7 +103,7 @@ async function fuzz(cwd: string, scenario: string, args: readonly string[]): Pro
   return report;
 }
 
-/** Also returns the processor time. That needs samples, because the time of the servers is lost when barksim exits. */
+/** Returns the result of `work` and its CPU seconds. Polls, because the servers' time is lost when barksim exits. */
 async function measure<T>(work: () => Promise<T>): Promise<[T, number]> {
   const startSeconds = treeSeconds();
   let seconds = 0;

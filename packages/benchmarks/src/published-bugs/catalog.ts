@@ -7,9 +7,9 @@ export interface PublishedBug {
   /** The same test, with a version or a setting that does not have the bug. */
   readonly control?: string;
   readonly programs: readonly Program[];
-  /** Matches `PROPERTY: MESSAGE` of a violation. */
+  /** Identifies the bug's violations, which are formatted as `PROPERTY: MESSAGE`. */
   readonly symptom: RegExp;
-  /** Whether a miss is expected, and so does not fail the command. */
+  /** Whether the search may miss this bug without failing the command. */
   readonly isStretchGoal?: boolean;
 }
 

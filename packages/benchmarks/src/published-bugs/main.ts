@@ -8,11 +8,11 @@ import { BUGS, type PublishedBug } from './catalog.ts';
 import { install } from './programs.ts';
 
 const USAGE = `usage: node packages/benchmarks/dist/published-bugs/main.js [NAME...] [options]
-  --minutes N      processor minutes for each search, without its control (default: 30)
-  --seeds N        maximum number of seeds for each search
-  --first-seed N   (default: 0)
+  --minutes N      CPU minutes per search, not counting the control (default: 30)
+  --seeds N        maximum number of seeds per search
+  --first-seed N   the seed to start from (default: 0)
   --barksim PATH   a built checkout, its barksim package, or that package's bundle (default: this checkout)
-  --out FOLDER     for failure files (default: in the copy of the project)
+  --out FOLDER     where to write failure files (default: inside the temporary project)
   --install        only install the programs`;
 
 const OPTIONS = {
@@ -25,7 +25,7 @@ const OPTIONS = {
 } as const;
 
 const MIN_CONTROL_SEEDS = 8;
-const HEAD = ['bug', 'result', 'seeds', 'processor minutes', 'seconds per seed', 'other violations', 'control'];
+const HEAD = ['bug', 'result', 'seeds', 'CPU minutes', 'seconds per seed', 'other violations', 'control'];
 
 const { values: options, positionals: names } = readArguments({ options: OPTIONS, allowPositionals: true }, USAGE);
 const maxSeconds = 60 * parseCount('minutes', options.minutes);
@@ -55,7 +55,7 @@ async function measureAll(): Promise<void> {
   console.log(`\n${markdown(HEAD, rows).join('\n')}`);
 }
 
-/** Returns the cells of the table. The exit statuses are those of barksim. */
+/** Searches for a bug, runs its control and returns the table cells. Sets the exit status as barksim would. */
 async function measure(bug: PublishedBug, project: string, out: string): Promise<string[]> {
   const shared = { project, out, firstSeed, bug };
   const { found, seeds, processorSeconds, others } = await search(bug.scenario, { ...shared, maxSeeds, maxSeconds });
@@ -78,10 +78,10 @@ async function measure(bug: PublishedBug, project: string, out: string): Promise
 function judgeControl({ found, others, verdict }: Search): string {
   if (found === undefined) return others === 0 ? String(verdict) : `other violations: ${others}`;
   process.exitCode ??= 1;
-  return `has the symptom in seed ${found.seed}`;
+  return `shows the symptom with seed ${found.seed}`;
 }
 
-/** Returns a cell of the table. */
+/** Prints an error, sets the exit status and returns the text for the table cell. */
 function reportError(error: unknown): string {
   console.error((error as Error).message);
   process.exitCode = 3;
@@ -91,5 +91,5 @@ function reportError(error: unknown): string {
 function findPackage(given: string): string {
   const folders = ['packages/barksim', '.', '..'].map((relative) => path.resolve(given, relative));
   const built = folders.find((folder) => fs.existsSync(path.join(folder, 'bundle/main.js')));
-  return built ?? refuse(`invalid --barksim "${given}": expected the folder of a built checkout, package or bundle`);
+  return built ?? refuse(`invalid --barksim "${given}": expected the path to a built checkout, package or bundle`);
 }

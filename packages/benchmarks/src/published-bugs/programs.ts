@@ -5,7 +5,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** Under root, servers run as `nobody`, who can't read root's home folder. */
+/** The install folder. Root uses /opt, because its servers run as `nobody` and can't read its home folder. */
 export const CACHE = path.join(
   process.getuid?.() === 0 ? '/opt' : path.join(os.homedir(), '.cache'),
   'barksim-published-bugs',
@@ -43,7 +43,7 @@ const RECIPES = {
 
 export type Program = keyof typeof RECIPES;
 
-/** Does nothing if the program is installed. The example is always built, because its source may have changed. */
+/** Installs a program if it is missing. `go-raft` is always rebuilt, because its source may have changed. */
 export function install(program: Program): void {
   const folder = path.join(CACHE, program);
   const receipt = path.join(folder, 'installed-by.txt');
@@ -59,9 +59,9 @@ export function install(program: Program): void {
   fs.writeFileSync(receipt, recipe);
 }
 
-/** Throws if the command fails. */
+/** Runs a shell command and throws if it fails. */
 export function runShell(line: string, cwd: string): void {
   const env = { ...process.env, GO_RAFT };
   const { status, stdout, stderr } = spawnSync('sh', ['-c', line], { cwd, env, encoding: 'utf8' });
-  if (status !== 0) throw new Error(`\`${line}\` has failed:\n${stdout}${stderr}`);
+  if (status !== 0) throw new Error(`\`${line}\` failed:\n${stdout}${stderr}`);
 }

@@ -1,4 +1,4 @@
-/** Compares the two runs of each seed of a scenario, as their results arrive. */
+/** Pairs up and compares each seed's two runs as the results arrive. */
 import type { SeedResult } from './runner.ts';
 
 export class Comparison {
@@ -7,7 +7,7 @@ export class Comparison {
   readonly mismatches: number[] = [];
   readonly #waiting = new Map<number, SeedResult>();
 
-  /** Returns what differs from the other run of the seed, or undefined if that has not ended. */
+  /** Returns the names of the digests that differ from the seed's other run, or undefined if that run isn't done. */
   add(result: SeedResult): string[] | undefined {
     const other = this.#waiting.get(result.seed);
     this.#waiting.set(result.seed, result);
@@ -19,7 +19,7 @@ export class Comparison {
     return different;
   }
 
-  /** Seeds that all give the same run would test nothing. */
+  /** The number of distinct runs. The comparison would prove nothing if every seed produced the same run. */
   get distinctCount(): number {
     return new Set(this.compared.map(({ digests }) => JSON.stringify(digests))).size;
   }

@@ -1,6 +1,6 @@
 /**
  * Tests whether real servers stay deterministic on a busy machine, and measures their CPU time. Each seed runs in two
- * unprivileged processes. The second takes the seeds in a different order, under Docker-like restrictions. The
+ * unprivileged processes. The second runs the seeds in a different order, under Docker-like restrictions. The
  * fingerprints and every server reply must match.
  */
 import { execFileSync, spawn } from 'node:child_process';
@@ -17,13 +17,13 @@ import type { Job, Message, SeedResult } from './runner.ts';
 const SCENARIOS = new URL('../../real-servers/', import.meta.url);
 const SUFFIX = '.sim.mjs';
 const RUNNER = [process.execPath, fileURLToPath(new URL('runner.js', import.meta.url))];
-/** Both processes need the same images, and the user nobody has no cache of its own. */
+/** A shared cache, because both processes need the same images and `nobody` has no cache folder of its own. */
 const CACHE = fileURLToPath(new URL('../../node_modules/.cache/real-servers', import.meta.url));
 const LIKE_DOCKER = path.join(CACHE, `like-docker-${process.pid}`);
 const NOBODY = 65_534;
 const IS_ROOT = process.getuid?.() === 0;
 const SEEDS_PER_LINE = 10;
-const HEAD = ['scenario', 'equal pairs', 'distinct runs', 'boot and setup', 'seed', 'virtual time of a seed'];
+const HEAD = ['scenario', 'matching pairs', 'distinct runs', 'boot and setup', 'seed', 'virtual time per seed'];
 
 const USAGE = 'usage: node packages/benchmarks/dist/real-servers/main.js [NAME...] [--seeds 1..200] [--busy-loops 2]';
 const OPTIONS = { seeds: { type: 'string', default: '200' }, 'busy-loops': { type: 'string', default: '2' } } as const;
@@ -38,7 +38,7 @@ prepareCache();
 for (let i = 0; i < loopCount; i += 1) new Worker('for (;;);', { eval: true }).unref();
 const rows: string[][] = [];
 for (const name of names) rows.push(await compare(name));
-console.log(`\nBusy loops: ${loopCount}. Boots and seeds are mean processor times, with the servers.\n`);
+console.log(`\nBusy loops: ${loopCount}. Boot and seed times are mean CPU times, including the servers.\n`);
 console.log(markdown(HEAD, rows).join('\n'));
 
 function parseSeeds(typed: string): number[] {
@@ -55,7 +55,7 @@ function prepareCache(): void {
   if (IS_ROOT) fs.chownSync(CACHE, NOBODY, NOBODY);
 }
 
-/** Returns the row of the table. */
+/** Runs a scenario's seeds in both processes and returns its table row. */
 async function compare(name: string): Promise<string[]> {
   const url = new URL(name + SUFFIX, SCENARIOS).href;
   const comparison = new Comparison();
@@ -76,7 +76,7 @@ async function compare(name: string): Promise<string[]> {
   if (mismatches.length > 0) process.exitCode = 3;
   const equal = `${compared.length - mismatches.length} of ${seeds.length}`;
   const virtual = compared.length === 0 ? '–' : `${meanVirtualSeconds.toFixed(0)} s`;
-  console.log(`${name}: ${equal} pairs are equal; boot and setup ${times.boot}, seed ${times.seed}`);
+  console.log(`${name}: ${equal} pairs match; boot and setup ${times.boot}, seed ${times.seed}`);
   return [name, equal, String(distinctCount), times.boot, times.seed, virtual];
 }
 
@@ -84,12 +84,12 @@ function addResult(name: string, comparison: Comparison, result: SeedResult): vo
   const different = comparison.add(result);
   if (different === undefined) return;
   if (different.length > 0) console.log(`${name}: MISMATCH in seed ${result.seed}: ${different.join(', ')}`);
-  else if (result.verdict !== 'pass') console.log(`${name}: seed ${result.seed} has the verdict ${result.verdict}`);
+  else if (result.verdict !== 'pass') console.log(`${name}: seed ${result.seed} ended with verdict ${result.verdict}`);
   const count = comparison.compared.length;
   if (count % SEEDS_PER_LINE === 0) console.log(`${name}: ${count} of ${seeds.length} seeds have run twice`);
 }
 
-/** A runner that fails prints its error. The other scenarios still run. */
+/** Runs a job in a child process. A failure only sets the exit status, so the remaining scenarios still run. */
 async function run([program, ...args]: readonly string[], job: Job, onMessage: (message: Message) => void) {
   const child = spawn(program!, [...args, JSON.stringify(job)], {
     ...(IS_ROOT && { uid: NOBODY, gid: NOBODY }),

@@ -1,4 +1,4 @@
-/** The child process that runs each of a scenario's seeds once. It takes a `Job`, and prints one `Message` per line. */
+/** A child process that runs the seeds in the `Job` passed as its argument, and prints one `Message` per line. */
 import { createHash } from 'node:crypto';
 import { runSeed, SECOND } from 'barksim';
 import type { RunReport, Scenario } from '@barksim/sim-core';
@@ -18,7 +18,7 @@ export interface SeedResult {
   readonly virtualSeconds: number;
 }
 
-/** The times are mean processor times. */
+/** A message to the parent process. `seconds` is the mean CPU time per run. */
 export type Message =
   | { readonly type: 'prepared' }
   | ({ readonly type: 'result' } & SeedResult)
@@ -29,7 +29,7 @@ const BOOT_SEEDS = [1, 2, 3];
 const { url, seeds, measuresBoot } = JSON.parse(process.argv[2]!) as Job;
 const scenario: Scenario = (await import(url)).default;
 
-// This builds the images, and learns the profile. Each campaign has some strict runs, so those must work too.
+// This first run builds the images and the profile. It is strict, because campaigns need strict runs to work too.
 await runSeed(scenario, '0', { strict: true });
 send({ type: 'prepared' });
 send({ type: 'time', of: 'seed', seconds: await measure(seeds, runAndReport) });
@@ -51,7 +51,7 @@ async function runAndReport(seed: number): Promise<void> {
   });
   const { fingerprint, serverRecordings, verdict, simulatedMicros, remarks } = report;
   const refusal = remarks.find(({ title }) => title.startsWith('process/no-refused-call:'));
-  if (refusal !== undefined) throw new Error(`seed ${seed} of ${scenario.name} has the warning ${refusal.title}`);
+  if (refusal !== undefined) throw new Error(`seed ${seed} of ${scenario.name} produced a warning: ${refusal.title}`);
   if (serverRecordings === undefined) throw new Error(`${scenario.name} has no real server`);
   const digests: Record<string, string> = { fingerprint };
   for (const [node, recording] of Object.entries(serverRecordings))
@@ -59,7 +59,7 @@ async function runAndReport(seed: number): Promise<void> {
   send({ type: 'result', seed, digests, verdict, virtualSeconds: simulatedMicros / SECOND });
 }
 
-/** Runs until the setup has ended. Without a test, it runs for a second. */
+/** Runs until setup is complete, or for one second if the scenario has no workload. */
 function boot(seed: number): Promise<RunReport> {
   const profile = scenario.learning?.profile as { pace?: { readyMicros: number } } | undefined;
   return runSeed(scenario, String(seed), { untilMicros: profile?.pace?.readyMicros ?? SECOND, checksEnd: false });

@@ -1,4 +1,4 @@
-/** Measures the processor time of a process together with the servers that it has started. */
+/** Measures a process's CPU time, including the servers that it started. */
 import fs from 'node:fs';
 
 const TICKS_PER_SECOND = 100;
@@ -6,11 +6,11 @@ const TICKS_PER_SECOND = 100;
 interface ProcessTime {
   readonly pid: number;
   readonly parent: number;
-  /** Its own, and those of the children that have ended. */
+  /** CPU ticks used by the process and by its children that have exited. */
   readonly ticks: number;
 }
 
-/** Returns the processor time of this process and all its descendants so far. Only Linux counts descendants. */
+/** Returns the CPU seconds used so far by this process and, on Linux, all of its descendants. */
 export function treeSeconds(): number {
   const { user, system } = process.cpuUsage();
   if (process.platform !== 'linux') return (user + system) / 1e6;
@@ -20,7 +20,7 @@ export function treeSeconds(): number {
   return ticksOf(all.find(({ pid }) => pid === process.pid)!) / TICKS_PER_SECOND;
 }
 
-/** Returns nothing if the process has just ended. See proc_pid_stat(5). */
+/** Reads a process's CPU time (see proc_pid_stat(5)). Returns an empty array if the process has exited. */
 function readTime(pid: number): ProcessTime[] {
   try {
     const line = fs.readFileSync(`/proc/${pid}/stat`, 'latin1');

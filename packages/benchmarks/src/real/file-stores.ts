@@ -1,4 +1,4 @@
-/** File stores with an HTTP interface. Each has three masters, four storage servers, a gateway, and three replicas. */
+/** The HTTP file stores to compare. Each uses three masters, four storage servers, a gateway and three replicas. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -51,7 +51,7 @@ async function seaweedfs(folder: string): Promise<FileStore> {
   // Concurrent writes fail until the masters have created volumes.
   const isReady = async (): Promise<boolean> =>
     !(await Promise.all(Array.from({ length: 16 }, accepts))).includes(false);
-  await until('the start of SeaweedFS', isReady).catch(async (error) => {
+  await until('SeaweedFS to start', isReady).catch(async (error) => {
     await stop();
     throw error;
   });

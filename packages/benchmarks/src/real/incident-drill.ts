@@ -1,4 +1,4 @@
-/** The walk-through of docs/real/captures.md: a planted bug damages files on a real cluster, and barksim shrinks it. */
+/** Follows docs/real/captures.md: a planted bug damages files on a real cluster, and barksim shrinks the failure. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -17,7 +17,7 @@ export async function incidentDrill(folder: string): Promise<void> {
   const barksim = (...args: string[]): void => {
     console.log(`\n$ barksim ${args.join(' ')}`);
     const { status } = spawnSync(process.execPath, [BARKSIM, ...args], { cwd: folder, stdio: 'inherit' });
-    if (status !== 0 && status !== 1) throw new Error(`barksim ${args[0]} has ended with status ${status}`);
+    if (status !== 0 && status !== 1) throw new Error(`barksim ${args[0]} exited with status ${status}`);
   };
   barksim('replay', 'barkfs-data/capture');
   const failure = `barksim-failures/${fs.readdirSync(path.join(folder, 'barksim-failures'))[0]}`;

@@ -1,6 +1,6 @@
 /**
- * Copies a folder in and out with rclone, while chunk servers and the leading master are killed in turn. rclone never
- * retries, so it cannot hide a lost file by sending it again.
+ * Uploads and downloads a folder with rclone while chunk servers and the leading master are killed in turn. Retries
+ * are disabled, so rclone cannot hide a lost file by sending it again.
  */
 import { execFile } from 'node:child_process';
 import { randomBytes, randomInt } from 'node:crypto';
@@ -12,7 +12,7 @@ import { inTemporaryFolder, startBarkfs, until, type LocalBarkfs } from './local
 
 const run = promisify(execFile);
 
-/** 1,000 files with 500 MB. */
+/** 1,000 files totaling 500 MB. */
 const FILES = [
   { count: 4, bytes: 60_000_000 },
   { count: 96, bytes: 2_500_000 },
@@ -20,7 +20,7 @@ const FILES = [
   { count: 100, bytes: 0 },
 ];
 
-/** Number of kills while the folder is copied in, and out. */
+/** The number of kills during the upload (`sent`) and the download (`received`). */
 const KILLS = { sent: 4, received: 2 };
 
 export function killDrill(repeats: number): Promise<void> {
@@ -65,8 +65,8 @@ async function copyInAndOut(source: string, folder: string, repeat: number): Pro
 }
 
 /**
- * Kills nodes at random points of the copy. The previous node must run again, but its chunks may still miss replicas.
- * `direction` selects the bytes of the gateway that show the progress.
+ * Kills nodes at random points during the copy. Each kill waits for the previous node to restart, but not for its
+ * chunks to be repaired. `direction` selects the gateway byte counter that is used to track progress.
  */
 async function whileKilling(
   cluster: LocalBarkfs,

@@ -9,14 +9,14 @@ import { fileURLToPath } from 'node:url';
 import { BarkfsClient, connectionTo, isComplete } from 'barkfs';
 
 export const BARKFS = fileURLToPath(new URL('../bin/barkfs.js', import.meta.resolve('barkfs')));
-/** Differs between drills that run at the same time. */
+/** The base port, derived from the pid so that concurrent drills are unlikely to collide. */
 const PORT = 8_000 + (process.pid % 199) * 40;
 const MAX_WAIT_MILLIS = 300_000;
 
 export interface LocalBarkfs {
   readonly client: BarkfsClient;
   pidOf(node: string): number;
-  /** Waits until all nodes run, and all chunks have their replicas. */
+  /** Waits until all nodes are running and all chunks are fully replicated. */
   untilHealthy(): Promise<void>;
   /** Kills all nodes. Throws if one of them had already failed. */
   stop(): Promise<void>;
@@ -30,13 +30,13 @@ export async function startBarkfs(folder: string, options: readonly string[], pr
   let output = '';
   up.stdout.on('data', (text) => (output += text));
   await until('barkfs up', () => output.includes('BarkFS is up') || up.exitCode !== null);
-  if (up.exitCode !== null) throw new Error('barkfs up has failed');
+  if (up.exitCode !== null) throw new Error(`barkfs up exited with status ${up.exitCode}`);
   const client = new BarkfsClient(connectionTo(folder));
   return {
     client,
     pidOf: (node) => Number(fs.readFileSync(path.join(folder, node, 'pid'), 'utf8')),
     untilHealthy: () =>
-      until('the repair of all chunks', async () => {
+      until('all chunks to be repaired', async () => {
         const status = await client.status();
         return isComplete(status) && status.leader!.counts.underReplicated + status.leader!.counts.unavailable === 0;
       }),
@@ -51,16 +51,17 @@ export async function startBarkfs(folder: string, options: readonly string[], pr
 export async function until(what: string, isDone: () => boolean | Promise<boolean>): Promise<void> {
   const deadlineMillis = performance.now() + MAX_WAIT_MILLIS;
   while (!(await isDone())) {
-    if (performance.now() > deadlineMillis) throw new Error(`${what} takes more than ${MAX_WAIT_MILLIS / 1_000} s`);
+    if (performance.now() > deadlineMillis)
+      throw new Error(`timed out after ${MAX_WAIT_MILLIS / 1_000} s waiting for ${what}`);
     await sleep(500);
   }
 }
 
-/** The folder stays if the work fails, because it has the logs. */
+/** Runs `work` in a temporary folder. The folder is kept on failure, because it contains the logs. */
 export async function inTemporaryFolder<Result>(work: (folder: string) => Promise<Result>): Promise<Result> {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'barkfs-drill-'));
   const result = await work(folder).catch((cause) => {
-    throw new Error(`the drill has failed. Its data is in ${folder}`, { cause });
+    throw new Error(`the drill failed; its data is in ${folder}`, { cause });
   });
   fs.rmSync(folder, { recursive: true });
   return result;

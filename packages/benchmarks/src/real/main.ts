@@ -23,5 +23,5 @@ const drill = DRILLS[name];
 if (drill === undefined || !/^[1-9]\d*$/.test(count ?? '1'))
   refuse('usage: npm run drill -- kills [REPEATS] | replacements | speed [ROUNDS] | memory | incident');
 if (drill.needs !== undefined && spawnSync(drill.needs, ['version']).error !== undefined)
-  refuse(`This drill needs the program ${drill.needs} on the PATH. docs/real/drills.md says where to get it.`);
+  refuse(`This drill needs ${drill.needs} on the PATH. See docs/real/drills.md for where to get it.`);
 await drill.run(count === undefined ? undefined : Number(count));

@@ -1,4 +1,4 @@
-/** Reads a file of 2 GB with `barkfs get`, and prints the resident memory of the processes as the download proceeds. */
+/** Downloads a 2 GB file with `barkfs get`, printing the processes' resident memory along the way. */
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import fs from 'node:fs';
@@ -32,7 +32,7 @@ export function memoryDrill(): Promise<void> {
         read = crc32(part, read);
         bytes += part.length;
         if (bytes < nextReport * 1e6) continue;
-        // A reader that pauses must not let data pile up.
+        // Pause reading to check that data doesn't pile up in memory.
         await sleep(1_000);
         const servers = Math.max(...['cs1', 'cs2', 'cs3', 'cs4'].map(pidOf).map(residentMegabytes));
         console.log(markdownRow([nextReport, residentMegabytes(get.pid!), residentMegabytes(pidOf('g1')), servers]));

@@ -4,7 +4,7 @@ import { barkfsZoo, makeBarkfsPrograms } from '@barksim/scenarios';
 import { runCommandLine } from 'barkfs';
 import * as bundled from 'barksim/protocols';
 
-// The known bugs aren't part of barksim's public API, so their programs must learn to recognize the bundle's errors.
+// The known bugs live outside the bundle, so make the bundle's `DiskError` pass their `instanceof` checks.
 Object.setPrototypeOf(bundled.DiskError.prototype, DiskError.prototype);
 
 const bug = barkfsZoo.find(({ id }) => id === 'C5')!;

@@ -1,6 +1,6 @@
 /**
- * Replaces every master and every chunk server in turn by an empty one, while clients upload and download. The disk of
- * each old node is deleted at once. Afterwards, all acknowledged files must be identical.
+ * Replaces each master and chunk server with an empty one while clients upload and download files. Each old node's
+ * disk is deleted immediately. At the end, every acknowledged file must still be intact.
  */
 import { execFile } from 'node:child_process';
 import { hash, randomBytes, randomInt } from 'node:crypto';
@@ -15,7 +15,7 @@ import { BARKFS, inTemporaryFolder, startBarkfs, until } from './local-barkfs.ts
 const run = promisify(execFile);
 
 const CLIENTS = 2;
-/** The first file has two chunks. */
+/** Large enough for the first file to span two chunks. */
 const FIRST_FILE_BYTES = 20_000_000;
 const MAX_FILE_BYTES = 200_000;
 /** Limits the load. Otherwise, each drain would have much more to move than the one before. */
@@ -43,7 +43,7 @@ export function replacementDrill(): Promise<void> {
       await barkfs(folder, 'fsck');
       const megabytes = Math.round(load.bytes / 1e6);
       console.log(
-        `${load.hashes.size} files with ${megabytes} MB are identical. Failed requests: ${load.failedRequests}.`,
+        `All ${load.hashes.size} files (${megabytes} MB) are intact. Failed requests: ${load.failedRequests}.`,
       );
     } finally {
       load.isOver = true;
@@ -63,13 +63,13 @@ async function replaceAll(folder: string, client: BarkfsClient): Promise<void> {
     const added = /^Added (\w+)/.exec(await barkfs(folder, 'add', role, '127.0.0.1'))![1]!;
     if (role === 'master') await barkfs(folder, 'replace', name, added);
     else for (const command of ['drain', 'remove']) await barkfs(folder, command, name);
-    await until(`the end of ${name}`, () => !fs.existsSync(path.join(folder, name, 'pid')));
+    await until(`${name} to exit`, () => !fs.existsSync(path.join(folder, name, 'pid')));
     fs.rmSync(path.join(folder, name, 'disk'), { recursive: true });
-    console.log(`${added} has replaced ${name} in ${Math.round((performance.now() - startedAtMillis) / 1_000)} s.`);
+    console.log(`${added} replaced ${name} in ${Math.round((performance.now() - startedAtMillis) / 1_000)} s.`);
   }
 }
 
-/** Uploads new files, and reads earlier ones. Repeats no request. */
+/** Uploads new files and verifies earlier ones, without retrying failed requests. */
 async function work(client: BarkfsClient, load: Load, number: number): Promise<void> {
   for (let count = 0; !load.isOver; count += 1) {
     try {

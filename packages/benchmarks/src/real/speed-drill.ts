@@ -1,4 +1,4 @@
-/** Measures the file stores in turns, with the same HTTP client. Prints the median of each figure. */
+/** Benchmarks each file store in turn with the same HTTP client, and prints the median results. */
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -34,7 +34,10 @@ export async function speedDrill(rounds: number): Promise<void> {
     for (const [name, start] of Object.entries(FILE_STORES)) {
       const figures = await inTemporaryFolder(async (folder) => measureStore(await start(folder)));
       console.error(`round ${round}, ${name}: ${Object.values(figures).map(rounded).join(' ')}`);
-      for (const [figure, value] of Object.entries(figures)) ((samples[figure] ??= {})[name] ??= []).push(value);
+      for (const [figure, value] of Object.entries(figures)) {
+        const byStore = (samples[figure] ??= {});
+        (byStore[name] ??= []).push(value);
+      }
     }
   }
   console.log(`| | ${Object.keys(FILE_STORES).join(' | ')} |`);

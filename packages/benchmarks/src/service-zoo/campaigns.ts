@@ -1,4 +1,4 @@
-/** Runs the scenarios of the zoo with the command line, as a user does. */
+/** Runs the service zoo's scenarios through the CLI, as a user would. */
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -8,19 +8,19 @@ import { copyProject, THIS_CHECKOUT } from '../project-copy.ts';
 import { runTimed } from '../timed-command.ts';
 import { ZOO_DIRECTORY, type ServiceBug } from './catalog.ts';
 
-/** The search for one bug. */
+/** The result of searching for one bug. */
 export interface Search {
   /** Number of seeds run, including the one that found the bug. */
   readonly seeds: number;
   /** The seed that found the bug, or null. */
   readonly seed: string | null;
   readonly processorSeconds: number;
-  /** Violations of other properties on the way. */
+  /** Violations of other properties found along the way. */
   readonly others: readonly Alarm[];
 }
 
-/** The campaign of one twin. */
-export interface TwinCampaign {
+/** The result of one `fuzz` command. */
+export interface Campaign {
   readonly seeds: number;
   readonly processorSeconds: number;
   readonly alarms: readonly Alarm[];
@@ -42,7 +42,7 @@ interface Report {
 
 const PG = fileURLToPath(new URL('../../node_modules/pg', import.meta.url));
 
-/** Campaigns in a copy of the zoo, so that they leave no files in the repository. */
+/** Runs campaigns in a temporary copy of the zoo, so that they don't leave files in the repository. */
 export class Campaigns {
   readonly #directory = fs.mkdtempSync(path.join(os.tmpdir(), 'service-zoo-'));
   readonly #workers: number;
@@ -53,7 +53,7 @@ export class Campaigns {
     fs.symlinkSync(PG, path.join(this.#directory, 'node_modules', 'pg'), 'junction');
   }
 
-  /** Runs seeds from `first` on, until one violates an expected property. */
+  /** Runs up to `limit` seeds, starting at `first`, until one violates an expected property. */
   search({ name, properties }: ServiceBug, first: number, limit: number): Search {
     const others: Alarm[] = [];
     let seeds = 0;
@@ -62,7 +62,7 @@ export class Campaigns {
       const campaign = this.#fuzz(name, [`--seeds=${first + seeds}..${first + limit - 1}`, '--bail']);
       seeds += campaign.seeds;
       processorSeconds += campaign.processorSeconds;
-      // A seed may have several.
+      // A seed can violate several properties, so prefer an expected one.
       const alarm = campaign.alarms.find(({ property }) => properties.includes(property)) ?? campaign.alarms[0];
       if (alarm === undefined) break;
       if (properties.includes(alarm.property)) return { seeds, seed: alarm.seed, processorSeconds, others };
@@ -72,7 +72,7 @@ export class Campaigns {
     return { seeds, seed: null, processorSeconds, others };
   }
 
-  runTwin(name: string, seeds: number): TwinCampaign {
+  runControl(name: string, seeds: number): Campaign {
     return this.#fuzz(name, [`--seeds=${seeds}`]);
   }
 
@@ -80,17 +80,17 @@ export class Campaigns {
     fs.rmSync(this.#directory, { recursive: true });
   }
 
-  /** Throws if the campaign neither passes nor finds a violation under faults. */
-  #fuzz(name: string, args: readonly string[]): TwinCampaign {
+  /** Runs `fuzz`. Throws unless the campaign passes or finds a violation. */
+  #fuzz(name: string, args: readonly string[]): Campaign {
     const options = [`--workers=${this.#workers}`, '--no-shrink', '--json'];
     const { status, stdout, stderr, processorSeconds } = runTimed(THIS_CHECKOUT, ['fuzz', name, ...args, ...options], {
       cwd: this.#directory,
     });
-    if (stdout === '') throw new Error(`${name} does not run: ${stderr}`);
+    if (stdout === '') throw new Error(`${name} failed to run: ${stderr}`);
     const { seedsRun, failures, verdict, error, gaps }: Report = JSON.parse(stdout);
     if (status !== 0 && status !== 1) throw new Error(`${name}: ${JSON.stringify({ verdict, error, gaps })}`);
     return {
-      // A campaign ends early if its run without faults fails.
+      // `seedsRun` is 0 if the fault-free run already fails.
       seeds: Math.max(seedsRun, 1),
       processorSeconds,
       alarms: failures.map(({ seed, property }) => ({ seed, property })),

@@ -1,25 +1,25 @@
-/** The list of the bugs in `service-zoo/`. */
+/** Lists the bugs in `service-zoo/`. */
 import { readJson } from '../saved-results.ts';
 
 export const ZOO_DIRECTORY = new URL('../../service-zoo/', import.meta.url);
 
 export interface ServiceBug {
-  /** The name of its scenario. */
+  /** The name of the scenario that contains the bug. */
   readonly name: string;
-  /** The scenario with the fix. Default in the file: the name with `-fixed`. */
-  readonly twin: string;
+  /** The scenario with the bug fixed. Defaults to `NAME-fixed`. */
+  readonly control: string;
   readonly mistake: string;
-  /** A violation of one of these properties finds the bug. */
+  /** The bug counts as found when any of these properties is violated. */
   readonly properties: readonly string[];
-  /** The public report on which the bug is modeled, or the kind of such reports. Markdown. */
+  /** The public report, or kind of report, that the bug is modeled on, in Markdown. */
   readonly source: string;
-  /** Whether the run without faults shows it, because timing and the sizes of packets vary there too. */
+  /** Whether the bug shows up even in the fault-free run, where timing and packet sizes still vary. */
   readonly needsNoFault?: boolean;
-  /** The real server of its scenario, which must be installed. */
+  /** The real server that must be installed to run the scenario. */
   readonly server?: 'postgres' | 'redis';
 }
 
 export function readBugs(): ServiceBug[] {
-  const listed = readJson<(Omit<ServiceBug, 'twin'> & Partial<ServiceBug>)[]>(new URL('bugs.json', ZOO_DIRECTORY));
-  return listed.map((bug) => ({ twin: `${bug.name}-fixed`, ...bug }));
+  const listed = readJson<(Omit<ServiceBug, 'control'> & Partial<ServiceBug>)[]>(new URL('bugs.json', ZOO_DIRECTORY));
+  return listed.map((bug) => ({ control: `${bug.name}-fixed`, ...bug }));
 }

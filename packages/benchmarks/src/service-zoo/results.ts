@@ -1,16 +1,16 @@
-/** The results of the service zoo: the saved seeds, their table in the docs, and the output of a campaign. */
+/** Saves the service zoo's failing seeds, generates their table in the docs, and formats campaign results. */
 import fs from 'node:fs';
 import { NO_FAULTS } from '@barksim/sim-core';
 import { readJson } from '../saved-results.ts';
 import { markdown } from '../script.ts';
-import type { Alarm, Search, TwinCampaign } from './campaigns.ts';
+import type { Alarm, Search, Campaign } from './campaigns.ts';
 import { ZOO_DIRECTORY, type ServiceBug } from './catalog.ts';
 
 const FILE = new URL('seeds.json', ZOO_DIRECTORY);
 export const PAGE = new URL('../../../../docs/internals/service-zoo.md', import.meta.url);
 const SECTION = /(?<=<!-- bugs: begin -->).*(?=<!-- bugs: end -->)/s;
 
-/** Records the first seed that has found each bug, and updates the page. */
+/** Saves the first seed that found each bug and updates the docs page. */
 export function record(bugs: readonly ServiceBug[], searches: Readonly<Record<string, readonly Search[]>>): void {
   const seeds = bugs.map(({ name }) => [
     name,
@@ -20,17 +20,17 @@ export function record(bugs: readonly ServiceBug[], searches: Readonly<Record<st
   fs.writeFileSync(PAGE, updatedPage(bugs));
 }
 
-/** Returns a seed that shows the bug, if a search has found one. */
+/** Returns the saved seed that exposes a bug, if there is one. */
 export function savedSeedOf(name: string): string | undefined {
   return readJson<Record<string, string>>(FILE)[name];
 }
 
-/** Counts the bugs that a campaign of 100 seeds finds, by their saved seeds. */
+/** Counts the bugs that a 100-seed campaign finds, based on their saved seeds. */
 export function countFoundIn100Seeds(bugs: readonly ServiceBug[]): number {
   return bugs.map(({ name }) => savedSeedOf(name)).filter((seed) => seed === NO_FAULTS || Number(seed) < 100).length;
 }
 
-/** Returns the page, with the table of these bugs and their saved seeds. */
+/** Returns the docs page with its bug table regenerated. */
 export function updatedPage(bugs: readonly ServiceBug[]): string {
   const rows = bugs.map(({ name, mistake, source }) => [`\`${name}\``, mistake, source, savedSeedOf(name) ?? '']);
   const table = markdown(['bug', 'mistake', 'modeled on', 'seed'], rows).join('\n');
@@ -38,27 +38,27 @@ export function updatedPage(bugs: readonly ServiceBug[]): string {
   return fs.readFileSync(PAGE, 'utf8').replace(SECTION, () => `\n\n${summary}\n\n${table}\n\n`);
 }
 
-/** Such as `12 seeds in 3.1 s, over 1000 seeds in 40.0 s`. */
+/** Formats a bug's searches, for example as `12 seeds in 3.1 s, over 1000 seeds in 40.0 s`. */
 export function describeSearches(searches: readonly Search[]): string {
   const others = searches.flatMap((search) => search.others);
   const figures = searches.map((search) => `${seedsOf(search)} seeds in ${timeOf(search)}`).join(', ');
   return others.length === 0 ? figures : `${figures}; other violations: ${describeAlarms(others)}`;
 }
 
-export function describeTwin(campaign: TwinCampaign): string {
+export function describeControl(campaign: Campaign): string {
   const { alarms, seeds } = campaign;
   const figures = `${alarms.length} false alarms in ${seeds} seeds, ${timeOf(campaign)}`;
   return alarms.length === 0 ? figures : `${figures}: ${describeAlarms(alarms)}`;
 }
 
-/** Counts the bugs that their median search has found. */
+/** Summarizes how many bugs were found, using each bug's median search. */
 export function describeShares(searchesByBug: readonly (readonly Search[])[]): string {
   const medians = searchesByBug.map(median);
   const found = (limit: number): number => medians.filter(({ seed, seeds }) => seed !== null && seeds <= limit).length;
-  return `${found(100)} of ${medians.length} bugs found within 100 seeds, and ${found(Infinity)} in all`;
+  return `${found(100)} of ${medians.length} bugs found within 100 seeds, and ${found(Infinity)} in total`;
 }
 
-/** Of two searches in the middle, returns the longer one. */
+/** Returns the search with the median seed count, choosing the longer one if there are two. */
 function median(searches: readonly Search[]): Search {
   const length = ({ seed, seeds }: Search): number => (seed === null ? seeds + 1 : seeds);
   return searches.toSorted((left, right) => length(left) - length(right))[searches.length >> 1]!;

@@ -1,4 +1,4 @@
-/** The campaigns whose speed is guarded. They run as whole commands, as a user types them. */
+/** The campaigns that we check for performance regressions. Each is timed end to end through the CLI. */
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -8,13 +8,13 @@ import { runTimed } from '../timed-command.ts';
 export interface Campaign {
   readonly scenario: string;
   readonly seeds: number;
-  /** The project that has the scenario, unless it is built in. A checkout runs its own version, if it has one. */
+  /** The project that defines the scenario, unless it is built in. Each checkout uses its own copy if it has one. */
   readonly project?: string;
-  /** A known bug and a seed that it fails. Only that seed runs, so nearly all the time goes into the report. */
+  /** A known bug and a seed that exposes it. Only that seed runs, so this mostly measures building the report. */
   readonly failing?: { readonly bug: string; readonly seed: number };
   /**
-   * The commit that `npm run bench` compares with. It does not follow `main`, so small losses add up until they fail.
-   * Move it forward to keep a gain, or to accept a loss, and say which in the commit message.
+   * The commit that `npm run bench` compares against. It is pinned so that small slowdowns add up and eventually fail.
+   * Move it forward to lock in a speedup or to accept a slowdown, and say which in the commit message.
    */
   readonly baseline: string;
 }
@@ -42,7 +42,7 @@ export interface Cost {
   readonly processorSeconds: number;
 }
 
-/** A checkout cannot be built, or cannot run a campaign. */
+/** Thrown when a checkout cannot be built or cannot run a campaign. */
 export class CheckoutError extends Error {}
 
 /** Runs a campaign with one worker, in a new folder without saved failures. Throws if the verdict is unexpected. */
@@ -60,8 +60,8 @@ export function runCampaign(checkout: string, { scenario, seeds, project, failin
     const args = ['fuzz', scenario, ...extent, '--workers', '1'];
     const { status, stdout, stderr, processorSeconds } = runTimed(checkout, [...args, '--json'], { cwd });
     if (status !== (failing === undefined ? 0 : 1) || Number.isNaN(processorSeconds))
-      throw new CheckoutError(`\`barksim ${args.join(' ')}\` ended with status ${status}\n${stderr}`.trim());
-    // A report's cost isn't proportional to its run's events, so the whole command is the unit.
+      throw new CheckoutError(`\`barksim ${args.join(' ')}\` exited with status ${status}\n${stderr}`.trim());
+    // A report's cost isn't proportional to the number of events, so count the whole command as one event.
     return { events: failing === undefined ? (JSON.parse(stdout) as { events: number }).events : 1, processorSeconds };
   } finally {
     fs.rmSync(cwd, { recursive: true });

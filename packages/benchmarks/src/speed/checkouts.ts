@@ -1,4 +1,4 @@
-/** Builds other commits of this repository. The builds stay in `.barksim/commits`, which may be deleted. */
+/** Builds other commits of this repository. Builds are cached in `.barksim/commits`, which is safe to delete. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -10,21 +10,21 @@ export function resolveCommit(name: string): string {
   const args = ['rev-parse', '--verify', '--quiet', '--end-of-options', `${name}^{commit}`];
   const { status, stdout } = spawnSync('git', args, { cwd: THIS_CHECKOUT, encoding: 'utf8' });
   if (status === 0) return stdout.trim();
-  throw new CheckoutError(`git finds no commit "${name}": check the name, or run \`git fetch --unshallow\``);
+  throw new CheckoutError(`unknown commit "${name}": check the name, or run \`git fetch --unshallow\``);
 }
 
-/** Returns the root of a built checkout of a commit. */
+/** Checks out and builds a commit, and returns the checkout's root folder. */
 export function buildCommit(hash: string): string {
   const root = path.join(THIS_CHECKOUT, '.barksim', 'commits', hash);
   if (!fs.existsSync(root)) {
-    // A clone, because worktrees share the cache of the build tool. The rename leaves no partial checkout behind.
+    // Use a clone, because worktrees share the build cache. Renaming it last means `root` is never incomplete.
     const partial = `${root}.partial`;
     fs.rmSync(partial, { recursive: true, force: true });
     execute(THIS_CHECKOUT, 'git', ['clone', '--quiet', '--shared', '--no-checkout', '.', partial]);
     execute(partial, 'git', ['checkout', '--quiet', '--detach', hash]);
     fs.renameSync(partial, root);
   }
-  // Installs and builds the command line, unless it is up to date.
+  // This installs dependencies and builds the CLI if needed.
   execute(root, process.execPath, ['scripts/bootstrap.mjs', 'barksim', '--help']);
   return root;
 }

@@ -1,6 +1,6 @@
 /**
- * Compares the cost of a campaign in two checkouts. A turn runs it in both, so that a busy phase of the machine affects
- * both. The result is the median of the ratios of the turns.
+ * Compares a campaign's cost in two checkouts. Each turn runs both back to back, so that background load affects them
+ * equally. The result is the median ratio over all turns.
  */
 import { markdown } from '../script.ts';
 import { median } from '../stopwatch.ts';
@@ -8,7 +8,7 @@ import type { Cost } from './campaigns.ts';
 
 /** The highest ratio that passes. */
 const LIMIT = 1.1;
-/** Turns end when one side of the limit has this many more turns than the other. */
+/** The comparison stops once passing turns outnumber failing ones by this margin, or vice versa. */
 const DECISIVE_LEAD = 5;
 const MAX_TURNS = 21;
 
@@ -23,12 +23,12 @@ export interface Comparison {
   readonly turns: readonly Turn[];
 }
 
-/** Returns our processor time per event, relative to theirs. With equal events, this is the ratio of the times. */
+/** Returns our CPU time per event divided by theirs. */
 export function ratioOf({ ours, theirs }: Turn): number {
   return ours.processorSeconds / ours.events / (theirs.processorSeconds / theirs.events);
 }
 
-/** Takes more turns if they disagree, as they do on a noisy machine or near the limit. Their number is always odd. */
+/** Runs an odd number of turns. More are needed when results conflict, as on a noisy machine or near the limit. */
 export function takeTurns(
   runOurs: () => Cost,
   runTheirs: () => Cost,
@@ -37,7 +37,7 @@ export function takeTurns(
   const turns: Turn[] = [];
   let lead = 0;
   while (Math.abs(lead) < DECISIVE_LEAD && turns.length < MAX_TURNS) {
-    // The order alternates, so that a machine that gets slower favors neither.
+    // Alternate the order so that neither side benefits if the machine is slowing down.
     const turn =
       turns.length % 2 === 0 ? { theirs: runTheirs(), ours: runOurs() } : { ours: runOurs(), theirs: runTheirs() };
     onTurn(turn, turns.length);
@@ -53,7 +53,7 @@ export function isTooSlow({ turns }: Comparison): boolean {
 
 /** Returns a table and its notes, in Markdown. */
 export function describeComparisons(comparisons: readonly Comparison[]): string {
-  const head = ['scenario', 'commit', 'commit, s', 'checkout, s', 'ratio', 'range', 'turns', 'verdict'];
+  const head = ['scenario', 'commit', 'commit (s)', 'checkout (s)', 'ratio', 'range', 'turns', 'verdict'];
   const rows = comparisons.map((comparison) => {
     const { scenario, commit, turns } = comparison;
     const ratios = turns.map(ratioOf);
@@ -66,7 +66,7 @@ export function describeComparisons(comparisons: readonly Comparison[]): string 
   return [
     ...markdown(head, rows),
     '',
-    `The ratio is the checkout's processor time per event, relative to the commit's. Over ${LIMIT.toFixed(2)} fails.`,
+    `The ratio is the checkout's CPU time per event divided by the commit's. The limit is ${LIMIT.toFixed(2)}.`,
     ...comparisons.flatMap(notesOn),
   ].join('\n');
 }
@@ -77,11 +77,11 @@ function notesOn({ scenario, commit, turns }: Comparison): string[] {
   if (ours !== theirs) {
     const whole = median(turns.map((turn) => turn.ours.processorSeconds / turn.theirs.processorSeconds));
     notes.push(
-      `- ${scenario} does different work: ${ours} events, and ${theirs} at ${commit}. ` +
+      `- ${scenario} does different work: ${ours} events, versus ${theirs} at ${commit}. ` +
         `The whole command takes ${whole.toFixed(2)} times as long.`,
     );
   }
   if (ours === theirs && median(turns.map(ratioOf)) < 1 / LIMIT)
-    notes.push(`- ${scenario} is faster than at ${commit}. A later baseline would keep the gain.`);
+    notes.push(`- ${scenario} is faster than at ${commit}. Move its baseline forward to lock in the speedup.`);
   return notes;
 }

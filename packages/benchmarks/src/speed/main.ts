@@ -1,4 +1,4 @@
-/** `npm run bench`: see `USAGE`, and docs/internals/performance.md. */
+/** `npm run bench`: checks for performance regressions. See docs/internals/performance.md. */
 import { THIS_CHECKOUT } from '../project-copy.ts';
 import { chooseNames, parseCount, readArguments, refuse } from '../script.ts';
 import { CAMPAIGNS, CheckoutError, runCampaign, type Campaign, type Cost } from './campaigns.ts';
@@ -7,7 +7,7 @@ import { describeComparisons, isTooSlow, ratioOf, takeTurns, type Comparison } f
 
 const SCENARIOS = CAMPAIGNS.map(({ scenario }) => scenario);
 const USAGE = `usage: npm run bench -- [--against COMMIT] [--seeds N] [SCENARIO ...]
-         Compares the checkout with a commit, and fails if it is more than a tenth slower.
+         Compares this checkout with a commit, and fails if the checkout is more than 10% slower.
          Scenarios: ${SCENARIOS.join(', ')}. Without --against, each has its own baseline.`;
 const OPTIONS = {
   against: { type: 'string' },
@@ -15,7 +15,7 @@ const OPTIONS = {
   help: { type: 'boolean' },
 } as const;
 
-/** A short campaign before the turns fills the caches of the system. */
+/** The size of the untimed campaign that warms up the system's caches. */
 const WARM_UP_SEEDS = 5;
 
 const { values, positionals } = readArguments({ options: OPTIONS, allowPositionals: true }, USAGE);
@@ -33,12 +33,12 @@ function compare(): void {
   const comparisons = CAMPAIGNS.filter(({ scenario }) => names.includes(scenario)).flatMap(
     (campaign) => compareOne({ ...campaign, seeds: seeds ?? campaign.seeds }) ?? [],
   );
-  if (comparisons.length === 0) refuse(`bench: ${values.against} runs none of the scenarios: name a later commit`);
+  if (comparisons.length === 0) refuse(`bench: ${values.against} cannot run any of the scenarios: use a later commit`);
   console.log(describeComparisons(comparisons));
   if (comparisons.some(isTooSlow)) process.exitCode = 1;
 }
 
-/** Returns undefined if the commit of `--against` cannot run a scenario that the user has not named. */
+/** Compares one campaign. Skips it if the `--against` commit cannot run it, unless the user asked for it by name. */
 function compareOne(campaign: Campaign): Comparison | undefined {
   const { scenario, seeds, failing } = campaign;
   const hash = resolveCommit(values.against ?? campaign.baseline);
@@ -58,7 +58,8 @@ function compareOne(campaign: Campaign): Comparison | undefined {
   try {
     run(theirs, WARM_UP_SEEDS);
   } catch (error) {
-    if (!(error instanceof CheckoutError) || values.against === undefined || positionals.length > 0) throw error;
+    const maySkip = values.against !== undefined && positionals.length === 0;
+    if (!(error instanceof CheckoutError) || !maySkip) throw error;
     console.log(`Not compared: ${error.message}\n`);
     return undefined;
   }
@@ -74,7 +75,7 @@ function compareOne(campaign: Campaign): Comparison | undefined {
   return { scenario, commit, turns };
 }
 
-/** Prints progress to standard error, because standard output has the result. */
+/** Prints progress to standard error, leaving standard output for the result. */
 function say(text: string): void {
   process.stderr.write(`${text}\n`);
 }

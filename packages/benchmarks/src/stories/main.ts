@@ -10,7 +10,7 @@ import { explainRun, judge, showsFocus, type Verdict } from './wrong-events.ts';
 
 const USAGE = `usage: npm run zoo:stories -- [GROUP | BUG | EXERCISE/MISTAKE | PROTOCOL/BUG[/shrunk] ...] [--write]
 The groups are ${Object.keys(MISTAKES).join(', ').toLowerCase()}.
-Only a whole group is compared with docs/internals/stories.md, or written to it.`;
+Results are only checked against docs/internals/stories.md, or written to it, when you run a whole group.`;
 const PAGE = new URL('../../../../docs/internals/stories.md', import.meta.url);
 const MAX_MEDIAN_LINES = 25;
 
@@ -18,7 +18,7 @@ const OPTIONS = { write: { type: 'boolean', default: false } } as const;
 
 const { values: options, positionals } = readArguments({ options: OPTIONS, allowPositionals: true }, USAGE);
 const groups = Object.entries(MISTAKES);
-/** Only the totals of these groups are shown, so that nothing gets tuned on their bugs. */
+/** Held-out groups show only totals, so that nobody tunes barksim on their bugs. */
 const isHeldOut = (group: string): boolean => group.startsWith('held-out');
 const shownMistakes = groups.flatMap(([group, mistakes]) => (isHeldOut(group) ? [] : mistakes));
 const known = [...groups.map(([group]) => group.toLowerCase()), ...shownMistakes.map(({ name }) => name)];
@@ -34,7 +34,7 @@ function fail(message: string): void {
 
 function measure(name: string, run: PlantedRun): Verdict {
   const failure = explainRun(run);
-  if (!showsFocus(failure.story!)) fail(`${name}: the story has no place to look at`);
+  if (!showsFocus(failure.story!)) fail(`${name}: the story does not include a focus event`);
   return judge(run, failure);
 }
 
@@ -43,8 +43,8 @@ function describeVerdict({ lines, isShown, isInFocus }: Verdict): string {
   return `${lines} lines, ${isInFocus ? 'points at the mistake' : shown}`;
 }
 
-/** Compares a file with its new text, or writes it. */
-function settle(file: URL, text: string): void {
+/** Checks that a file contains exactly `text`, or updates it with `--write`. */
+function checkOrWrite(file: URL, text: string): void {
   if (options.write) fs.writeFileSync(file, text);
   else if (fs.readFileSync(file, 'utf8') !== text)
     fail(`${path.basename(file.pathname)} is out of date: if the change is intended, run again with --write`);
@@ -57,9 +57,9 @@ function report(group: string, { row, misses, medianLines }: Score): void {
   const page = fs.readFileSync(PAGE, 'utf8');
   const oldRow = page.split('\n').find((line) => line.startsWith(`| ${group} |`));
   if (oldRow === undefined) fail(`stories.md has no row for ${group}: add the one above`);
-  else settle(PAGE, page.replace(oldRow, row));
+  else checkOrWrite(PAGE, page.replace(oldRow, row));
   if (isHeldOut(group)) return;
-  settle(new URL(`../../stories-without-cause/${group.toLowerCase()}.txt`, import.meta.url), misses);
+  checkOrWrite(new URL(`../../stories-without-cause/${group.toLowerCase()}.txt`, import.meta.url), misses);
 }
 
 for (const [group, mistakes] of groups) {

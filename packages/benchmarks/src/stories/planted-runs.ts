@@ -1,4 +1,4 @@
-/** Stored failing runs of the known bugs, the course's wrong solutions, and the protocol zoo's bugs. */
+/** Loads the saved failing runs for the known bugs, the course's wrong solutions and the protocol zoo. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { LADDER, readExerciseFile, solutionOf } from '@barksim/course';
@@ -32,7 +32,7 @@ export interface Mistake {
   load(folder: string): PlantedRun | Promise<PlantedRun | undefined>;
 }
 
-/** The mistakes by their row in docs/internals/stories.md. */
+/** The planted mistakes, grouped by their row in docs/internals/stories.md. */
 export const MISTAKES: Readonly<Record<string, readonly Mistake[]>> = {
   Raft: knownBugs('raft'),
   BarkFS: knownBugs('barkfs'),

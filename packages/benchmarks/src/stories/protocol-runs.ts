@@ -1,4 +1,4 @@
-/** The first failing run of each bug in the protocol zoo, as it was found and shrunk. */
+/** Loads the first failing run for each protocol zoo bug, before and after shrinking. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -21,7 +21,7 @@ type StoredRuns = Readonly<Record<Form, StoredRun>> | null;
 
 const storedRuns = readJson<Record<string, StoredRuns>>(RUNS_FILE);
 
-/** The Go Raft is left out, because its bugs have no witnesses. */
+/** Lists the bugs in a set, except for the Go Raft's, which have no witnesses. */
 export function protocolBugs(set: ProtocolBug['set'], form: Form): Mistake[] {
   return readBugs()
     .filter((bug) => bug.set === set && !bug.protocol.source.endsWith('.go'))
@@ -31,7 +31,7 @@ export function protocolBugs(set: ProtocolBug['set'], form: Form): Mistake[] {
     }));
 }
 
-/** Searches first if the file has no entry for the bug. */
+/** Loads a bug's saved run. If there is no entry yet, searches for one and saves it. */
 async function loadRun(bug: ProtocolBug, form: Form, folder: string): Promise<PlantedRun | undefined> {
   const { name, protocol, edits, witness } = bug;
   const scenario = await loadVariant(bug, folder);
@@ -70,7 +70,7 @@ async function loadVariant(variant: Variant, folder: string): Promise<Scenario> 
   return files.flatMap(({ scenarios }) => scenarios).find(({ name }) => name === wanted)!;
 }
 
-/** Makes scenario files import barksim without its bundle, so that they share the engine with this process. */
+/** Makes scenario files import the unbundled barksim, so that they share the engine with this process. */
 async function shareEngine(folder: string): Promise<void> {
   const manifest = path.join(folder, 'package.json');
   if (fs.existsSync(manifest)) return;

@@ -1,4 +1,4 @@
-/** Sums up the verdicts on a group of stories. */
+/** Summarizes the verdicts for a group of stories. */
 import { markdownRow } from '../script.ts';
 import { median } from '../stopwatch.ts';
 import type { Verdict } from './wrong-events.ts';
@@ -6,7 +6,7 @@ import type { Verdict } from './wrong-events.ts';
 export interface Score {
   /** The row for the table in docs/internals/stories.md. */
   readonly row: string;
-  /** The mistakes whose story has no wrong event, one on each line. */
+  /** The names of the mistakes that their stories fail to show, one per line. */
   readonly misses: string;
   readonly medianLines: number;
 }

@@ -15,26 +15,26 @@ import { loadWorld, saveWorld, WorldSource } from '@barksim/sim-core/internal';
 import type { PlantedRun, ProcessRun, StateMachineRun } from './planted-runs.ts';
 
 const WITNESS_LINE = 'the planted code decides wrongly';
-/** The source of the function that a bug's witness calls. */
+/** Source code that replaces `wrongIf` in a bug's witness. */
 export const WRONG_IF = `((isWrong) => isWrong && console.log('${WITNESS_LINE}'))`;
 
 export interface Verdict {
   readonly lines: number;
-  /** Whether the story has a wrong event. */
+  /** Whether the story includes an event in which the planted code made a wrong decision. */
   readonly isShown: boolean;
-  /** Whether the place to look at is a wrong event. */
+  /** Whether the story's focus, the event that it tells the reader to look at, is such an event. */
   readonly isInFocus: boolean;
 }
 
-/** Returns the failure of a run, with its story. Throws if the run passes. */
+/** Executes a run and returns its failure, including the story. Throws if the run passes. */
 export function explainRun({ scenario, seed, options = {}, foundIn }: PlantedRun): Failure {
   const failure = failureOf(scenario, runSeed(scenario, seed, options), options);
   if (failure === undefined)
-    throw new Error(`the stored seed ${seed} of ${scenario.name} passes: search for a new one`);
+    throw new Error(`saved seed ${seed} no longer fails in ${scenario.name}: search for a new one`);
   return withStory(scenario, { ...failure, ...(foundIn && { foundIn }) });
 }
 
-/** Whether the story has a place to look at, and shows its event. */
+/** Whether the story has a focus event and includes it in its lines. */
 export function showsFocus({ lines, focus }: Story): boolean {
   return lines.some(({ eventIndex }) => eventIndex === focus?.eventIndex);
 }
@@ -55,7 +55,7 @@ function askWitness({ witnessed, seed }: ProcessRun, failure: Failure): (index: 
   }
   const { fingerprint } = runSeed(witnessed, seed, { ...replayOptions(failure), trace });
   if (fingerprint !== failure.fingerprint || wrongEvents.size === 0)
-    throw new Error(`the witness changes seed ${seed} of ${witnessed.name}, or sees no wrong event: fix bugs.json`);
+    throw new Error(`${witnessed.name}, seed ${seed}: the witness changed the run or never fired; fix it in bugs.json`);
   return (index) => wrongEvents.has(index);
 }
 
@@ -64,10 +64,7 @@ function compareWithCorrect(run: StateMachineRun, { plan, violation }: Failure):
   return (index) => isWrong(run, timeline, index);
 }
 
-/**
- * Executes an event twice from the same world, with the planted and with the correct programs, and compares the
- * effects.
- */
+/** Whether the buggy and correct programs have different effects when they execute an event from the same state. */
 export function isWrong({ scenario, correct, seed }: StateMachineRun, timeline: Timeline, index: number): boolean {
   if (index === 0) return false;
   const before = saveWorld(timeline.worldAt(index - 1));

@@ -1,17 +1,17 @@
-/** Compares how many seeds it takes to find the known bugs with their saved seeds. */
+/** Checks whether the known bugs take more seeds to find than they did when their seeds were saved. */
 import { KNOWN_BUGS_FILE, readJson, type FailingSeeds } from '../saved-results.ts';
 
-/** How many times as many seeds the bugs may take, on average, before the comparison fails. */
+/** The highest acceptable ratio of seeds needed now to seeds needed before, as a geometric mean. */
 const TOLERANCE = 1.25;
 const MAX_SHOWN = 10;
 
-/** Returns, by bug, the number of seeds from 0 up to its saved one. */
+/** Returns how many seeds it took to find each bug, based on its saved seed. */
 export function savedRates(): Map<string, number> {
   const saved = readJson<FailingSeeds>(KNOWN_BUGS_FILE);
   return new Map(Object.entries(saved).map(([id, { seed }]) => [id, seed + 1]));
 }
 
-/** The text is in Markdown. */
+/** Returns whether the search got worse, along with a Markdown report. */
 export function compareRates(
   saved: ReadonlyMap<string, number>,
   bugs: readonly { readonly id: string; readonly medianSeeds: number }[],

@@ -1,4 +1,4 @@
-/** `npm run zoo:harm`: measures how many events the search takes from a known bug's failing seed to its harm. */
+/** `npm run zoo:harm`: measures how many events it takes to find harm, starting from a known bug's failing seed. */
 import { BranchingSearch, hasHarm } from '@barksim/fuzzer';
 import { findScenario } from '@barksim/scenarios';
 import { runSeed, type Harm, type Plan, type RunOptions, type RunReport } from '@barksim/sim-core';
@@ -6,10 +6,10 @@ import { KNOWN_BUGS_FILE, readJson, writeEntries, type FailingSeeds } from '../s
 import { chooseNames, parseCount, readArguments } from '../script.ts';
 
 const USAGE = `usage: npm run zoo:harm -- [BUG ...] [options]
-  --events N   the budget of each search (default: 3000000)
-  --name TEXT  seeds the search, so that each name gives different runs
+  --events N   maximum number of events per search (default: 3000000)
+  --name TEXT  random seed for the search; each value gives different runs
   --save       save the runs in packages/scenarios/test/golden/known-harm.json
-The default is all bugs that may do harm. The command fails if a bug that is listed as harmless does harm.`;
+By default, searches every bug that can cause harm. Fails if a bug listed as harmless turns out to cause harm.`;
 
 const OPTIONS = {
   events: { type: 'string', default: '3000000' },
@@ -19,7 +19,7 @@ const OPTIONS = {
 
 const HARMS = new URL('known-harm.json', KNOWN_BUGS_FILE);
 
-/** An entry of known-harm.json. */
+/** An entry in known-harm.json. */
 interface SavedHarm {
   readonly harm: Harm;
   readonly events: number | null;
@@ -40,12 +40,12 @@ for (const bug of bugs) {
   console.log(`${bug}: ${found === undefined ? 'no harm' : `${found.harm} after ${found.events} events`}`);
   if (found !== undefined) foundCount += 1;
   if (found !== undefined && isHarmless) {
-    console.error(`${bug} does harm: remove it from harmless-bugs.ts, and repeat this search with --save`);
+    console.error(`${bug} causes harm: remove it from harmless-bugs.ts and repeat this search with --save`);
     process.exitCode = 1;
   }
   if (options.save && (found !== undefined || !isHarmless)) save(bug, found);
 }
-console.log(`${foundCount} of ${bugs.length} bugs reach harm`);
+console.log(`Found harm for ${foundCount} of ${bugs.length} bugs`);
 
 function run(bug: string, seed: string, more: RunOptions = {}): RunReport {
   return runSeed(findScenario(seeds[bug]!.scenario)!, seed, { bug, onlyHarm: true, ...more });
@@ -62,12 +62,12 @@ function search(bug: string): SavedHarm | undefined {
   const plan = { ...others, faults: faults.filter(({ at }) => at <= found.simulatedMicros) };
   if (!hasHarm(runSeed(scenario, found.seed, { plan })))
     return { harm: found.violations[0]!.harm!, events: first.events + onward.events, seed: found.seed, plan };
-  console.error(`${bug}: false alarm: the run does harm even without the bug: ${found.violations[0]!.seen}`);
+  console.error(`${bug}: false alarm: the harm occurs even without the bug: ${found.violations[0]!.seen}`);
   process.exitCode = 1;
   return undefined;
 }
 
-/** Keeps the run of an earlier search for as long as it does harm. */
+/** Saves a search result. If nothing was found, keeps the previously saved run as long as it still causes harm. */
 function save(bug: string, found: SavedHarm | undefined): void {
   const earlier = readHarms()[bug];
   const kept = earlier && hasHarm(run(bug, earlier.seed, { plan: earlier.plan })) ? { ...earlier, events: null } : null;

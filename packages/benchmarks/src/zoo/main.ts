@@ -1,4 +1,4 @@
-/** `npm run zoo`: measures how many seeds of a swarm scenario it takes to find each known bug. */
+/** `npm run zoo`: measures how many seeds the swarm scenarios take to find each known bug. */
 import { setMaxListeners } from 'node:events';
 import os from 'node:os';
 import { performance } from 'node:perf_hooks';
@@ -6,7 +6,7 @@ import { scenarios } from '@barksim/scenarios';
 import { didYouMean } from '@barksim/sim-core';
 import { parseCount, readArguments, refuse } from '../script.ts';
 import { compareRates, savedRates } from './compare-rates.ts';
-import { runHunts, type Hunt, type HuntResult } from './hunt.ts';
+import { runSearches, type Search, type SearchResult } from './search.ts';
 import { expectedPropertyOf, summarizeZoo, type BugSummary, type ZooSummary } from './zoo-summary.ts';
 import { describeZoo } from './zoo-text.ts';
 
@@ -15,7 +15,7 @@ const USAGE = `usage: npm run zoo -- [options]
   --seeds N    maximum number of seeds per search (default: 1000)
   --repeats N  search N times for each bug, with different seeds (default: 1)
   --workers N  number of threads (default: one per core)
-  --compare    exit with 1 if the bugs take more seeds than docs/internals/known-bugs.md says
+  --compare    fail if the bugs take more seeds to find than docs/internals/known-bugs.md lists
   --json       print the result as one JSON object`;
 
 const OPTIONS = {
@@ -27,9 +27,9 @@ const OPTIONS = {
   json: { type: 'boolean', default: false },
 } as const;
 
-/** The scenarios that search for the bugs: one per family. */
+/** The name suffix of the scenarios to search with. Raft and BarkFS have one each. */
 const SWARM = '/swarm';
-const HUNTS_PER_PROGRESS_LINE = 25;
+const SEARCHES_PER_PROGRESS_LINE = 25;
 
 process.exitCode = await zoo();
 
@@ -37,26 +37,26 @@ async function zoo(): Promise<number> {
   const options = readArguments({ options: OPTIONS }, USAGE).values;
   const limit = parseCount('seeds', options.seeds);
   const repeats = parseCount('repeats', options.repeats);
-  const hunts = selectBugs(options.bug).flatMap((bug) =>
+  const searches = selectBugs(options.bug).flatMap((bug) =>
     Array.from({ length: repeats }, (_, range) => ({ ...bug, firstSeed: BigInt(range * limit), limit })),
   );
   const startedAt = performance.now();
-  const results = await huntUntilInterrupted(hunts, parseCount('workers', options.workers));
+  const results = await searchUntilInterrupted(searches, parseCount('workers', options.workers));
   const wallMillis = Math.round(performance.now() - startedAt);
   const summary = summarizeZoo(results, repeats, limit);
   const rates = summary.bugs.map(({ bug, medianSeeds }) => ({ id: bug.id, medianSeeds }));
   const comparison = options.compare ? compareRates(savedRates(), rates) : undefined;
   if (options.json) console.log(JSON.stringify({ ...asJson(summary, wallMillis), comparison }));
   else console.log([describeZoo(summary, wallMillis), comparison?.text ?? []].flat().join('\n\n'));
-  // The exit statuses are those of barksim. A bug that is missed or misjudged counts as a violation.
+  // Use barksim's exit statuses. A missed or misjudged bug counts as a violation.
   const outcomes = new Set(results.map(({ outcome }) => outcome));
   if (outcomes.has('interrupted')) return 130;
   if (outcomes.has('broken')) return 3;
   return outcomes.has('missed') || outcomes.has('misjudged') || comparison?.isSlower === true ? 1 : 0;
 }
 
-/** Returns the wanted bugs, each with the swarm scenario of its family. Without `wanted`, returns all bugs. */
-function selectBugs(wanted: string | undefined): Pick<Hunt, 'scenario' | 'bug'>[] {
+/** Pairs each bug in the comma-separated list `wanted` with its swarm scenario. Defaults to all bugs. */
+function selectBugs(wanted: string | undefined): Pick<Search, 'scenario' | 'bug'>[] {
   const all = scenarios
     .filter(({ name }) => name.endsWith(SWARM))
     .flatMap((scenario) => scenario.bugs.map((bug) => ({ scenario, bug })));
@@ -69,17 +69,17 @@ function selectBugs(wanted: string | undefined): Pick<Hunt, 'scenario' | 'bug'>[
   });
 }
 
-/** After Ctrl-C, returns the results so far. */
-function huntUntilInterrupted(hunts: readonly Hunt[], workers: number): Promise<HuntResult[]> {
+/** Runs the searches. After Ctrl-C, returns the results so far. */
+function searchUntilInterrupted(searches: readonly Search[], workers: number): Promise<SearchResult[]> {
   const interruption = new AbortController();
   // Each campaign listens to the signal.
   setMaxListeners(0, interruption.signal);
   process.once('SIGINT', () => interruption.abort());
-  return runHunts(hunts, {
+  return runSearches(searches, {
     workers: { count: workers, catalogUrl: import.meta.resolve('@barksim/scenarios') },
     signal: interruption.signal,
     onProgress(ended) {
-      if (ended % HUNTS_PER_PROGRESS_LINE === 0) console.error(`${ended} of ${hunts.length} hunts`);
+      if (ended % SEARCHES_PER_PROGRESS_LINE === 0) console.error(`${ended} of ${searches.length} searches`);
     },
   });
 }
@@ -98,9 +98,9 @@ function asJson({ bugs, limit, repeats, ...totals }: ZooSummary, wallMillis: num
   return { bugs: bugs.map(bugAsJson), seeds: limit, repeats, summary, wallMillis };
 }
 
-/** The figures of the bug itself are those of the first search. `hunts` has all searches. */
-function bugAsJson({ scenario, bug, hunts, foundIn, medianSeeds, worstSeeds }: BugSummary): object {
-  const first = hunts[0]!;
+/** Formats a bug for `--json`. Single-search fields such as `outcome` describe the first search. */
+function bugAsJson({ scenario, bug, searches, foundIn, medianSeeds, worstSeeds }: BugSummary): object {
+  const first = searches[0]!;
   const found = first.outcome === 'found';
   return {
     id: bug.id,
@@ -120,8 +120,8 @@ function bugAsJson({ scenario, bug, hunts, foundIn, medianSeeds, worstSeeds }: B
     foundIn,
     medianSeeds: finite(medianSeeds),
     worstSeeds: finite(worstSeeds),
-    hunts: hunts.map(({ hunt, outcome, seedsRun, events, wallMillis, seed, property, error }) => ({
-      firstSeed: String(hunt.firstSeed),
+    searches: searches.map(({ search, outcome, seedsRun, events, wallMillis, seed, property, error }) => ({
+      firstSeed: String(search.firstSeed),
       outcome,
       seedsRun,
       events,

@@ -1,13 +1,13 @@
 /** Summarizes the searches for known bugs. A bug that was not found takes `Infinity` seeds. */
 import type { PlantedBug } from '@barksim/sim-core';
 import { median } from '../stopwatch.ts';
-import type { HuntResult } from './hunt.ts';
+import type { SearchResult } from './search.ts';
 
 export interface BugSummary {
   readonly scenario: string;
   readonly bug: PlantedBug;
-  /** One for each repetition. */
-  readonly hunts: readonly HuntResult[];
+  /** One result per repeat. */
+  readonly searches: readonly SearchResult[];
   readonly foundIn: number;
   readonly medianSeeds: number;
   readonly worstSeeds: number;
@@ -21,23 +21,23 @@ export interface ZooSummary {
   readonly repeats: number;
   /** Number of bugs that every search found. */
   readonly foundAlways: number;
-  /** Number of bugs that some searches found. */
+  /** Number of bugs that only some searches found. */
   readonly foundSometimes: number;
   readonly foundNever: number;
   /** Number of bugs that violated an unexpected property first, in at least one search. */
   readonly misjudged: number;
-  /** Over all searches. */
+  /** The median across all searches. */
   readonly medianSeeds: number;
   readonly medianEvents: number;
-  /** Percentage of searches that found their bug within a number of seeds. */
+  /** The percentage of searches that found their bug within each seed count. */
   readonly shares: readonly { readonly seeds: number; readonly percent: number }[];
 }
 
-/** Numbers of seeds to list in `shares`, in addition to the limit. */
+/** The seed counts to list in `shares`, in addition to the limit. */
 const SHARES_WITHIN = [1, 2, 10, 100];
 
-/** `results` has `repeats` results for the first bug, then `repeats` results for the second bug, and so on. */
-export function summarizeZoo(results: readonly HuntResult[], repeats: number, limit: number): ZooSummary {
+/** Summarizes `results`, which must be grouped by bug, with `repeats` consecutive entries for each. */
+export function summarizeZoo(results: readonly SearchResult[], repeats: number, limit: number): ZooSummary {
   const bugs: BugSummary[] = [];
   for (let at = 0; at < results.length; at += repeats) bugs.push(summarizeBug(results.slice(at, at + repeats)));
   const seeds = results.map(seedsToFind);
@@ -48,7 +48,7 @@ export function summarizeZoo(results: readonly HuntResult[], repeats: number, li
     foundAlways: bugs.filter(({ foundIn }) => foundIn === repeats).length,
     foundSometimes: bugs.filter(({ foundIn }) => foundIn > 0 && foundIn < repeats).length,
     foundNever: bugs.filter(({ foundIn }) => foundIn === 0).length,
-    misjudged: bugs.filter(({ hunts }) => hunts.some(({ outcome }) => outcome === 'misjudged')).length,
+    misjudged: bugs.filter(({ searches }) => searches.some(({ outcome }) => outcome === 'misjudged')).length,
     medianSeeds: median(seeds),
     medianEvents: median(results.map((result) => (result.outcome === 'found' ? result.events : Infinity))),
     shares: [...SHARES_WITHIN.filter((within) => within < limit), limit].map((within) => ({
@@ -58,24 +58,24 @@ export function summarizeZoo(results: readonly HuntResult[], repeats: number, li
   };
 }
 
-function summarizeBug(hunts: readonly HuntResult[]): BugSummary {
-  const seeds = hunts.map(seedsToFind);
-  const { scenario, bug } = hunts[0]!.hunt;
+function summarizeBug(searches: readonly SearchResult[]): BugSummary {
+  const seeds = searches.map(seedsToFind);
+  const { scenario, bug } = searches[0]!.search;
   return {
     scenario: scenario.name,
     bug,
-    hunts,
+    searches,
     foundIn: seeds.filter((count) => count < Infinity).length,
     medianSeeds: median(seeds),
     worstSeeds: Math.max(...seeds),
   };
 }
 
-function seedsToFind({ outcome, seedsRun }: HuntResult): number {
+function seedsToFind({ outcome, seedsRun }: SearchResult): number {
   return outcome === 'found' ? seedsRun : Infinity;
 }
 
 /** Returns the expected property that found the bug. If none did, returns the first expected property. */
-export function expectedPropertyOf({ hunt, outcome, property }: HuntResult): string {
-  return outcome === 'found' ? property! : hunt.bug.expectedProperties[0]!;
+export function expectedPropertyOf({ search, outcome, property }: SearchResult): string {
+  return outcome === 'found' ? property! : search.bug.expectedProperties[0]!;
 }

@@ -1,10 +1,10 @@
 /** Describes the result of `npm run zoo`. */
 import { counted } from '@barksim/sim-core';
 import { markdown } from '../script.ts';
-import type { HuntResult } from './hunt.ts';
+import type { SearchResult } from './search.ts';
 import type { BugSummary, ZooSummary } from './zoo-summary.ts';
 
-/** Returns Markdown, so that a CI job can show it. */
+/** Formats the results as Markdown, so that a CI job can display them. */
 export function describeZoo(summary: ZooSummary, wallMillis: number): string {
   const seedColumns = summary.repeats === 1 ? ['seeds'] : ['median', 'worst'];
   const header = ['bug', ...seedColumns, 'events', 'time', 'violated property'];
@@ -18,9 +18,9 @@ export function describeZoo(summary: ZooSummary, wallMillis: number): string {
   ].join('\n');
 }
 
-/** The events, time and property are those of the first search. */
-function rowOf({ bug, hunts, medianSeeds, worstSeeds }: BugSummary, repeats: number): string[] {
-  const first = hunts[0]!;
+/** Returns a bug's table row. The events, time and property come from its first search. */
+function rowOf({ bug, searches, medianSeeds, worstSeeds }: BugSummary, repeats: number): string[] {
+  const first = searches[0]!;
   return [
     bug.id,
     ...(repeats === 1 ? [medianSeeds] : [medianSeeds, worstSeeds]).map(grouped),
@@ -30,7 +30,7 @@ function rowOf({ bug, hunts, medianSeeds, worstSeeds }: BugSummary, repeats: num
   ];
 }
 
-/** `1234` as `1,234`, and `Infinity` as `-`. */
+/** Formats `1234` as `1,234`, and `Infinity` as `-`. */
 function grouped(count: number): string {
   return count === Infinity ? '-' : count.toLocaleString('en');
 }
@@ -39,14 +39,15 @@ function timeText(millis: number): string {
   return millis < 1_000 ? `${Math.round(millis)}ms` : `${(millis / 1_000).toFixed(1)}s`;
 }
 
-/** A line for each search that did not find the bug. */
-function problemsOf({ bug, hunts }: BugSummary, { limit }: ZooSummary): string[] {
-  const hasProblem = ({ outcome, seedsRun }: HuntResult): boolean =>
+/** Returns a line for each search that did not find the bug. */
+function problemsOf({ bug, searches }: BugSummary, { limit }: ZooSummary): string[] {
+  const hasProblem = ({ outcome, seedsRun }: SearchResult): boolean =>
     outcome !== 'found' && (outcome !== 'interrupted' || seedsRun > 0);
-  return hunts.filter(hasProblem).map((result) => {
-    const { hunt, outcome, property, seed, error } = result;
-    const reproduce = seed === null ? '' : `; run \`barksim run ${hunt.scenario.name} --seed ${seed} --bug ${bug.id}\``;
-    const start = `starting at seed ${hunt.firstSeed}`;
+  return searches.filter(hasProblem).map((result) => {
+    const { search, outcome, property, seed, error } = result;
+    const reproduce =
+      seed === null ? '' : `; run \`barksim run ${search.scenario.name} --seed ${seed} --bug ${bug.id}\``;
+    const start = `starting at seed ${search.firstSeed}`;
     const problems: Record<typeof outcome, string> = {
       found: '',
       misjudged: `seed ${seed} violated ${property}, expected ${bug.expectedProperties.join(' or ')}${reproduce}`,
@@ -58,7 +59,6 @@ function problemsOf({ bug, hunts }: BugSummary, { limit }: ZooSummary): string[]
   });
 }
 
-/** Returns the totals. */
 function summaryLines(summary: ZooSummary): string[] {
   const { bugs, limit, repeats, foundAlways, foundSometimes, foundNever, misjudged, shares } = summary;
   const searches = repeats === 1 ? counted(limit, 'seed') : `${repeats} searches of ${counted(limit, 'seed')} each`;

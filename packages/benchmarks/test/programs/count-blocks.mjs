@@ -1,6 +1,6 @@
 /**
- * Prints, as JSON, how many blocks of code an event of `raft/bench` executes in each part of a run. Unlike a time, this
- * count does not depend on the machine. It leaves out the work of built-in functions, such as `indexOf`.
+ * Prints, as JSON, the code blocks executed per event in each part of a `raft/bench` run. Unlike a timing, this count
+ * doesn't depend on the machine. It excludes work done in built-in functions such as `indexOf`.
  */
 import { Session } from 'node:inspector/promises';
 
@@ -9,13 +9,13 @@ const PARTS = 6;
 const session = new Session();
 session.connect();
 await session.post('Profiler.enable');
-// V8 counts only in code that it compiles after this.
+// V8 only instruments code that is compiled after this call.
 await session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: true });
 const { MINUTE } = await import('@barksim/sim-core');
 const { WorldSource, withGuards } = await import('@barksim/sim-core/internal');
 const { findScenario } = await import('@barksim/scenarios');
 
-/** Returns the count since the last call. */
+/** Returns the number of blocks executed since the last call. */
 async function countBlocks() {
   const { result } = await session.post('Profiler.takePreciseCoverage');
   const ranges = result.flatMap(({ functions }) => functions).flatMap((each) => each.ranges);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Cost } from '../../src/speed/campaigns.ts';
 import { describeComparisons, isTooSlow, takeTurns, type Comparison } from '../../src/speed/comparison.ts';
 
-/** Compares with a commit that takes one second for 1,000 events. The checkout repeats the given times. */
+/** Compares against a commit that takes one second for 1,000 events. The checkout's times cycle through `seconds`. */
 function compare(seconds: readonly number[], events = 1_000): Comparison {
   let turn = 0;
   const turns = takeTurns(
@@ -14,7 +14,7 @@ function compare(seconds: readonly number[], events = 1_000): Comparison {
 }
 
 describe('a comparison with a commit', () => {
-  it('fails beyond a tenth', () => {
+  it('fails if the checkout is more than 10% slower', () => {
     expect([0.5, 1, 1.09, 1.11, 2].map((seconds) => isTooSlow(compare([seconds])))).toEqual([
       false,
       false,
@@ -24,7 +24,7 @@ describe('a comparison with a commit', () => {
     ]);
   });
 
-  it('alternates the order of the two', () => {
+  it('alternates which side runs first', () => {
     let order = '';
     const run = (name: string) => (): Cost => {
       order += name;
@@ -34,18 +34,18 @@ describe('a comparison with a commit', () => {
     expect(order).toBe('baabbaabba');
   });
 
-  it('takes more turns if they disagree, and is not decided by outliers', () => {
+  it('runs more turns when results conflict, and ignores outliers', () => {
     const noisy = compare([9, 1, 1, 1]);
     expect([noisy.turns.length, isTooSlow(noisy)]).toEqual([11, false]);
     expect(isTooSlow(compare([0.1, 1.2, 1.2, 1.2]))).toBe(true);
     expect(compare([1.09, 1.11]).turns).toHaveLength(21);
   });
 
-  it('is per event if the two do different work, and says so', () => {
+  it('compares time per event, and adds a note when the event counts differ', () => {
     expect(isTooSlow(compare([2], 2_000))).toBe(false);
     expect(isTooSlow(compare([1], 500))).toBe(true);
     expect(describeComparisons([compare([2], 2_000)])).toContain(
-      'raft/bench does different work: 2,000 events, and 1,000 at abc. The whole command takes 2.00 times as long.',
+      'raft/bench does different work: 2,000 events, versus 1,000 at abc. The whole command takes 2.00 times as long.',
     );
     expect(describeComparisons([compare([2])])).not.toContain('different work');
   });

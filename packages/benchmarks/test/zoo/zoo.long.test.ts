@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { scenarios } from '@barksim/scenarios';
 import type { PlantedBug } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import type { HuntOutcome, HuntResult } from '../../src/zoo/hunt.ts';
+import type { SearchOutcome, SearchResult } from '../../src/zoo/search.ts';
 import { summarizeZoo } from '../../src/zoo/zoo-summary.ts';
 import { describeZoo } from '../../src/zoo/zoo-text.ts';
 
@@ -42,7 +42,7 @@ describe('npm run zoo', () => {
       needs: ['crash', 'disk'],
     });
     expect(bugs[0].property).toBe(bugs[0].expectedProperty);
-    expect(bugs[0].hunts.map(({ firstSeed }: { firstSeed: string }) => firstSeed)).toEqual(['0', '50']);
+    expect(bugs[0].searches.map(({ firstSeed }: { firstSeed: string }) => firstSeed)).toEqual(['0', '50']);
     expect(summary).toMatchObject({ foundAlways: 1, foundNever: 0, misjudged: 0 });
   });
 
@@ -57,7 +57,7 @@ describe('npm run zoo', () => {
     ['--bug ZZ9', 'unknown bug "ZZ9"'],
     ['--repeats some', 'invalid --repeats "some": expected an integer'],
     ['--help', 'usage: npm run zoo'],
-  ])('refuses %s', (args, message) => {
+  ])('rejects %s', (args, message) => {
     expect(zoo(args)).toMatchObject({ status: 2, stderr: expect.stringContaining(message) });
   });
 });
@@ -73,10 +73,11 @@ describe('summarizeZoo', () => {
     needs: [],
   };
 
-  function result(outcome: HuntOutcome, seedsRun: number): HuntResult {
-    const property = outcome === 'found' ? 'p/b' : outcome === 'misjudged' ? 'p/c' : null;
+  function result(outcome: SearchOutcome, seedsRun: number): SearchResult {
+    const violated: Partial<Record<SearchOutcome, string>> = { found: 'p/b', misjudged: 'p/c' };
+    const property = violated[outcome] ?? null;
     return {
-      hunt: { scenario, bug, firstSeed: 0n, limit: 100 },
+      search: { scenario, bug, firstSeed: 0n, limit: 100 },
       outcome,
       seedsRun,
       events: 10 * seedsRun,
@@ -119,7 +120,7 @@ describe('summarizeZoo', () => {
     ]);
   });
 
-  it('names an unexpected property, and the command that shows it', () => {
+  it('reports an unexpected property with a command to reproduce it', () => {
     const text = describeZoo(summarizeZoo([result('misjudged', 2)], 1, 100), 0);
     expect(text).toContain(
       `seed 7 violated p/c, expected p/a or p/b; run \`barksim run ${scenario.name} --seed 7 --bug Z1\``,

@@ -1,4 +1,4 @@
-/** A counter on another machine. A client asks it to add 1, again and again. */
+/** A counter on a remote server, and a client that keeps incrementing it. */
 import { program, type Node, type NodeId } from 'barksim';
 
 export type Message = { type: 'add-one' | 'done'; request: number };
@@ -12,13 +12,13 @@ export const client = program({
     next(state, node) {
       state.request += 1;
       state.isWaiting = true;
-      // The tests look at this record: a request begins.
+      // Record the start of the request, so that the tests can see it.
       state.operation = node.history.invoke({ f: 'add one' });
       node.send(node.find('server'), { type: 'add-one', request: state.request });
       state.timer = node.after('30ms', 'noAnswer');
     },
     noAnswer(state, node) {
-      // HOLE 1: there is no answer after 30 ms. Was the request lost, or the answer? What can the client do?
+      // HOLE 1: no reply after 30 ms, so either the request or the reply was lost. What can the client do?
       node.send(node.find('server'), { type: 'add-one', request: state.request });
       state.timer = node.after('30ms', 'noAnswer');
       // END 1
@@ -42,7 +42,7 @@ export const server = program({
   },
   on: {
     'add-one'(state, { request }, from, node) {
-      // HOLE 2: this request may have arrived before. Add 1 only if it has not. `lastRequest` is yours to use.
+      // HOLE 2: this request may be a duplicate. Add 1 only if it is new. You can use `lastRequest`.
       //| state.counter += 1;
       if (request > (state.lastRequest[from] ?? 0)) {
         state.counter += 1;

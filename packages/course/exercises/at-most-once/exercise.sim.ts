@@ -1,4 +1,4 @@
-/** Two clients use the counter. The network loses messages, delivers some twice, and others late. */
+/** Two clients use the counter while the network loses, duplicates and delays messages. */
 import { always, defineScenario, eventually } from 'barksim';
 import { client, server } from './counter.ts';
 
@@ -15,7 +15,7 @@ export default defineScenario({
       const { counter } = server.state;
       const { invokedCount } = history;
       return (
-        counter <= invokedCount || `server has counted to ${counter}, but there were only ${invokedCount} requests`
+        counter <= invokedCount || `the server counted to ${counter}, but there were only ${invokedCount} requests`
       );
     }),
     eventually('each request has an answer', ({ client }, { history }) => {
@@ -30,12 +30,13 @@ export default defineScenario({
     }),
     eventually('each answered request was executed', ({ server }, { history }) => {
       const answered = history.operations.filter(({ outcome }) => outcome === 'ok').length;
-      return server.state.counter >= answered || `server has counted to ${server.state.counter} of ${answered}`;
+      const { counter } = server.state;
+      return counter >= answered || `the server answered ${answered} requests, but only counted to ${counter}`;
     }),
   ],
 });
 
-/** When all messages arrive, the solution must not cost more than needed. */
+/** On a reliable network, the solution must not waste messages or memory. */
 export const withoutFaults = defineScenario({
   name: 'at-most-once-without-faults',
   duration: '2s',
@@ -50,7 +51,7 @@ export const withoutFaults = defineScenario({
     }),
     eventually('the server remembers one number for each client', ({ server }) => {
       const count = countValues(server.state) - 1;
-      return count <= 2 || `server remembers ${count} values besides its counter, for two clients`;
+      return count <= 2 || `the server stores ${count} values besides its counter, but has only two clients`;
     }),
   ],
 });

@@ -1,8 +1,8 @@
-/** 25 people tell each other the news. Messages get lost, and for some time, three people are out of reach. */
+/** 25 people share their news. Messages get lost, and three people are unreachable for a while. */
 import { always, defineScenario, eventually, MILLISECOND, SECOND, type Moment } from 'barksim';
 import { person, type Message } from './office.ts';
 
-/** The news in the message that has just arrived, and the names of both people. */
+/** Returns the news, sender and receiver of the message that just arrived, if it has the given type. */
 function arrived(type: Message['type'], { node, view }: Moment): { news: string[]; from: string; to: string } {
   const { handled, handledFrom } = view;
   if (handledFrom < 0 || (handled as Message).type !== type) return { news: [], from: '', to: '' };
@@ -19,7 +19,7 @@ export default defineScenario({
       const { news, from, to } = arrived('news', moment);
       for (const each of news) {
         const first = moment.memory.get(`${to} ${each}`) ?? from;
-        if (first !== from) return `${to} hears ${each} from ${first}, and from ${from}`;
+        if (first !== from) return `${to} heard ${each} from both ${first} and ${from}`;
         moment.memory.set(`${to} ${each}`, from);
       }
       return true;
@@ -29,7 +29,7 @@ export default defineScenario({
       for (const each of thanks.news) moment.memory.set(`${thanks.to} ${thanks.from} ${each}`, true);
       const { news, from, to } = arrived('news', moment);
       const repeated = news.find((each) => moment.memory.has(`${from} ${to} ${each}`));
-      return repeated === undefined || `${from} tells ${to} ${repeated} again, although ${to} has said thanks for it`;
+      return repeated === undefined || `${from} sent ${repeated} to ${to} again, although ${to} had said thanks`;
     }),
     always('nobody talks to a neighbor twice in 40 ms', (_nodes, moment) => {
       const { news, from, to } = arrived('news', moment);
@@ -37,13 +37,13 @@ export default defineScenario({
       const { nowMicros } = moment.view;
       const pause = (nowMicros - (moment.memory.get(`${from} ${to}`) ?? -SECOND)) / MILLISECOND;
       moment.memory.set(`${from} ${to}`, nowMicros);
-      return pause >= 40 || `${from} talks to ${to}, and again ${pause} ms later`;
+      return pause >= 40 || `${from} talked to ${to} twice within ${pause} ms`;
     }),
     always('news takes at most eight steps', (_nodes, moment) => {
       const { news, from, to } = arrived('news', moment);
       for (const each of news) {
         const steps = (moment.memory.get(`${from} ${each}`) ?? 0) + 1;
-        if (steps > 8) return `${each} has taken ${steps} steps to ${to}`;
+        if (steps > 8) return `${each} took ${steps} steps to reach ${to}`;
         moment.memory.set(`${to} ${each}`, steps);
       }
       return true;

@@ -1,17 +1,17 @@
-/** Each of 25 people in an office has news. Soon, everybody must know all of it. */
+/** Each of the 25 people in an office has some news, and everyone needs to hear all of it quickly. */
 import { MILLISECOND, program, type Node, type NodeId } from 'barksim';
 
 export type Message = { type: 'news' | 'thanks'; news: string[] };
 
 interface State {
   known: string[];
-  /** The news that this person has for others. `outbox[3]` is for the person with the id 3. */
+  /** News to pass on, by recipient. `outbox[3]` is for the person with id 3. */
   outbox: string[][];
 }
 
-/** The people with whom this one talks. */
+/** Returns the people this person talks to. */
 function neighborsOf(node: Node): readonly NodeId[] {
-  // HOLE 1: 25 people who all talk to each other are loud. Who must talk to whom? The ids are 0 to 24.
+  // HOLE 1: it gets loud if all 25 people talk to each other. Who really needs to? The ids run from 0 to 24.
   //| return node.peers;
   const parentOf = (id: NodeId) => Math.floor((id - 1) / 5);
   return node.peers.filter((peer) => parentOf(peer) === node.id || parentOf(node.id) === peer);
@@ -23,7 +23,7 @@ function learn(state: State, news: string[], from: NodeId, node: Node<Message>):
   if (unknown.length === 0) return;
   state.known.push(...unknown);
   const others = neighborsOf(node).filter((neighbor) => neighbor !== from);
-  // HOLE 2: the others must know this too. Does it need a message of its own?
+  // HOLE 2: the others need to hear this too. Does it have to go out right away, in its own message?
   //| node.send(others, { type: 'news', news: unknown });
   for (const other of others) state.outbox[other]!.push(...unknown);
   // END 2
@@ -40,7 +40,7 @@ export const person = program({
       learn(state, [`${node.name}'s news`], node.id, node);
     },
     talk(state, node) {
-      // HOLE 3: this runs every 50 ms. Is there anything to tell, or to tell again?
+      // HOLE 3: this runs every 50 ms. Is there anything to send or resend?
       for (const neighbor of neighborsOf(node)) {
         const news = state.outbox[neighbor]!;
         if (news.length > 0) node.send(neighbor, { type: 'news', news });

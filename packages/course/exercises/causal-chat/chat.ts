@@ -1,20 +1,20 @@
-/** A group chat. Each member shows the posts of all others, but no post before those that its author had seen. */
+/** A group chat. Members show a post only after they have shown every post that its author had seen. */
 import { MILLISECOND, program, type Node, type NodeId } from 'barksim';
 
 export interface Message {
   type: 'post';
   text: string;
   author: NodeId;
-  /** The clock of the author just before it wrote the post. */
+  /** The author's clock just before writing the post. */
   clock: number[];
 }
 
 interface State {
   /** The posts on the screen. */
   chat: string[];
-  /** How many posts of each member are on the screen. `clock[2]` counts those of the member with the id 2. */
+  /** How many posts are on the screen, by author. `clock[2]` counts the posts from the member with id 2. */
   clock: number[];
-  /** Posts that have arrived too early. */
+  /** Posts that arrived too early to be shown. */
   waiting: Message[];
 }
 
@@ -31,7 +31,7 @@ export const member = program({
   timers: {
     write(state, node) {
       const count = state.clock[node.id]! + 1;
-      // HOLE 1: what do the others have to know about the screen of this member?
+      // HOLE 1: what do the others need to know about this member's screen?
       //| const clock: number[] = [];
       const { clock } = state;
       // END 1
@@ -43,7 +43,7 @@ export const member = program({
   },
   on: {
     post(state, post) {
-      // HOLE 2: a post that cannot be shown must wait. When can it be shown?
+      // HOLE 2: a post that can't be shown yet has to wait. When should you check it again?
       //| if (canShow(post, state)) show(state, post);
       state.waiting.push(post);
       for (;;) {
@@ -59,7 +59,7 @@ export const member = program({
 
 /** Whether the member has seen everything that the author of the post had seen. */
 function canShow(post: Message, { clock }: State): boolean {
-  // HOLE 3: compare `post.clock`, which the author has sent, with the member's own `clock`.
+  // HOLE 3: compare the author's `post.clock` with this member's own `clock`.
   //| return true;
   return post.clock.every((count, member) => count <= clock[member]!);
   // END 3

@@ -1,4 +1,4 @@
-/** Two clients ask for invoice numbers. The server loses its power, and the network loses and repeats messages. */
+/** Two clients request invoice numbers. The server loses power, and the network loses and duplicates messages. */
 import {
   always,
   defineScenario,
@@ -14,15 +14,15 @@ import { server, type Message } from './numbers.ts';
 
 interface ClientState {
   request: number;
-  /** 0 if there is no open request. */
+  /** The request in progress, or 0 if there is none. */
   operation: OperationId;
   timer: TimerId;
 }
 
-const createClient = (patience: Duration) => {
+const createClient = (timeout: Duration) => {
   function ask(state: ClientState, node: Node<Message>): void {
     node.send(node.find('server'), { type: 'next', request: state.request });
-    state.timer = node.after(patience, 'ask');
+    state.timer = node.after(timeout, 'ask');
   }
   return program({
     start(node: Node<Message>): ClientState {
@@ -49,7 +49,7 @@ const createClient = (patience: Duration) => {
   });
 };
 
-/** The power fails ten times, for 30 ms each. Some of the latest writes may have reached the disk by then. */
+/** The power fails ten times, for 30 ms each time. Unsynced writes may or may not survive. */
 const powerLosses = Array.from({ length: 10 }, (_, count) => ({
   kind: 'crash' as const,
   nodes: ['server'],
@@ -71,12 +71,12 @@ export default defineScenario({
       const { id, client, result } = last;
       const other = memory.get(result) ?? id;
       memory.set(result, id);
-      return other === id || `${view.nameOf(client)} gets number ${result}, which was given out before`;
+      return other === id || `${view.nameOf(client)} got number ${result}, which had already been given out`;
     }),
     always('no number is left out', (_nodes, { history, view }) => {
       const last = history.ended.at(-1);
       if (last === undefined || last.result <= history.invokedCount) return true;
-      return `${view.nameOf(last.client)} gets number ${last.result}, after only ${history.invokedCount} requests`;
+      return `${view.nameOf(last.client)} got number ${last.result} after only ${history.invokedCount} requests`;
     }),
     eventually('each request has an answer', (_nodes, { history, view }) => {
       const open = history.operations.find(
@@ -98,7 +98,7 @@ export const withoutFaults = defineScenario({
     always('a request costs one sync', (_nodes, { history }) => {
       const last = history.ended.at(-1);
       const millis = last === undefined ? 0 : (last.returnedAtMicros - last.invokedAtMicros) / MILLISECOND;
-      return millis <= 15 || `client has waited ${Math.round(millis)} ms for a number, and a sync takes 10 ms`;
+      return millis <= 15 || `the client waited ${Math.round(millis)} ms for a number, but a sync takes only 10 ms`;
     }),
   ],
 });

@@ -1,4 +1,4 @@
-/** A server that gives out invoice numbers: 1, 2, 3, and so on. It may lose its power at any time. */
+/** A server that hands out invoice numbers: 1, 2, 3, and so on. It can lose power at any time. */
 import { program, type Node, type NodeId } from 'barksim';
 
 export type Message =
@@ -9,21 +9,21 @@ export type Message =
 interface Book {
   /** The last number that was given out. */
   last: number;
-  /** The last request of each client, and its answer. */
+  /** Each client's last request and the number it received. */
   answers: Record<NodeId, { request: number; number: number }>;
 }
 
 export const server = program({
   start(node: Node<Message>): Book {
     const book: Book = { last: 0, answers: {} };
-    // HOLE 1: this runs at the first start, and after each crash. What is still known?
+    // HOLE 1: this runs on the first start and after every crash. What can the server recover?
     Object.assign(book, node.disk.cell<Book>('book').read());
     // END 1
     return book;
   },
   on: {
     next(state, { request }, client, node) {
-      // HOLE 2: a client repeats its request if there is no answer. It must get the same number again.
+      // HOLE 2: a client retries if it gets no answer. The retry must return the same number.
       const known = state.answers[client];
       if (known !== undefined && request <= known.request) {
         node.sendWhenDurable(client, { type: 'number', ...known });
@@ -31,7 +31,7 @@ export const server = program({
       }
       // END 2
       state.last += 1;
-      // HOLE 3: the answer leaves at once. What should happen before?
+      // HOLE 3: the answer is sent immediately. What should happen first?
       //| node.send(client, { type: 'number', request, number: state.last });
       state.answers[client] = { request, number: state.last };
       node.disk.cell('book').write(state);

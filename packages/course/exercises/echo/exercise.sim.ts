@@ -31,11 +31,11 @@ export default defineScenario({
   checks: [
     always('each client hears its own words', ({ client }) => {
       const wrong = client.find(({ state }) => state.heard !== null && state.heard !== state.said);
-      return wrong === undefined || `${wrong.name} has said '${wrong.state.said}', and hears '${wrong.state.heard}'`;
+      return wrong === undefined || `${wrong.name} said '${wrong.state.said}' but heard '${wrong.state.heard}'`;
     }),
     always('the server thinks for 5 ms', (_nodes, { node, view, memory }) => {
       if (view.handledFrom < 0) return true;
-      // When the texts without an echo have reached the server, oldest first.
+      // Arrival times of the messages that haven't been echoed yet, oldest first.
       const times: number[] = memory.get('times') ?? [];
       memory.set('times', times);
       if ((view.handled as Message).type === 'say') {
@@ -43,13 +43,13 @@ export default defineScenario({
         return true;
       }
       const millis = (view.nowMicros - (times.shift() ?? 0)) / MILLISECOND;
-      return millis >= 5 || `${node!.name} hears an echo, but server has had at most ${millis} ms to think`;
+      return millis >= 5 || `${node!.name} heard an echo, but the server had at most ${millis} ms to think`;
     }),
     eventually('each text has an echo', ({ client }) => {
       const waiting = client.find(({ state }) => state.count < 10);
       return (
         waiting === undefined ||
-        `${waiting.name} has said only ${waiting.state.count} texts in a second, and waits for an echo`
+        `${waiting.name} sent only ${waiting.state.count} messages in a second and is still waiting for an echo`
       );
     }),
   ],

@@ -1,6 +1,6 @@
 /**
  * Five nodes elect a leader, as in Raft (Ongaro and Ousterhout, 2014, section 5.2). Time is divided into terms. In each
- * term, a node votes for at most one candidate. A candidate with the votes of a majority is the leader of the term.
+ * term, a node votes for at most one candidate. A candidate that wins a majority becomes the leader for that term.
  */
 import { MILLISECOND, program, type Node, type NodeId } from 'barksim';
 
@@ -15,19 +15,19 @@ interface State {
   timer: number;
 }
 
-/** This survives a crash. The state does not. */
+/** The node's storage on disk. Unlike the state, it survives a crash. */
 const diskOf = (node: Node) => node.disk.cell<{ term: number; votedFor: NodeId | null }>('vote');
 
-/** Starts to wait for a message of a leader. Without one, `noLeader` runs. */
+/** Restarts the election timer. `noLeader` runs unless the node hears from a leader in time. */
 function waitForLeader(state: State, node: Node<Message>): void {
   node.cancelTimer(state.timer);
-  // HOLE 1: how long does a node wait? What happens if all wait equally long?
+  // HOLE 1: how long should a node wait? What happens if they all wait the same amount of time?
   //| state.timer = node.after('100ms', 'noLeader');
   state.timer = node.after(node.random.int(80, 160) * MILLISECOND, 'noLeader');
   // END 1
 }
 
-/** A message with a later term makes each node a follower. */
+/** Makes the node a follower if `term` is later than its own. */
 function followTerm(state: State, term: number, node: Node<Message>): void {
   if (term <= state.term) return;
   Object.assign(state, { role: 'follower', term, votedFor: null });
@@ -37,7 +37,7 @@ function followTerm(state: State, term: number, node: Node<Message>): void {
 export const server = program({
   start(node: Node<Message>): State {
     const state: State = { role: 'follower', term: 0, votedFor: null, votes: [], timer: 0 };
-    // HOLE 2: a node starts for the first time, or again after a crash. What must it still know?
+    // HOLE 2: the node is starting for the first time or restarting after a crash. What must it remember?
     Object.assign(state, diskOf(node).read());
     // END 2
     waitForLeader(state, node);
@@ -59,7 +59,7 @@ export const server = program({
   on: {
     voteForMe(state, { term }, candidate, node) {
       followTerm(state, term, node);
-      // HOLE 3: vote for this candidate, or stay silent? A node that votes also starts to wait for the leader again.
+      // HOLE 3: vote for this candidate, or stay silent? A node that votes should also call `waitForLeader`.
       //| node.send(candidate, { type: 'vote', term });
       if (term < state.term || (state.votedFor !== null && state.votedFor !== candidate)) return;
       state.votedFor = candidate;
@@ -70,7 +70,7 @@ export const server = program({
     },
     vote(state, { term }, voter, node) {
       if (term !== state.term || state.role !== 'candidate') return;
-      // HOLE 4: count the vote. A `leader` needs `node.after(0, 'sendHeartbeat')`, and does not wait for a leader any more.
+      // HOLE 4: count the vote. A new `leader` cancels its timer and calls `node.after(0, 'sendHeartbeat')`.
       if (!state.votes.includes(voter)) state.votes.push(voter);
       if (state.votes.length < node.majority) return;
       state.role = 'leader';

@@ -1,28 +1,28 @@
 /**
- * A small distributed file system. The master knows which chunk servers have a file. The chunk servers have the text, and
- * the master never sees it.
+ * A small distributed file system. The chunk servers store the file contents. The master only tracks which servers have
+ * each file.
  */
 import { MILLISECOND, program, type Node, type NodeId } from 'barksim';
 
 export type Message =
-  /** To the master: where is the file? A writer also asks for a lease. */
+  /** Asks the master where a file is. A writer also requests a lease. */
   | { type: 'open'; id: number; file: string; isWriter: boolean }
-  /** `leased` is the version that a writer may write. A file that does not exist has version 0, on no servers. */
+  /** `leased` is the version that a writer may write. A file that doesn't exist has version 0 and no servers. */
   | { type: 'opened'; id: number; version: number; servers: NodeId[]; leased: number }
-  /** To the master: these servers have the new version. */
+  /** Tells the master that these servers have the new version. */
   | { type: 'commit'; id: number; file: string; version: number; servers: NodeId[] }
   | { type: 'committed'; id: number; isDone: boolean }
-  /** To chunk servers. */
+  /** The remaining messages go between clients and chunk servers. */
   | { type: 'store'; id: number; file: string; version: number; text: string }
   | { type: 'stored'; id: number }
   | { type: 'read'; id: number; file: string; version: number }
   | { type: 'text'; id: number; text: string };
 
 interface File {
-  /** The version for readers. */
+  /** The version that readers see. */
   version: number;
   servers: NodeId[];
-  /** The lease: its holder, its end, and the version that it is for. */
+  /** The current lease: who holds it, when it expires, and which version it covers. */
   writer: NodeId | null;
   leaseEndMicros: number;
   leased: number;
@@ -37,7 +37,7 @@ export const master = program({
       const file = (files[name] ??= { version: 0, servers: [], writer: null, leaseEndMicros: 0, leased: 0 });
       if (isWriter) {
         const nowMicros = node.clock.monotonic();
-        // HOLE 1: may the client have the lease? Without an answer, it asks again.
+        // HOLE 1: can the client have the lease? If you don't answer, it will retry.
         if (file.writer !== null && file.writer !== client && nowMicros < file.leaseEndMicros) return;
         // END 1
         Object.assign(file, { writer: client, leaseEndMicros: nowMicros + 50 * MILLISECOND, leased: file.leased + 1 });
@@ -48,7 +48,7 @@ export const master = program({
     },
     commit(files, { id, file: name, version, servers }, client, node) {
       const file = files[name]!;
-      // HOLE 2: the client has written a new version. Do readers get it from now on?
+      // HOLE 2: the client has written a new version. Should readers see it from now on?
       //| Object.assign(file, { version, servers, writer: null });
       if (version === file.leased) Object.assign(file, { version, servers, writer: null });
       // END 2
@@ -63,14 +63,14 @@ interface Chunk {
   checksum: number;
 }
 
-/** Changes if a single letter changes. */
+/** Returns a number that changes if any single character of the text changes. */
 function checksumOf(text: string): number {
   let checksum = 0;
   for (const letter of text) checksum = (31 * checksum + letter.charCodeAt(0)) % 1_000_003;
   return checksum;
 }
 
-/** A chunk is a plain file. Nothing tells its reader if a bit of it has changed. */
+/** Stores a chunk as a plain file. The disk can corrupt it without reporting an error. */
 function writeChunk(node: Node, name: string, { text, checksum }: Chunk): void {
   const file = node.disk.file(name);
   file.truncate(0);
@@ -95,7 +95,7 @@ export const chunkServer = program({
       node.sendWhenDurable(client, { type: 'stored', id });
     },
     read(_state, { id, file, version }, client, node) {
-      // HOLE 4: find the text. The client also asks other servers, so it is better to stay silent than to be wrong.
+      // HOLE 4: look up the text. The client also asks other servers, so no answer is better than a wrong one.
       //| const chunk = readChunk(node, file);
       //| if (chunk === undefined) return;
       const chunk = readChunk(node, `${file}, version ${version}`);

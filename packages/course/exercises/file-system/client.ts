@@ -1,4 +1,4 @@
-/** A client of the file system. It reads files, and adds lines to them. */
+/** A file system client that reads files and appends lines to them. */
 import { MILLISECOND, program, type Node, type NodeId } from 'barksim';
 import type { Message } from './barkfs.ts';
 
@@ -9,18 +9,18 @@ interface Attempt {
 }
 
 interface State {
-  /** The number of the last request. Answers to others are late. */
+  /** The id of the current request. Replies with any other id are stale. */
   id: number;
   operation: number;
   file: string;
   /** The line to add, or null to read the file. */
   line: string | null;
-  /** The version that this client may write, and the servers that have it already. */
+  /** The version that this client may write, and the servers that have already stored it. */
   leased: number;
   stored: NodeId[];
 }
 
-/** Sends a request, and repeats it until there is an answer. */
+/** Sends a request, trying up to five times if there is no reply. */
 function ask(state: State, node: Node<Message>, to: readonly NodeId[], request: Message): void {
   state.id = request.id;
   node.after(0, 'send', { to, request, attempt: 1 } satisfies Attempt);
@@ -31,7 +31,7 @@ function open(state: State, node: Node<Message>): void {
   ask(state, node, node.group('master'), { type: 'open', id: id + 1, file, isWriter: line !== null });
 }
 
-/** Some people need a long time to write a line. */
+/** Appends the line after a delay. One write in ten is slow. */
 function write(state: State, node: Node<Message>, text: string): void {
   state.id += 1;
   const millis = node.random.chance(100_000) ? 100 : 1;
@@ -43,7 +43,7 @@ function end(state: State, node: Node<Message>): void {
   node.after(node.random.int(1, 30) * MILLISECOND, 'begin');
 }
 
-/** Begins again, unless the line may be there already. */
+/** Starts the operation over, unless the line may already have been committed. */
 function giveUp(state: State, node: Node<Message>, { type }: Message): void {
   if (type !== 'commit') return open(state, node);
   node.history.unknown(state.operation, 'no answer');

@@ -1,4 +1,4 @@
-/** Three clients use the file system, while chunk servers crash, and a disk rots. */
+/** Three clients use the file system while chunk servers crash and a disk corrupts data. */
 import { always, defineScenario, eventually, linearizable, MILLISECOND } from 'barksim';
 import { setModel } from 'barksim/protocols';
 import { chunkServer, master } from './barkfs.ts';
@@ -37,7 +37,7 @@ export const withoutFaults = defineScenario({
       const last = history.ended.at(-1);
       const isQuick = last !== undefined && last.returnedAtMicros - last.invokedAtMicros < 50 * MILLISECOND;
       if (!isQuick || last.outcome !== 'unknown') return true;
-      return `another writer got the lease before '${last.operation.value}' was there`;
+      return `another writer got the lease before '${last.operation.value}' was committed`;
     }),
   ],
 });

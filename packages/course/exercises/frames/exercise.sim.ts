@@ -1,10 +1,10 @@
-/** A sender writes texts into a stream, which arrives in pieces of random length. Nothing is lost. */
+/** A sender writes messages to a stream, which arrives in pieces of random length. Nothing is lost. */
 import { always, defineScenario, eventually, MILLISECOND, program, type Node } from 'barksim';
 import { frameOf, receiver, type Message } from './frames.ts';
 
 const TEXTS = ['hello', 'how are you?', '', '3 dogs', 'dear Anna,\nwoof!\n\nyours, Rex', `w${'o'.repeat(100)}f`];
 
-/** The hard texts come late: the longest one, and one with a frame in it, and so with each character that ends a frame. */
+/** Picks a message. The hard cases come late: a maximum-length message, and one that contains a whole frame. */
 function drawText({ random, clock }: Node): string {
   if (clock.monotonic() < 150 * MILLISECOND) return random.pick(TEXTS);
   return random.pick([...TEXTS, `w${'o'.repeat(9_997)}f`, `I wrote ${frameOf('woof')} before`]);
@@ -52,16 +52,16 @@ export default defineScenario({
       const wrong = receiver.state.texts.findIndex((text, at) => text !== sender.state.texts[at]);
       if (wrong < 0) return true;
       const [sent, received] = [sender, receiver].map(({ state }) => shown(state.texts[wrong]));
-      return `text ${wrong + 1} was ${sent}, and receiver has ${received}`;
+      return `message ${wrong + 1} was sent as ${sent} but received as ${received}`;
     }),
     always('a frame needs at most four characters besides its text', ({ sender }) => {
       const { texts, frame } = sender.state;
-      const more = frame.length - (texts.at(-1) ?? '').length;
-      return more <= 4 || `the frame of ${shown(texts.at(-1))} needs ${more} characters besides it`;
+      const overhead = frame.length - (texts.at(-1) ?? '').length;
+      return overhead <= 4 || `the frame for ${shown(texts.at(-1))} adds ${overhead} characters`;
     }),
     eventually('each text has arrived', ({ sender, receiver }) => {
       const [sent, received] = [sender, receiver].map(({ state }) => state.texts.length);
-      return received! >= sent! || `receiver has only ${received} of ${sent} texts`;
+      return received! >= sent! || `the receiver got only ${received} of ${sent} messages`;
     }),
   ],
 });

@@ -1,4 +1,4 @@
-/** Sends texts over a stream. The stream keeps the order of its characters, but it may cut them anywhere. */
+/** Sends messages over a stream. The stream keeps characters in order, but may split them at any point. */
 import { program, type Node } from 'barksim';
 
 /** A piece of the stream. */
@@ -7,7 +7,7 @@ export interface Message {
   characters: string;
 }
 
-/** Returns what the sender writes into the stream for a text. */
+/** Returns the characters to write to the stream for one message. */
 export function frameOf(text: string): string {
   let frame = text;
   // HOLE 1: how can the receiver know where the text ends?
@@ -20,7 +20,7 @@ export const receiver = program({
   start: (_node: Node<Message>) => ({ texts: [] as string[], rest: '' }),
   on: {
     piece(state, { characters }) {
-      // HOLE 2: `texts` should have all texts that have arrived so far. `rest` is yours to use.
+      // HOLE 2: `texts` should hold every complete message so far. You can keep leftovers in `rest`.
       //| state.texts.push(characters);
       state.rest += characters;
       const endOfFrame = (): number => 4 + Number(state.rest.slice(0, 4));

@@ -1,9 +1,9 @@
-/** Three clients use the store. The checks see only messages and answers, because the inside of a server is yours. */
+/** Three clients use the store. The checks only look at messages, so you can design the server's state freely. */
 import { always, defineScenario, linearizable, MILLISECOND, progress, storeClients } from 'barksim';
 import type { Fault, StoreRequest } from 'barksim';
 import { server, type Answer } from './server.ts';
 
-/** Sends each request once, to any server. */
+/** Sends each request once, to a random server. */
 const client = storeClients<StoreRequest | Answer>({
   request: (request, node) => [node.random.pick(node.group('server')), request],
   answers: { answer: (message) => message },
@@ -17,7 +17,7 @@ const disk = { syncMinMicros: 1 * MILLISECOND, syncMaxMicros: 4 * MILLISECOND };
 
 const during = (from: number, to: number) => ({ at: from * MILLISECOND, until: to * MILLISECOND });
 
-/** All servers restart at once, from what is on their disks. */
+/** Restarts all servers at the same time, so only the data on disk survives. */
 const powerCut = (at: number): Fault => ({
   kind: 'crash',
   nodes: ['server1', 'server2', 'server3'],
@@ -39,7 +39,7 @@ export default defineScenario({
   checks: [linearizable(), progress({ within: '600ms' })],
 });
 
-/** One server after the other is down. Meanwhile, the other two cannot reach each other for 30 ms. */
+/** The servers go down in turn. During each outage, the other two lose contact for 30 ms. */
 export const withOneDown = defineScenario({
   name: 'leaderless-store-with-one-down',
   duration: '1s',
@@ -62,10 +62,11 @@ export const withOneDown = defineScenario({
       if (last?.outcome !== 'unknown') return true;
       const asked = memory.get(last.client);
       memory.delete(last.client);
-      if (asked === undefined || asked.atMicros < last.invokedAtMicros || asked.atMicros > last.returnedAtMicros)
-        return true;
+      if (asked === undefined) return true;
+      const isSameRequest = asked.atMicros >= last.invokedAtMicros && asked.atMicros <= last.returnedAtMicros;
+      if (!isSameRequest) return true;
       const hasCrashed = !view.isUp(asked.server) || view.bootCountOf(asked.server) > asked.boots;
-      return hasCrashed || `${view.nameOf(last.client)} has waited 150 ms for ${view.nameOf(asked.server)}`;
+      return hasCrashed || `${view.nameOf(last.client)} got no answer from ${view.nameOf(asked.server)} in 150 ms`;
     }),
     linearizable(),
   ],

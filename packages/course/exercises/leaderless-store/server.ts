@@ -1,10 +1,10 @@
-/** A key-value store on three servers, without a leader. `README.md` has the protocol. */
+/** A leaderless key-value store on three servers. See `README.md` for the protocol. */
 import { program, type Node, type NodeId, type StoreRequest } from 'barksim';
 
-/** To a client. `id` is that of its request. `result` is null for a `put`, and for a key without a value. */
+/** The reply to the client request with this `id`. `result` is null for a `put`, or if the key isn't set. */
 export type Answer = { type: 'answer'; id: number; result: string | null };
 
-// HOLE 1: the messages between servers, the state, the disk, the timers, and all handlers.
+// HOLE 1: design the messages between servers, the state, the data on disk, the timers and the handlers.
 //| type Message = StoreRequest | Answer;
 //|
 //| export const server = program({
@@ -14,7 +14,7 @@ export type Answer = { type: 'answer'; id: number; result: string | null };
 //|     put(state, request, client: NodeId, node) {},
 //|   },
 //| });
-/** Orders the values of a key. Two writes may choose the same count, but they are never the same request. */
+/** Orders a key's values. If two writes pick the same count, the client and request id break the tie. */
 type Version = [count: number, client: NodeId, id: number];
 
 interface Copy {
@@ -22,18 +22,18 @@ interface Copy {
   value: string | null;
 }
 
-/** Each message between servers names the request that it is for. */
+/** Every message between servers identifies the client request that it belongs to. */
 type Question =
   | { type: 'query'; client: NodeId; id: number; key: string }
   | { type: 'store'; client: NodeId; id: number; key: string; copy: Copy };
 type Reply = { type: 'found'; client: NodeId; id: number; copy: Copy } | { type: 'stored'; client: NodeId; id: number };
 type Message = StoreRequest | Answer | Question | Reply;
 
-/** A request that this server works on. */
+/** A client request that this server is working on. */
 interface Task {
   request: StoreRequest;
   round: 'query' | 'store';
-  /** The newest copy so far, and then the one to store. */
+  /** In round 1, the newest copy seen so far. In round 2, the copy to store. */
   copy: Copy;
   /** The servers that have replied in this round. */
   replied: NodeId[];
@@ -41,12 +41,12 @@ interface Task {
 
 interface Saved {
   copies: Record<string, Copy>;
-  /** The last request that this server has begun for each client. */
+  /** The id of the last request that this server started for each client. */
   lastIds: Record<NodeId, number>;
 }
 
 interface State extends Saved {
-  /** By client. */
+  /** The requests in progress, by client. */
   tasks: Record<NodeId, Task>;
 }
 
@@ -63,7 +63,7 @@ function isNewer({ version: one }: Copy, { version: other }: Copy): boolean {
 }
 
 function begin(state: State, request: StoreRequest, client: NodeId, node: Node<Message>): void {
-  // A second copy of a `put` would get a second version, and could overwrite a later value.
+  // A duplicate `put` would be given a second version and could overwrite a later value.
   if (request.id <= (state.lastIds[client] ?? 0)) return;
   state.lastIds[client] = request.id;
   save(state, node);
@@ -72,7 +72,7 @@ function begin(state: State, request: StoreRequest, client: NodeId, node: Node<M
   node.after('20ms', 'askAgain', { client, id: request.id });
 }
 
-/** Asks the servers that have not replied in this round. This server is one of them. */
+/** Sends this round's message to every server that hasn't replied yet, including this one. */
 function ask(state: State, client: NodeId, node: Node<Message>): void {
   const { request, round, copy, replied } = state.tasks[client]!;
   const { id, key } = request;
@@ -81,7 +81,7 @@ function ask(state: State, client: NodeId, node: Node<Message>): void {
   else node.send(silent, { type: 'store', client, id, key, copy });
 }
 
-/** Returns the task that a reply is for, unless the reply is late or a second copy. */
+/** Counts a reply and returns its task. Returns undefined for a stale or duplicate reply. */
 function count(state: State, { type, client, id }: Reply, from: NodeId): Task | undefined {
   const task = state.tasks[client];
   if (task?.request.id !== id) return undefined;
@@ -114,7 +114,7 @@ export const server = program<State, Message>({
       const { client, id } = reply;
       const { request, copy } = task;
       if (request.type === 'put') task.copy = { version: [copy.version[0] + 1, client, id], value: request.value };
-      // A `get` stores its copy too: it may be on one server only, where the next `get` would miss it.
+      // A `get` writes its value back, because the next `get` could miss a value that only one server has.
       Object.assign(task, { round: 'store', replied: [] });
       ask(state, client, node);
     },

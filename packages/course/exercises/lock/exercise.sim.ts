@@ -1,4 +1,4 @@
-/** Three clients share a lock. The network loses messages, delivers some twice, and others late. */
+/** Three clients share a lock while the network loses, duplicates and delays messages. */
 import { always, defineScenario, eventually, program, progress, type Node } from 'barksim';
 import { client, type Message } from './lock.ts';
 
@@ -22,7 +22,7 @@ export default defineScenario({
   checks: [
     always('one client is inside', ({ client }) => {
       const inside = client.filter(({ state }) => state.phase === 'inside');
-      return inside.length <= 1 || `${inside.map(({ name }) => name).join(' and ')} are inside`;
+      return inside.length <= 1 || `${inside.map(({ name }) => name).join(' and ')} hold the lock at the same time`;
     }),
     progress({ within: '1s' }),
     eventually('somebody has asked for the lock', (_nodes, { history }) => history.invokedCount > 0),

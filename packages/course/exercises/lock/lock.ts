@@ -1,24 +1,24 @@
-/** A lock on top of a register. A client takes it by writing its mark, if the register is empty. */
+/** A lock built on a register. A client acquires it by writing its mark to the empty register. */
 import { MILLISECOND, program, type Node } from 'barksim';
 
 export type Message =
-  /** Writes `value` if the register has `expected`. Null is an empty register. */
+  /** Writes `value` if the register holds `expected`. Null means empty. */
   | { type: 'swap'; expected: string | null; value: string | null }
-  /** What the register has after a swap, and whether the swap has changed it. */
+  /** The register's value after a swap, and whether the swap changed it. */
   | { type: 'result'; hasChanged: boolean; current: string | null };
 
 interface State {
   phase: 'outside' | 'entering' | 'inside' | 'leaving';
   visits: number;
-  /** The client writes this into the register. */
+  /** The value that the client writes to the register to claim the lock. */
   mark: string;
-  /** The expected content of the register while the client enters: nothing, or an old mark of its own. */
+  /** The value that the client expects to replace when it enters: null, or one of its own old marks. */
   expected: string | null;
   timer: number;
   operation: number;
 }
 
-/** Asks the register, and asks again if there is no answer. */
+/** Sends a swap to the register and schedules a retry. */
 function ask(state: State, node: Node<Message>): void {
   const { phase, mark, expected } = state;
   if (phase === 'entering') node.send(node.find('register'), { type: 'swap', expected, value: mark });
@@ -45,7 +45,7 @@ export const client = program({
       state.phase = 'entering';
       state.expected = null;
       state.operation = node.history.invoke({ f: 'enter' });
-      // HOLE 1: copies of old messages may arrive at any time. Can the register tell them from new ones?
+      // HOLE 1: duplicates of old messages can arrive at any time. Can the register tell them from new ones?
       //| state.mark = node.name;
       state.mark = `${node.name}-${state.visits}`;
       // END 1
@@ -61,10 +61,10 @@ export const client = program({
     result(state, result, _register, node) {
       const { current } = result;
       if (state.phase === 'entering') {
-        // HOLE 2: has the client got the lock? `enter(state, node)` if so. If not, `askAgain` follows. What does it expect then?
+        // HOLE 2: if the client holds the lock, call `enter(state, node)`. If not, what should its retry expect?
         //| if (result.hasChanged) enter(state, node);
         if (current === state.mark) enter(state, node);
-        // A late copy of an old message has taken the lock for this client.
+        // A late duplicate of an old message may have acquired the lock for this client.
         else state.expected = current?.startsWith(`${node.name}-`) === true ? current : null;
         // END 2
       } else if (state.phase === 'leaving' && current !== state.mark) {

@@ -1,4 +1,4 @@
-/** Five members watch each other, while some of them crash, pause or cannot reach the others. */
+/** Five members monitor each other while some of them crash, pause or are cut off. */
 import { always, defineScenario, eventually, MILLISECOND } from 'barksim';
 import { member, type Message } from './members.ts';
 
@@ -20,8 +20,7 @@ export default defineScenario({
     eventually('members know who is alive', ({ member }) => {
       for (const { name, state } of member.filter(({ isUp }) => isUp)) {
         const wrong = member.find(({ id, isUp }) => isAlive(state.lives[id]!) !== isUp);
-        if (wrong)
-          return `${name} believes that ${wrong.name} is ${wrong.isUp ? 'dead, but it is alive' : 'alive, but it is dead'}`;
+        if (wrong) return `${name} wrongly believes that ${wrong.name} is ${wrong.isUp ? 'dead' : 'alive'}`;
       }
       return true;
     }),
@@ -49,7 +48,7 @@ export const brokenLink = defineScenario({
       memory.set(asker, { name: node!.name, atMicros: view.nowMicros });
       if (last === undefined || last.name === node!.name) return true;
       const millis = (view.nowMicros - last.atMicros) / MILLISECOND;
-      return millis >= 40 || `${view.nameOf(asker)} asks ${last.name}, and ${node!.name} only ${millis} ms later`;
+      return millis >= 40 || `${view.nameOf(asker)} pinged ${node!.name} only ${millis} ms after ${last.name}`;
     }),
   ],
 });

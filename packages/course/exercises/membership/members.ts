@@ -1,27 +1,27 @@
-/** Members of a group find out which of them are dead. Nobody leads them. */
+/** The members of a group work out which of them are dead, without a leader. */
 import { program, type Node, type NodeId } from 'barksim';
 
 export interface Message {
   /** "Are you there?", "Please ask `target` for me", and "Yes, `target` is here". */
   type: 'ping' | 'pingForMe' | 'ack';
   target: NodeId;
-  /** The member that wants to know. */
+  /** The member that started the ping. */
   asker: NodeId;
-  /** The beliefs of the sender. */
+  /** What the sender believes about each member. */
   lives: number[];
 }
 
 interface State {
   /** What this member believes about each member: 0 is alive, 1 is dead, 2 is alive again, 3 is dead again... */
   lives: number[];
-  /** Runs if the member that was asked does not answer. */
+  /** Fires if the pinged member doesn't answer. */
   timer: number;
 }
 
 const isAlive = (life: number) => life % 2 === 0;
 
 function chooseTarget(state: State, node: Node): NodeId {
-  // HOLE 1: this runs every 50 ms. Which of the others does this member ask now?
+  // HOLE 1: this runs every 50 ms. Which member should be pinged next?
   //| return node.peers[0]!;
   return node.random.pick(node.peers);
   // END 1
@@ -40,14 +40,14 @@ export const member = program({
       node.after('50ms', 'ask');
     },
     askHelper(state, node, target: NodeId) {
-      // HOLE 2: no answer. Perhaps `target` is alive, and only the connection is broken. Who can find out?
+      // HOLE 2: no answer, but `target` may be alive behind a broken connection. Who can find out?
       const helper = node.random.pick(node.peers.filter((peer) => peer !== target));
       node.send(helper, { type: 'pingForMe', target, asker: node.id, lives: state.lives });
       // END 2
       state.timer = node.after('25ms', 'giveUp', target);
     },
     giveUp({ lives }, _node, target: NodeId) {
-      // HOLE 3: `target` has not answered the helper either. What does this member believe now?
+      // HOLE 3: `target` didn't answer the helper either. What should this member believe now?
       if (isAlive(lives[target]!)) lives[target]! += 1;
       // END 3
     },
@@ -70,7 +70,7 @@ export const member = program({
   },
 });
 
-/** Learns from the beliefs of another member. A greater number is newer. */
+/** Merges another member's beliefs into this member's. The higher number wins. */
 function learn(state: State, lives: number[], node: Node): void {
   state.lives = state.lives.map((life, member) => Math.max(life, lives[member]!));
   // HOLE 4: others may say that this member is dead. It objects, but nobody believes it. Why?

@@ -1,4 +1,4 @@
-/** Three nodes and a client. Each command reaches a leader that has just lost contact with the others. */
+/** Three nodes and a client. The first commands each reach a leader that has just been cut off. */
 import {
   always,
   defineScenario,
@@ -18,7 +18,7 @@ const createClient = (pause: Duration) =>
     start: (node: Node<Message>) => void node.after('310ms', 'send'),
     timers: {
       send(_state, node) {
-        // The clock goes on after a crash, so that no command comes twice.
+        // The clock keeps running through a crash, so every command is unique.
         const command = `command ${Math.floor(node.clock.monotonic() / MILLISECOND)}`;
         node.send(node.group('node'), { type: 'command', command });
         node.after(pause, 'send');
@@ -34,11 +34,11 @@ const cutOffLeader = (from: number, to: number): Fault => ({
   until: to * MILLISECOND,
 });
 
-/** Checks the safety properties of Raft, and finds the `leader` for faults. */
+/** Checks Raft's safety properties and lets faults target the `leader`. */
 const kit = raftKit({
   group: 'node',
   view: ({ term, role, log, committed }) => ({ term, role, log, commitIndex: committed }),
-  // This property would give the answer away. The others show the harm.
+  // This property would give the answer away. The others catch the resulting data loss.
   except: ['raft/commits-own-term'],
 });
 
@@ -52,13 +52,13 @@ export default defineScenario({
       const isNew = ({ command }: Entry): boolean =>
         Number(command.split(' ')[1]) > client.clockMicros / MILLISECOND - 700;
       const old = node.find(({ state }) => !state.log.slice(0, state.committed).some(isNew));
-      return old === undefined || `${old.name} has not committed any command of the last 0.7 s`;
+      return old === undefined || `${old.name} has not committed any command from the last 0.7 s`;
     }),
   ],
   faults: { kinds: ['crash', ...[300, 600, 900, 1200].map((at) => cutOffLeader(at, at + 300))], on: ['node'] },
 });
 
-/** A leader gets 80 commands while it is cut off. Then it learns that they do not count. */
+/** A leader receives 80 commands while it is cut off, and later has to discard them. */
 export const manyOldEntries = defineScenario({
   name: 'old-terms-many-entries',
   duration: '1500ms',
@@ -70,7 +70,7 @@ export const manyOldEntries = defineScenario({
       if (message?.type !== 'reply' || message.isSame) return true;
       const key = `${view.nameOf(view.handledFrom)} in term ${message.term}`;
       memory.set(key, (memory.get(key) ?? 0) + 1);
-      return memory.get(key) <= 3 || `${view.nameOf(view.handledFrom)} has refused 4 times in term ${message.term}`;
+      return memory.get(key) <= 3 || `${view.nameOf(view.handledFrom)} refused 4 appends in term ${message.term}`;
     }),
   ],
   faults: [cutOffLeader(300, 700), cutOffLeader(700, 900)],

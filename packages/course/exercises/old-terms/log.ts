@@ -1,3 +1,3 @@
-/** How the logs become the same: our solution of the last exercise. */
+/** Log replication: our solution to the previous exercise. */
 
 //< replicated-log/log.ts: Entry, Part, Follower, termAt, partAfter, mayVoteFor, store, learn

@@ -1,4 +1,4 @@
-/** Three nodes keep the same log, as in the last exercise. This file is complete, and uses `log.ts` and `terms.ts`. */
+/** Three nodes replicate a log, as in the previous exercise. This file is complete. The holes are in `terms.ts`. */
 import { MILLISECOND, program, type Node, type NodeId } from 'barksim';
 import { mayVoteFor, learn, partAfter, store, termAt, type Entry, type Follower, type Part } from './log.ts';
 import { committedLength, lengthToTry } from './terms.ts';

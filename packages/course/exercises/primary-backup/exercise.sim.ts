@@ -1,9 +1,9 @@
-/** Two clients use the store, while servers disappear, come back, and are replaced without knowing it. */
+/** Two clients use the store while servers disappear, come back, and are replaced without knowing it. */
 import { always, defineScenario, eventually, linearizable, MILLISECOND, program, storeClients } from 'barksim';
 import type { Node, NodeId } from 'barksim';
 import { server, type Message, type View } from './store.ts';
 
-/** Decides who is the primary. It trusts a server as long as it hears from it. */
+/** Chooses the primary and the backup. It considers a server dead after 100 ms of silence. */
 const monitor = program({
   start(node: Node<Message>) {
     node.after(0, 'decide');
@@ -36,7 +36,7 @@ const monitor = program({
   },
 });
 
-/** Clients do not know who is the primary. They ask one server after the other. */
+/** Clients don't know which server is the primary, so they try each in turn. */
 const client = storeClients<Message>({
   request: (request, node, attempt) => [node.group('server')[(node.id + attempt) % 2]!, request],
   answers: { answer: (message) => message },
@@ -46,12 +46,12 @@ const client = storeClients<Message>({
 const nodes = { monitor, server: [2, server], client: [2, client] } as const;
 const network = { fifo: true };
 
-/** The last fault ends at 1.2 s. */
+/** Checks the requests made after 1.2 s, when the last fault ends. */
 const served = eventually('clients are served when all faults are over', (_nodes, { history, view }) => {
   const late = history.operations.find(
     ({ outcome, invokedAtMicros: at }) => outcome !== 'ok' && at > 1_200 * MILLISECOND && at < 1_700 * MILLISECOND,
   );
-  return late === undefined || `${view.nameOf(late.client)} has got no answer to request ${late.id}`;
+  return late === undefined || `${view.nameOf(late.client)} got no answer to request ${late.id}`;
 });
 
 export default defineScenario({
@@ -60,7 +60,7 @@ export default defineScenario({
   nodes,
   network,
   faults: [
-    // The backup is away for some time. Before it gets a new copy, the primary disappears.
+    // The backup pauses for a while, and the primary disappears before the backup can catch up.
     { kind: 'pause', nodes: ['server2'], at: 100 * MILLISECOND, until: 300 * MILLISECOND },
     { kind: 'partial-partition', pairs: [['server1', 'server2']], at: 250 * MILLISECOND, until: 500 * MILLISECOND },
     { kind: 'isolation', nodes: ['server1'], at: 400 * MILLISECOND, until: 600 * MILLISECOND },
@@ -81,7 +81,7 @@ export const withRandomFaults = defineScenario({
   checks: [served, linearizable()],
 });
 
-/** Without faults, the backup must not cost more messages than needed. */
+/** Without faults, replication must not use more messages than it needs. */
 export const withoutFaults = defineScenario({
   name: 'primary-backup-without-faults',
   duration: '1s',
@@ -93,7 +93,7 @@ export const withoutFaults = defineScenario({
       if (view.handledFrom < 0 || view.handledFrom === monitor.id || node === monitor) return true;
       const messages = (memory.get('messages') ?? 0) + 1;
       memory.set('messages', messages);
-      // The primary also sends 50 copies a second to the backup, without any request.
+      // The primary also sends the backup 50 copies per second, regardless of requests.
       return messages <= 50 + 4 * history.invokedCount || `${messages} messages for ${history.invokedCount} requests`;
     }),
   ],

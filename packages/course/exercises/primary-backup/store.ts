@@ -1,7 +1,7 @@
-/** A store on two servers. The primary serves the clients, and the backup has a copy. A monitor says who is who. */
+/** A store on two servers. The primary serves clients, the backup keeps a copy, and a monitor assigns the roles. */
 import { program, type Node, type NodeId, type StoreRequest } from 'barksim';
 
-/** A decision of the monitor. Each new view has a higher number. */
+/** The roles that the monitor has assigned. Each new view has a higher number. */
 export interface View {
   number: number;
   primary: NodeId | null;
@@ -11,7 +11,7 @@ export interface View {
 
 interface Store {
   values: Record<string, string>;
-  /** The last `put` of each client. A repeated one must not be executed again. */
+  /** The id of each client's last `put`, so that a retry isn't executed twice. */
   lastPuts: Record<NodeId, number>;
 }
 
@@ -20,10 +20,10 @@ type Answer = { type: 'answer'; id: number; result: string | null };
 export type Message =
   | StoreRequest
   | Answer
-  /** The monitor sends this to both servers, again and again. They reply with `alive`. */
+  /** The monitor sends this to both servers periodically. They reply with `alive`. */
   | { type: 'view'; view: View }
   | { type: 'alive'; view: number; isReady: boolean }
-  /** The whole store, from the primary to the backup. There may be an answer that now can go to a client. */
+  /** The primary sends the whole store to the backup, optionally with an answer to forward to a client. */
   | { type: 'copy'; view: number; store: Store; client: NodeId; answer: Answer | null };
 
 interface State {
@@ -41,7 +41,7 @@ function serve({ view, store }: State, request: StoreRequest, client: NodeId, no
     store.lastPuts[client] = id;
   }
   const answer: Answer = { type: 'answer', id, result: type === 'get' ? (store.values[key] ?? null) : null };
-  // HOLE 1: the client waits for this answer. Who sends it?
+  // HOLE 1: the client is waiting for this answer. Who should send it?
   //| node.send(client, answer);
   if (view.backup === null) node.send(client, answer);
   else node.send(view.backup, { type: 'copy', view: view.number, store, client, answer });
@@ -69,10 +69,10 @@ export const server = program({
     view(state, { view }, monitor, node) {
       if (view.number > state.view.number) state.view = view;
       const { number, primary, backup } = state.view;
-      // A new backup gets its first copy, even if no client asks for anything.
+      // A new backup needs its first copy even if there are no client requests.
       if (primary === node.id && backup !== null)
         node.send(backup, { type: 'copy', view: number, store: state.store, client: node.id, answer: null });
-      // HOLE 3: if the primary fails, the monitor makes the backup the next one, but only if it is ready. Is it?
+      // HOLE 3: if the primary fails, the monitor promotes the backup, but only if it is ready. Is it?
       //| node.send(monitor, { type: 'alive', view: number, isReady: true });
       node.send(monitor, { type: 'alive', view: number, isReady: state.copiedInView === number });
       // END 3

@@ -1,4 +1,4 @@
-/** Three servers and three clients. Each client reads and writes the same key, and asks until it gets an answer. */
+/** Three servers and three clients. The clients read and write five shared keys, retrying until they get an answer. */
 import { always, defineScenario, linearizable, MILLISECOND, progress, storeClients, type Fault } from 'barksim';
 import { server, type Message } from './raft.ts';
 
@@ -12,7 +12,7 @@ const client = storeClients<Message>({
 
 const nodes = { server: [3, server], client: [3, client] } as const;
 
-/** All servers restart at once, from what is on their disks. */
+/** Restarts all servers at the same time, so only the data on disk survives. */
 const powerCut: Fault = {
   kind: 'crash',
   nodes: ['server1', 'server2', 'server3'],
@@ -27,7 +27,7 @@ export default defineScenario({
   network: { duplicatePpm: 200_000, duplicateSpreadMicros: 300_000 },
   faults: {
     kinds: ['crash', 'partition', 'isolation', 'pause', 'loss', powerCut],
-    // Many faults affect the leader.
+    // Lets faults target the leader.
     roles: { leader: ({ server }) => server.find(({ isUp, state }) => isUp && state.role === 'leader') },
   },
   checks: [linearizable(), progress({ within: '1200ms' })],

@@ -1,32 +1,32 @@
-/** The log of the last exercises, with a snapshot at its beginning. This file is complete. */
+/** The log from the previous exercises, extended with snapshots. This file is complete. */
 import type { NodeId, StoreRequest } from 'barksim';
 import type { Store } from './store.ts';
 
 export interface Entry {
   term: number;
-  /** Null for the first entry of a leader. It commits the entries of earlier leaders. */
+  /** Null for a new leader's first entry, which exists only to commit entries from earlier terms. */
   command: { client: NodeId; request: StoreRequest } | null;
 }
 
-/** Stands for the first entries of a log, which are gone. */
+/** Replaces the entries that were removed from the start of the log. */
 export interface Snapshot {
-  /** The number of these entries. */
+  /** The number of entries that the snapshot covers. */
   length: number;
-  /** The term of the last one. */
+  /** The term of the last entry that it covers. */
   lastTerm: number;
-  /** Their result. */
+  /** The store after executing those entries. */
   store: Store;
 }
 
 export interface Log {
   snapshot: Snapshot;
-  /** The entries after those of the snapshot. */
+  /** The entries that follow the snapshot. */
   entries: Entry[];
 }
 
-/** The end of the leader's log: the entries after the first `before` ones. */
+/** The tail of the leader's log, starting after entry number `before`. */
 export interface Part {
-  /** For followers that need entries which the leader does not have any more. */
+  /** Set if the follower needs entries that the leader has already removed. */
   snapshot: Snapshot | null;
   before: number;
   termBefore: number;
@@ -37,7 +37,7 @@ export function lengthOf({ snapshot, entries }: Log): number {
   return snapshot.length + entries.length;
 }
 
-/** Returns the term of entry number `length`, or 0. */
+/** Returns the term of entry number `length`, or 0 if it is unknown. */
 export function termAt({ snapshot, entries }: Log, length: number): number {
   return length === snapshot.length ? snapshot.lastTerm : (entries[length - snapshot.length - 1]?.term ?? 0);
 }
@@ -53,14 +53,14 @@ export function partAfter(log: Log, length: number): Part {
   };
 }
 
-/** Replaces the beginning of the log. The entries after it stay if they belong to it. */
+/** Replaces the start of the log with a snapshot. Later entries are kept only if the log matches the snapshot. */
 export function install(log: Log, snapshot: Snapshot): void {
   const isSame = termAt(log, snapshot.length) === snapshot.lastTerm;
   log.entries = isSame ? log.entries.slice(snapshot.length - log.snapshot.length) : [];
   log.snapshot = snapshot;
 }
 
-/** Returns false if the log before this part is not the same. The first `committed` entries always are. */
+/** Adds the leader's entries. Returns false if the logs differ before them. Committed entries always match. */
 export function append(log: Log, committed: number, { before, termBefore, entries }: Part): boolean {
   if (before > committed && termAt(log, before) !== termBefore) return false;
   for (const [at, entry] of entries.entries()) {
@@ -71,7 +71,7 @@ export function append(log: Log, committed: number, { before, termBefore, entrie
   return true;
 }
 
-/** Returns how many entries may be the same, if entry number `before` is not. */
+/** Returns how many entries might still match, given that entry number `before` doesn't. */
 export function lengthToTry(log: Log, committed: number, before: number): number {
   let length = Math.min(before - 1, lengthOf(log));
   while (length > committed && termAt(log, length) === termAt(log, before)) length -= 1;

@@ -1,4 +1,4 @@
-/** Three servers with the same store. This file is complete: Raft as in the last exercises, and the answers to clients. */
+/** Raft from the previous exercises, extended to serve a store's clients. This file is complete. */
 import { MILLISECOND, program, type Node, type NodeId, type StoreRequest } from 'barksim';
 import { append, install, lengthOf, lengthToTry, partAfter, termAt, type Log, type Part } from './log.ts';
 import { compact, execute, goesThroughLog, type Store } from './store.ts';
@@ -8,9 +8,9 @@ export type Message =
   | { type: 'answer'; id: number; result: string | null }
   | { type: 'voteForMe'; term: number; length: number; lastTerm: number }
   | { type: 'vote'; term: number }
-  /** The end of the leader's log. Without entries, it is a heartbeat. */
+  /** Carries the tail of the leader's log. With no entries, it serves as a heartbeat. */
   | { type: 'append'; term: number; part: Part; committed: number }
-  /** The first `length` entries of the follower are the same as the leader's, or at most these can be. */
+  /** If `isSame`, the follower's first `length` entries match the leader's. Otherwise, `length` is the next guess. */
   | { type: 'reply'; term: number; isSame: boolean; length: number };
 
 interface State {
@@ -22,9 +22,9 @@ interface State {
   log: Log;
   /** The number of entries that are committed and executed. */
   committed: number;
-  /** Their result. */
+  /** The result of executing the committed entries. */
   store: Store;
-  /** A leader's knowledge of the other logs. */
+  /** What the leader knows about each follower's log. */
   followers: Record<NodeId, { known: number; guess: number }>;
 }
 

@@ -2,18 +2,18 @@
 import type { NodeId, StoreRequest } from 'barksim';
 import { termAt, type Log } from './log.ts';
 
-/** The result of all commands so far. Each node executes the same commands in the same order, and has the same store. */
+/** The result of all commands so far. Every node executes the same commands in order, so their stores match. */
 export interface Store {
   values: Record<string, string>;
-  /** The last `put` of each client. */
+  /** The id of each client's last `put`. */
   lastPut: Record<NodeId, number>;
 }
 
-/** Executes a command when it is committed, and returns the answer. */
+/** Executes a committed command and returns the answer. */
 export function execute({ values, lastPut }: Store, client: NodeId, request: StoreRequest): string | null {
   const { type, id, key } = request;
   if (type === 'get') return values[key] ?? null;
-  // HOLE 1: the client asks again if no answer comes, with the same `id`. So the log can have this `put` twice.
+  // HOLE 1: a client that gets no answer retries with the same `id`, so this `put` may be in the log twice.
   //| values[key] = request.value;
   if (id > (lastPut[client] ?? 0)) {
     values[key] = request.value;
@@ -23,7 +23,7 @@ export function execute({ values, lastPut }: Store, client: NodeId, request: Sto
   return null;
 }
 
-/** Which requests go through the log? The leader answers all others at once, from its own store. */
+/** Whether a request goes through the log. If not, the leader answers it immediately from its own store. */
 export function goesThroughLog({ type }: StoreRequest): boolean {
   // HOLE 2: a `get` changes nothing, so why should it wait for the other servers?
   //| return type === 'put';
@@ -31,9 +31,9 @@ export function goesThroughLog({ type }: StoreRequest): boolean {
   // END 2
 }
 
-/** Runs when a node has executed the first `executed` entries of its log. `store` is their result. */
+/** Runs after a node has applied the first `executed` log entries to `store`. */
 export function compact(log: Log, store: Store, executed: number): void {
-  // HOLE 3: the log must not grow forever. Replace entries by a snapshot. After a restart, the node has nothing else.
+  // HOLE 3: the log can't grow forever. Replace old entries with a snapshot that is enough to restart from.
   if (log.entries.length < 15) return;
   const lastTerm = termAt(log, executed);
   log.entries.splice(0, executed - log.snapshot.length);

@@ -1,4 +1,4 @@
-/** A client sends commands to five nodes, while some of them crash, pause or cannot reach the others. */
+/** A client sends commands to five nodes while some of them crash, pause or are cut off. */
 import { always, defineScenario, eventually, MILLISECOND, program, type Node, type NodeView } from 'barksim';
 import { raftKit } from 'barksim/raft';
 import type { Entry } from './log.ts';
@@ -8,7 +8,7 @@ const client = program({
   start: (node: Node<Message>) => void node.after('20ms', 'send'),
   timers: {
     send(_state, node) {
-      // The clock goes on after a crash, so that no command comes twice.
+      // The clock keeps running through a crash, so every command is unique.
       const command = `command ${Math.floor(node.clock.monotonic() / MILLISECOND)}`;
       node.send(node.group('node'), { type: 'command', command });
       node.after('40ms', 'send');
@@ -19,7 +19,7 @@ const client = program({
 const nodes = { node: [5, server], client } as const;
 
 const checks = [
-  // Checks the safety properties of Raft, and lets many faults affect the leader.
+  // Checks Raft's safety properties and lets faults target the leader.
   raftKit({
     group: 'node',
     view: ({ term, role, log, committed, followers }) => ({
@@ -34,7 +34,7 @@ const checks = [
     const isNew = ({ command }: Entry): boolean =>
       Number(command.split(' ')[1]) > client.clockMicros / MILLISECOND - 300;
     const old = node.find(({ isUp, state }) => isUp && !state.log.slice(0, state.committed).some(isNew));
-    return old === undefined || `${old.name} has not committed any command of the last 0.3 s`;
+    return old === undefined || `${old.name} has not committed any command from the last 0.3 s`;
   }),
 ];
 
@@ -47,7 +47,7 @@ export default defineScenario({
   checks,
 });
 
-/** A leader collects commands while it is cut off. When it is back, two others die. The remaining three must agree. */
+/** A leader collects commands while cut off. When it rejoins, two other nodes die, and the last three must agree. */
 export const withThreeLeft = defineScenario({
   name: 'replicated-log-with-three-left',
   duration: '1800ms',
@@ -59,7 +59,7 @@ export const withThreeLeft = defineScenario({
   checks,
 });
 
-/** Without faults, no entry must travel more often than needed. */
+/** Without faults, the leader must not resend entries. */
 export const withoutFaults = defineScenario({
   name: 'replicated-log-without-faults',
   duration: '1s',

@@ -1,6 +1,6 @@
 /**
- * Five nodes keep the same log. This file is complete: elections as in the last exercise, messages, and the disk. It asks
- * `log.ts` what to do with the log.
+ * Five nodes replicate a log. This file is complete. It handles elections, messages and the disk, and leaves decisions
+ * about the log to `log.ts`.
  */
 import { MILLISECOND, program, type Node, type NodeId } from 'barksim';
 import { mayVoteFor, learn, partAfter, store, termAt, type Entry, type Follower, type Part } from './log.ts';
@@ -9,9 +9,9 @@ export type Message =
   | { type: 'command'; command: string }
   | { type: 'voteForMe'; term: number; length: number; lastTerm: number }
   | { type: 'vote'; term: number }
-  /** The end of the leader's log. Without entries, it is a heartbeat. */
+  /** Carries the tail of the leader's log. With no entries, it serves as a heartbeat. */
   | { type: 'append'; term: number; part: Part; committed: number }
-  /** The first `length` entries of the follower are the same as the leader's, or at most these can be. */
+  /** If `isSame`, the follower's first `length` entries match the leader's. Otherwise, `length` is the next guess. */
   | { type: 'reply'; term: number; isSame: boolean; length: number };
 
 interface State {
@@ -23,13 +23,13 @@ interface State {
   log: Entry[];
   /** The number of committed entries. They must never change. */
   committed: number;
-  /** A leader's knowledge of the other logs. */
+  /** What the leader knows about each follower's log. */
   followers: Record<NodeId, Follower>;
 }
 
 const diskOf = (node: Node) => node.disk.cell<Pick<State, 'term' | 'votedFor' | 'log'>>('raft');
 
-/** Real systems only write what has changed. */
+/** Writes the term, the vote and the whole log to disk. A real system would write only what changed. */
 function save({ term, votedFor, log }: State, node: Node<Message>): void {
   diskOf(node).write({ term, votedFor, log });
 }
@@ -41,13 +41,13 @@ function waitForLeader(state: State, node: Node<Message>): void {
 
 function followTerm(state: State, term: number, node: Node<Message>): void {
   if (term <= state.term) return;
-  // All others wait already. A candidate with an old log would keep them from their own elections if they started again.
+  // Other roles already have a timer running. Resetting it would let an outdated candidate hold off elections.
   if (state.role === 'leader') waitForLeader(state, node);
   Object.assign(state, { role: 'follower', term, votedFor: null });
   save(state, node);
 }
 
-/** An entry is committed when a majority has it. Almost always: the next exercise is about the exception. */
+/** Commits the entries that a majority has, with one exception that the next exercise explains. */
 function commit(state: State, node: Node<Message>): void {
   const lengths = [state.log.length, ...Object.values(state.followers).map(({ known }) => known)];
   const length = lengths.toSorted((a, b) => b - a)[node.majority - 1]!;
@@ -86,7 +86,7 @@ export const server = program({
     sendEntries(state, node) {
       const { role, term, log, committed, followers } = state;
       if (role !== 'leader') return;
-      // The leader counts itself when it commits. So its own entries must be on its disk before others reply.
+      // The leader counts itself toward the majority, so its entries must be on disk before the others reply.
       for (const peer of node.peers)
         node.sendWhenDurable(peer, { type: 'append', term, part: partAfter(log, followers[peer]!.guess), committed });
       node.after('20ms', 'sendEntries');
@@ -112,7 +112,7 @@ export const server = program({
       if (!state.votes.includes(voter)) state.votes.push(voter);
       if (state.votes.length < node.majority) return;
       state.role = 'leader';
-      // The leader hopes that all logs are the same, and finds out.
+      // Start by assuming that every log matches. The replies will correct the guess.
       for (const peer of node.peers) state.followers[peer] = { known: 0, guess: state.log.length };
       node.cancelTimer(state.timer);
       node.after(0, 'sendEntries');

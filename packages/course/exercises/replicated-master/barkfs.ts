@@ -1,4 +1,4 @@
-/** The messages of BarkFS, and the chunk server: our solution of the last exercise. */
+/** BarkFS messages and the chunk server: our solution to the previous exercise. */
 import { program, type Node, type NodeId } from 'barksim';
 
 //< file-system/barkfs.ts: Message
@@ -7,10 +7,10 @@ import { program, type Node, type NodeId } from 'barksim';
 export type Request = Extract<Message, { type: 'open' | 'commit' }>;
 
 export interface File {
-  /** The version for readers. */
+  /** The version that readers see. */
   version: number;
   servers: NodeId[];
-  /** The lease: its holder, its end, and the version that it is for. */
+  /** The current lease: who holds it, when it expires, and which version it covers. */
   writer: NodeId | null;
   leaseEndMicros: number;
   leased: number;

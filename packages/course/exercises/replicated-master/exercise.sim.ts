@@ -1,4 +1,4 @@
-/** Clients use the file system, while masters crash, and cannot reach each other. One of them never comes back. */
+/** Clients use the file system while masters crash or are cut off. One master never comes back. */
 import { always, defineScenario, eventually, linearizable, MILLISECOND } from 'barksim';
 import { setModel } from 'barksim/protocols';
 import { chunkServer } from './barkfs.ts';
@@ -32,10 +32,10 @@ export default defineScenario({
     eventually('each request is in the log once', ({ master }, { view }) => {
       for (const { name, state } of master) {
         const requests = state.log.flatMap(({ command }) =>
-          command === null ? [] : [`request ${command.request.id} of ${view.nameOf(command.client)}`],
+          command === null ? [] : [`request ${command.request.id} from ${view.nameOf(command.client)}`],
         );
         const repeated = requests.find((request, at) => requests.indexOf(request) !== at);
-        if (repeated) return `${repeated} is in the log of ${name} more than once`;
+        if (repeated) return `${repeated} appears more than once in ${name}'s log`;
       }
       return true;
     }),

@@ -1,10 +1,10 @@
-/** How the logs become the same, and what is committed: our solutions of earlier exercises. */
+/** Log replication and the commit rule: our solutions to earlier exercises. */
 import type { Command } from './raft.ts';
 
 export interface Entry {
-  /** The term of the leader that has added the entry. */
+  /** The term in which a leader added the entry. */
   term: number;
-  /** Null for the entry with which a leader begins its term. */
+  /** Null for a new leader's first entry. */
   command: Command | null;
 }
 

@@ -1,14 +1,14 @@
-/** The Raft of the exercises before, on three masters. It calls `execute` with each committed command, on all of them. */
+/** Raft from the earlier exercises, running on three masters. Each one calls `execute` for every committed command. */
 import { MILLISECOND, program, type Node, type NodeId } from 'barksim';
 import type { File, Message as BarkFsMessage, Request } from './barkfs.ts';
 import { committedLength, learn, lengthToTry, mayVoteFor, partAfter, store, termAt } from './log.ts';
 import type { Entry, Follower, Part } from './log.ts';
 
-/** A request of a client, as an entry of the log. */
+/** A client request, as stored in the log. */
 export interface Command {
   request: Request;
   client: NodeId;
-  /** When the leader got the request, on its clock. */
+  /** When the leader received the request, by its own clock. */
   atMicros: number;
 }
 
@@ -28,16 +28,16 @@ export interface State {
   log: Entry[];
   committed: number;
   followers: Record<NodeId, Follower>;
-  /** The number of entries that this master has executed, and what came out. Both are lost in a crash. */
+  /** The number of entries that this master has executed, and the resulting state. Both are lost in a crash. */
   executed: number;
   files: Record<string, File>;
 }
 
-/** The two things that a master does. */
+/** The two handlers that `master.ts` provides. */
 export interface Master {
-  /** A client sends its requests to all masters. */
+  /** Runs on every master that receives a client request. */
   request(state: State, request: Request, client: NodeId, node: Node<Message>): void;
-  /** Runs on each master, for each committed command, in the order of the log. */
+  /** Runs on every master for each committed command, in log order. */
   execute(state: State, command: Command, node: Node<Message>): void;
 }
 
@@ -47,7 +47,7 @@ function save({ term, votedFor, log }: State, node: Node<Message>): void {
   diskOf(node).write({ term, votedFor, log });
 }
 
-/** Adds a command to the log of the leader. */
+/** Appends a command to the leader's log. */
 export function addToLog(state: State, command: Command | null, node: Node<Message>): void {
   state.log.push({ term: state.term, command });
   save(state, node);
@@ -116,7 +116,7 @@ export const createServer = ({ request, execute }: Master) => {
         if (state.votes.length < node.majority) return;
         state.role = 'leader';
         for (const peer of node.peers) state.followers[peer] = { known: 0, guess: state.log.length };
-        // Entries of earlier terms are committed with the first one of this term. So there must be one.
+        // Entries from earlier terms only commit along with an entry from this term, so add one now.
         addToLog(state, null, node);
         node.cancelTimer(state.timer);
         node.after(0, 'sendEntries');

@@ -1,4 +1,4 @@
-/** A client sends jobs in bursts. Two workers need 10 ms for a job. The third one is new, and needs 40 ms. */
+/** A client sends jobs in bursts. Two workers take 10 ms per job, and the third takes 40 ms. */
 import { always, defineScenario, eventually, MILLISECOND, program, type Micros, type Node, type NodeId } from 'barksim';
 import { pool, type Message } from './pool.ts';
 
@@ -26,7 +26,7 @@ const worker = program({
 
 interface ClientState {
   count: number;
-  /** When the jobs without an answer were sent. */
+  /** When each unanswered job was sent. */
   sentAt: Record<string, Micros>;
   last: { job: string; answer: string; millis: number };
 }
@@ -38,8 +38,8 @@ function hearAnswer(state: ClientState, { type, job }: Message, _pool: NodeId, n
   node.probe.note(`hears '${type}' for ${job} after ${millis} ms`);
 }
 
-/** A client that sends up to `most` jobs at once, and then pauses. */
-const createClient = (most: number, pauseMillis: readonly [least: number, most: number]) =>
+/** Creates a client that sends bursts of up to `maxJobs` jobs, with a pause after each burst. */
+const createClient = (maxJobs: number, pauseMillis: readonly [min: number, max: number]) =>
   program<ClientState, Message>({
     start(node: Node<Message>): ClientState {
       node.after('1ms', 'burst');
@@ -49,7 +49,7 @@ const createClient = (most: number, pauseMillis: readonly [least: number, most: 
       burst(state, node) {
         if (node.clock.monotonic() > 250 * MILLISECOND) return;
         const first = state.count + 1;
-        state.count += node.random.int(2, most);
+        state.count += node.random.int(2, maxJobs);
         node.probe.note(`sends jobs ${first} to ${state.count}`);
         for (let number = first; number <= state.count; number += 1) {
           const job = `job ${number}`;
@@ -75,7 +75,7 @@ export default defineScenario({
       const { job } = message;
       const other = memory.get(job) as string | undefined;
       memory.set(job, node.name);
-      return other === undefined || `${node.name} gets ${job}, but ${other} has had it before`;
+      return other === undefined || `${node.name} got ${job}, which had already gone to ${other}`;
     }),
     always('each answer is true', (_nodes, { node, view, memory }) => {
       if (view.handledFrom < 0) return true;
@@ -84,17 +84,17 @@ export default defineScenario({
       memory.set(job, facts);
       const answers = facts.filter((fact) => fact.startsWith('client'));
       const worker = facts.find((fact) => fact.startsWith('worker'));
-      if (answers.length > 1) return `client gets a second answer to ${job}`;
-      if (answers[0] === 'client busy') return worker === undefined || `pool has refused ${job}, and a worker gets it`;
-      return answers.length === 0 || facts.includes('pool done') || `client hears that ${job} is done, and it is not`;
+      if (answers.length > 1) return `the client got a second answer to ${job}`;
+      if (answers[0] === 'client busy') return worker === undefined || `the pool rejected ${job}, but a worker got it`;
+      return answers.length === 0 || facts.includes('pool done') || `the pool reported unfinished ${job} as done`;
     }),
     always('each answer comes within 100 ms', ({ client }) => {
       const { job, millis } = client.state.last;
-      return millis < 100 || `client has waited ${millis} ms for an answer to ${job}`;
+      return millis < 100 || `the client waited ${millis} ms for an answer to ${job}`;
     }),
     eventually('each job has an answer', ({ client }) => {
       const [job] = Object.keys(client.state.sentAt);
-      return job === undefined || `client still waits for an answer to ${job}`;
+      return job === undefined || `the client is still waiting for an answer to ${job}`;
     }),
   ],
 });
@@ -109,7 +109,7 @@ export const smallBursts = defineScenario({
   checks: [
     always('ten jobs are not too many', ({ client }) => {
       const { job, answer } = client.state.last;
-      return answer !== 'busy' || `pool has refused ${job}, although it had at most ten jobs`;
+      return answer !== 'busy' || `the pool rejected ${job}, although it had at most ten jobs`;
     }),
   ],
 });

@@ -2,25 +2,25 @@
 import { program, type Node, type NodeId } from 'barksim';
 
 /**
- * `job` goes from the client to the pool, and from the pool to a worker. `done` goes back the same way. With `busy`, the
- * pool refuses a job.
+ * `job` goes from the client to the pool, and from the pool to a worker. `done` travels back the same way. The pool
+ * sends `busy` to reject a job.
  */
 export interface Message {
   type: 'job' | 'done' | 'busy';
-  /** Its name, such as `job 7`. */
+  /** The job's name, such as `job 7`. */
   job: string;
 }
 
 interface State {
-  /** Jobs that no worker has yet, oldest first. */
+  /** Unassigned jobs, oldest first. */
   waiting: string[];
-  /** Workers that have no job. */
+  /** Idle workers. */
   free: NodeId[];
 }
 
-/** Runs whenever there is a new job, or a worker has finished one. */
+/** Runs whenever a job arrives or a worker finishes one. */
 function giveJobs(state: State, node: Node<Message>): void {
-  // HOLE 1: each job goes to some worker at once, even if this worker is busy. Can you do better?
+  // HOLE 1: every job goes straight to a random worker, even a busy one. Can you do better?
   //| for (const job of state.waiting) node.send(node.random.pick(node.group('worker')), { type: 'job', job });
   //| state.waiting = [];
   while (state.waiting.length > 0 && state.free.length > 0) {
@@ -33,7 +33,7 @@ export const pool = program({
   start: (node: Node<Message>): State => ({ waiting: [], free: [...node.group('worker')] }),
   on: {
     job(state, { job }, client, node) {
-      // HOLE 2: each job is accepted. What if there are more than the workers can do?
+      // HOLE 2: the pool accepts every job. What if there are more than the workers can handle?
       //| state.waiting.push(job);
       if (state.waiting.length < 10) state.waiting.push(job);
       else node.send(client, { type: 'busy', job });

@@ -1,4 +1,4 @@
-/** CAP, PACELC and consistency models: three sites keep a value, and answer at once or agree first. */
+/** CAP, PACELC and consistency models. Three sites replicate a value and either answer immediately or agree first. */
 import { defineScenario, MILLISECOND, SECOND, type Fault } from '@barksim/authoring';
 import { medianMillis, strongestModel, type Demonstration, type Result } from './demonstration.ts';
 import { createClient, createSite } from './replicated-register.ts';
@@ -16,10 +16,10 @@ const PARTITION: Fault = {
 const SITES = ['site1', 'site2', 'site3'];
 const DISTANCE: Fault = { kind: 'slow-link', extraMicros: 40 * MILLISECOND, from: SITES, to: SITES, at: 0 };
 
-/** The number of sites that must agree before one answers. */
-const POSITIONS = { 'two of three agree': 2, 'it is asked': 1 };
+/** The quorum size for each variant: how many sites must agree before one of them answers. */
+const VARIANTS = { 'once two of three agree': 2, immediately: 1 };
 
-/** Requests of the client that is cut off, without those that were in progress when the partition began or ended. */
+/** Counts the isolated client's answered requests, ignoring any that overlap the start or end of the partition. */
 function answersDuringPartition({ nodes, operations }: Result): string {
   const requests = operations.filter(
     ({ client, invokedAtMicros }) =>
@@ -31,9 +31,9 @@ function answersDuringPartition({ nodes, operations }: Result): string {
 
 export const cap: Demonstration<number> = {
   title: 'CAP: consistency or availability during a partition',
-  situation: 'Three sites keep a value. From 1 s to 2 s, site 3 and its client are cut off from the others.',
-  choice: 'a site answers when',
-  positions: POSITIONS,
+  situation: 'Three sites replicate a value. From 1 s to 2 s, site 3 and its client are cut off from the others.',
+  choice: 'a site answers',
+  variants: VARIANTS,
   scenario: (quorum, observe) =>
     defineScenario({
       name: 'cap',
@@ -42,17 +42,17 @@ export const cap: Demonstration<number> = {
       faults: [PARTITION],
       checks: [observe],
     }),
-  rows: { 'client 3, while cut off': answersDuringPartition, 'all answers are': strongestModel },
+  rows: { 'client 3, while cut off': answersDuringPartition, 'consistency model': strongestModel },
   lesson:
-    'A site that is cut off can refuse to answer, or answer with what it has. The first is consistent, the second is available. ' +
-    'No program can be both.',
+    'A site that is cut off can stay consistent by refusing to answer, or stay available by answering with the data ' +
+    'it has. It cannot do both.',
 };
 
 export const pacelc: Demonstration<number> = {
   title: 'PACELC: consistency or latency without a partition',
   situation: 'The same three sites are 40 ms apart. Nothing fails.',
-  choice: 'a site answers when',
-  positions: POSITIONS,
+  choice: 'a site answers',
+  variants: VARIANTS,
   scenario: (quorum, observe) =>
     defineScenario({
       name: 'pacelc',
@@ -61,18 +61,18 @@ export const pacelc: Demonstration<number> = {
       faults: [DISTANCE],
       checks: [observe],
     }),
-  rows: { 'half of the answers take up to': medianMillis, 'all answers are': strongestModel },
-  lesson: 'A site that agrees with others first is slower, also when everything works.',
+  rows: { 'median latency': medianMillis, 'consistency model': strongestModel },
+  lesson: 'Waiting for other sites to agree adds latency, even when nothing fails.',
 };
 
 export const consistency: Demonstration<readonly [quorum: number, isRoaming: boolean]> = {
   title: 'Consistency models: what a reader can rely on',
-  situation: 'Three sites, 40 ms apart, keep a value. Three clients read and write it.',
-  choice: 'a site answers when',
-  positions: {
-    'two of three agree': [2, false],
-    'it is asked': [1, false],
-    'it is asked, by any client': [1, true],
+  situation: 'Three sites, 40 ms apart, replicate a value. Three clients read and write it.',
+  choice: 'a site answers',
+  variants: {
+    'once two of three agree': [2, false],
+    immediately: [1, false],
+    'immediately, and clients roam': [1, true],
   },
   scenario: ([quorum, isRoaming], observe) =>
     defineScenario({
@@ -82,8 +82,9 @@ export const consistency: Demonstration<readonly [quorum: number, isRoaming: boo
       faults: [DISTANCE],
       checks: [observe],
     }),
-  rows: { 'all answers are': strongestModel },
+  rows: { 'consistency model': strongestModel },
   lesson:
-    'Linearizable: all clients see one value. Sequential and causal: a client may see old values, but never goes back in ' +
-    'time. A client that changes its site can go back, and reads a value that was replaced before its last read.',
+    'With linearizability, all clients see a single value. With sequential or causal consistency, a client may see ' +
+    'stale values, but never goes back in time. A client that roams between sites loses that guarantee, and can ' +
+    'read an older value than it saw before.',
 };

@@ -1,23 +1,23 @@
-/** Demonstrations: the same scenario and the same seed, with a switch in two or more positions. */
+/** A demonstration runs two or more variants of a scenario with the same seed and compares the results. */
 import { eventually, type Check, type Scenario } from '@barksim/authoring';
 import { consistencyTable, keyValue, type OperationRecord } from '@barksim/authoring/protocols';
 
-export interface Demonstration<Position = any> {
+export interface Demonstration<Variant = any> {
   readonly title: string;
-  /** The cluster, and what happens to it. */
+  /** Describes the cluster and what happens to it. */
   readonly situation: string;
-  /** What the switch decides. */
+  /** The start of a sentence that each variant's label completes, such as "the server sends". */
   readonly choice: string;
-  /** The positions of the switch by their label. */
-  readonly positions: Readonly<Record<string, Position>>;
-  /** `observe` goes into `checks` of the scenario. */
-  scenario(position: Position, observe: Check): Scenario;
-  /** What to compare. */
+  /** The variants to compare, by label. */
+  readonly variants: Readonly<Record<string, Variant>>;
+  /** Builds a variant's scenario, which must include `observe` in its `checks`. */
+  scenario(variant: Variant, observe: Check): Scenario;
+  /** The measurements to compare, by row label. */
   readonly rows: Readonly<Record<string, (result: Result) => string>>;
   readonly lesson: string;
 }
 
-/** The result of a run with one position of the switch. */
+/** The result of running one variant. */
 export interface Result {
   /** The nodes by group, as checks see them. */
   readonly nodes: any;
@@ -27,21 +27,21 @@ export interface Result {
 /** Runs a scenario with a fixed seed. */
 type Run = (scenario: Scenario) => { readonly verdict: string; readonly exception: unknown };
 
-/** Runs the scenario with each position of the switch. */
-export function compare({ positions, scenario }: Demonstration, run: Run): Result[] {
-  return Object.values(positions).map((position) => {
+/** Runs every variant of a demonstration. */
+export function compare({ variants, scenario }: Demonstration, run: Run): Result[] {
+  return Object.values(variants).map((variant) => {
     let seen: Result | undefined;
     const observe = eventually('observed', (nodes, { history }) => {
       seen = { nodes, operations: history.operations };
       return true;
     });
-    const report = run(scenario(position, observe));
-    if (seen === undefined) throw new Error(`the demonstration has not ended: ${report.exception ?? report.verdict}`);
+    const report = run(scenario(variant, observe));
+    if (seen === undefined) throw new Error(`the demonstration did not finish: ${report.exception ?? report.verdict}`);
     return seen;
   });
 }
 
-/** Returns the strongest consistency model that explains the answers of a key-value store. */
+/** Returns the strongest consistency model that a key-value history satisfies. */
 export function strongestModel({ operations }: Result): string {
   const checked = operations.map(({ id, client, operation, invokedOrder, outcome, result, returnedOrder }) => {
     const { f, key, value } = operation;
@@ -59,7 +59,7 @@ export function strongestModel({ operations }: Result): string {
   return consistencyTable(checked, keyValue()).find(({ holds }) => holds === 'yes')?.model ?? 'no model holds';
 }
 
-/** Returns the time in milliseconds within which half of the completed operations were answered. */
+/** Formats the median latency of the successful operations, in milliseconds. */
 export function medianMillis({ operations }: Result): string {
   const durations = operations
     .filter(({ outcome }) => outcome === 'ok')

@@ -1,4 +1,4 @@
-/** The eight fallacies of distributed computing (Deutsch and Gosling, 1994 to 1997): what happens if you believe them. */
+/** Demonstrates the eight fallacies of distributed computing (Deutsch and Gosling, 1994 to 1997). */
 import { defineScenario, MILLISECOND, program, SECOND, type Node, type NodeId } from '@barksim/authoring';
 import type { Demonstration, Result } from './demonstration.ts';
 
@@ -23,9 +23,9 @@ const durationOf = ({ nodes }: Result): string => `${(nodes.client.state.endMicr
 
 export const reliable: Demonstration<boolean> = {
   title: 'Fallacy 1: the network is reliable',
-  situation: `A client makes ${CALLS} calls, and 5 % of all messages are lost.`,
-  choice: 'a client without an answer',
-  positions: { waits: false, 'asks again after 50 ms': true },
+  situation: `A client makes ${CALLS} calls, and 5% of all messages are lost.`,
+  choice: 'with no reply, the client',
+  variants: { waits: false, 'retries after 50 ms': true },
   scenario(retries, observe) {
     const client = program({
       start(node: Node<Call | Answer>): Caller {
@@ -54,15 +54,15 @@ export const reliable: Demonstration<boolean> = {
       checks: [observe],
     });
   },
-  rows: { 'calls with an answer': answeredOf },
-  lesson: 'Messages get lost. The sender has to notice and to repeat them, and the receiver has to expect duplicates.',
+  rows: { 'calls answered': answeredOf },
+  lesson: 'Messages get lost, so the sender has to retry, and the receiver has to expect duplicates.',
 };
 
 export const latency: Demonstration<number> = {
   title: 'Fallacy 2: latency is zero',
   situation: `A client reads ${CALLS} values from a server that is 80 ms away.`,
   choice: 'the client asks for',
-  positions: { 'one value after the other': 1, 'all values at once': CALLS },
+  variants: { 'one value at a time': 1, 'all values at once': CALLS },
   scenario(reads, observe) {
     const client = program({
       start(node: Node<Call | Answer>): Caller {
@@ -89,17 +89,17 @@ export const latency: Demonstration<number> = {
       checks: [observe],
     });
   },
-  rows: { 'time until all values are there': durationOf },
-  lesson: 'Bandwidth grows each year, but light does not get faster. Send few messages, not many small ones.',
+  rows: { 'time to read all values': durationOf },
+  lesson: "Bandwidth grows every year, but light doesn't get any faster. Batch your requests to save round trips.",
 };
 
 type Update = { readonly type: 'update'; readonly sentMicros: number; readonly data: string };
 
 export const bandwidth: Demonstration<number> = {
   title: 'Fallacy 3: bandwidth is infinite',
-  situation: 'A server has 20 kB of data, and changes 100 bytes every 10 ms. The link to its replica carries 1 MB/s.',
+  situation: 'A server holds 20 kB of data and changes 100 bytes every 10 ms. The link to its replica carries 1 MB/s.',
   choice: 'the server sends',
-  positions: { 'all data': 20_000, 'the change': 100 },
+  variants: { 'all data': 20_000, 'the change': 100 },
   scenario(bytes, observe) {
     const primary = program({
       start: (node: Node<Update>) => void node.after(0, 'change'),
@@ -132,19 +132,18 @@ export const bandwidth: Demonstration<number> = {
     });
   },
   rows: {
-    'after 5 s, the replica is behind by': ({ nodes }) => `${Math.round(nodes.replica.state.lagMicros / 1_000)} ms`,
+    'replica lag after 5 s': ({ nodes }) => `${Math.round(nodes.replica.state.lagMicros / 1_000)} ms`,
   },
-  lesson:
-    'A link that gets more than it can carry does not fail. Its queue grows, and everything arrives later and later.',
+  lesson: "An overloaded link doesn't fail outright. Its queue grows, and everything arrives later and later.",
 };
 
 type Transfer = { readonly type: 'transfer'; readonly id: number; readonly amount: number };
 
 export const secure: Demonstration<boolean> = {
   title: 'Fallacy 4: the network is secure',
-  situation: 'A client transfers 10 euros ten times. Somebody on the network records messages, and sends some again.',
+  situation: 'A client makes ten transfers of 10 euros. An attacker records the messages and replays some of them.',
   choice: 'the bank',
-  positions: { 'executes each message': false, 'executes each number once': true },
+  variants: { 'executes every message': false, 'ignores repeated ids': true },
   scenario(isNumbered, observe) {
     const bank = program({
       start: (_node: Node<Transfer>) => ({ received: 0, executed: [] as number[] }),
@@ -172,29 +171,27 @@ export const secure: Demonstration<boolean> = {
       checks: [observe],
     });
   },
-  rows: { 'the bank has received': ({ nodes }) => `${nodes.bank.state.received} euros` },
-  lesson:
-    'A replayed message is genuine, so a signature alone does not help. The receiver has to recognize what it has seen before.',
+  rows: { 'total transferred': ({ nodes }) => `${nodes.bank.state.received} euros` },
+  lesson: "A replayed message is genuine, so a signature alone doesn't help. The receiver has to detect duplicates.",
 };
 
 export const topology: Demonstration<boolean> = {
   title: "Fallacy 5: the topology doesn't change",
-  situation: `A client makes ${CALLS} calls in one second. After half a second, the service moves from server 1 to server 2.`,
+  situation: `A client makes ${CALLS} calls in one second. Halfway through, the service moves to another server.`,
   choice: 'the client uses',
-  positions: { 'a fixed address': false, 'a directory': true },
+  variants: { 'a fixed address': false, 'a directory': true },
   scenario(looksUp, observe) {
     type Message =
       | Call
       | Answer
       | { readonly type: 'look-up' }
       | { readonly type: 'address'; readonly address: NodeId };
-    const movesAt = SECOND / 2;
+    const activeServer = (node: Node): string => (node.clock.monotonic() < SECOND / 2 ? 'server1' : 'server2');
     const serving = program({
       start: (_node: Node<Message>) => ({}),
       on: {
         call(_state, { id }, from, node) {
-          const isHere = node.clock.monotonic() < movesAt === (node.name === 'server1');
-          if (isHere) node.send(from, { type: 'answer', id });
+          if (node.name === activeServer(node)) node.send(from, { type: 'answer', id });
         },
       },
     });
@@ -202,7 +199,7 @@ export const topology: Demonstration<boolean> = {
       start: (_node: Node<Message>) => ({}),
       on: {
         'look-up'(_state, _message, from, node) {
-          const address = node.find(node.clock.monotonic() < movesAt ? 'server1' : 'server2');
+          const address = node.find(activeServer(node));
           node.send(from, { type: 'address', address });
         },
       },
@@ -233,16 +230,16 @@ export const topology: Demonstration<boolean> = {
       checks: [observe],
     });
   },
-  rows: { 'calls with an answer': answeredOf },
-  lesson: 'Servers move, and addresses get old. A client that asks again from time to time loses only a few calls.',
+  rows: { 'calls answered': answeredOf },
+  lesson: 'Servers move, so addresses go stale. A client that looks the address up regularly loses only a few calls.',
 };
 
 export const administrator: Demonstration<boolean> = {
   title: 'Fallacy 6: there is one administrator',
   situation:
-    'One administrator makes server 1 the primary. Later, another one makes it server 2. Client 1 has not heard of that.',
+    'One administrator makes server 1 the primary. Another later switches to server 2, but nobody tells client 1.',
   choice: 'a server',
-  positions: { 'accepts all writes': false, 'refuses old configurations': true },
+  variants: { 'accepts all writes': false, 'refuses old configurations': true },
   scenario(isChecked, observe) {
     type Message =
       | { readonly type: 'configure'; readonly version: number }
@@ -284,14 +281,14 @@ export const administrator: Demonstration<boolean> = {
     'writes on server 1': ({ nodes }) => `${nodes.server[0].state.writes}`,
     'writes on server 2': ({ nodes }) => `${nodes.server[1].state.writes}`,
   },
-  lesson: 'Two configurations are in use for some time after each change. A version in each message tells them apart.',
+  lesson: 'After every change, two configurations coexist for a while. A version in each message tells them apart.',
 };
 
 export const transport: Demonstration<boolean> = {
   title: 'Fallacy 7: transport cost is zero',
-  situation: 'One of 25 nodes has news for all others.',
+  situation: 'One of 25 nodes has news for all the others.',
   choice: 'a node that hears the news',
-  positions: { 'tells all others': false, 'tells two others': true },
+  variants: { 'tells everyone': false, 'tells two others': true },
   scenario(isTree, observe) {
     const member = program({
       start(node: Node<{ readonly type: 'news' }>) {
@@ -316,18 +313,20 @@ export const transport: Demonstration<boolean> = {
     });
   },
   rows: {
-    'nodes that know it': ({ nodes }) => `${nodes.node.filter((each: any) => each.state.received > 0).length} of 25`,
-    // The first node gets one message from itself.
+    'nodes reached': ({ nodes }) => `${nodes.node.filter((each: any) => each.state.received > 0).length} of 25`,
+    // Don't count the message that the first node sends to itself.
     messages: ({ nodes }) => `${nodes.node.reduce((sum: number, each: any) => sum + each.state.received, -1)}`,
   },
-  lesson: 'Each message costs time to pack, send and read, and clouds bill the traffic. But a tree has no spare paths.',
+  lesson:
+    'Every message takes time to encode, send and decode, and cloud providers charge for traffic. A tree needs far ' +
+    'fewer messages, but has no redundant paths.',
 };
 
 export const homogeneous: Demonstration<number> = {
   title: 'Fallacy 8: the network is homogeneous',
-  situation: 'A client writes to five servers. One of them is old, and needs 50 ms for each message.',
-  choice: 'a write is done when it is on',
-  positions: { 'all servers': 5, 'three servers': 3 },
+  situation: 'A client writes to five servers. One of them is an old machine that takes 50 ms per message.',
+  choice: 'a write waits for',
+  variants: { 'all servers': 5, 'three servers': 3 },
   scenario(needed, observe) {
     const client = program({
       start(node: Node<Call | Answer>) {
@@ -358,5 +357,5 @@ export const homogeneous: Demonstration<number> = {
     });
   },
   rows: { 'writes in 2 s': ({ nodes }) => `${nodes.client.state.id - 1}` },
-  lesson: 'If you wait for all, the slowest machine sets your speed.',
+  lesson: 'If you wait for every server, the slowest one sets the pace.',
 };

@@ -1,4 +1,4 @@
-/** All demonstrations, by the name on the command line. */
+/** All demonstrations, keyed by their command-line names. */
 import { cap, consistency, pacelc } from './consistency.ts';
 import type { Demonstration } from './demonstration.ts';
 import { administrator, bandwidth, homogeneous, latency, reliable, secure, topology, transport } from './fallacies.ts';

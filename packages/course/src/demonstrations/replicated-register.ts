@@ -1,6 +1,6 @@
 /**
- * A value that three sites keep. A site asks the others before it answers, and waits for `quorum` copies, its own
- * included. With a majority, the value is linearizable (Attiya, Bar-Noy and Dolev, 1995).
+ * A register replicated across three sites. Before answering, a site waits for `quorum` copies, including its own.
+ * With a majority quorum, the register is linearizable (Attiya, Bar-Noy and Dolev, 1995).
  */
 import { program, storeClients, type Node, type NodeId, type Program, type StoreRequest } from '@barksim/authoring';
 
@@ -91,7 +91,7 @@ export function createSite(quorum: number): Program<Site, Message> {
   });
 }
 
-/** Each client asks the site beside it. A client that roams asks any site. */
+/** Creates a client that uses its local site or, if it is roaming, a random site for each request. */
 export function createClient(isRoaming = false): ReturnType<typeof storeClients<Message>> {
   return storeClients<Message>({
     keys: ['x'],

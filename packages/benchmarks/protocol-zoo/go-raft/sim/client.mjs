@@ -1,4 +1,4 @@
-/** Sends each argument, such as `1.5 PUT node1 a`, at its second. A key that was acknowledged or read must stay. */
+/** Sends requests on a schedule: `1.5 PUT node1 a` runs at 1.5 s. Fails if a key it wrote or read disappears. */
 const stored = new Set();
 
 async function send(method, member, key) {

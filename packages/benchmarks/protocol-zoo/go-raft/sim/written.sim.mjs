@@ -1,8 +1,8 @@
-/** For each bug, a written run in which it loses a value. The correct program passes them all. Times are in seconds. */
+/** Handwritten runs in which each bug loses a value and the correct program passes. Times are in seconds. */
 import { defineScenario, nodeProcess, SECOND } from 'barksim';
 import { linuxServer } from 'barksim/servers';
 
-/** node1 leads whenever it can, and otherwise node2. */
+/** Election timeouts that favor node1 as the leader, followed by node2. */
 const TIMEOUTS = { node1: '200ms', node2: '600ms', node3: '1h' };
 const NODE1 = 0;
 const NODE2 = 1;
@@ -44,7 +44,7 @@ export const readsWithoutQuorum = writtenRun('reads-without-quorum', {
   requests: ['3 PUT node2 a', '3.5 GET node1 a'],
 });
 
-/** node1 keeps `a` in place of node2's no-op, and serves it when it leads again. */
+/** node1 keeps `a` instead of node2's no-op, and serves it after becoming leader again. */
 export const keepsFirstConflict = writtenRun('keeps-first-conflict', {
   faults: [...strandWrite(4), crash(NODE2, 8, 9.5), crash(NODE1, 12, 16)],
   requests: ['1.25 PUT node1 a', '3.75 PUT node2 b', '11.5 GET node1 a', '15.5 GET node2 a'],

@@ -1,10 +1,8 @@
-/**
- * A hunt measures how many seeds a scenario needs to find a planted bug. It ends at the first violation, or at a limit.
- */
+/** Measures how many seeds it takes to find a planted bug. A search stops at the first violation or its seed limit. */
 import { PoolRunner, runCampaign, type BatchRunner, type CampaignResult, type WorkerOptions } from '@barksim/fuzzer';
 import type { PlantedBug, Scenario } from '@barksim/sim-core';
 
-export interface Hunt {
+export interface Search {
   readonly scenario: Scenario;
   readonly bug: PlantedBug;
   readonly firstSeed: bigint;
@@ -14,50 +12,50 @@ export interface Hunt {
 
 /**
  * - `found`: an expected property was violated.
- * - `misjudged`: another property was violated. Either the property or the list of expected properties is wrong.
+ * - `misjudged`: an unexpected property was violated. Either its check or the list of expected properties is wrong.
  * - `missed`: no violation within the limit.
- * - `broken`: a seed cannot run.
- * - `interrupted`: the hunt was stopped early.
+ * - `broken`: a seed failed to run.
+ * - `interrupted`: the search was stopped early.
  */
-export type HuntOutcome = 'found' | 'misjudged' | 'missed' | 'broken' | 'interrupted';
+export type SearchOutcome = 'found' | 'misjudged' | 'missed' | 'broken' | 'interrupted';
 
-export interface HuntResult {
-  readonly hunt: Hunt;
-  readonly outcome: HuntOutcome;
+export interface SearchResult {
+  readonly search: Search;
+  readonly outcome: SearchOutcome;
   /** Number of seeds run, including the one that found the bug. */
   readonly seedsRun: number;
   readonly events: number;
-  /** Total time of the runs, in all workers. */
+  /** Total run time across all workers. */
   readonly wallMillis: number;
-  /** The seed that ended the hunt, and the violated property. Null if there is none. */
+  /** The seed that ended the search and the property that it violated, if any. */
   readonly seed: string | null;
   readonly property: string | null;
-  /** Reason why a seed cannot run. */
+  /** The error message, if a seed failed to run. */
   readonly error: string | null;
 }
 
-export interface HuntsOptions {
+export interface SearchOptions {
   readonly workers: WorkerOptions;
-  /** Stops all hunts early. */
+  /** Stops all searches early. */
   readonly signal: AbortSignal;
-  /** Called with the number of hunts that have ended. */
+  /** Called with the number of finished searches. */
   readonly onProgress?: (ended: number) => void;
 }
 
 /**
- * Runs each hunt as a campaign, and all of them in one pool of workers. Returns one result per hunt, in the same order.
+ * Runs each search as a campaign in a shared worker pool, and returns the results in the same order.
  * The results do not depend on the number of workers. Throws if a worker fails.
  */
-export async function runHunts(hunts: readonly Hunt[], options: HuntsOptions): Promise<HuntResult[]> {
+export async function runSearches(searches: readonly Search[], options: SearchOptions): Promise<SearchResult[]> {
   const pool = new PoolRunner(options.workers);
-  const results: HuntResult[] = [];
-  const waiting = hunts.entries();
+  const results: SearchResult[] = [];
+  const waiting = searches.entries();
   let ended = 0;
   const runLane = async (): Promise<void> => {
-    for (const [position, hunt] of waiting) {
-      // Each worker has its own hunt. The last hunts get several workers.
-      const concurrency = Math.ceil(pool.concurrency / (hunts.length - position));
-      results[position] = await runHunt(hunt, pool, concurrency, options.signal);
+    for (const [position, search] of waiting) {
+      // Each search normally uses one worker, but the last few use more to keep the pool busy.
+      const concurrency = Math.ceil(pool.concurrency / (searches.length - position));
+      results[position] = await runSearch(search, pool, concurrency, options.signal);
       ended += 1;
       options.onProgress?.(ended);
     }
@@ -70,7 +68,12 @@ export async function runHunts(hunts: readonly Hunt[], options: HuntsOptions): P
   return results;
 }
 
-async function runHunt(hunt: Hunt, pool: BatchRunner, concurrency: number, signal: AbortSignal): Promise<HuntResult> {
+async function runSearch(
+  search: Search,
+  pool: BatchRunner,
+  concurrency: number,
+  signal: AbortSignal,
+): Promise<SearchResult> {
   let wallMillis = 0;
   const runner: BatchRunner = {
     concurrency,
@@ -81,9 +84,9 @@ async function runHunt(hunt: Hunt, pool: BatchRunner, concurrency: number, signa
     },
   };
   const result = await runCampaign({
-    scenario: hunt.scenario,
-    seeds: { first: hunt.firstSeed, count: hunt.limit },
-    run: { bug: hunt.bug.id },
+    scenario: search.scenario,
+    seeds: { first: search.firstSeed, count: search.limit },
+    run: { bug: search.bug.id },
     runner,
     signal,
     bail: true,
@@ -93,8 +96,8 @@ async function runHunt(hunt: Hunt, pool: BatchRunner, concurrency: number, signa
   });
   const { seedsRun, events, failures, broken } = result;
   return {
-    hunt,
-    outcome: outcomeOf(hunt, result),
+    search,
+    outcome: outcomeOf(search, result),
     seedsRun,
     events,
     wallMillis,
@@ -104,7 +107,7 @@ async function runHunt(hunt: Hunt, pool: BatchRunner, concurrency: number, signa
   };
 }
 
-function outcomeOf({ bug }: Hunt, { failures: [failure], endedBy }: CampaignResult): HuntOutcome {
+function outcomeOf({ bug }: Search, { failures: [failure], endedBy }: CampaignResult): SearchOutcome {
   if (failure !== undefined) return bug.expectedProperties.includes(failure.property) ? 'found' : 'misjudged';
   return endedBy === 'broken' || endedBy === 'interrupted' ? endedBy : 'missed';
 }
