@@ -249,13 +249,13 @@ export function jobsOf(seed) {
     {
       name: 'service-zoo',
       async steps() {
-        /** @type {{ name: string, twin: string, server?: string }[]} */
+        /** @type {{ name: string, control: string, server?: string }[]} */
         const bugs = (await load('packages/benchmarks/dist/service-zoo/catalog.js')).readBugs();
         return forEach(bugs, (bug) => {
           const needs = bug.server === undefined ? [] : needsOfServer(bug.server);
           const search = { name: bug.name, line: `npm run -s zoo:services -- ${bug.name}`, needs };
-          if (bugs.find(({ twin }) => twin === bug.twin) !== bug) return search;
-          return [search, { ...fuzz(bug.twin, seeds(200), 'packages/benchmarks/service-zoo'), needs }];
+          if (bugs.find(({ control }) => control === bug.control) !== bug) return search;
+          return [search, { ...fuzz(bug.control, seeds(200), 'packages/benchmarks/service-zoo'), needs }];
         });
       },
     },

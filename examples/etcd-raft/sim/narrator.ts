@@ -13,8 +13,8 @@ export const narrator: Narrator<State> = {
 
     const { type, key, entries, context } = header.data as Message;
     const say = (text: string) => [{ text: `${node} ${text}`, importance: 3 as const }];
-    if (type === 'get') return say(`starts to read key "${key}" as leader of term ${term}, but ${successor} leads now`);
-    if (type === 'MsgReadIndex') return say(`queues the read ${entries![0]!.data} of ${header.from}`);
+    if (type === 'get') return say(`starts reading key "${key}" as leader of term ${term}, but ${successor} took over`);
+    if (type === 'MsgReadIndex') return say(`queues read ${entries![0]!.data} from ${header.from}`);
     return lines
       .filter((line) => line.kind === 'send' && line.type === 'answer')
       .flatMap(({ to }) => say(`gets ${type} ${context ?? ''} from ${header.from}, and answers ${to}`));

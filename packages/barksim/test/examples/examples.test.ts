@@ -102,7 +102,7 @@ it('counter gives the same run with fuzz, run, replay and vitest', SLOW, async (
 
 it.each([
   [[], 'cannot run go (ENOENT): expected Go'],
-  [['3.5.0'], 'unknown version 3.5.0 of etcd/raft: expected 3.7.0 or 3.6.0'],
+  [['3.5.0'], 'unknown etcd/raft version 3.5.0: expected 3.7.0 or 3.6.0'],
 ])('building etcd-raft with the arguments %j and no Go installed explains the problem', (args, message) => {
   const build = path.join(EXAMPLES, 'etcd-raft/build.js');
   const ended = spawnSync(process.execPath, [build, ...args], { env: { PATH: workingDirectory() }, encoding: 'utf8' });

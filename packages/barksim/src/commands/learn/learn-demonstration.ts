@@ -10,10 +10,10 @@ export const DEMONSTRATION_NAMES = Object.keys(DEMONSTRATIONS);
 
 export function showDemonstration(terminal: Terminal, name: string, seed: string): ExitStatus {
   const demonstration = DEMONSTRATIONS[name]!;
-  const { title, situation, choice, positions, rows, lesson } = demonstration;
+  const { title, situation, choice, variants, rows, lesson } = demonstration;
   const results = compare(demonstration, (scenario) => runSeed(scenario, seed));
   const table = [
-    [`${choice} …`, ...Object.keys(positions)],
+    [`${choice} …`, ...Object.keys(variants)],
     ...Object.entries(rows).map(([label, describe]) => [label, ...results.map(describe)]),
   ];
   const paragraphs = [
