@@ -50,7 +50,9 @@ describe('an election in Python', () => {
     const failure = failureOf(scenario, await run(scenario))!;
     const { story } = await callFromEventLoop(() => withStory(scenario, failure));
     const text = story!.lines.map((line) => line.text).join('\n');
-    expect(text).toMatch(/node1 becomes leader of term 1.*node3 loses writes.*node2 becomes leader of term 1/s);
+    expect(text).toMatch(
+      /node1 becomes leader of term 1.*node3 loses unsynced writes.*node2 becomes leader of term 1/s,
+    );
     expect(text).not.toContain('pings');
   });
 
