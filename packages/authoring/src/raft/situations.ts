@@ -53,6 +53,25 @@ const SITUATIONS: readonly RaftSituation[] = [
   },
 ];
 
+/**
+ * Returns the Raft kit's situations for state machines, for use in a custom `faults.draw`. Fault durations are scaled
+ * to `electionMicros`, the election timeout.
+ *
+ * @example
+ * import { SECOND } from 'barksim';
+ * import { pickSituations, type RandomStreams } from 'barksim/protocols';
+ * import { raftSituations } from 'barksim/raft';
+ *
+ * const situations = raftSituations({ servers: [0, 1, 2], clients: [3], endMicros: 30 * SECOND }, SECOND);
+ * const draw = (streams: RandomStreams) => pickSituations(streams, situations, undefined).flat();
+ */
+export function raftSituations(
+  cluster: Pick<KitCluster, 'servers' | 'clients' | 'endMicros'>,
+  electionMicros: Micros,
+): Situation<unknown>[] {
+  return listSituations({ ...cluster, hasProcesses: false, mayLoseServers: false, timeouts: [] }, electionMicros, true);
+}
+
 /** Binds the situations to a cluster. If `electionMicros` is undefined, it's guessed from the nodes' timeouts. */
 export function listSituations(
   cluster: KitCluster,

@@ -2,7 +2,6 @@
 import { defineScenario, liveness, type Check, type Scenario } from '@barksim/authoring';
 import {
   drawsTriggers,
-  pickSituations,
   pickSpecialRun,
   type DrawPurpose,
   type Plan,
@@ -19,7 +18,7 @@ import type { RaftSettings } from './settings.ts';
 import { drawFaults, raftBudget, SWARM_FAULT_KINDS } from './swarm/draw-faults.ts';
 import { drawMembership } from './swarm/draw-membership.ts';
 import { drawSettings } from './swarm/draw-settings.ts';
-import { SITUATIONS } from './swarm/draw-situations.ts';
+import { drawSituations } from './swarm/draw-situations.ts';
 import { withRevealingClients, withTriggers } from './swarm/draw-triggers.ts';
 
 /**
@@ -50,8 +49,7 @@ function draw(streams: RandomStreams, _settings: unknown, purpose: DrawPurpose):
     hasTriggers ? withRevealingClients(random, usual) : usual,
   );
   const { settings } = drawn;
-  const situations = pickSituations(streams, SITUATIONS, settings).flat();
-  const faults = [...drawFaults(streams, settings), ...drawn.faults, ...situations];
+  const faults = [...drawFaults(streams, settings), ...drawn.faults, ...drawSituations(streams, settings)];
   const plan = { settings: withTrueDriftBound(settings, faults), faults };
   return hasTriggers ? withTriggers(random, plan, purpose) : plan;
 }

@@ -1,38 +1,34 @@
-/**
- * Faults that together cause a rare situation. Each situation occurs in some swarm runs, and has its own random stream.
- */
-import { RAFT_MESSAGE_TYPES } from '@barksim/barkfs-nodes/raft';
-import { MILLISECOND, SECOND, type Fault, type NodeId, type RandomStream } from '@barksim/authoring';
-import { CRASH_POINTS, drawSeries, type Situation } from '@barksim/authoring/protocols';
-import type { RaftSettings } from '../settings.ts';
-import { FAULTS_END_MICROS } from '../settings.ts';
+/** Picks from the Raft kit's situations, plus two for this Raft's extensions: client sessions and operators. */
+import { MILLISECOND, type Fault, type NodeId, type RandomStream } from '@barksim/authoring';
+import { drawSeries, pickSituations, type RandomStreams, type Situation } from '@barksim/authoring/protocols';
+import { raftSituations } from '@barksim/authoring/raft';
+import { FAULTS_END_MICROS, type RaftSettings } from '../settings.ts';
 
-export const SITUATIONS: readonly Situation<RaftSettings>[] = [
-  { name: 'leader-isolations', ppm: 850_000, most: 4, draw: drawLeaderIsolation },
+const EXTENSION_SITUATIONS: readonly Situation<RaftSettings>[] = [
   { name: 'client-restarts', ppm: 200_000, draw: drawClientRestarts },
   { name: 'lost-disks', ppm: 200_000, draw: drawLostDisk },
-  { name: 'idle-clients', ppm: 80_000, draw: drawIdleClients },
-  { name: 'crash-in-handler', ppm: 80_000, draw: drawCrashInHandler },
-  { name: 'voter-without-leader', ppm: 80_000, draw: drawVoterWithoutLeader },
 ];
 
-/**
- * Cuts the leader off from the other servers, in both directions or in one. Clients still reach it, so it accepts
- * operations that it cannot commit, and may return stale reads.
- */
-function drawLeaderIsolation(random: RandomStream, { raft }: RaftSettings): Fault[] {
-  const { clusterSize, electionTimeoutMaxMicros } = raft;
+/** These keep the kit's rates, because they are short and many bugs need a leader change. */
+const LEADER_ISOLATIONS = ['raft/isolated-leader', 'raft/deaf-leader'];
+
+export function drawSituations(streams: RandomStreams, settings: RaftSettings): Fault[] {
+  const { clusterSize, electionTimeoutMinMicros } = settings.raft;
   const servers = Array.from({ length: clusterSize }, (_, node) => node);
-  const at = random.int(300 * MILLISECOND, FAULTS_END_MICROS - 100 * MILLISECOND);
-  const lengthMicros = random.int(Math.floor(electionTimeoutMaxMicros / 2), 4 * electionTimeoutMaxMicros);
-  const until = Math.min(at + lengthMicros, FAULTS_END_MICROS);
-  if (random.chance(600_000)) return [{ kind: 'partition', groups: [['leader'], servers], at, until }];
-  return [{ kind: 'one-way-partition', from: servers, to: ['leader'], at, until }];
+  const clients = Array.from({ length: settings.clientCount }, (_, slot) => clusterSize + slot);
+  const fromKit = raftSituations({ servers, clients, endMicros: FAULTS_END_MICROS }, electionTimeoutMinMicros);
+  return pickSituations(streams, [...fromKit.map(withSwarmRate), ...EXTENSION_SITUATIONS], settings).flat();
+}
+
+/** Makes a situation rarer. The swarm has many other faults, and the cluster needs time to make progress in between. */
+function withSwarmRate(situation: Situation<RaftSettings>): Situation<RaftSettings> {
+  if (LEADER_ISOLATIONS.includes(situation.name)) return situation;
+  return { ...situation, ppm: Math.floor(situation.ppm / 4), most: 1 };
 }
 
 /**
  * Restarts a client repeatedly while the network replays its messages. Each restart opens a new session, so leaders
- * receive late requests of earlier sessions (dissertation 6.3).
+ * receive late requests from earlier sessions (dissertation 6.3).
  */
 function drawClientRestarts(random: RandomStream, { raft, clientCount }: RaftSettings): Fault[] {
   const client = raft.clusterSize + random.int(0, clientCount - 1);
@@ -47,7 +43,7 @@ function drawClientRestarts(random: RandomStream, { raft, clientCount }: RaftSet
   ];
 }
 
-/** Erases the disk of a node around the time when an operator removes it. A later task may add the node again. */
+/** Wipes a node's disk at about the time an operator removes the node. A later task may add it back. */
 function drawLostDisk(random: RandomStream, { operators }: RaftSettings): Fault[] {
   const removals = operators.flatMap(({ tasks }) =>
     tasks.filter(({ aims }) => aims[0]!.kind === 'remove' && aims[0]!.node !== 'leader'),
@@ -57,52 +53,6 @@ function drawLostDisk(random: RandomStream, { operators }: RaftSettings): Fault[
   const at = atMicros + random.int(-50, 100) * MILLISECOND;
   const until = Math.min(at + random.int(5, 300) * MILLISECOND, FAULTS_END_MICROS);
   return [{ kind: 'crash-and-wipe', nodes: [aims[0]!.node as NodeId], at, until }];
-}
-
-/** Pauses all clients for seconds, so that no new entry helps to commit earlier ones. */
-function drawIdleClients(random: RandomStream, { raft, clientCount }: RaftSettings): Fault[] {
-  const nodes = Array.from({ length: clientCount }, (_, slot) => raft.clusterSize + slot);
-  const at = random.int(500 * MILLISECOND, FAULTS_END_MICROS - SECOND);
-  return [{ kind: 'pause', nodes, at, until: Math.min(at + random.int(SECOND, 4 * SECOND), FAULTS_END_MICROS) }];
-}
-
-/**
- * Isolates a server, then crashes it while it handles a message. If snapshots are frequent, the server needs one by
- * then, and crashes while it installs it.
- */
-function drawCrashInHandler(random: RandomStream, { raft }: RaftSettings): Fault[] {
-  const node = random.int(0, raft.clusterSize - 1);
-  const at = random.int(300 * MILLISECOND, FAULTS_END_MICROS - 3 * SECOND);
-  const healsAt = at + random.int(500, 2_500) * MILLISECOND;
-  const snapshotType = raft.snapshotChunkBytes > 0 ? 'install-snapshot-chunk' : 'install-snapshot';
-  const handling = raft.snapshotAfterEntries <= 10 ? snapshotType : random.pick(RAFT_MESSAGE_TYPES);
-  return [
-    { kind: 'isolation', nodes: [node], at, until: healsAt },
-    {
-      kind: 'crash-at',
-      nodes: [node],
-      point: random.pick(CRASH_POINTS),
-      handling,
-      occurrence: random.pick([1, 1, 1, 2]),
-      loss: drawLoss(random),
-      at: healsAt,
-      until: Math.min(healsAt + random.int(200, 3_000) * MILLISECOND, FAULTS_END_MICROS),
-    },
-  ];
-}
-
-/** Cuts one voter off from the leader, so that it starts elections, and restarts the nodes that it asks for votes. */
-function drawVoterWithoutLeader(random: RandomStream, { raft }: RaftSettings): Fault[] {
-  const voter = random.int(0, raft.clusterSize - raft.spareCount - 1);
-  const others: NodeId[] = [];
-  for (let node = 0; node < raft.clusterSize; node += 1) if (node !== voter) others.push(node);
-  const at = random.int(300 * MILLISECOND, FAULTS_END_MICROS - 2 * SECOND);
-  const until = at + random.int(500, 2_000) * MILLISECOND;
-  const restarts = drawSeries(random, { first: at, gap: [20, 200, MILLISECOND], endMicros: until }, (window) => {
-    const node = random.chance(500_000) ? 'best-follower' : random.pick(others);
-    return [{ kind: 'restart', nodes: [node], loss: drawLoss(random), at: window.at }];
-  });
-  return [{ kind: 'partial-partition', pairs: [['leader', voter]], at, until }, ...restarts];
 }
 
 function drawLoss(random: RandomStream): 'process' | 'power' {

@@ -23,23 +23,23 @@ describe('some runs of raft/swarm have', () => {
         ),
     ],
     [
-      'a crash while a server installs a snapshot',
+      'a crash while a server catches up',
       (plan) =>
-        has(plan, (fault) => fault.kind === 'crash-at' && fault.handling?.startsWith('install-snapshot') === true),
+        has(
+          plan,
+          (cut) => cut.kind === 'partition' && has(plan, ({ kind, at }) => kind === 'crash-at' && at === cut.until),
+        ),
     ],
     [
       'snapshots with many chunks',
       ({ settings }) => [3, 4, 5, 6, 7, 8, 9, 10].includes((settings as RaftSettings).raft.snapshotChunkBytes),
     ],
     [
-      'a voter that is cut off from the leader, while other servers restart',
+      'an immediate restart of the most likely next leader',
       (plan) =>
         has(
           plan,
-          (cut) =>
-            cut.kind === 'partial-partition' &&
-            cut.pairs[0]![0] === 'leader' &&
-            has(plan, ({ kind, at }) => kind === 'restart' && at === cut.at),
+          (fault) => fault.kind === 'crash' && fault.nodes[0] === 'best-follower' && fault.until === fault.at + 1,
         ),
     ],
   ])('%s', (_, isDrawn) => {
