@@ -43,5 +43,5 @@ export type {
   VerifyResult,
 } from '@barksim/barkfs-nodes/barkfs';
 
-// The masters speak Raft.
+// The masters exchange Raft messages.
 export { RAFT_MESSAGE_TYPES, type RaftMessage } from '@barksim/barkfs-nodes/raft';

@@ -8,7 +8,7 @@ import { READ_WRITE, replaceFile, withFile, writeAt } from './disk/system-calls.
 
 /** How far ahead the stored bound is set, which determines how often the file is rewritten. */
 const RESERVED_MICROS = 60 * SECOND;
-/** Less than a sector, so that an overwrite is atomic and needs no free space. */
+/** The file is smaller than a sector, so overwriting it is atomic and doesn't need free space. */
 const FILE_BYTES = 256;
 const BOOT_ID_FILE = '/proc/sys/kernel/random/boot_id';
 

@@ -90,7 +90,9 @@ export interface ChunkLocation {
   readonly handle: ChunkHandle;
   /** The version of all the listed replicas. `find-locations` returns 0 for a chunk that was never written. */
   readonly version: number;
-  /** `NO_SERVER` in a reply to `find-locations`, unless a strict read has to use the primary. */
+  /**
+   * The chunk's primary. In a reply to `find-locations`, this is `NO_SERVER` unless a strict read needs the primary.
+   */
   readonly primary: NodeId;
   /** The good replicas, or the corrupt ones if there are no good ones. Empty if none is reachable. */
   readonly replicas: readonly NodeId[];
@@ -221,7 +223,9 @@ export type ChunkReply =
       readonly offset: number;
       /** Length of the whole replica. */
       readonly chunkLength: number;
-      /** Shorter than requested if the replica ends earlier, or if the next block is corrupt or unreadable. */
+      /**
+       * The data read. It is shorter than requested if the replica ends, or the next block is corrupt or unreadable.
+       */
       readonly data: Payload;
     }
   | { readonly type: 'read-refused'; readonly request: number; readonly reason: ReadRefusal }
@@ -231,7 +235,7 @@ export type ChunkReply =
       readonly outcome: MutationOutcome;
       readonly handle: ChunkHandle;
       readonly version: number;
-      /** 0 if the primary did not apply the mutation. */
+      /** The mutation's serial number, or 0 if the primary didn't apply it. */
       readonly serial: number;
       /** Offset of the write or record in the chunk. */
       readonly offset: number;
@@ -256,7 +260,7 @@ export type PeerMessage =
       readonly handle: ChunkHandle;
       readonly version: number;
       readonly serial: number;
-      /** If false, the primary reports an error to the client. */
+      /** Whether the secondary applied the mutation. If not, the primary reports an error to the client. */
       readonly applied: boolean;
       /** Whether the mutation was rejected because the disk is full. */
       readonly diskIsFull: boolean;
@@ -268,7 +272,7 @@ export type PeerMessage =
       readonly handle: ChunkHandle;
       readonly version: number;
       readonly offset: number;
-      /** Ends before the first block that is corrupt or unreadable, and may therefore be empty. */
+      /** The piece's data. It stops at the first corrupt or unreadable block, so it may be empty. */
       readonly data: Payload;
       /** Length of the whole replica. */
       readonly length: number;
@@ -338,8 +342,8 @@ export type OrderBody =
       readonly origin?: ChunkOrigin & { readonly version: number };
     }
   /**
-   * Makes the server the primary. The lease counts from when the server adopted the version (docs/internals/barkfs.md,
-   * Clocks).
+   * Makes the server the primary. The lease is measured from when the server adopted the version
+   * (docs/internals/barkfs.md, Clocks).
    */
   | {
       readonly type: 'grant-lease';
@@ -359,7 +363,9 @@ export type OrderBody =
       readonly type: 'delete-replica';
       readonly handle: ChunkHandle;
       readonly version: number;
-      /** The `sentAt` of the report that the replica was corrupt. This protects a copy that has since replaced it. */
+      /**
+       * When the server reported the replica as corrupt (`sentAt`). Prevents deleting a newer copy that replaced it.
+       */
       readonly corruptAt?: Micros;
     };
 

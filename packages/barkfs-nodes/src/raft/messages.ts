@@ -123,7 +123,7 @@ export interface Snapshot {
   /** The configuration in effect at `lastIndex` (§7; dissertation 5.1). */
   readonly configuration: LoggedConfiguration;
   readonly sessions: readonly ClientSession[];
-  /** Undefined if sessions never expire. */
+  /** The session expiry state, or undefined if sessions never expire. */
   readonly expiry?: SessionExpiry | undefined;
   /** A copy of the state machine's state. */
   readonly machine: unknown;

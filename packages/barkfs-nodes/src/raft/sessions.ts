@@ -149,7 +149,7 @@ function refuseRequest(client: NodeId, session: number, sequence: number, host: 
   host.send(client, { type: 'session-expired', session, sequence });
 }
 
-/** Returns -1 if the session is not open. */
+/** Returns a session's position in the list of open sessions, or -1 if it isn't open. */
 function positionOfSession(expiry: SessionExpiry, client: NodeId, session: number): number {
   return expiry.open.findIndex((other) => other.client === client && other.session === session);
 }

@@ -52,7 +52,7 @@ export interface RaftState<Machine = any, Leader = any> {
   readonly options: RaftOptions;
   readonly self: NodeId;
 
-  /** Persistent. */
+  /** The latest term that the node has seen. Persistent. */
   currentTerm: number;
   /** Candidate that got this node's vote in `currentTerm`, or `NOBODY`. Persistent. */
   votedFor: NodeId;

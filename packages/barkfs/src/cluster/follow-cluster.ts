@@ -4,7 +4,9 @@ import type { RealNode } from 'barksim/host';
 import { watchCluster, type BarkfsCluster } from './cluster-folder.ts';
 import { masterOptionsOf, nodeOptionsOf } from './node-options.ts';
 
-/** Watches the cluster file, and stops the node if it is removed. Changing any option but `racks` takes a restart. */
+/**
+ * Watches the cluster file, and stops the node if it is removed. Changing any option but `racks` requires a restart.
+ */
 export function followCluster(folder: string, node: RealNode): void {
   const stop = watchCluster(folder, node.cluster as BarkfsCluster, {
     onChange(cluster) {

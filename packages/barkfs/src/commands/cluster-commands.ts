@@ -112,7 +112,7 @@ async function runServer(
   const chosen = candidates.find((node) => (name === undefined ? candidates.length === 1 : node.name === name));
   if (chosen === undefined)
     throw new SetupError(`expected the name of a ${role}: ${candidates.map((node) => node.name).join(' or ')}`);
-  // Otherwise V8 marks the whole heap after every few dozen MB of buffers, even though nearly all are short-lived.
+  // Without this flag, V8 marks the whole heap after every few dozen MB of buffers, though most are short-lived.
   if (role !== 'master') v8.setFlagsFromString('--no-incremental-marking');
   const options = { ...nodeOptionsOf(dir, cluster, chosen.name, programs), listen };
   const address = typeof http === 'string' ? http : chosen.http!;

@@ -53,7 +53,7 @@ export class FileSystem {
   ) {
     this.#sizeTimeoutMicros = Math.ceil(operationTimeoutMicros * SIZE_TIMEOUT_SHARE);
     this.run = run;
-    // The pieces in flight span at most two chunks, because a write must not skip one.
+    // The pieces in flight span at most two chunks, because a write must not skip a chunk.
     this.#pieceBytes = Math.min(MAX_PIECE_BYTES, Math.floor(chunkBytes / PARALLEL_PIECES));
     this.#uploads = `${OWN_DIRECTORY}/${gateway}`;
   }

@@ -40,7 +40,7 @@ function decodeName(encoded: string): string {
     const name = decodeURIComponent(encoded);
     if (!encoded.includes('#') && isValidName(name)) return name;
   } catch {
-    // Not UTF-8.
+    // The URL isn't valid UTF-8.
   }
   throw new HttpError(
     400,

@@ -8,7 +8,7 @@ import { encodePath, isWithin } from '../files/paths.ts';
 import { element, textNode } from './xml.ts';
 
 const MAX_LOCKS_PER_CLIENT = 1_000;
-/** Kept low because a listing repeats a directory's locks for every entry. */
+/** This limit is low because a listing repeats a directory's locks for every entry. */
 const MAX_SHARED_LOCKS = 32;
 const MAX_OWNER_LENGTH = 1_024;
 

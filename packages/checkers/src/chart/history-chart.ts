@@ -17,7 +17,7 @@ export interface ChartBar {
   /** The full description, shown on hover. */
   readonly text: string;
   readonly from: number;
-  /** Infinity if the operation is pending. */
+  /** Where the bar ends, or Infinity if the operation is pending. */
   readonly to: number;
   readonly role: BarRole;
   readonly isWitness: boolean;
@@ -36,7 +36,7 @@ export interface ChartLane {
 /** Plain data for drawing a checked history as a chart. */
 export interface HistoryChart {
   readonly lanes: readonly ChartLane[];
-  /** The states that the object could have been in while the blocked operation was running. */
+  /** The states that the object could have been in during the operation whose result can't be explained. */
   readonly statesMet: readonly string[];
   /** Remarks about the chart, such as how many operations it leaves out. */
   readonly notes: readonly string[];

@@ -12,7 +12,7 @@ import type { BarRole, ChartBar, HistoryChart } from './history-chart.ts';
 
 const MAX_STEPS = 2_000_000;
 const MAX_BARS = 400;
-/** How many operations to show after the blocked operation returned. */
+/** How many operations to show after the first impossible result. */
 const MAX_LATER = 8;
 
 /** Charts one independent part of a history. `part` must be sorted by invocation. */

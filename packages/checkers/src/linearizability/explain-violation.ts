@@ -16,7 +16,7 @@ import type { LinearizationSearch } from './linearization-search.ts';
 import type { Contradiction } from './value-flow.ts';
 
 export interface Explanation extends Contradiction {
-  /** States from which the witness has no legal order. */
+  /** The possible starting states. The witness has no legal order from any of them. */
   readonly statesBefore: readonly unknown[];
 }
 
@@ -120,7 +120,9 @@ class Explainer {
     return prefix;
   }
 
-  /** Splits the history at the last point before `blocked` was called when nothing was running or pending. */
+  /**
+   * Splits the history at the last idle point before `blocked` was called, where no operation was running or pending.
+   */
   #cutAtQuietMoment(operations: readonly Operation[], blocked: Operation): QuietCut {
     let cut = 0;
     let latestReturn = -Infinity;
@@ -221,6 +223,6 @@ function describeOthers(witness: readonly Operation[], blocked: Operation): stri
 interface QuietCut {
   readonly before: readonly Operation[];
   readonly after: readonly Operation[];
-  /** Possible states at the cut. */
+  /** The object's possible states at the point where the history is split. */
   readonly states: readonly unknown[];
 }

@@ -65,7 +65,7 @@ export class LinearizationSearch {
   #placeOf: number[] = [];
   readonly #lastInClass = new Map<number, number>();
 
-  /** One bit per completed operation: whether it is in the order. */
+  /** One bit per completed operation, set if the operation has been linearized. */
   #linearized = new Int32Array(0);
   readonly #visited = new VisitedConfigurations();
   #configuration = new Int32Array(0);
@@ -73,7 +73,7 @@ export class LinearizationSearch {
   #memoReady = false;
   #furthestReturn = -Infinity;
 
-  /** A stack of the observers taken without branching, so that backtracking can undo them. */
+  /** A stack of the read-only operations taken without branching, so that backtracking can undo them. */
   readonly #trail: number[] = [];
   readonly #frameOperation: number[] = [];
   readonly #frameState: number[] = [];
@@ -81,7 +81,7 @@ export class LinearizationSearch {
   readonly #frameCursor: number[] = [];
   readonly #frameLimit: number[] = [];
   readonly #frameNeedsUse: boolean[] = [];
-  /** Frame in which the last complete order ended. */
+  /** The search depth at which the last complete order was found. */
   #depth = 0;
 
   /** Searches for a legal order from the initial state. If there is none, searches again to collect `statesMet`. */
@@ -191,7 +191,7 @@ export class LinearizationSearch {
     this.#pendingUsed.push(false);
   }
 
-  /** Opens a frame: takes every legal observer, then looks the configuration up in the memo. */
+  /** Starts a search frame by linearizing every legal read-only operation, then checks the memo table. */
   #enter(depth: number, state: number, viaPending: boolean): 'complete' | 'open' | 'closed' {
     const model = this.#model;
     const next = this.#next;
@@ -303,7 +303,7 @@ export class LinearizationSearch {
     for (let at = this.#trail.length; at > this.#frameTrail[depth]!; at -= 1) this.#untake(this.#trail.pop()!);
   }
 
-  /** Adds the frame's configuration to the memo. The memo is prepared on first use: most searches never backtrack. */
+  /** Adds the frame's configuration to the memo table, which is set up lazily because most searches never backtrack. */
   #remember(depth: number): void {
     if (!this.#memoReady) {
       this.#windowWords = this.#widestWindow();
@@ -317,9 +317,9 @@ export class LinearizationSearch {
   }
 
   /**
-   * Writes the frame's configuration: the state, the first operation that is not in the order, a bit for each operation
-   * after it, and a bit for each pending operation. Only operations called before the first one returned can be in the
-   * order, so the size depends on the concurrency, not on the length of the history.
+   * Encodes the frame's configuration: the state, the first operation not yet linearized, a bit for each operation
+   * after it, and a bit for each pending operation. Only operations called before that first operation returned can be
+   * linearized, so the size depends on the concurrency rather than the length of the history.
    */
   #describe(depth: number): void {
     const configuration = this.#configuration;
@@ -338,7 +338,7 @@ export class LinearizationSearch {
     }
   }
 
-  /** Maximum distance from the first missing operation to the last one in the order, in words of 32 operations. */
+  /** Returns the maximum distance from the first unlinearized operation to the last linearized one, in 32-bit words. */
   #widestWindow(): number {
     const { invoked, returned, count } = this.#model;
     let widest = 1;

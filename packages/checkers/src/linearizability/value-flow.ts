@@ -12,7 +12,7 @@ import type { ValueFlow } from '../models/specification.ts';
 export interface Contradiction {
   /** The operation whose return completes the contradiction. */
   readonly blocked: Operation;
-  /** Sorted by invocation. */
+  /** The operations that prove the violation, sorted by invocation. */
   readonly witness: readonly Operation[];
   readonly explanation: string;
 }

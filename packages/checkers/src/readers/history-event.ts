@@ -29,14 +29,14 @@ export interface ParsedOperation {
   /** `open` if the completion was not recorded. Like `info`, this means that the outcome is unknown. */
   readonly outcome: 'ok' | 'fail' | 'info' | 'open';
   readonly invokedOrder: number;
-  /** Infinity unless the outcome is `ok` or `fail`. */
+  /** Position of the completion in the history. Infinity unless the outcome is `ok` or `fail`. */
   readonly returnedOrder: number;
   /** Line of the call, or of the completion if the call was not recorded. */
   readonly line: number;
 }
 
 export interface ReadHistory {
-  /** Sorted by invocation. */
+  /** The parsed operations, sorted by invocation. */
   readonly operations: readonly ParsedOperation[];
   /** Notes on ignored lines and on assumptions made about the file. */
   readonly notes: readonly string[];

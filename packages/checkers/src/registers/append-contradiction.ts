@@ -20,7 +20,10 @@ interface Read {
 
 type Appends = ReadonlyMap<string, Operation>;
 
-/** Finds a contradiction, if any. Gives up if the key has other kinds of operations, or if splitting is ambiguous. */
+/**
+ * Finds a contradiction, if any. Gives up if the key has other kinds of operations, or if a value can't be split
+ * unambiguously into the appended strings.
+ */
 export function findAppendContradiction(
   operations: readonly Operation[],
   initial: unknown,
@@ -109,7 +112,7 @@ function findMissingText(reads: readonly Read[], appends: Appends): Contradictio
   return undefined;
 }
 
-/** Finds two appends that ran one after the other, where a read shows the second without the first before it. */
+/** Finds a read that shows an append without an earlier, non-overlapping append in front of it. */
 function findWrongOrder(reads: readonly Read[], appends: Appends): Contradiction | undefined {
   const longest = reads.toSorted((left, right) => right.value.length - left.value.length)[0];
   if (longest === undefined) return undefined;

@@ -2,9 +2,9 @@
  * Decides linearizability of a register in which every value is written once (Gibbons and Korach, "Testing Shared
  * Memories", SIAM J. Comput. 1997). Each read then identifies the write it saw, and no search is needed.
  *
- * The write of a value and its reads form a cluster. In a legal order, the operations of a cluster are adjacent.
- * Cluster A must come before cluster B if an operation of A returned before an operation of B was called: `firstReturn`
- * of A is less than `lastCall` of B. The history is linearizable unless
+ * A write and the reads that saw it form a cluster. In a legal order, a cluster's operations are adjacent. Cluster A
+ * must come before cluster B if an operation of A returned before an operation of B was called: `firstReturn` of A is
+ * less than `lastCall` of B. The history is linearizable unless
  *
  * 1. a read returned a value that was not written, or returned before the write of its value was called, or
  * 2. two clusters must each come before the other.
@@ -19,7 +19,7 @@ import type { Specification } from '../models/specification.ts';
 
 interface Cluster {
   readonly value: unknown;
-  /** Undefined for the initial value. */
+  /** The operation that wrote the value. Undefined for the initial value. */
   readonly write: Operation | undefined;
   /** The operation that returned first. Undefined for the initial value. */
   firstReturned: Operation | undefined;

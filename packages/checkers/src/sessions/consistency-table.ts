@@ -44,7 +44,7 @@ export interface ConsistencyTableOptions {
 const MAX_REDUCED_OPERATIONS = 150;
 
 type ModelFinding = Omit<SessionModelVerdict, 'model'> & {
-  /** A cycle in the nodes of `history`, if there is no witness yet. */
+  /** A cycle among the nodes in `history` that proves the violation. Used if there is no witness yet. */
   readonly cycle?: readonly OrderEdge[];
   readonly history?: SessionHistory;
 };

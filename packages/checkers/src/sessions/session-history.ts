@@ -15,7 +15,7 @@ export const INITIAL = 0;
 
 /** A read or a write. */
 export interface AccessNode {
-  /** Undefined for node 0. */
+  /** The operation that this node represents. Undefined for node 0 (`INITIAL`). */
   readonly operation: Operation | undefined;
   /** Index of the client. -1 for node 0. */
   readonly client: number;

@@ -15,12 +15,12 @@ export const INITIAL = 0;
 /** A read of a value that another transaction wrote. */
 export interface OutsideRead {
   readonly key: string;
-  /** Node of the writer. */
+  /** The node for the transaction that wrote the value. */
   readonly from: number;
 }
 
 export interface TransactionNode {
-  /** Undefined for node 0. */
+  /** The transaction that this node represents. Undefined for node 0 (`INITIAL`). */
   readonly transaction: Transaction | undefined;
   /** The session's index and the transaction's position in that session. Both are -1 for node 0. */
   readonly session: number;

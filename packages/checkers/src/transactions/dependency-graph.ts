@@ -56,9 +56,7 @@ export class DependencyGraph {
     this.#outgoing[dependency.from]!.push(dependency);
   }
 
-  /**
-   * Returns one short cycle per kind of anomaly, using session or real-time edges only if there is none without them.
-   */
+  /** Returns one short cycle per kind of anomaly, preferring cycles without session or real-time edges. */
   namedCycles(): NamedCycle[] {
     const found: NamedCycle[] = [];
     if (this.#components(ALL_KINDS) === undefined) return found;

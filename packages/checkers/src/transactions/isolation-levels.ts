@@ -233,7 +233,7 @@ function reasonOf({ kind, key, reader, from, to }: OrderEdge, label: (node: numb
   }
 }
 
-/** Adya's name for the cycle. An `overwritten` edge stands for an anti-dependency of its reader. */
+/** Returns Adya's name for the cycle. An `overwritten` edge represents an anti-dependency from the edge's reader. */
 function anomalyOf(cycle: readonly OrderEdge[], level: IsolationLevel): string {
   const seesReads = cycle.some(({ kind }) => kind === 'reads' || kind === 'overwritten');
   switch (level) {

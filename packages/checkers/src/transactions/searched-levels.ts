@@ -42,7 +42,7 @@ export function searchLevel(history: AtomicHistory, level: SearchedLevel, maxSte
   if (order.cycle !== undefined) return { holds: 'no', cycle: inNodes(order.cycle, units), steps: 0 };
 
   const indexes = [...units.keys()];
-  // Of a unit's predecessors in one session, the last one implies all the others.
+  // A unit only needs its last predecessor in each session, because session order implies the others.
   const isLastBefore = (other: number, index: number): boolean => {
     const isImplied = units[other + 1]?.previous === other && order.isBefore(other + 1, index);
     return !isImplied && order.isBefore(other, index);

@@ -1,7 +1,7 @@
 /**
  * Searches depth-first for a serial order of transactions in which every read sees the latest write. The search never
- * overwrites a version that still has readers, so a dead end depends only on which units have been placed, not on their
- * order.
+ * overwrites a version that still has readers, so a dead end depends only on which transactions have been placed, not
+ * on their order.
  */
 import { byInvocation, byReturn } from '../history/operation.ts';
 import type { SearchOutcome } from '../linearizability/linearization-search.ts';

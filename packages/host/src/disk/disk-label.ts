@@ -29,7 +29,7 @@ export async function claimDisk(owner: DiskOwner): Promise<() => void> {
   makeDirectory(directory);
   const unlock = await lockDirectory(directory);
   try {
-    // Another process may have come and gone since the first check.
+    // Another process may have labeled the directory and exited since the first check.
     if (!checkLabel(owner)) replaceFile(path.join(directory, LABEL_FILE), `${JSON.stringify(labelOf(owner))}\n`);
     return unlock;
   } catch (error) {

@@ -166,9 +166,7 @@ export class Journal<Head> {
     writeAt(this.#mark, 0, [mark]);
   }
 
-  /**
-   * Starts a new segment early so that the current one can be removed. Syncs the directory so that one always exists.
-   */
+  /** Starts a new segment early so the current one can be removed. Syncs the directory so a segment always exists. */
   startSegment(): void {
     if (this.#segments.at(-1)!.start === this.end) return;
     this.#openSegment(this.end);

@@ -133,7 +133,7 @@ export class RealDisk implements Disk {
 
   async #syncUntilDone(): Promise<void> {
     do {
-      // Let other writes from this event loop iteration join the group.
+      // Let other writes from this event loop iteration share the sync.
       await new Promise(setImmediate);
       if (this.#durableCount < this.#wantedCount && !this.#isStopped) await this.#syncGroup();
       for (let left = this.#awaiting.length; left > 0 && !this.#isStopped; left -= 1) {

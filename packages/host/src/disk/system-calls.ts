@@ -1,4 +1,6 @@
-/** File operations that handle short reads and writes, and convert errors to those in the node contract. */
+/**
+ * File operations that handle short reads and writes, and convert errors to the disk errors that node programs expect.
+ */
 import fs from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';

@@ -1,6 +1,7 @@
 /**
  * Sends frames to one node, connecting on demand and reconnecting after failures. Frames are dropped if the node is
- * unreachable or too slow, which the node contract allows. Within a connection, they are never duplicated or reordered.
+ * unreachable or too slow, which node programs must tolerate. Within a connection, they are never duplicated or
+ * reordered.
  */
 import type net from 'node:net';
 import { totalBytes } from '../encoding.ts';

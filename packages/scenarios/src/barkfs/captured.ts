@@ -1,4 +1,4 @@
-/** The scenario that replays captures from a real BarkFS cluster and checks the swarm's safety properties. */
+/** The scenario that replays captures from a real BarkFS cluster and checks the BarkFS safety properties. */
 import { defineScenario, group, observer, SECOND, type Scenario } from '@barksim/authoring';
 import type { Plan } from '@barksim/authoring/protocols';
 import {

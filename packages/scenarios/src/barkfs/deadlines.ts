@@ -161,7 +161,7 @@ export function findUnavailableChunk(view: WorldView, options: BarkfsOptions): s
 }
 
 /**
- * Whether some chunks are unavailable and the injected faults account for all of them. This is the only case in which
+ * Whether some chunks are unavailable, and the injected faults explain every such chunk. This is the only case in which
  * reads and writes may keep failing after the last fault.
  */
 export function faultsExplainDataLoss(view: WorldView, options: BarkfsOptions): boolean {

@@ -1,7 +1,7 @@
 /**
- * The liveness phase for BarkFS scenarios. The healed core consists of all masters, all clients, and at least as many
- * chunk servers as a chunk has replicas. The other chunk servers stay faulty. Every master is healed because a faulty
- * one could remain leader while the chunk servers can't reach it.
+ * The liveness phase for BarkFS scenarios. It heals all masters, all clients, and at least as many chunk servers as a
+ * chunk has replicas. The other chunk servers stay faulty. Every master is healed because a faulty one could remain
+ * leader while the chunk servers can't reach it.
  *
  * Full replication is not required, because replicas on faulty servers may count as current.
  */

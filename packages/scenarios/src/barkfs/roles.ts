@@ -10,7 +10,7 @@ export const barkfsRoles: NonNullable<FaultOptions<string, any, BarkfsSettings>[
   primary: ({ cs }) => findPrimary(cs)?.primary,
   /** The first secondary in that primary's lease. */
   secondary: ({ cs }) => findPrimary(cs)?.secondary,
-  /** The leading master. */
+  /** The master that is currently the leader. */
   leader: (_nodes, { view, settings }) => findLeadingMaster(view, clusterOptions(settings))?.node,
 };
 

@@ -80,7 +80,10 @@ function withThreeServers(settings: BarkfsSettings, { faults }: Plan): BarkfsSet
   };
 }
 
-/** Starts the quiet period earlier. Only used for failures within that period, because it allows no interventions. */
+/**
+ * Starts the final fault-free period earlier. This only applies to failures within that period, because the shrinker
+ * can't drop or delay individual messages there.
+ */
 function withEarlierQuiet(
   settings: BarkfsSettings,
   { faults }: Plan,

@@ -40,7 +40,7 @@ const storage = (backsOff: boolean) =>
 export const dynamodb2015 = defineScenario({
   name: 'incident/dynamodb-2015',
   description: 'DynamoDB, 2015: a brief network outage sets off an endless retry storm',
-  // 25 replies per second are enough if 40 servers ask every 10 seconds, but not if they ask every second.
+  // 25 replies per second is enough if 40 servers each send a request every 10 seconds, but not every second.
   nodes: { metadata: group(metadata, { count: 1, capacity: oneWorker(40) }), storage: [40, storage(true)] },
   faults: [{ kind: 'isolation', nodes: ['metadata1'], hold: true, at: 10 * SECOND, until: 22 * SECOND }],
   duration: '85s',

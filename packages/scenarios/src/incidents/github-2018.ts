@@ -3,7 +3,7 @@ import { always, defineScenario, program, SECOND, type Node } from '@barksim/aut
 
 type Message = { type: 'copy'; rows: string[] };
 
-/** A database that, as primary, takes a write every 15 s and replicates it later. The replica also manages failover. */
+/** A database. The primary accepts a write every 15 s and replicates it later. The replica also manages failover. */
 const database = (failsOver: boolean) =>
   program({
     start(node: Node<Message>) {

@@ -74,7 +74,7 @@ export function raftNodes({ raft, clientCount, operators, clocks, capacity, ...s
  */
 export function observeExtensions(testerCount = 0): CreateObserver<RaftSettings> {
   return (view, report, { settings, liveness, onlyHarm }) => {
-    // Skip the progress checks if some faults never end (a liveness phase), or if only harm is checked.
+    // Skip the progress checks if some faults never end (a liveness phase), or if `onlyHarm` is set.
     const hasQuietTime = liveness === undefined && onlyHarm !== true;
     const options = {
       clusterSize: settings.raft.clusterSize,

@@ -52,8 +52,9 @@ export function raftLiveness({ raft: { clusterSize }, clientCount }: RaftSetting
 function adaptSettings(settings: RaftSettings): RaftSettings {
   return {
     ...settings,
-    // Without PreVote and CheckQuorum, an outside server could disrupt the core forever (dissertation 6.2, 9.6). Spare
-    // servers and operator tasks are removed so that the core remains a majority of the configuration.
+    // Without PreVote and CheckQuorum, a faulty server could disrupt the healed servers (the core) forever
+    // (dissertation 6.2, 9.6). Spare servers and operator tasks are removed so that the core remains a majority of the
+    // configuration.
     raft: { ...settings.raft, preVote: true, checkQuorum: true, spareCount: 0 },
     operators: settings.operators.map((operator) => ({ ...operator, tasks: [] })),
     // A leader with slow links may take longer than a client would wait.
@@ -61,7 +62,7 @@ function adaptSettings(settings: RaftSettings): RaftSettings {
   };
 }
 
-/** Picks the core: all clients, plus a random bare majority made up of servers whose logs are intact. */
+/** Picks the nodes to heal: all clients, plus a random bare majority made up of servers whose logs are intact. */
 function chooseCore(view: WorldView, random: RandomStream, clusterSize: number, clientCount: number): LivenessCore {
   const members = Array.from({ length: clusterSize }, (_, node) => node).filter((node) => hasIntactLog(view, node));
   while (members.length > (clusterSize >> 1) + 1) members.splice(random.int(0, members.length - 1), 1);
@@ -97,7 +98,7 @@ function findLaggingServer(view: WorldView, servers: readonly NodeId[], start: P
   return undefined;
 }
 
-/** Checks progress when the core has no leader. Returns a description of the stall, if there is one. */
+/** Checks progress when no healed server is the leader. Returns a description of the stall, if there is one. */
 function findStall(view: WorldView, core: LivenessCore, clusterSize: number, start: PhaseStart): string | undefined {
   if (hasConnectedLeaderOutside(view, core, clusterSize)) return undefined;
   const elapsedMicros = view.nowMicros - start.atMicros;
@@ -111,7 +112,7 @@ function findStall(view: WorldView, core: LivenessCore, clusterSize: number, sta
 }
 
 /**
- * Whether a leader outside the core is in contact with another server. A fully isolated leader must step down
+ * Whether a leader that wasn't healed is in contact with another server. A fully isolated leader must step down
  * (dissertation 6.2).
  */
 function hasConnectedLeaderOutside(view: WorldView, core: LivenessCore, clusterSize: number): boolean {

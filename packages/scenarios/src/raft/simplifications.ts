@@ -22,7 +22,7 @@ const SHORT_BOUND_MICROS = 2 * SECOND;
 export const raftSimplifications: readonly Simplification<RaftSettings>[] = simplifySettings<RaftSettings>([
   (settings) => ({ ...settings, operators: [] }),
   ...[0, 0.25, 0.5, 0.75].map(withEarlierQuiet),
-  // A healed core must commit new entries, so it needs clients.
+  // A liveness phase requires new entries to be committed, so it needs clients.
   (settings, plan, failedAt) => (plan.liveness === undefined ? atMostClients(0)(settings, plan, failedAt) : undefined),
   atMostClients(1),
   atMostClients(2),
@@ -138,7 +138,7 @@ function withoutTask(operator: number, removed: number): RaftChange {
 /**
  * Starts the fault-free period earlier, but not before the last fault ends or within a second of the last membership
  * change. `share` is the fraction of the slack to keep. This only applies to failures during the fault-free period,
- * because interventions aren't allowed there.
+ * because the shrinker can't drop or delay individual messages there.
  */
 function withEarlierQuiet(share: number): RaftChange {
   return (settings, { faults }, failedAtMicros) => {

@@ -52,7 +52,7 @@ export function writeCheckpoint(
   else state.isCheckpointing = false;
 }
 
-/** Returns false if the disk is full. */
+/** Writes a replica's metadata to its cell. Returns false if the disk is full. */
 function writeCell(state: ChunkServerState, replica: StoredReplica, upTo: number, host: ChunkServerHost): boolean {
   const { handle } = replica;
   const isDeleted = !state.replicas.has(handle);
@@ -117,7 +117,7 @@ function readCheckpoint(name: string, { disk, probe }: ChunkServerHost): Replica
   return undefined;
 }
 
-/** Returns false if a record is corrupt. */
+/** Replays the log on top of the checkpointed replicas. Returns false if a record is corrupt. */
 function replayLog(
   state: ChunkServerState,
   checkpoints: ReadonlyMap<ChunkHandle, ReplicaCheckpoint>,

@@ -1,6 +1,6 @@
 /**
- * The chunk server's protocol decisions, as functions that a known bug can replace. All times are on the server's
- * monotonic clock.
+ * The chunk server's protocol decisions, as functions that can be replaced to inject a known bug. All times are on the
+ * server's monotonic clock.
  */
 import type { Micros } from '@barksim/authoring';
 import type { Payload } from '@barksim/authoring/protocols';
@@ -23,7 +23,7 @@ export interface ChunkServerRules {
    * server can't be paused between the check and the mutation.
    */
   holdsLease(replica: Replica, version: number, now: Micros): boolean;
-  /** Whether to extend a lease in use (GFS §3.1). */
+  /** Whether to request an extension for a lease that is in use (GFS §3.1). */
   wantsExtension(lease: HeldLease, now: Micros): boolean;
   /** Whether to adopt a version. Versions never decrease. Even corrupt replicas adopt them, so they remain usable. */
   mayAdopt(replica: Replica, version: number): boolean;
@@ -40,7 +40,9 @@ export interface ChunkServerRules {
   recordFits(replica: Replica, record: Payload, options: BarkfsOptions): boolean;
   /** Whether all secondaries have applied the mutation. */
   isComplete(mutation: MutationInFlight): boolean;
-  /** Whether the replica is as new as the client expects. A strict read must not see the writes of a later lease. */
+  /**
+   * Whether the replica's version is recent enough. A strict read must also not see writes made under a later lease.
+   */
   mayServe(replica: Replica, version: number, options: BarkfsOptions): boolean;
   /** Verifies block-aligned data before it is sent to a client or another server (GFS §5.2). */
   blocksAreIntact(data: Payload, checksums: readonly number[], blockBytes: number): boolean;
@@ -51,7 +53,7 @@ export interface ChunkServerRules {
    * mask existing corruption (GFS §5.2).
    */
   mustVerifyBeforeWrite(): boolean;
-  /** Whether to obey a delete command. It may have been delayed until after a new copy replaced the replica. */
+  /** Whether to obey a delete command. A delayed command may arrive after a new copy has replaced the replica. */
   mayDelete(replica: Replica, version: number, corruptAt: Micros | undefined): boolean;
 }
 

@@ -17,9 +17,9 @@ import type { StoredReplica } from './replica-log.ts';
 /** All times are on the server's monotonic clock. */
 export interface ChunkServerState {
   options: BarkfsOptions;
-  /** `unreported` covers changes since this time: the latest report that a master confirmed, or else the boot. */
+  /** When the last acknowledged report was sent, initially the boot time. `unreported` holds the changes since then. */
   reportedAt: Micros;
-  /** Whether the disk had no replicas at boot: it is new, a replacement, or its log was corrupt. */
+  /** Whether the disk had no replicas at boot, because it was new, had been replaced, or had a corrupt log. */
   diskWasEmpty: boolean;
   /** The master that this server reports to, and when that master last replied or was chosen. */
   master: FollowedLeader;
@@ -32,7 +32,7 @@ export interface ChunkServerState {
   term: number;
   /** Number of registrations since the last reply. */
   registrationsSent: number;
-  /** In order of creation. */
+  /** The server's replicas, in order of creation. */
   replicas: Map<ChunkHandle, Replica>;
   /** Changes that are in the log, but not yet in the files, oldest first. Reads include them. */
   fileChanges: FileChange[];
@@ -72,7 +72,7 @@ export interface ChunkServerState {
 
 /** A pending change to a file. It must not be applied until its log record is durable. */
 export type FileChange = {
-  /** Index of the record. */
+  /** Index of the change's log record. */
   readonly index: number;
   readonly file: string;
 } & (
@@ -90,11 +90,11 @@ export interface Replica {
   serial: number;
   file: string;
   length: number;
-  /** Never modified in place, because log records may share the array. */
+  /** One checksum per block. The array is never modified in place, because log records may share it. */
   checksums: readonly number[];
   /** Index of the last log record for this replica. */
   changedIndex: number;
-  /** In ascending order. A corrupt replica rejects mutations and leases, but its intact blocks can still be read. */
+  /** Sorted indexes of the corrupt blocks. A corrupt replica rejects mutations and leases, but serves intact blocks. */
   corruptBlocks: readonly number[];
   /** When the first corrupt block was found, or 0. */
   corruptSince: Micros;
@@ -145,7 +145,7 @@ export interface MutationInFlight {
 }
 
 export interface CloneInProgress {
-  /** Distinguishes copies of the same chunk. */
+  /** An id that distinguishes this copy operation from others for the same chunk. */
   readonly number: number;
   /** Whether all pieces have been written to the file. */
   isComplete: boolean;

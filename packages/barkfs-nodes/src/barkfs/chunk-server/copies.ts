@@ -79,7 +79,7 @@ export function copyLocally(
   const origin = order.origin!;
   const earlier = state.clones.find((other) => other.handle === handle);
   if (earlier !== undefined) {
-    // A copy can outlast its version round, in which case the next round reuses it.
+    // Copying can take longer than the version round that started it. The next round then reuses the copy.
     if (earlier.sources.length === 0) earlier.version = Math.max(earlier.version, version);
     return;
   }
@@ -139,7 +139,10 @@ export function onPullChunk(
   host.disk.file(replica.file).prefetch(request.offset, copyBytes, loaded);
 }
 
-/** Sends one piece. The version is fenced, so its data can't change (docs/internals/barkfs.md, Re-replication). */
+/**
+ * Sends one piece of a copy. The data can't change meanwhile, because the master has blocked writes at this version
+ * (docs/internals/barkfs.md, Re-replication).
+ */
 export function sendPiece(
   rules: ChunkServerRules,
   state: ChunkServerState,

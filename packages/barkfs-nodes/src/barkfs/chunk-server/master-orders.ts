@@ -56,11 +56,11 @@ export function onOtherMaster(
   host: ChunkServerHost,
 ): void {
   followMaster(state, host, leader);
-  // Without a hint there may be no leader right now, so registration waits until the next tick.
+  // If the redirect doesn't identify a leader, there may not be one, so wait until the next tick to register.
   if (state.master.isHint && rules.mustRegister(state)) register(state, host);
 }
 
-/** Switches to another master. `named` is the leader according to the current one. */
+/** Switches to another master. `named` is the leader that the current master pointed to. */
 function followMaster(state: ChunkServerState, host: ChunkServerHost, named?: NodeId): void {
   state.masterHeardAt = host.clock.monotonic();
   const before = state.master.node;
@@ -186,7 +186,7 @@ function adoptVersion(
 ): void {
   const { handle, version, create, origin } = message;
   const replica = state.replicas.get(handle);
-  // A replica left over from an abandoned first round was never written to, so it is safe to recreate.
+  // If the chunk's creation was abandoned, the leftover replica was never written to, so it is safe to recreate.
   if (replica === undefined || (create && isCorrupt(replica) && replica.version < version)) {
     if (!create || !rules.mayCreate(state, handle)) return;
     if (origin !== undefined) return copyLocally(rules, state, message, host);
@@ -200,7 +200,7 @@ function adoptVersion(
 }
 
 /**
- * Becomes primary. The lease counts from when this server adopted the version, which is earlier than the grant
+ * Becomes primary. The lease is measured from when this server adopted the version, which is earlier than the grant
  * (docs/internals/barkfs.md, Clocks).
  */
 function acceptLease(

@@ -90,7 +90,7 @@ interface PlannedMutation {
   readonly data: Payload;
 }
 
-/** Returns undefined if the pushed data is missing. */
+/** Works out the mutation to apply for a request. Returns undefined if the pushed data is missing. */
 function planMutation(
   rules: ChunkServerRules,
   state: ChunkServerState,

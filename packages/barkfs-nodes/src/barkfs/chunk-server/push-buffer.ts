@@ -3,7 +3,7 @@ import { joinPayloads, type Payload } from '@barksim/authoring/protocols';
 import type { ChunkRequest, MutationData, PushId } from '../messages.ts';
 import type { ChunkServerHost, ChunkServerState, PushedData } from './chunk-server-state.ts';
 
-/** Stores a piece and forwards it immediately. Only the last server acks, since every piece has passed the others. */
+/** Stores a piece of pushed data and forwards it immediately. Only the last server in the chain sends an ack. */
 export function onPushData(
   state: ChunkServerState,
   message: Extract<ChunkRequest, { type: 'push-data' }>,

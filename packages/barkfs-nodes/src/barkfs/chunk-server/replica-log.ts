@@ -69,7 +69,7 @@ export function isReplicaCell(name: string): boolean {
 export function applyRecord(replica: StoredReplica | undefined, record: ReplicaRecord): StoredReplica | undefined {
   if (record.type === 'installed') return record.replica;
   if (record.type === 'deleted' || replica === undefined) return undefined;
-  // List the fields explicitly, because spreading a replica is several times slower.
+  // List the fields explicitly, because object spread is several times slower.
   const { handle, version, file, length, checksums } = replica;
   if (record.type === 'version-adopted') return { handle, version: record.version, serial: 0, file, length, checksums };
   const changed = checksums.slice();

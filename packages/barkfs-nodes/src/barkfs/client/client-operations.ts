@@ -44,7 +44,7 @@ export type OperatorOperation =
 export type ClientOperation = FileOperation | OperatorOperation;
 
 export interface VerifyResult {
-  /** Reaches 0 once every replica has been verified and the master knows which ones are corrupt. */
+  /** Number of replicas left. Reaches 0 once all are verified and the master knows which ones are corrupt. */
   readonly replicasLeft: number;
   readonly corruptReplicas: number;
 }
@@ -54,7 +54,7 @@ export interface ReportResult<Subject extends ReportSubject = ReportSubject> {
 }
 
 export interface DrainResult {
-  /** Once this reaches 0, the server can be shut down. Null while the server isn't registered. */
+  /** Number of replicas left to move, or null if the server isn't registered. At 0, the server can be shut down. */
   readonly replicasLeft: number | null;
 }
 

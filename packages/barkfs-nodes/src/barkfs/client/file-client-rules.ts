@@ -1,6 +1,6 @@
 /**
- * The file client's protocol decisions, as functions that a known bug can replace. All times are on the client's
- * monotonic clock.
+ * The file client's protocol decisions, as functions that can be replaced to inject a known bug. All times are on the
+ * client's monotonic clock.
  */
 import type { Micros } from '@barksim/authoring';
 import { LAST_CHUNK } from '../messages.ts';
@@ -21,7 +21,7 @@ export interface FileClientRules {
   needsNewLease(operation: ActiveOperation): boolean;
 }
 
-/** Failures before the client requests a new lease. A single failure is often just a lost message. */
+/** Number of failures before the client requests a new lease. A single failure is often just a lost message. */
 const FAILURES_PER_LEASE = 2;
 
 export const correctFileClientRules: FileClientRules = {

@@ -11,7 +11,7 @@ export interface FileClientState {
   caller: Caller<BarkfsMessage>;
   /** The session with the masters, or 0 (docs/internals/barkfs.md, Retries). */
   session: number;
-  /** Locations by path and chunk index, oldest first. */
+  /** Cached chunk locations, keyed by path and chunk index, oldest first. */
   cache: Map<string, CachedChunk>;
   nextOperation: number;
   /** The operations in progress, keyed by id. */
@@ -31,7 +31,7 @@ export interface CachedChunk extends ChunkLocation {
 export interface ActiveOperation {
   readonly id: number;
   readonly operation: ClientOperation;
-  /** Empty if the operation doesn't take a path. */
+  /** The operation's path, or an empty string if it doesn't take one. */
   readonly path: string;
   /** Calls with this number or higher were made after the operation began. */
   readonly firstCall: number;
@@ -40,7 +40,7 @@ export interface ActiveOperation {
   /** The pending call's number, or 0. */
   call: number;
   retryTimer: TimerId;
-  /** One piece per chunk. An append has one piece, whose chunk is not known at first. */
+  /** The operation, split into one piece per chunk. An append has one piece, whose chunk isn't known at first. */
   pieces: PlannedPiece[];
   position: number;
   /** The location used for the most recent call to a chunk server. */
@@ -51,7 +51,7 @@ export interface ActiveOperation {
   lastError: Errno;
   /** Selects the replica for the next read. */
   replicaCursor: number;
-  /** The highest version at which the primary has failed to serve this piece, or 0. */
+  /** The highest chunk version at which the current piece failed on the primary, or 0. */
   failedVersion: number;
   /** Number of changes that may have been applied, even though the operation hasn't succeeded. */
   changesInDoubt: number;
@@ -81,7 +81,7 @@ export interface PartialRead {
 export type FileStatus = Extract<NamespaceResult, { kind: 'file' }>;
 
 export interface PlannedPiece {
-  /** `LAST_CHUNK` for an append, until the master has replied. */
+  /** The chunk's index in the file. For an append, this is `LAST_CHUNK` until the master replies. */
   readonly index: number;
   readonly offset: number;
   readonly length: number;

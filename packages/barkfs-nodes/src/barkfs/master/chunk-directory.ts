@@ -104,13 +104,13 @@ export function updateNeed(rules: MasterRules, master: MasterNode, handle: Chunk
   if (coordination.replicas.length === 0 && chunk === undefined) leading.coordination.delete(handle);
 }
 
-/** Whether a chunk with no good current replica can be assembled from blocks, or recovered by fencing older ones. */
+/** Whether a chunk with no good current replica can be rebuilt from intact blocks or recovered from older replicas. */
 function hasOtherSource(coordination: ChunkCoordination, chunk: ChunkMetadata): boolean {
   const hasReserve = usableReplicas(coordination.replicas, chunk).some(({ version }) => version < chunk.version);
   return hasReserve || assemblySources(coordination, chunk).length > 0;
 }
 
-/** Whether a chunk has more current replicas than its goal, or stale or corrupt ones that are no longer needed. */
+/** Whether a chunk has more current replicas than its replication goal, or unneeded stale or corrupt ones. */
 function hasSurplus(rules: MasterRules, chunk: ChunkMetadata | undefined, known: number, current: number): boolean {
   if (chunk === undefined) return known > 0;
   return current > chunk.replicationGoal || (current < known && rules.mayDeleteBadReplica(current, chunk));

@@ -84,7 +84,7 @@ function chunkFor({ machine }: MasterNode, file: FileMetadata, { reads, index }:
   return reads ? readableChunk(machine, handle) : machine.chunks.get(handle)!;
 }
 
-/** Returns undefined if the client has to wait. */
+/** Returns the chunk location to send to a client, or undefined if the client has to wait. */
 function findLocation(
   rules: MasterRules,
   master: MasterNode,
@@ -140,7 +140,7 @@ function enqueue(queue: WaitingClient[], waiting: WaitingClient): void {
   if (!isKnown) queue.push(waiting);
 }
 
-/** Replies to the clients that can now be served, and starts a version round for the rest. */
+/** Replies to the clients that can now be served, and starts raising the chunk's version for the rest. */
 export function serveWaitingClients(
   rules: MasterRules,
   master: MasterNode,
@@ -172,7 +172,8 @@ function refuseIfLost(master: MasterNode, coordination: ChunkCoordination, host:
   const stored = master.machine.chunks.get(chunk.origin?.source ?? 0) ?? chunk;
   const lostCount = findLostBlocks(master, stored, host.clock.monotonic()).length;
   if (lostCount === 0) return;
-  // The surviving blocks may be on a server that is down. They don't count for a copy, which needs its whole source.
+  // Readers keep waiting if the surviving blocks may be on a server that is down. This doesn't apply to a chunk that is
+  // yet to be copied, because copying needs every block of the source.
   const hasRemains =
     usableReplicas(coordination.replicas, chunk).length > 0 ||
     (stored === chunk && lostCount < allBlocks(master.options.barkfs).length);

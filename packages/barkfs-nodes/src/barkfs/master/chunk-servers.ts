@@ -64,7 +64,7 @@ export function onHeartbeat(
   live.diskIsFull = message.diskIsFull;
   live.recentCreations = 0;
   for (const report of message.changed) applyReport(rules, master, server, message.sentAt, report, host);
-  // Let a full server's leases expire, so that another server can become the primary.
+  // If the server's disk is full, let its leases expire so that another server can become the primary.
   const extended = live.diskIsFull ? [] : extendLeases(rules, master, message.extend, server, host);
   sendOrder(master, server, { type: 'heartbeat-reply', sentAt: message.sentAt, extended }, host);
 }
@@ -80,7 +80,7 @@ function applyReport(
   const { handle } = report;
   const coordination = master.leading.coordination.get(handle);
   const known = coordination === undefined ? undefined : findReplica(coordination, server);
-  // A newer ack overtook this report.
+  // Ignore this report if a newer ack arrived before it.
   if (known !== undefined && sentAt <= known.knownAt) return;
   const wasCorrupt = known !== undefined && isCorrupt(known);
   recordReplica(rules, master, server, report, sentAt);

@@ -8,8 +8,8 @@ import { coordinationOf } from './master-context.ts';
 import type { ChunkCoordination, KnownReplica, LeadingState, MasterNode } from './master-state.ts';
 
 /**
- * Returns the replicas whose intact blocks contain all acknowledged writes, which are those at the last settled version
- * or later. If they are all corrupt, also returns any stale replicas whose digest matches a current one.
+ * Returns the replicas whose intact blocks contain all acknowledged writes, meaning those at `settledVersion` or later.
+ * If they are all corrupt, also returns any stale replicas whose digest matches a current replica's.
  */
 export function usableReplicas(replicas: readonly KnownReplica[], chunk: ChunkMetadata): KnownReplica[] {
   const usable = replicas.filter(({ version }) => chunk.version > 0 && version >= chunk.settledVersion);
@@ -50,7 +50,7 @@ export function findLostBlocks(master: MasterNode, chunk: ChunkMetadata, now: Mi
     ...Array.from(absentReplicas.values()).flatMap((replicas) => replicas.get(chunk.handle) ?? []),
   ];
   const knowsAllReplicas = chunkServers.every((server) => fullyReported.has(server));
-  // An unsettled chunk can exceed its goal, because it keeps replicas of an earlier version in reserve.
+  // Until enough servers adopt the current version, older replicas are kept, so the count can exceed the goal.
   const mayHaveMore = candidates.length < chunk.replicationGoal || !isSettled(chunk);
   if (!knowsAllReplicas && mayHaveMore) return [];
   return candidates.length > 0 ? corruptOnAll(candidates) : allBlocks(master.options.barkfs);

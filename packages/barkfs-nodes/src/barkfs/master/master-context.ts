@@ -33,8 +33,8 @@ export function currentServers(rules: MasterRules, coordination: ChunkCoordinati
 }
 
 /**
- * Returns the servers with reserve replicas, which are stale only because they missed an unsettled fence. They still
- * have all acknowledged writes, so they take over if no current replica is left.
+ * Returns the servers with reserve replicas. These are stale only because they missed a fence that too few servers
+ * adopted. They still have all acknowledged writes, so they take over if no current replica is left.
  */
 export function reserveServers({ replicas }: ChunkCoordination, { settledVersion, version }: ChunkMetadata): NodeId[] {
   return replicas
@@ -51,7 +51,7 @@ export function endChecksIfIdle({ leading }: MasterNode, coordination: ChunkCoor
   if (!isBusy(coordination, host.clock.monotonic())) leading.busy.delete(coordination.handle);
 }
 
-/** Returns undefined if the server is not registered. */
+/** Returns a chunk server's session, or undefined if the server isn't registered. */
 export function sessionOf(master: MasterNode, server: NodeId): number | undefined {
   return master.leading.servers.get(server)?.session;
 }

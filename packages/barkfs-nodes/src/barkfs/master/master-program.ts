@@ -69,7 +69,7 @@ export function makeMasterProgram(
 export const metadataMachine: MetadataMachine = {
   create: emptyMetadata,
   apply: applyMasterOperation,
-  // Clients query through BarkFS messages instead, because the state machine doesn't know the replica locations.
+  // Clients don't use this. They send BarkFS messages, because the state machine doesn't know replica locations.
   read: (metadata) => queryNamespace(metadata, 'list', '/'),
   snapshot: takeCheckpoint,
   snapshotLists: ['namespace', 'files', 'chunks'],

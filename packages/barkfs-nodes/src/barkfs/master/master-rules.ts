@@ -1,6 +1,6 @@
 /**
- * The master's protocol decisions, as functions that a known bug can replace. All times are on the master's monotonic
- * clock.
+ * The master's protocol decisions, as functions that can be replaced to inject a known bug. All times are on the
+ * master's monotonic clock.
  */
 import type { Micros, NodeId, RandomStream } from '@barksim/authoring';
 import { isCorrupt } from '../corrupt-blocks.ts';
@@ -39,7 +39,7 @@ export interface MasterRules {
   roundIsComplete(round: VersionRound): boolean;
   /** Whether `count` replicas are enough to allow writes. HDFS calls this limit `dfs.namenode.replication.min`. */
   hasEnoughReplicas(count: number, chunk: ChunkMetadata, options: BarkfsOptions): boolean;
-  /** Whether a fence on `count` replicas makes older ones unnecessary. The chunk must survive the loss of a disk. */
+  /** Whether older replicas can be dropped once `count` replicas are fenced. The chunk must survive losing a disk. */
   fenceSettles(count: number, chunk: ChunkMetadata, options: BarkfsOptions): boolean;
   /** Returns the master's expiry time for a lease granted or extended now (docs/internals/barkfs.md, Clocks). */
   leaseExpiry(now: Micros, options: BarkfsOptions): Micros;

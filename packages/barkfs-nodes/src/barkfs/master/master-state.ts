@@ -37,13 +37,16 @@ export interface LeadingState {
   fullyReported: Set<NodeId>;
   /** Per-chunk state, created on demand. A removed chunk keeps its entry until its replicas are deleted. */
   coordination: Map<ChunkHandle, ChunkCoordination>;
-  /** Chunks, indexed by how many replicas they are missing. `chunk-directory.ts` maintains this and the next two. */
+  /**
+   * Chunks, indexed by how many replicas they are missing. `chunk-directory.ts` maintains this field, `surplus` and
+   * `inOneRack`.
+   */
   underReplicated: Set<ChunkHandle>[];
   /** Chunks with replicas to delete. */
   surplus: Set<ChunkHandle>;
   /** Chunks with several current replicas, all in the same rack. */
   inOneRack: Set<ChunkHandle>;
-  /** Chunks with a replica to move, and when to look for more. */
+  /** Chunks that need a replica moved, and when to look for more such chunks. */
   moves: Set<ChunkHandle>;
   nextMovesAt: Micros;
   /** Paths whose leases are being revoked for a snapshot, and the time until which new leases are withheld. */
@@ -121,13 +124,13 @@ export interface KnownReplica {
 }
 
 export interface GrantedLease {
-  /** `NO_SERVER` for a lease that an earlier leader may have granted. */
+  /** The lease holder, or `NO_SERVER` for a lease that an earlier leader may have granted. */
   readonly primary: NodeId;
   readonly version: number;
-  /** Includes the primary. */
+  /** The servers that the lease covers, including the primary. */
   readonly replicas: readonly NodeId[];
   readonly grantedAt: Micros;
-  /** On the master's monotonic clock, with the safety margin for clock drift already added. */
+  /** The expiry time on the master's monotonic clock, with the safety margin for clock drift already added. */
   expiresAt: Micros;
   /** Whether the primary has confirmed the lease. Clients aren't sent to the primary until it has. */
   confirmed: boolean;
@@ -138,7 +141,7 @@ export interface VersionRound {
   /** Whether the round grants a lease or only blocks writes (docs/internals/barkfs.md, Versions). */
   readonly purpose: 'lease' | 'fence';
   readonly servers: readonly NodeId[];
-  /** Whether the fence may settle on corrupt replicas, because a lost block rules out ever having good ones. */
+  /** Whether corrupt replicas are enough to settle the new version, because the chunk has permanently lost a block. */
   readonly settlesRemains: boolean;
   adopted: NodeId[];
   /** The checksum of each replica in `adopted`. */

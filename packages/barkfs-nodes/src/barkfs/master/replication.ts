@@ -11,7 +11,7 @@ import { moveTargets } from './moves.ts';
 import { emptiestServer, loadOf, serverLoads } from './placement.ts';
 import { startFence } from './version-rounds.ts';
 
-/** Outside a tick, a scan stops after skipping this many chunks. Otherwise, every clone would cost a full scan. */
+/** Between ticks, a scan stops after skipping this many chunks. Otherwise, every clone would cost a full scan. */
 const MAX_SKIPPED_CHUNKS = 200;
 
 /** Starts clones and fences for chunks with too few or too many replicas, up to `maxClones`. */

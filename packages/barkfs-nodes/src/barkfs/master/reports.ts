@@ -26,7 +26,7 @@ export type MetadataBackup = Omit<MetadataCheckpoint, 'replies'>;
 
 export interface Reports {
   readonly 'damaged-files': readonly DamagedFile[];
-  /** In order of deletion. */
+  /** The deleted files, in order of deletion. */
   readonly 'deleted-files': readonly DeletedFile[];
   readonly backup: MetadataBackup;
 }
@@ -82,7 +82,7 @@ function damagedFiles(rules: MasterRules, master: MasterNode): DamagedFile[] {
 
 function damageOf(rules: MasterRules, master: MasterNode, handle: ChunkHandle): DamagedFile['damage'] | undefined {
   const { chunks } = master.machine;
-  // Until a copy has replicas of its own, it depends on its source's.
+  // A copied chunk relies on the source chunk's replicas until it has its own.
   const chunk = chunks.get(chunks.get(handle)!.origin?.source ?? handle);
   if (chunk === undefined || chunk.version === 0) return undefined;
   const coordination = coordinationOf(master, chunk.handle);

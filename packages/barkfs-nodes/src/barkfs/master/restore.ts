@@ -5,7 +5,7 @@ import { formatRestoredDisk } from '../../raft/recovery/restored-disk.ts';
 import type { MetadataCheckpoint } from '../metadata/checkpoint.ts';
 import type { MetadataBackup } from './reports.ts';
 
-/** More terms, sessions, file ids, handles or chunk versions than any group of masters will ever use. */
+/** An upper bound on how many terms, sessions, file ids, handles or chunk versions one group of masters uses. */
 const NUMBERS_PER_NODE_ID = 0x1_0000_0000;
 
 /**

@@ -46,7 +46,8 @@ export function roundCandidates(
 /**
  * Raises the version without granting a lease, which blocks all writes to the chunk. This works even if the primary
  * doesn't reply, because every write needs all the secondaries. Does nothing if the chunk is busy or has no replicas. A
- * fence on behalf of clients also needs enough replicas to settle, or else the clients wait for re-replication.
+ * fence on behalf of clients also needs enough replicas to make the older ones unnecessary. Otherwise, the clients wait
+ * for re-replication.
  *
  * Corrupt replicas are included as long as the chunk has too few good ones. This keeps them from going stale, in case
  * they turn out to hold the only intact copy of a block.
@@ -194,7 +195,7 @@ function completeRound(
   const now = host.clock.monotonic();
   const chunk = master.machine.chunks.get(handle)!;
   const goodCount = countGood(coordination, round.servers);
-  // A server may have registered with the lost block during the round.
+  // A server that has the lost block may have registered during the round.
   const settlesRemains = round.settlesRemains && findLostBlocks(master, chunk, now).length > 0;
   // Corrupt replicas that are only used to assemble a copy may differ, because strict reads never see them.
   const mustBeEqual = rules.needsEqualReplicas(master.options.barkfs) && (goodCount > 0 || settlesRemains);
@@ -293,7 +294,7 @@ function shrinkRound(
   const { purpose } = coordination.round!;
   coordination.round = null;
   const isEnough = rules.hasEnoughReplicas(servers.length, chunk, master.options.barkfs);
-  // A copy releases its source once it has its first version, so it would have no reserve to fall back on.
+  // A copied chunk drops its reference to the source at its first version, so it has no older replicas to fall back on.
   if (servers.length === 0 || (!isEnough && chunk.version === 0)) return;
   host.probe.sometimes('barkfs/round-shrunk');
   // If there are too few replicas for a lease, fence them instead so that they can be cloned.

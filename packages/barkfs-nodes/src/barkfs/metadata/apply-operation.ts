@@ -73,7 +73,7 @@ function applyDrain(metadata: MasterMetadata, { once, server, isDraining }: Oper
   const session = useSession(metadata.replies, once);
   if (session === undefined) return { kind: 'session-closed' };
   if (admitRequest(session, once) === 'new') {
-    // Draining would lose orphans, because they aren't copied. Any server may have some, even if it reported none.
+    // Draining would lose orphaned replicas, which aren't copied. Any server may have some, even if it reported none.
     const isRefused = isDraining && metadata.keepsOrphans;
     session.replies.set(once.request, isRefused ? { errno: 'EBUSY' } : { done: true });
     if (!isDraining) metadata.draining.delete(server);

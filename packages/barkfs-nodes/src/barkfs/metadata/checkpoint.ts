@@ -56,7 +56,7 @@ function copyEntry(entry: NamespaceEntry): NamespaceEntry {
   return withAttributesOf({ ...entry }, entry);
 }
 
-/** Lists the fields explicitly, because spreading is several times slower. */
+/** Copies a file's metadata field by field, because object spread is several times slower. */
 function copyFile({ fileId, chunks, changedAtWall, keepUntilWall, deletedFrom }: FileMetadata): FileMetadata {
   return { fileId, chunks: chunks.slice(), changedAtWall, keepUntilWall, deletedFrom };
 }

@@ -41,12 +41,12 @@ function addReference(chunk: ChunkMetadata): void {
   chunk.isShared = true;
 }
 
-/** Returns the origin for a complete copy of `source`. */
+/** Returns a `ChunkOrigin` that describes a complete copy of `source`. */
 export function exactOrigin(source: ChunkHandle): ChunkOrigin {
   return { source, copiedBytes: Number.MAX_SAFE_INTEGER, minLength: 0 };
 }
 
-/** Returns the origin for a copy that is truncated or extended to `length`. */
+/** Returns a `ChunkOrigin` that describes a copy truncated or extended to `length`. */
 export function resizedOrigin(chunk: ChunkMetadata | undefined, length: number): ChunkOrigin {
   const { source, copiedBytes } =
     chunk?.origin ?? exactOrigin(chunk !== undefined && chunk.version > 0 ? chunk.handle : 0);
@@ -79,7 +79,7 @@ export function isFenced(chunk: ChunkMetadata): boolean {
   return !chunk.isLeased && chunk.proposedVersion === chunk.version;
 }
 
-/** Whether enough servers have adopted the current version. Otherwise, replicas of an earlier one may replace it. */
+/** Whether enough servers have adopted the current version. Until then, the master may fall back on older replicas. */
 export function isSettled(chunk: ChunkMetadata): boolean {
   return chunk.settledVersion === chunk.version;
 }

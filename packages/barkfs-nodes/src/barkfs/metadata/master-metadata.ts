@@ -50,7 +50,7 @@ export interface ChunkOrigin {
   /** The chunk to copy from, or 0 if the copy is all zeros. */
   readonly source: ChunkHandle;
   readonly copiedBytes: number;
-  /** 0 unless the file was truncated in this chunk. */
+  /** The length to pad the copy to. It is 0 unless the file was truncated within this chunk. */
   readonly minLength: number;
 }
 

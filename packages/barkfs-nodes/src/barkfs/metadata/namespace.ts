@@ -187,7 +187,7 @@ function copyTree(
   return withCount === true ? { done: true, count: tree.length } : DONE;
 }
 
-/** Returns the chunks that can still change: leased ones, and unsettled ones whose reserve replicas may differ. */
+/** Returns the chunks that can still change, because they are leased or may fall back on older, different replicas. */
 function leasedChunks({ chunks }: MasterMetadata, handles: readonly ChunkHandle[]): ChunkHandle[] {
   return handles.filter((handle) => {
     const chunk = chunks.get(handle)!;

@@ -176,9 +176,9 @@ export interface ProposedVersion {
 export interface GrantedVersion {
   readonly handle: ChunkHandle;
   readonly version: number;
-  /** False for a fence. */
+  /** Whether the version comes with a lease. False for a fence, which only blocks writes. */
   readonly isLeased: boolean;
-  /** False for a fence with fewer than `minReplicas` servers. */
+  /** Whether enough servers adopted the version. False for a fence with fewer than `minReplicas` servers. */
   readonly isSettled: boolean;
 }
 
@@ -198,5 +198,5 @@ export type OperationResult =
       readonly refused: readonly ChunkHandle[];
       readonly removedChunks: readonly ChunkHandle[];
     }
-  /** The file has changed or is gone since the operation was proposed. */
+  /** The file was changed or removed after the operation was proposed. */
   | { readonly kind: 'refused' };

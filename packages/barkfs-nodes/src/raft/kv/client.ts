@@ -82,7 +82,7 @@ export const correctClientRules = {
   outcomeOfExpiry: (): 'unknown' | 'failed' => 'unknown',
 };
 
-/** The client's protocol decisions, as functions that a known bug can replace. */
+/** The client's protocol decisions, as functions that can be replaced to inject a known bug. */
 export type KeyValueClientRules = typeof correctClientRules;
 
 /**

@@ -75,7 +75,7 @@ export function onSnapshotInstalled(core: RaftCore, state: RaftState, snapshot: 
   updateConfiguration(core, state);
 }
 
-/** Forgets configurations that no truncation can bring back. */
+/** Discards configurations that can't become active again, even if the log is truncated. */
 export function forgetConfigurationsBefore(state: RaftState, kept: LoggedConfiguration): void {
   const { configurations } = state;
   let count = 0;

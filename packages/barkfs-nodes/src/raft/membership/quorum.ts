@@ -1,7 +1,7 @@
 /**
  * Majorities over one or two sets of voters (§5.3; dissertation 4.3), as defined by etcd's `raft/quorum`. An empty set
- * agrees with everything, so a simple configuration doesn't need a special case. This is a hot path that runs on every
- * ack.
+ * always counts as having a majority, so a simple configuration doesn't need a special case. This is a hot path that
+ * runs on every ack.
  */
 import type { NodeId } from '@barksim/authoring';
 import type { Configuration } from './configuration.ts';
@@ -19,7 +19,7 @@ export function majorityIndex(voters: readonly NodeId[], matchIndex: readonly nu
   const count = voters.length;
   if (count === 0) return Infinity;
   const needed = quorumSize(count);
-  // Read `voters` only once. Strict runs freeze the array, which makes V8 slow at reading it in every run.
+  // Read `voters` only once. Strict mode freezes the array, and V8 then reads it slowly even in other runs.
   const reached = new Array<number>(count);
   for (let at = 0; at < count; at += 1) reached[at] = matchIndex[voters[at]!]!;
   let best = 0;

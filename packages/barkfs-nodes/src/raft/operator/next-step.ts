@@ -1,6 +1,6 @@
 /**
- * Chooses the next request on the way to the membership that an operator wants (dissertation 4.2.1). New voters start
- * as learners.
+ * Chooses the next change request needed to reach the operator's target membership (dissertation 4.2.1). New voters
+ * start as learners.
  */
 import type { ChangeStep } from '../membership/change.ts';
 import type { Configuration } from '../membership/configuration.ts';

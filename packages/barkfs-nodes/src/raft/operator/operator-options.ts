@@ -23,7 +23,7 @@ export interface OperatorTask {
 export interface OperatorOptions {
   /** The servers are nodes 0 to `serverCount - 1`. */
   readonly serverCount: number;
-  /** Sorted by start time. */
+  /** The membership changes to make, sorted by start time. */
   readonly tasks: readonly OperatorTask[];
   /** How long to wait before retrying a request that was refused or got no reply. */
   readonly retryMicros: Micros;

@@ -16,7 +16,7 @@ import { moveToTerm } from '../roles.ts';
 import type { PendingRead, RaftState } from '../state.ts';
 import type { RaftHost } from '../storage.ts';
 
-/** Resets the acks and the lease when a node becomes leader. `readRound` keeps counting. */
+/** Resets the acks and the lease when a node becomes leader. `readRound` isn't reset. */
 export function beginReadRounds(state: RaftState): void {
   for (let node = 0; node < state.options.clusterSize; node += 1) state.answeredRounds[node] = 0;
   state.leaseRound = 0;
@@ -131,7 +131,7 @@ function confirmReads(core: RaftCore, state: RaftState, host: RaftHost): void {
   if (kept > 0 && !isRoundInProgress(state)) startReadRound(core, state, host);
 }
 
-/** Replies to a confirmed read. No need to wait for `index`: the leader applies entries as soon as it commits them. */
+/** Replies to a confirmed read. It needn't wait for `index`, because the leader applies entries as it commits them. */
 function answerRead(core: RaftCore, state: RaftState, read: PendingRead, host: RaftHost): void {
   const { asker, client, session, sequence, index } = read;
   if (client === SERVICE) {

@@ -72,7 +72,7 @@ export function holdsLease(state: RaftState, nowMicros: Micros): boolean {
   return nowMicros < state.leaseUntilMicros && !state.isLeaseRevoked;
 }
 
-/** Whether a read is older than the known one. A client has one read in progress at a time. */
+/** Whether a read is a delayed copy that is older than `known`. Each client runs one read at a time. */
 export function isLateCopy(read: ReadName, known: ReadName): boolean {
   return read.session < known.session || (read.session === known.session && read.sequence < known.sequence);
 }

@@ -115,7 +115,7 @@ export function hasLostEntries(state: RaftState, prevLogIndex: number): boolean 
 }
 
 /**
- * Whether the leader has already handled this report. The follower sends one for every message that it has to reject.
+ * Whether the leader already knows about the lost entries. The follower repeats its report for each rejected message.
  */
 export function isLossKnown(state: RaftState, peer: NodeId, { lastLogIndex }: EntriesLost): boolean {
   return state.matchIndex[peer]! <= lastLogIndex && state.nextIndex[peer]! <= lastLogIndex + 1;

@@ -1,6 +1,6 @@
 /**
- * Raft's protocol decisions, as a table of functions. The program calls them through this table, so that a known bug
- * can replace any one of them.
+ * Raft's protocol decisions, as a table of functions. The program calls them through this table, so that any one of
+ * them can be replaced to inject a known bug.
  */
 import { lastApplicable, mayCommit, quorumMatchIndex } from './commit.ts';
 import * as checkQuorum from './check-quorum.ts';

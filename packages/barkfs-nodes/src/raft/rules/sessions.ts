@@ -46,7 +46,7 @@ export function isSessionClosed(known: ClientSession, session: number, isOpen: b
   return session <= known.session && !isOpen;
 }
 
-/** Whether to execute an operation. Without an open session, the node can't tell whether it is a duplicate. */
+/** Whether to execute an operation. Without an open session, the node can't tell if the operation is a duplicate. */
 export function mayExecute(isOpen: boolean): boolean {
   return isOpen;
 }

@@ -116,7 +116,7 @@ function describeChunks({ before, after }: MasterEvent): Fact[] {
   return [...changed, ...removed.map((handle): Fact => [2, `removes chunk ${handle} from its metadata`])];
 }
 
-/** Describes changes to a chunk's replicas, lease, version round and repair status. */
+/** Describes changes to a chunk's replicas, lease, pending version and repair status. */
 function describeCoordination(chunk: ChunkCoordination, event: MasterEvent): Fact[] {
   const { nodeNames } = event;
   const { handle, round } = chunk;

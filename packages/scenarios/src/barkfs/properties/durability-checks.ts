@@ -58,7 +58,7 @@ export function checkAcknowledgedMutation(
   if (copies < promisedCopies(context.options, chunk)) checkDurability(context, ledger.handle);
 }
 
-/** Checks that a fence adopted by `servers` leaves the data on at least as many disks as a write requires. */
+/** Checks that raising the version on `servers` leaves the data on at least as many disks as a write requires. */
 export function checkFenceKeepsReplicas(
   context: ObserverContext,
   chunk: ChunkMetadata,
@@ -66,7 +66,7 @@ export function checkFenceKeepsReplicas(
 ): void {
   const least = promisedCopies(context.options, chunk);
   if (chunk.isLeased || chunk.settledVersion < chunk.version || servers.length >= least) return;
-  // If faults hit every promised copy and destroyed a block, the chunk can never have a good replica again.
+  // If faults hit every guaranteed replica and destroyed a block, the chunk can never have a good replica again.
   if (requiredCopies(context.view, context.options, chunk) <= 0 && !hasAllBlocks(context.view, context.options, chunk))
     return;
   const names = servers.map((server) => context.view.nameOf(server)).join(', ');
@@ -161,7 +161,7 @@ export function checkReplicasAgree(context: ObserverContext, handle: ChunkHandle
   }
 }
 
-/** Checks that a settled version starts with identical replicas, which strict reads rely on. */
+/** Checks that the replicas are identical once enough of them have adopted a version. Strict reads rely on this. */
 export function checkIdenticalReplicas(
   { view, report }: ObserverContext,
   { handle, members }: ChunkLedger,
@@ -184,8 +184,8 @@ function findUnusableByte(ledger: ChunkLedger, current: readonly ReplicaWithData
 }
 
 /**
- * Whether disk faults destroyed every replica, which replication can't protect against. For an unsettled version,
- * losing `minReplicas` members is enough, because earlier members may have been deleted after cloning.
+ * Whether disk faults destroyed every replica, which replication can't protect against. If too few servers adopted the
+ * current version, losing `minReplicas` replicas is enough, because older replicas may have been deleted after cloning.
  */
 function isLostToFaults(context: ObserverContext, { members, damaged }: ChunkLedger, chunk: ChunkMetadata): boolean {
   if (requiredCopies(context.view, context.options, chunk) > 0) return false;
@@ -227,7 +227,7 @@ export function recordCorruption(context: ObserverContext, server: NodeId, handl
   if (stored !== undefined && !isIntact(stored, context.options)) recordDamage(context, server, handle);
 }
 
-/** Adds a server to the ledger's members after it clones the current version. */
+/** Records in the ledger that a server has cloned the chunk's current version. */
 export function recordClone(context: ObserverContext, server: NodeId, handle: ChunkHandle, version: number): void {
   const ledger = context.state.ledgers.get(handle);
   if (ledger === undefined || version !== chunkOf(context, handle)?.version) return;

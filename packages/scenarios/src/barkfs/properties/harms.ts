@@ -1,4 +1,4 @@
-/** The BarkFS properties whose violations count as harm. */
+/** The BarkFS properties whose violations users would notice, such as lost data. */
 import type { Harms } from '@barksim/authoring/protocols';
 import {
   APPEND,
@@ -10,8 +10,9 @@ import {
 } from './property-names.ts';
 
 /**
- * Any property not listed here is a rule. For example, a replica with missing data may be replaced before a client
- * reads it, and if there are two primaries, only the one with the newer version can complete a write.
+ * Any property not listed here is an internal rule, which can be violated without affecting users. For example, a
+ * replica with missing data may be replaced before a client reads it, and if there are two primaries, only the one with
+ * the newer version can complete a write.
  */
 export const BARKFS_HARMS: Harms = {
   [DURABILITY]: 'loss',

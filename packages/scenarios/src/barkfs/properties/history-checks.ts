@@ -118,7 +118,7 @@ function ownerOf(context: ObserverContext, handle: ChunkHandle): FileId | undefi
   return first;
 }
 
-/** Combines a chunk index and an offset into one position. Must be larger than any chunk. */
+/** The multiplier that combines a chunk index and an offset into one position. Must exceed the chunk size. */
 const POSITIONS_PER_CHUNK = 0x1_0000_0000;
 
 /** Checks that the record follows all records that were acknowledged before the append began. */

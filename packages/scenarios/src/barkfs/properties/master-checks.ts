@@ -45,7 +45,7 @@ export function checkMaster(context: ObserverContext, node: NodeId): void {
   const before = state.appliedBy.get(node) ?? 0;
   if (lastApplied === before) return;
   state.appliedBy.set(node, lastApplied);
-  // After a restart or a snapshot, entries may be compacted.
+  // After a restart or a snapshot, some entries may already have been compacted.
   for (let index = Math.max(before, baseIndex) + 1; index <= lastApplied; index += 1)
     checkApplied(context, node, index, log[index - baseIndex - 1]!);
   if (lastApplied === state.terms.length - 1) checkSameMetadata(context, node);
@@ -205,7 +205,7 @@ function onVersions(context: ObserverContext, operation: OperationOf<'versions'>
   for (const before of chunksBefore) onVersionGranted(context, before);
 }
 
-/** Makes the round's servers the ledger's members. If the version is unsettled, the earlier members stay too. */
+/** Records which servers hold a new version. If too few adopted it, the earlier holders stay in the ledger too. */
 function onVersionGranted(
   context: ObserverContext,
   before: Pick<ChunkMetadata, 'handle' | 'fileId' | 'origin' | 'version'>,

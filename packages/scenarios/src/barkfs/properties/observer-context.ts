@@ -78,7 +78,7 @@ export interface ObserverState {
     NodeId,
     { readonly session: Micros; readonly term: number; readonly acceptedAt: Micros | undefined; heardAt: Micros }
   >;
-  /** When each clone was first ordered, by `server:handle@version`. */
+  /** When the master first requested each clone, by `server:handle@version`. */
   cloneOrders: Map<string, Micros>;
   /** The deleted files that can be restored, oldest first. */
   deletions: { readonly path: string; readonly fileId: FileId; readonly wall: Micros }[];
@@ -116,7 +116,7 @@ export interface ObserverState {
   appliedBy: Map<NodeId, number>;
   /** When a server last started or stopped draining. */
   drainedAtMicros: Micros;
-  /** When an operation last ended, an entry was applied, a clone was ordered, or a replica changed. */
+  /** When an operation last ended, an entry was applied, a clone was requested, or a replica changed. */
   workedAtMicros: Micros;
   endedSeen: number;
 }
@@ -163,7 +163,10 @@ export function chunkOf(context: ObserverContext, handle: ChunkHandle): ChunkMet
   return context.state.metadata.chunks.get(handle);
 }
 
-/** Returns a chunk's ledger. A copy without replicas is derived from its source each time, to pick up late acks. */
+/**
+ * Returns a chunk's ledger. If the chunk is a copy with no replicas yet, its ledger is rebuilt from the source's on
+ * each call, to include late acks.
+ */
 export function ledgerOf(context: ObserverContext, handle: ChunkHandle): ChunkLedger {
   let ledger = context.state.ledgers.get(handle);
   if (ledger === undefined) {

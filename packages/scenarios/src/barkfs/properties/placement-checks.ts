@@ -26,7 +26,9 @@ export function activeServers(view: WorldView, options: BarkfsOptions, { drainin
   return options.chunkServers.filter((server) => view.isUp(server) && !draining.has(server));
 }
 
-/** Checks that a round uses distinct servers, stays within the replication goal, and puts a new chunk in two racks. */
+/**
+ * Checks that a new version uses distinct servers, respects the replication goal, and puts a new chunk in two racks.
+ */
 export function checkRoundServers(context: ObserverContext, { handle, version, servers }: ProposedVersion): void {
   const { view, options, report, quietFromMicros, state } = context;
   const chunk = chunkOf(context, handle);

@@ -86,7 +86,7 @@ function recordSeen(context: ObserverContext, ledger: ChunkLedger, data: Bytes, 
   }
 }
 
-/** Whether faults have hit all promised copies. A repair may then keep only some blocks of a failed write. */
+/** Whether faults have hit every guaranteed replica. A repair may then keep only some blocks of a failed write. */
 function mayBeAssembled(context: ObserverContext, { handle }: ChunkLedger): boolean {
   const chunk = chunkOf(context, handle);
   return chunk === undefined || requiredCopies(context.view, context.options, chunk) <= 0;
@@ -134,7 +134,7 @@ function sizeBounds(
   let greatest = 0;
   for (const [index, handle] of file.chunks.entries()) {
     const piece = pieces.find((other) => other.index === index);
-    // The last chunk may be empty, because a write to it has failed.
+    // The last chunk may be empty if a write to it failed.
     greatest = Math.max(greatest, index * options.chunkBytes);
     for (const mutation of ledgerOf(context, piece?.handle ?? handle).mutations) {
       const end = index * options.chunkBytes + mutation.offset + mutation.data.length;

@@ -40,7 +40,9 @@ export function checkServer(context: ObserverContext, server: NodeId): void {
   }
 }
 
-/** Records the last mutation of a handler that a fault interrupted. It may have reached the disk or other nodes. */
+/**
+ * Records the last mutation made by a handler that a fault interrupted. It may have reached the disk or other nodes.
+ */
 export function onServerAbort(context: ObserverContext, server: NodeId): void {
   const { mutationCount, lastMutation } = serverStateOf(context, server);
   const watched = watchedServer(context, server);
@@ -126,7 +128,7 @@ function recordMutation(
   }
 }
 
-/** Checks that no current replica of a shared chunk changes. A replaced primary may still write to its stale one. */
+/** Checks that a shared chunk's current replicas never change. A former primary may still write to a stale replica. */
 function checkNotShared(context: ObserverContext, server: NodeId, { handle, version }: AppliedMutation): void {
   const chunk = chunkOf(context, handle);
   if (chunk === undefined || version < chunk.version || ledgerOf(context, handle).files.size <= 1) return;

@@ -40,7 +40,7 @@ function exceptionsFor({ masters, chunkServers }: Pick<BarkfsOptions, 'masters' 
     'slow-service': false,
     'lost-workers': false,
     'restart-as': false,
-    // `drawClockDrift` draws this kind, within the bound.
+    // `drawClockDrift` draws these faults instead, to keep the drift within the bound.
     'clock-drift': false,
     'crash-and-wipe': { frequency: 'often', servers: chunkServers },
     'wipe-disk': { servers: chunkServers },
@@ -206,7 +206,7 @@ export function barkfsBudget(options: BarkfsOptions, mayDamageAllReplicas = fals
 }
 
 /**
- * Whether all of some chunk's current replicas would be on damaged servers. Damaging fewer servers than the promised
+ * Whether any chunk would have all its current replicas on damaged servers. Damaging fewer servers than the promised
  * number of copies is always allowed, no matter where the master put the chunk.
  */
 function losesLastReplica(view: WorldView, damaged: readonly NodeId[], options: BarkfsOptions): boolean {

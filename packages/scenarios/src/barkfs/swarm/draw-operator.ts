@@ -50,7 +50,10 @@ function drawStart(random: RandomStream): Micros {
   return random.int(500 * MILLISECOND, QUIET_FROM_MICROS - SECOND);
 }
 
-/** Draws one replacement per spare. The second may remove the master that the first adds, and fails if too early. */
+/**
+ * Draws one replacement per spare master. The second may remove the master that the first adds, in which case it fails
+ * if it runs too early.
+ */
 function drawReplacements(random: RandomStream, masters: readonly NodeId[], voterCount: number): OperatorTask[] {
   const voters = masters.slice(0, voterCount);
   return masters.slice(voterCount).map((joining) => {

@@ -1,4 +1,4 @@
-/** Runs in which clients delete and restore files just as they are about to expire. */
+/** Generates runs in which clients delete and restore files just as they are about to expire. */
 import { MILLISECOND, SECOND, type Fault, type RandomStream } from '@barksim/authoring';
 import type { Plan } from '@barksim/authoring/protocols';
 import { changeWorkloads, clusterOptions, type BarkfsSettings } from '../settings.ts';

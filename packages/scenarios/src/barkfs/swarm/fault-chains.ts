@@ -1,6 +1,6 @@
 /**
- * Runs that hit one chunk server with a series of faults, each striking while it recovers from the previous one.
- * Independently drawn faults rarely line up this way.
+ * Generates runs that hit one chunk server with a series of faults, each striking while it recovers from the previous
+ * one. Independently drawn faults rarely line up this way.
  */
 import { MILLISECOND, SECOND, type Fault, type Micros, type NodeId, type RandomStream } from '@barksim/authoring';
 import { drawSeries, findFaultDefinition, type Plan } from '@barksim/authoring/protocols';
@@ -55,7 +55,10 @@ export function withFaultChains(random: RandomStream, plan: Plan<BarkfsSettings>
   return { settings, faults: faults.sort((left, right) => left.at - right.at) };
 }
 
-/** Repeats a chain of three faults: an obstacle, a restart that keeps the page cache, and a power loss in recovery. */
+/**
+ * Repeats a chain of three faults: one from `OBSTACLES`, a restart that keeps the page cache, and a power loss during
+ * recovery.
+ */
 function drawThreeFaults(target: Target): Fault[] {
   const { random, server } = target;
   const obstacles = [random.pick(OBSTACLES), random.pick(OBSTACLES)];

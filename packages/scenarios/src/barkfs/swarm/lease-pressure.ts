@@ -1,6 +1,6 @@
 /**
- * Runs in which leases change hands. In other runs, most leases end because a file is truncated, copied or deleted, and
- * a chunk's next lease usually goes to the same primary.
+ * Generates runs in which leases change hands. In other runs, most leases end because a file is truncated, copied or
+ * deleted, and a chunk's next lease usually goes to the same primary.
  */
 import type { BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
 import { MILLISECOND, SECOND, type Fault, type Micros, type RandomStream } from '@barksim/authoring';
@@ -38,7 +38,7 @@ export function withLeasePressure(random: RandomStream, plan: Plan<BarkfsSetting
   const kept = plan.faults.filter(
     ({ kind }) => ['links', 'clocks'].includes(findFaultDefinition(kind)!.family) || random.chance(KEPT_PPM),
   );
-  // Without its crash, a wipe would erase the disk of a running program.
+  // Drop disk wipes too. Without the accompanying crash, a wipe would erase a running program's disk.
   const faults = [
     ...kept.filter(({ kind }) => kind !== 'wipe-disk'),
     ...drawPrimaryFaults(random, clusterOptions(settings)),

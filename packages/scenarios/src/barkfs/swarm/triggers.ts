@@ -1,4 +1,4 @@
-/** Runs in which faults are triggered by chunk events or by the masters' Raft events. */
+/** Generates runs in which faults are triggered by chunk events or by the masters' Raft events. */
 import type { RandomStream } from '@barksim/authoring';
 import { drawTriggers, type Plan, type TriggerOptions } from '@barksim/authoring/protocols';
 import { raftMoments } from '@barksim/authoring/raft';

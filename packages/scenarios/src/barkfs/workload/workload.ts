@@ -45,9 +45,9 @@ export interface RandomWorkload {
   /** Maximum number of operations in progress. */
   readonly concurrency: number;
   readonly weights: OperationWeights;
-  /** Files that clients write but do not append to. */
+  /** Files that clients write to, but never append to. */
   readonly writtenPaths: readonly string[];
-  /** Files that clients append to but do not write. */
+  /** Files that clients only append to. */
   readonly appendedPaths: readonly string[];
   readonly directories: readonly string[];
   /** Limits the offsets of reads and writes, in chunks. */
@@ -148,7 +148,7 @@ export function drawOperation(
 }
 
 function drawTwoPaths(workload: RandomWorkload, random: RandomStream): { path: string; to: string } {
-  // Written and appended files keep separate names. Only a restored file can get a name of the other kind.
+  // Use separate paths for writes and appends. Only a restored file can move from one set of paths to the other.
   const files = random.chance(500_000) ? workload.writtenPaths : workload.appendedPaths;
   const names = random.chance(DIRECTORY_PPM) ? workload.directories : files;
   return { path: random.pick(names), to: random.pick(names) };

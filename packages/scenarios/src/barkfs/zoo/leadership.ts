@@ -53,7 +53,7 @@ export const leadershipBugs: readonly PlantedBarkfsBug[] = [
       USABLE_AGAIN,
       CORE_CONVERGES,
       COMES_TO_REST,
-      // The master may resume rounds for chunks that no longer exist.
+      // The master may resume version changes for chunks that no longer exist.
       'node/no-exception',
     ],
     needs: ['partition or delay'],

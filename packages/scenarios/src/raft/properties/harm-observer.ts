@@ -1,6 +1,7 @@
 /**
- * The observer for runs that check only harm. `ExtensionObserver` relies on the committed log, which can't be trusted
- * once a rule is broken, so here it only reports broken rules. The harm checks make no assumptions about the nodes.
+ * The observer for runs that check only for harm (violations that users would notice). `ExtensionObserver` relies on
+ * the committed log, which can't be trusted once an internal invariant is violated, so here it only reports those
+ * invariants. The harm checks make no assumptions about the nodes.
  */
 import type { Harms, Observer, OperationRecord, Reporter, WorldView } from '@barksim/authoring/protocols';
 import type { NodeId } from '@barksim/authoring';
@@ -10,7 +11,7 @@ import { ExtensionObserver, type ExtensionOptions } from './extension-observer.t
 import { LINEARIZABLE, READ_FRESHNESS, VALUES_AGREE } from './property-names.ts';
 import { digestOfStore } from './reference/reference-store.ts';
 
-/** Properties whose violation counts as harm, in addition to the Raft kit's. */
+/** Properties whose violations users would notice, in addition to those that the Raft kit defines. */
 export const RAFT_HARMS: Harms = {
   [VALUES_AGREE]: 'disagreement',
   [LINEARIZABLE]: 'impossible-result',

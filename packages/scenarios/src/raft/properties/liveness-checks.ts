@@ -20,7 +20,7 @@ interface Repetition {
 }
 
 interface LivenessMemory {
-  /** Rejections by each node, and snapshots sent to it, since it last accepted something. */
+  /** Each node's rejections and the snapshots sent to it, counted since it last accepted entries or a snapshot. */
   rejections: Repetition[];
   snapshots: Repetition[];
   /** The term of the leader that is expected to stay in power, or -1. */

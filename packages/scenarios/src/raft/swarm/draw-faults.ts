@@ -36,10 +36,12 @@ const EXCEPTIONS: SwarmExceptions = {
 /** Excludes the faults that only affect servers with limited capacity. */
 const WITHOUT_LOAD: SwarmExceptions = { 'slow-service': false, 'lost-workers': false };
 
-/** Exceptions for clusters that rely on writes becoming durable in order. */
+/** Fault overrides for clusters that rely on writes becoming durable in order. */
 const ORDERED_DISKS: SwarmExceptions = { 'reordered-writes': false, 'sync-fails': false };
 
-/** Exceptions for clusters that tolerate reordered writes. Once reordering starts, it lasts until all faults end. */
+/**
+ * Fault overrides for clusters that tolerate reordered writes. Once reordering starts, it lasts until all faults end.
+ */
 const UNORDERED_DISKS: SwarmExceptions = {
   'reordered-writes': {
     frequency: 'often',

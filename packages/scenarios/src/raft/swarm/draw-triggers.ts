@@ -1,4 +1,7 @@
-/** Draws runs with event-triggered faults, and adjusts their clients and operators to make any harm visible. */
+/**
+ * Draws runs with event-triggered faults, and adjusts their clients and operators to expose lost writes and similar
+ * harm.
+ */
 import { MILLISECOND, SECOND, type Micros, type RandomStream } from '@barksim/authoring';
 import { drawTriggers, type DrawPurpose, type Plan } from '@barksim/authoring/protocols';
 import { raftMoments } from '@barksim/authoring/raft';
@@ -12,7 +15,7 @@ export function withTriggers(
   plan: Plan<RaftSettings>,
   { onlyHarm }: DrawPurpose,
 ): Plan<RaftSettings> {
-  // Harm shows up within a second of the last fault. Only the progress checks need a longer quiet period.
+  // User-visible failures appear within a second of the last fault. Only the progress checks need to wait longer.
   const quietFromMicros = onlyHarm ? RUN_MICROS - SECOND : FAULTS_END_MICROS;
   const timed = { ...plan.settings, quietFromMicros };
   const settings = random.chance(600_000) ? withRivalOperators(random, timed, quietFromMicros - SECOND) : timed;

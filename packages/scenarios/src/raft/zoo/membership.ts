@@ -171,7 +171,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
     wrap: (program) => ({
       ...program,
       onMessage(state, message, from, host) {
-        // The membership epoch is above 0 if this leader has added the node.
+        // The membership epoch is above 0 if this leader added the node.
         if (message.type === 'append-entries' && message.memberSession > 0) state.isRetired = false;
         program.onMessage(state, message, from, host);
       },

@@ -93,7 +93,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     source: 'a textbook mutation of figure 2',
     expectedProperties: [
       'raft/match-index',
-      // The leader ignores refusals below the match index.
+      // The leader ignores rejections below the match index.
       NO_LIVELOCK,
       PROGRESS,
     ],

@@ -23,9 +23,9 @@ export interface LedgerMutation {
   readonly kind: MutationKind;
   readonly offset: number;
   readonly data: Bytes;
-  /** Index of the event in which the primary applied it. */
+  /** Index of the event in which the primary applied the mutation. */
   readonly appliedIn: number;
-  /** Whether the primary has acknowledged it, or a strict read has returned it. */
+  /** Whether the primary has acknowledged the mutation, or a strict read has returned its data. */
   acknowledged: boolean;
   /** When `acknowledged` became true, or 0 if it is still false. */
   acknowledgedAtMicros: Micros;
@@ -37,7 +37,7 @@ export interface ChunkLedger {
   files: Map<FileId, Micros>;
   /** The chunk's index within its files. */
   index: number;
-  /** Sorted by `order`. */
+  /** The chunk's mutations, sorted by `order`. */
   mutations: LedgerMutation[];
   /** The chunk's contents after all acknowledged mutations. Most data matches this, which allows a fast path. */
   acknowledgedData: Bytes;
@@ -45,7 +45,7 @@ export interface ChunkLedger {
   grantedAtMicros: Micros;
   /** The servers that received the settled version or a later one, through a version round or a clone. */
   members: NodeId[];
-  /** Members that later lost their replica to a disk fault. */
+  /** The servers in `members` that later lost their replica to a disk fault. */
   damaged: NodeId[];
   /** Whether a primary has appended over an acknowledged record. `acknowledgedData` may then lack that record. */
   hasOverwrittenRecord: boolean;
@@ -73,7 +73,7 @@ export function copyLedger(
 ): ChunkLedger {
   const data = zeroBytes(minLength);
   const ledger = newLedger(handle);
-  // Only `truncate` sets a minimum length. It makes a new file, so no cached location is older than these zeros.
+  // Only `truncate` sets a minimum length. It creates a new file, so no cached location can predate the padding.
   if (minLength > 0) {
     ledger.mutations.push({
       order: 0,
@@ -93,7 +93,7 @@ export function copyLedger(
   return ledger;
 }
 
-/** Combines a version and a serial number into one sort key. Must be larger than any serial number. */
+/** The multiplier that combines a version and a serial number into one sort key. Must exceed every serial number. */
 const SERIALS_PER_VERSION = 1_000_000;
 
 /** Orders mutations by version, then by serial number. */

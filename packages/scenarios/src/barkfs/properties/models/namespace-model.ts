@@ -74,7 +74,7 @@ export const namespaceModel: Specification<VisibleEntries> = {
         return follow(operation, entries, errno, () => ({ ...entries, ...move(entries, path, to) }), done);
       }
       case 'truncate':
-        // The model does not know whether the length is too far beyond the end.
+        // The model can't tell whether the length is too far past the end of the file.
         if (length !== 0 && operation.result === 'EINVAL') return entries;
         return follow(operation, entries, isHidden(path) ? 'EINVAL' : resolve(entries, path), () => ({
           ...entries,

@@ -44,10 +44,10 @@ interface OperationMemory {
   committed: number[];
   /** The event in which each client's current operation started. */
   startedAtEvent: number[];
-  /** Each key's value and each client's last executed operation, as of the last cut. */
+  /** Each key's value and each client's last executed operation, as of when the history was last discarded. */
   valuesAtCut: (number | null)[];
   effectsAtCut: LastEffect[];
-  /** Operations from before the cut with an unknown outcome. They may still take effect. */
+  /** Operations from the discarded history whose outcome is unknown. They may still take effect. */
   pending: NumberedOperation[];
   /** Values of writes that were reported as failed. */
   failedValues: number[];
@@ -212,7 +212,7 @@ export class OperationChecks {
     removeWritesBefore(store.writes, this.#lowestFloor());
   }
 
-  /** Searches for any linearization of the operations since the last cut. */
+  /** Searches for any linearization of the operations that haven't been discarded. */
   #search(): void {
     const memory = this.memory;
     const operations: NumberedOperation[] = [];
@@ -227,7 +227,7 @@ export class OperationChecks {
     checkLinearizable(operations, this.#view, this.#report);
   }
 
-  /** Whether the operation either took effect before the last cut or can no longer take effect. */
+  /** Whether the operation either took effect before the history was last discarded, or can no longer take effect. */
   #isBeforeCut(operation: NumberedOperation): boolean {
     const effect = this.memory.effectsAtCut[operation.client - this.#firstClient];
     if (effect === undefined || operation.session > effect.session) return false;
@@ -265,7 +265,7 @@ type NumberedOperation = Operation & {
   readonly sequence: number;
 };
 
-/** Returns a synthetic write that sets a key to the value it had at the last cut. */
+/** Returns a synthetic write that sets a key to the value it had when the history was last discarded. */
 function putBeforeCut(key: number, value: number): NumberedOperation {
   return { id: 0, client: -1, session: 0, sequence: 0, f: 'put', key, value, invokedOrder: 0, returnedOrder: 0 };
 }

@@ -112,7 +112,7 @@ export class ReadChecks {
       if ((rest & 1) === 0) continue;
       const client = this.#clusterSize + number;
       if ((readRepliesTo & (1 << number)) !== 0) this.#checkIndex(node, client, state.lastApplied);
-      // A new leader may serve reads that its predecessor has allowed.
+      // A new leader may serve reads for which the previous leader sent it a read index.
       const isAllowed =
         (readIndexFor & (1 << number)) === 0 &&
         (this.memory.allowedAtEvent[number] ?? -1) >= this.#operations.startEventOf(client);

@@ -24,7 +24,7 @@ interface QuorumContact {
   heard: number;
   /** Nodes whose reply the leader must count, because it belongs to their current membership epoch. */
   counted: number;
-  /** Log index of the configuration under which the leader's `counted` set reached a quorum, or -1. */
+  /** Log index of the configuration in which the nodes in `counted` formed a quorum, or -1. */
   quorumOf: number;
 }
 

@@ -20,8 +20,8 @@ export function checkCandidateHeard(event: RaftEvent): void {
 }
 
 /**
- * Whether the node may ignore a vote request, because it is repairing its log or recently heard from a leader. Leader
- * contact is no excuse during a leadership transfer (dissertation 4.2.3).
+ * Whether the node may ignore a vote request, because it is repairing its log or recently heard from a leader. Recent
+ * leader contact doesn't count during a leadership transfer (dissertation 4.2.3).
  */
 function mayIgnore({ transfer }: RequestVote, { node, state, view }: RaftEvent): boolean {
   const { options, repairIndex, role, leaderHeardAtMicros } = state;

@@ -15,7 +15,7 @@ export function checkRejection({ node, before, view, report }: RaftEvent, leader
   if (term !== acknowledgedTerm || conflictTerm !== 0 || conflictIndex > acknowledgedIndex) return;
   const { role, currentTerm }: RaftState = view.stateOf(leader);
   if (role !== 'leader' || currentTerm !== term) return;
-  // The rejection predates the entries: the follower has received them since.
+  // The rejection is outdated, because the follower has since received the entries.
   if (lastDurableIndex(view, node) >= acknowledgedIndex) return;
   report.violation(
     ACKNOWLEDGED_NOT_REFUSED,

@@ -227,8 +227,8 @@ export class MembershipChecks {
   }
 
   /**
-   * Checks that both majorities have stored a joint configuration that was committed and left in a single event. The
-   * Raft kit misses this case, because it accepts a quorum from either before or after the event.
+   * Checks that both majorities have stored a joint configuration that the leader committed and exited within one
+   * event. The Raft kit misses this case, because it accepts a quorum from either before or after the event.
    */
   #checkJointIsDurable(leader: NodeId, joint: LoggedConfiguration): void {
     const view = this.#view;

@@ -11,7 +11,7 @@ export interface ExpiredSession {
 
 const NO_SESSIONS: readonly ExpiredSession[] = [];
 
-/** A summary of one event's messages. Recipients are bit sets of node ids or, for clients, zero-based numbers. */
+/** A summary of one event's messages. Recipients are bit sets, indexed by node id or by zero-based client number. */
 export class SentMessages {
   /** The sender, or -1 if nothing was collected. Only one node sends during an event. */
   by: NodeId = -1;

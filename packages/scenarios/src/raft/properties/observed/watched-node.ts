@@ -5,7 +5,7 @@ import { setOf } from './node-sets.ts';
 
 /** Set while a reply could decide whether the node wins an election or remains leader. */
 export const TRACK_QUORUM = 1;
-/** Set once the node is sent a request whose handling is checked, or once faults have stopped. */
+/** Set once the node is sent a type of request that has its own checks, or once faults have stopped. */
 export const TRACK_MESSAGES = 2;
 
 /** A node's last observed state. Fields compared after every event come first, to keep them adjacent in memory. */

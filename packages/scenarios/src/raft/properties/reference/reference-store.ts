@@ -19,7 +19,7 @@ export interface LastEffect {
   /** Log index. */
   index: number;
   result: unknown;
-  /** Contribution to the digest of the store. */
+  /** This operation's contribution to the store's digest. */
   digest: number;
 }
 
@@ -27,7 +27,7 @@ export interface ReferenceStore {
   lastApplied: number;
   values: (number | null)[];
   writes: KeyWrites[];
-  /** Contribution of each key to the digest. */
+  /** Each key's contribution to the store's digest. */
   valueDigests: number[];
   /** Indexed by client number. */
   effects: LastEffect[];
@@ -119,7 +119,7 @@ export function digestOfExpiry(expiry: SessionExpiry): number {
   return digest === 0 ? 1 : digest;
 }
 
-/** Returns a client's last effect. `client` is a zero-based client number, not a node id. */
+/** Returns a client's last executed operation. `client` is a zero-based client number, not a node id. */
 export function effectOf(store: ReferenceStore, client: number): LastEffect {
   while (store.effects.length <= client) {
     store.effects.push({ session: 0, sequence: 0, index: 0, result: null, digest: 0 });
@@ -190,7 +190,7 @@ function mixNumber(seed: number, value: number): number {
   return low === value ? mix(seed, low) : mix(mix(seed, low), Math.floor(value / 0x1_0000_0000));
 }
 
-/** One round of the murmur3 mix. Uses integers only. */
+/** One round of MurmurHash3 mixing, using only integer arithmetic. */
 function mix(seed: number, value: number): number {
   let hash = Math.imul(seed ^ Math.imul(value, 0xcc9e2d51), 0x85ebca6b);
   hash ^= hash >>> 15;
