@@ -31,7 +31,7 @@ process.on('uncaughtException', (error) => {
   process.exit(isUserError ? EXIT.usage : EXIT.harness);
 });
 
-// A module can grab a reference to a real clock as it loads, so strict runs set their traps before any scenario loads.
+// A module can grab a reference to a real clock as it loads, so strict runs intercept clocks before any scenario loads.
 if (process.argv.includes('--strict') || process.argv.includes('--verify'))
   (await import('@barksim/sim-core')).setTraps();
 

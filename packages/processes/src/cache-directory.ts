@@ -97,6 +97,6 @@ export function ignoringErrors(tidy: () => void): void {
   try {
     tidy();
   } catch {
-    // The next run tries again.
+    // Ignore the error. The next run will try again.
   }
 }

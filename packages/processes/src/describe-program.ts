@@ -218,7 +218,7 @@ export function prepareProgram(file: string | URL, options: ProgramOptions, base
     const declared = visibleFilesOf(file, options, base).flatMap((each) => [each, fs.realpathSync(each)]);
     // Git might track a symlink but ignore its target.
     for (const place of new Set([program, fs.realpathSync(program)])) {
-      // A build may have its own `package.json`.
+      // A build's output may have its own `package.json`, so check the scenario's package too.
       const part = findUndeclaredPart(place, declared, [workingPackageOf(place, options, base), base]);
       if (part === undefined || standingOf(scenarioFile, toSimulatedPath(base)) !== 'kept') continue;
       const name = place === program ? String(file) : `${path.relative(base, place)} (the target of ${String(file)})`;

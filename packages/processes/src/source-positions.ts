@@ -158,7 +158,9 @@ function fileOfCall(call: NodeJS.CallSite): string {
   return filesByUrl.get(file)!;
 }
 
-/** Returns whose code a frame is in, or undefined for Node.js and barksim. `ownPackages` count as the user's code. */
+/**
+ * Returns the owner of a frame's code, or undefined for Node.js and barksim. `ownPackages` count as the user's code.
+ */
 export function ownerOfCall(
   call: NodeJS.CallSite,
   ownPackages: readonly string[] = [],

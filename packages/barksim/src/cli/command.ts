@@ -21,7 +21,7 @@ export interface CommandEntry {
   load(): Promise<Command>;
 }
 
-/** An entry, together with the command if its module is loaded. */
+/** A command table entry, plus the command's definition if its module is loaded. */
 export type ListedCommand = CommandEntry & Partial<Command>;
 
 export function nameOfCommand({ usage }: CommandEntry): string {

@@ -97,7 +97,7 @@ export function withScenarioOptions(context: CommandContext, args: ScenarioArgum
 }
 
 export interface OpenScenario extends FoundScenario {
-  /** A terminal whose printed commands refer to this scenario. */
+  /** A terminal that includes this scenario's arguments in the commands it suggests. */
   readonly terminal: Terminal;
   readonly isPrograms: boolean;
 }
@@ -160,7 +160,7 @@ function programsOf(words: readonly string[], args: ProgramArguments): Programs 
   else refuseOptions(args, ['stub', 'disable'], 'cannot be used with --maelstrom');
   const invalid = env?.find((definition) => definition.indexOf('=') < 1);
   if (invalid !== undefined) throw new UsageError(`invalid --env ${JSON.stringify(invalid)}: expected NAME=VALUE`);
-  // In a printed command, a single file must not look like a scenario.
+  // Make sure that a single program file isn't mistaken for a scenario when the user runs a printed command.
   const files = words.length === 1 && maelstrom === undefined ? words.map(withHostName) : words;
   return { files, maelstrom, nodes, env, stub, faults, duration, disable };
 }

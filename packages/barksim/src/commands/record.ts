@@ -23,7 +23,7 @@ export const recordCommand: Command = defineCommand({
     ['$0 record -- npm test', 'Record the requests that your API tests send'],
   ],
   async execute({ project, terminal }, args) {
-    // yargs puts the words after `--` in `_`, behind the command name. Yarn 1 strips the `--`, so accept both forms.
+    // yargs appends the arguments after `--` to `_`. Yarn 1 strips the `--`, so accept both forms.
     const command = [...(args.command ?? []), ...(args as unknown as { _: string[] })._.slice(1)];
     if (command.length === 0) throw new UsageError('missing command; usage: `barksim record -- npm start`');
     const scenario = args.scenario ?? 'service';

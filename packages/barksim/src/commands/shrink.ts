@@ -84,7 +84,7 @@ interface ShrinkingOptions extends ShrinkOptions {
   readonly pool?: WorkerPool | undefined;
   /** The original failure file. The result is saved next to it. */
   readonly original: string;
-  /** Returns the small run with its story. */
+  /** Returns the shrunk run with its story. */
   readonly explain: (small: Failure) => Promise<Failure>;
 }
 

@@ -15,10 +15,10 @@ export interface SavedFailure {
   readonly failure: Failure | undefined;
 }
 
-/** The search for harm after a broken rule. */
+/** The result of checking whether a rule violation leads to user-visible harm. */
 export interface HarmReport {
   readonly rule: string;
-  /** The seed that broke the rule. */
+  /** The seed that violated the rule. */
   readonly seed: string;
   readonly runs: number;
   readonly found: ExplainedFailure | undefined;
@@ -103,7 +103,7 @@ export function reproduceLine(
     : replayLine(terminal, file);
 }
 
-/** Returns the command that reproduces the gaps, if the fault-free run alone shows them. */
+/** Returns a command that shows what went untested, if the fault-free run is enough to show it. */
 export function gapsLine(terminal: Terminal, { result, options }: CampaignReport): string | undefined {
   const isOfFirstRun = result.endedBy === 'first-run' || result.gaps.some(({ isIsolated }) => isIsolated);
   return isOfFirstRun ? runLine(terminal, result.scenario, NO_FAULTS, options) : undefined;

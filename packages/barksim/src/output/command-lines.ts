@@ -11,13 +11,16 @@ export function runLine(terminal: Terminal, scenario: string, seed: string, opti
 /** Returns the command that reproduces the error from a seed that couldn't run. */
 export function brokenSeedLine(terminal: Terminal, scenario: string, broken: BrokenSeed, options: SeedOptions): string {
   const { seed, isEndless, isTimedOut, needsStrict } = broken;
-  // Running out of memory needs `fuzz`, because barksim only survives that in a worker thread.
+  // Use `fuzz` for out-of-memory errors, because barksim can only recover from them in a worker thread.
   if (isEndless !== true || isTimedOut === true)
     return runLine(terminal, scenario, seed, needsStrict ? { ...options, strict: true } : options);
   return fuzzLine(terminal, scenario, seed, options);
 }
 
-/** Returns the command that reproduces a failing seed. `onlyHarm` needs `fuzz`, since the harm may be in a branch. */
+/**
+ * Returns the command that reproduces a failing seed. With `onlyHarm`, it uses `fuzz`, because the harm may only occur
+ * in a run that branches off from this seed.
+ */
 export function failingSeedLine(terminal: Terminal, scenario: string, seed: string, options: SeedOptions): string {
   return (options.onlyHarm === true ? fuzzLine : runLine)(terminal, scenario, seed, options);
 }
@@ -50,7 +53,7 @@ export function shrinkLine(terminal: Terminal, file: string): string {
   return fileLine(terminal, 'shrink', file);
 }
 
-/** Suggests a larger budget for the shrinker. Returns undefined if it didn't use up the last one. */
+/** Suggests a larger shrinking budget. Returns undefined if the previous budget wasn't exhausted. */
 export function largerBudgetFor({ foundIn }: Failure): number | undefined {
   return foundIn?.maxEvents === undefined ? undefined : 4 * foundIn.maxEvents;
 }

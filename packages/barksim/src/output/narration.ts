@@ -42,7 +42,7 @@ export class Narration {
     this.#lines.sort((one, other) => one.i - other.i);
   }
 
-  /** Prints the lines. Call it after the run, which a pager such as `less` could otherwise block until it times out. */
+  /** Prints the lines. Call it after the run, or a pager such as `less` could block the run until it times out. */
   print(terminal: Terminal, { scenario, seed, options }: RunToLimit): void {
     if (this.#lines.length === 0) return;
     const nodeNames = nodeNamesOf(scenario, new WorldSource(scenario, seed, options).plan, options.bug);

@@ -154,7 +154,7 @@ function display<Progress>(
       wallMillis: now - startedAt,
     });
   };
-  // The timer covers runs in other threads. Runs in this thread block it, so they need the heartbeat.
+  // The timer covers runs in other threads. Runs in this thread block timers, so they use the heartbeat.
   const timer = setInterval(repeat, REPEAT_AFTER_MILLIS.bar).unref();
   const stopListening = listenToHeartbeat(repeat);
   const stopAnnouncing = listenToPreparations((text) => shown.print(printable(text)));

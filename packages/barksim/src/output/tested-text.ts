@@ -163,7 +163,9 @@ function describeNames(title: string, prefix: string, coverage: Counts): string[
   return names.length === 0 ? [] : [`${title}: ${printable(names.join(', '))}`];
 }
 
-/** Lists the calls and files that barksim refused. A program may catch the error and then fail for lack of them. */
+/**
+ * Lists the calls and files that barksim refused. A program may catch the error and then fail in a less obvious way.
+ */
 export function describeRefusals(coverage: Counts): string[] {
   return describeNames('not simulated and therefore refused', REFUSED, coverage);
 }
@@ -195,7 +197,10 @@ function rowsOf(name: string, activity: NodeActivity): string[][] {
   return [[name, grouped(boots), first], ...others.map((line) => ['', '', line])];
 }
 
-/** Returns a paragraph for each gap, with the affected nodes' output and the rule to disable if it's intended. */
+/**
+ * Returns a paragraph for each untested part of the scenario, with the affected nodes' output and the rule to disable
+ * if the gap is intentional.
+ */
 export function describeGaps({ style, width }: Pick<Terminal, 'style' | 'width'>, gaps: readonly Gap[]): string {
   const paragraphs = gaps.map(({ rule, subject, text, pending, output = {} }) => {
     const name = subject === undefined ? rule : `${rule}:${subject}`;

@@ -8,7 +8,10 @@ interface Violated extends Pick<ReportedViolation, 'property' | 'harm'> {
   readonly failure?: Failure | undefined;
 }
 
-/** Returns the violated rules that `bug` doesn't list as expected. Harm is always expected. Empty without a bug. */
+/**
+ * Returns the violated rules that `bug` doesn't list as expected. Harm, such as data loss, never counts as unexpected.
+ * Returns an empty list if no bug is enabled.
+ */
 export function unexpectedProperties(bug: PlantedBug | undefined, violations: readonly Violated[]): string[] {
   if (bug === undefined || bug.expectedProperties.length === 0) return [];
   const violated = new Set(violations.map(({ property }) => property));

@@ -27,7 +27,10 @@ export function findChangedSources(failureFile: string, entryFiles: readonly str
   return changed.filter((file) => used.has(path.resolve(file)) || used.has(path.resolve(file, '..')));
 }
 
-/** Follows every string that may be an import or a path, such as the one in `nodeProcess('./shop.ts')`. */
+/**
+ * Finds the files in use by following every string that may be an import or a path, such as the one in
+ * `nodeProcess('./shop.ts')`.
+ */
 function findUsedPaths(entryFiles: readonly string[]): Set<string> {
   const modules = new Set(entryFiles.filter(fs.existsSync).map((file) => path.resolve(file)));
   const paths: string[] = [];

@@ -57,7 +57,7 @@ export function debugLine(scenario: Scenario, file: string): string {
   return `Debug:  npx barksim debug ${quoted(file)}`;
 }
 
-/** Says how to shrink further if the budget ran out. A test only shrinks again once the shrunk file is deleted. */
+/** Explains how to shrink further if the budget ran out. A test only shrinks again once the shrunk file is deleted. */
 function howToShrinkFurther(scenario: Scenario, file: string, shrunk: Failure): string[] {
   const maxEvents = largerBudgetFor(shrunk);
   if (maxEvents === undefined) return [];

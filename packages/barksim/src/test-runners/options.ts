@@ -41,7 +41,7 @@ export interface SimulationOptions {
   readonly untilMicros?: number;
   /** Adds a second phase to each run, in which some nodes stay healthy and must make progress. */
   readonly liveness?: boolean;
-  /** Ignores broken rules and fails only on harm, such as lost data. */
+  /** Fails only on violations that users would notice, such as lost data, and ignores internal invariants. */
   readonly onlyHarm?: boolean;
 }
 
@@ -114,7 +114,7 @@ export function chooseSeeds({ seeds: expectedCount = DEFAULT_SEEDS }: Simulation
   if (seed !== '') {
     if (seeds !== '') throw new UsageError('BARKSIM_SEED and BARKSIM_SEEDS are both set; unset one of them');
     const single = { ...limits, seeds: firstSeeds(1), namedSeeds: [], variable: 'BARKSIM_SEED' } as const;
-    // Every campaign starts with this seed.
+    // Every campaign starts with the fault-free run, so it doesn't have to be requested.
     if (seed === NO_FAULTS) return single;
     if (/^trial-\d+$/.test(seed)) return { ...single, namedSeeds: [seed] };
     if (!/^(0|[1-9]\d*)$/.test(seed))

@@ -42,7 +42,7 @@ export interface Variant {
 export interface ProtocolBug extends Required<Variant> {
   /** Starts with the protocol's name, as in `isr/shrinks-early`. */
   readonly name: string;
-  /** Nothing in barksim may be tuned on a held-out bug. */
+  /** The set that the bug belongs to. barksim must never be tuned on bugs in a held-out set. */
   readonly set: (typeof SETS)[number];
   readonly mistake: string;
   readonly isMissingCode: boolean;

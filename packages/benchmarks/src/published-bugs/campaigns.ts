@@ -103,7 +103,10 @@ async function fuzz(cwd: string, scenario: string, args: readonly string[]): Pro
   return report;
 }
 
-/** Returns the result of `work` and its CPU seconds. Polls, because the servers' time is lost when barksim exits. */
+/**
+ * Returns the result of `work` and its CPU seconds. It polls because the servers' CPU time can't be read after barksim
+ * exits.
+ */
 async function measure<T>(work: () => Promise<T>): Promise<[T, number]> {
   const startSeconds = treeSeconds();
   let seconds = 0;

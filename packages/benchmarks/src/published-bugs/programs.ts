@@ -5,7 +5,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** The install folder. Root uses /opt, because its servers run as `nobody` and can't read its home folder. */
+/** The install folder. As root we use /opt, because servers then run as `nobody` and can't read /root. */
 export const CACHE = path.join(
   process.getuid?.() === 0 ? '/opt' : path.join(os.homedir(), '.cache'),
   'barksim-published-bugs',

@@ -18,7 +18,7 @@ const CLIENTS = 2;
 /** Large enough for the first file to span two chunks. */
 const FIRST_FILE_BYTES = 20_000_000;
 const MAX_FILE_BYTES = 200_000;
-/** Limits the load. Otherwise, each drain would have much more to move than the one before. */
+/** Limits the write rate. Otherwise, each replacement would have much more data to move than the one before. */
 const PAUSE_MILLIS = 100;
 
 interface Load {

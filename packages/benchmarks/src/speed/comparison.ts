@@ -1,6 +1,6 @@
 /**
- * Compares a campaign's cost in two checkouts. Each turn runs both back to back, so that background load affects them
- * equally. The result is the median ratio over all turns.
+ * Compares a campaign's cost in two checkouts. Each sample (a `Turn`) runs both back to back, so that background load
+ * affects them equally. The result is the median ratio over all samples.
  */
 import { markdown } from '../script.ts';
 import { median } from '../stopwatch.ts';
@@ -8,7 +8,7 @@ import type { Cost } from './campaigns.ts';
 
 /** The highest ratio that passes. */
 const LIMIT = 1.1;
-/** The comparison stops once passing turns outnumber failing ones by this margin, or vice versa. */
+/** The comparison stops once passing samples outnumber failing ones by this margin, or vice versa. */
 const DECISIVE_LEAD = 5;
 const MAX_TURNS = 21;
 
@@ -23,12 +23,12 @@ export interface Comparison {
   readonly turns: readonly Turn[];
 }
 
-/** Returns our CPU time per event divided by theirs. */
+/** Returns this checkout's CPU time per event divided by the baseline's. */
 export function ratioOf({ ours, theirs }: Turn): number {
   return ours.processorSeconds / ours.events / (theirs.processorSeconds / theirs.events);
 }
 
-/** Runs an odd number of turns. More are needed when results conflict, as on a noisy machine or near the limit. */
+/** Takes an odd number of samples. More are needed when results conflict, as on a noisy machine or near the limit. */
 export function takeTurns(
   runOurs: () => Cost,
   runTheirs: () => Cost,

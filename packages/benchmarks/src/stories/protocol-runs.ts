@@ -21,7 +21,7 @@ type StoredRuns = Readonly<Record<Form, StoredRun>> | null;
 
 const storedRuns = readJson<Record<string, StoredRuns>>(RUNS_FILE);
 
-/** Lists the bugs in a set, except for the Go Raft's, which have no witnesses. */
+/** Lists the bugs in a set. Skips the Go Raft bugs, which aren't instrumented to report their wrong decisions. */
 export function protocolBugs(set: ProtocolBug['set'], form: Form): Mistake[] {
   return readBugs()
     .filter((bug) => bug.set === set && !bug.protocol.source.endsWith('.go'))

@@ -6,7 +6,7 @@ import type { Verdict } from './wrong-events.ts';
 export interface Score {
   /** The row for the table in docs/internals/stories.md. */
   readonly row: string;
-  /** The names of the mistakes that their stories fail to show, one per line. */
+  /** The names of the planted mistakes that don't appear in their stories, one per line. */
   readonly misses: string;
   readonly medianLines: number;
 }

@@ -22,7 +22,7 @@ export interface Verdict {
   readonly lines: number;
   /** Whether the story includes an event in which the planted code made a wrong decision. */
   readonly isShown: boolean;
-  /** Whether the story's focus, the event that it tells the reader to look at, is such an event. */
+  /** Whether the planted code made a wrong decision in the event that the story highlights. */
   readonly isInFocus: boolean;
 }
 
@@ -47,7 +47,7 @@ export function judge(run: PlantedRun, failure: Failure): Verdict {
   return { lines: lines.length, isShown, isInFocus };
 }
 
-/** A process's state can't be loaded into another program, so the planted code itself reports its wrong events. */
+/** A process's state can't be loaded into another program, so the planted code itself reports its wrong decisions. */
 function askWitness({ witnessed, seed }: ProcessRun, failure: Failure): (index: number) => boolean {
   const wrongEvents = new Set<number>();
   function trace({ i, data }: TraceLine): void {

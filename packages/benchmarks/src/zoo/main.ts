@@ -48,7 +48,7 @@ async function zoo(): Promise<number> {
   const comparison = options.compare ? compareRates(savedRates(), rates) : undefined;
   if (options.json) console.log(JSON.stringify({ ...asJson(summary, wallMillis), comparison }));
   else console.log([describeZoo(summary, wallMillis), comparison?.text ?? []].flat().join('\n\n'));
-  // Use barksim's exit statuses. A missed or misjudged bug counts as a violation.
+  // Use barksim's exit statuses. Missing a bug, or finding it through an unexpected property, counts as a violation.
   const outcomes = new Set(results.map(({ outcome }) => outcome));
   if (outcomes.has('interrupted')) return 130;
   if (outcomes.has('broken')) return 3;

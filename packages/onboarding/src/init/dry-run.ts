@@ -90,7 +90,7 @@ export async function tryFile(base: string, file: string): Promise<DryRun> {
   }
 }
 
-/** Returns the gaps caused by recorded routes that never succeed. */
+/** Returns the coverage gaps caused by recorded requests that never succeed when replayed. */
 export function listUnreplayed({ gaps, report }: DryRun): Gap[] {
   return gaps.filter(({ rule, subject }) => rule === 'steps/succeed' && report!.tested.steps?.[subject!]?.unreplayed);
 }
@@ -108,7 +108,7 @@ export function hasServerErrors({ responses, report }: DryRun): boolean {
   return statuses.some((status) => status >= 500);
 }
 
-/** Returns the gaps for steps whose most common response status is 429. */
+/** Returns the coverage gaps for steps whose most common response status is 429. */
 export function listRateLimited({ gaps, report }: DryRun): Gap[] {
   return gaps.filter(({ subject = '' }) =>
     Object.values(report?.tested.steps?.[subject]?.responses ?? {}).some(

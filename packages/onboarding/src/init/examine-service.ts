@@ -120,8 +120,9 @@ async function tryWorkload(
 }
 
 /**
- * Returns the gaps to waive. Recorded routes that never succeed are waived unless most routes fail, which suggests a
- * fixable common cause. Unknown hosts are waived if writes succeed, since the service evidently works without them.
+ * Returns the coverage gaps to accept. Recorded routes that never succeed are accepted unless most routes fail, which
+ * suggests a fixable common cause. Unknown hosts are accepted if writes succeed, since the service evidently works
+ * without them.
  */
 function findWaivers(dryRun: DryRun): Gap[] {
   const { gaps, report, lacksWrites } = dryRun;

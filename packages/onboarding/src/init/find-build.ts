@@ -10,7 +10,10 @@ import type { Framework } from './frameworks.ts';
 export interface CodeBuild {
   /** The build commands, which need the user's approval. */
   readonly commands: readonly ProjectCommand[];
-  /** The variables of the first successful build. They are pinned so that adding more later doesn't force a rebuild. */
+  /**
+   * The environment variables used by the first successful build. They are pinned so that new variables don't force a
+   * rebuild.
+   */
   readonly env?: Variables;
 }
 

@@ -100,7 +100,10 @@ export function databasesOf(servers: readonly Server[]): Server<DatabaseKind>[] 
   return servers.filter((server): server is Server<DatabaseKind> => isDatabase(server.kind));
 }
 
-/** Picks the database that receives the schema and recorded rows. Prefers SQL databases, then those seen in use. */
+/**
+ * Picks the database that receives the schema and recorded rows. Prefers SQL databases, then any that the service
+ * connected to.
+ */
 export function mainDatabaseOf(servers: readonly Server[]): Server<DatabaseKind> | undefined {
   const databases = databasesOf(servers);
   const withTables = databases.filter(({ kind }) => kind.rowsOption === 'sql');

@@ -37,14 +37,17 @@ export function describeMissedVariables({ env, servers, service }: Draft, dryRun
   ].filter((todo) => todo !== false);
 }
 
-/** Reports variables that an edited scenario omits. It runs without the observer, so this searches the source code. */
+/**
+ * Reports variables that an edited scenario omits. Such a scenario doesn't preload `observer.cjs`, so this searches the
+ * source code instead.
+ */
 export function describeOmittedVariables(dryRun: DryRun, directory: string, scenario: string): string[] {
   const names = new Set([...listNamedVariables(dryRun, directory, []), ...listVariablesInCode(directory)]);
   const omitted = [...names].filter((name) => !scenario.split(/\W+/).includes(name)).join(', ');
   return omitted ? [`Your code uses ${omitted}. Add any that the service needs to the scenario's \`env\`.`] : [];
 }
 
-/** Finds variable names in the output. This catches validators that read a copy of `process.env` unobserved. */
+/** Finds variable names in the output. This covers validators that copy `process.env`, whose reads we can't track. */
 function listNamedVariables({ output, report }: DryRun, directory: string, known: readonly string[]): string[] {
   const wordsIn = (texts: readonly string[]): Set<string> => new Set(texts.join('\n').match(/\b[A-Z][A-Z\d_]+\b/g));
   const printed = report === undefined ? output.flatMap((text) => text.match(QUOTED_LINE) ?? []) : output;

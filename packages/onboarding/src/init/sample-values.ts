@@ -25,7 +25,7 @@ const SAMPLES: readonly (readonly [RegExp, string])[] = [
   [/^REDIS_(?:DB|DATABASE)$|_MIN$/, '0'],
   [/^TZ$|TIME_?ZONE$/, 'UTC'],
   [/EXPIR.*(?:MINUTES|HOURS|DAYS)$/, '30'],
-  // Long enough in any unit.
+  // This expiry is long enough whether the service reads it as seconds or milliseconds.
   [/EXPIR|_EXP(?:_|$)/, '3600000'],
   [/TTL|TIME(?:OUT)?$|LIMIT|MAX|SIZE$|_MS$|SECONDS|MINUTES|DAYS/, '3600'],
   [/(?:UR[LI]|ORIGINS?|ENDPOINT)$/, 'http://localhost:3000'],
@@ -81,7 +81,10 @@ export function sampleValue(name: string, env: Variables, main: DatabaseKind = P
   );
 }
 
-/** Whether the service will probably fail without this variable. Setting any others could enable optional features. */
+/**
+ * Whether the service will probably fail without this variable. Other variables stay unset, because they could enable
+ * optional features.
+ */
 export function isEssential(name: string, needed: DatabaseKind | undefined): boolean {
   // A sample value would point the service at a file that doesn't exist.
   if (/_(?:FILE|PATH)$/.test(name)) return false;

@@ -22,7 +22,10 @@ export interface Schema {
   readonly file?: string | undefined;
 }
 
-/** Starts the comment that stores the answer. Unlike an export, a comment is readable if the scenario fails to load. */
+/**
+ * The prefix of the comment that stores the `--data` answer. Unlike an export, a comment can be read even if the
+ * scenario fails to load.
+ */
 export const ANSWER_MARK = '// @barksim-init --data ';
 
 const QUESTION = `What creates your tables and seed data?

@@ -1,4 +1,4 @@
-/** Repeatedly starts a service in the simulator, adding the servers and secrets it turns out to need to the draft. */
+/** Starts a service in the simulator repeatedly, each time adding any missing servers and secrets to the draft. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { UsageError } from '@barksim/project';
@@ -41,7 +41,7 @@ export async function tryService(
   const shownFile = path.relative('', path.join(draft.service.directory, file));
   onProgress(`Starting ${file === framework?.server[0] ? framework.name : shownFile} in a simulation.`);
   const bare = await addBuild(draft, consent);
-  // The migration comes last because it needs the variables and login that those dry runs discovered.
+  // The migration comes last because it needs the variables and login that the earlier dry runs discovered.
   return bare && addSchema(bare, schema);
 }
 
@@ -103,7 +103,10 @@ function findSqliteAddress({ env, prisma }: Draft): string | undefined {
   );
 }
 
-/** Returns the absolute path of the configured SQLite file. Prisma's native engine resolves it from the schema. */
+/**
+ * Returns the absolute path of the configured SQLite file. Prisma's native engine resolves it relative to the schema
+ * file.
+ */
 function findSqliteFile(draft: Draft): string | undefined {
   const { prisma, service } = draft;
   const address = findSqliteAddress(draft);

@@ -8,7 +8,7 @@ interface Driver {
   /** The dialect as it appears in the engine's file names. */
   readonly dialect: string;
   readonly adapter: string;
-  /** The driver package and version range that the adapter needs installed separately before Prisma 6.7. */
+  /** The driver package and version range. Before Prisma 6.7, it must be installed separately from the adapter. */
   readonly client?: string;
   /** The first version of Prisma that has both the engine and the adapter. */
   readonly since: string;

@@ -165,7 +165,7 @@ function fakeOpenSslLookup(): void {
 
 const found = findManifest(ENGINE_ALIAS) ?? findManifest('@prisma/client');
 if (found !== undefined) {
-  // `prisma generate` copies the library into the client, so use an existing file that is harmless there.
+  // `prisma generate` copies the engine library into the client, so point it to a harmless existing file.
   const library = path.join(found, '../README.md');
   // Prisma 4 defaults to the GraphQL protocol, which the WebAssembly engine doesn't support.
   Object.assign(process.env, { PRISMA_QUERY_ENGINE_LIBRARY: library, PRISMA_ENGINE_PROTOCOL: 'json' });

@@ -1,4 +1,4 @@
-/** Finds credentials in a recording that the service didn't issue itself, and replaces them with stand-ins. */
+/** Finds credentials in a recording that the service didn't issue itself, and replaces them with placeholders. */
 import { verify } from 'node:crypto';
 import {
   numberedStandIn,
@@ -27,16 +27,19 @@ export interface CredentialSources {
 
 const JWT = /(eyJ[\w-]{8,2000})\.([\w-]+)\.([\w-]+)/g;
 const BASIC = /^Basic ([\w+/]+=*)$/;
-/** The same minimum as for other header credentials. A shorter password is masked only together with its user name. */
+/**
+ * The minimum length for masking a password on its own, as for other header credentials. Shorter passwords are only
+ * masked together with the user name.
+ */
 const MIN_PASSWORD_LENGTH = 8;
 
-/** Masks credentials, always using the same stand-in for the same value. */
+/** Masks credentials, always using the same placeholder for the same value. */
 export class CredentialMask {
   readonly #mask = new Mask();
   readonly #sources: CredentialSources;
-  /** Maps each credential to its stand-in. */
+  /** Maps each credential to its placeholder. */
   readonly #standIns = new Map<string, string>();
-  /** Variable names already used in a stand-in. Each is used once, since two files may give it different values. */
+  /** Variable names already used in a placeholder. Each is used once, since two files may give it different values. */
   readonly #named = new Set<string>();
   readonly #signedTokens = new Set<string>();
 
@@ -54,7 +57,7 @@ export class CredentialMask {
   apply(text: string): string {
     const login = decodeLogin(text);
     const masked = login === undefined ? undefined : this.apply(login);
-    // Re-encode the login, because replay decodes Basic credentials before it looks for stand-ins.
+    // Re-encode the login, because replay decodes Basic credentials before it looks for placeholders.
     if (masked !== login) return `Basic ${Buffer.from(masked!).toString('base64')}`;
     const unsigned = text.replaceAll(JWT, (token) => this.#withoutSignature(token));
     return quoteStandIns(
@@ -63,7 +66,7 @@ export class CredentialMask {
     );
   }
 
-  /** Masks a JWT that was signed with a private value. Other tokens are returned unchanged. */
+  /** Masks a JWT that was signed with one of the user's secrets. Other tokens are returned unchanged. */
   #withoutSignature(token: string): string {
     const key = findPrivateKey(token, this.#sources);
     if (key === undefined || privateValues().secrets.some(({ value }) => value === token)) return token;
@@ -76,7 +79,8 @@ export class CredentialMask {
   #standInFor(secret: Secret): string {
     const { value } = secret;
     if (!this.#standIns.has(value)) {
-      // Stand-ins in rows aren't restored during a run, so a request that refers to the row must keep its stand-in too.
+      // Placeholders in saved rows aren't resolved during a run, so requests must keep the same placeholder to match
+      // them.
       const isInRow = isIn([this.#sources.rows], value);
       const variable = isInRow ? undefined : this.#variableOf(secret);
       const isNamed = variable !== undefined && !this.#named.has(variable);
@@ -155,7 +159,9 @@ function findPrivateKey(token: string, sources: CredentialSources): Secret | und
   return [...privateValues().secrets, ...listTestKeys(sources)].find(({ value }) => isSignedWith(token, value));
 }
 
-/** Lists the keys that `.env.test` overrides. They need stand-ins because the simulated service uses different keys. */
+/**
+ * Lists the keys that `.env.test` overrides. They need placeholders because the simulated service uses different keys.
+ */
 function listTestKeys({ settings, testEnv = {} }: CredentialSources): Secret[] {
   return Object.entries(testEnv).flatMap(([variable, value]) =>
     variable in settings && /SECRET|KEY$|TOKEN$/.test(variable) ? [{ variable, value }] : [],

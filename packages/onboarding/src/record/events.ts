@@ -40,5 +40,8 @@ export type RecorderEvent =
       readonly caller: string | undefined;
     };
 
-/** Adds a fractional timestamp. The file stores system-wide monotonic time, which is read back as wall-clock time. */
+/**
+ * Adds a timestamp in fractional milliseconds. It is stored as monotonic time and converted to wall-clock time when
+ * read.
+ */
 export type Timed<Event> = Event & { readonly atMillis: number };

@@ -63,7 +63,7 @@ export function formatHar(exchanges: readonly Exchange[], mails: readonly SentMa
 
 function entryOf(exchange: Exchange, mask: MaskText): object {
   const { method, atMillis, response: end } = exchange;
-  // Mask the parts separately, because a stand-in spanning the scheme and host would make the URL invalid.
+  // Mask the parts separately, because a placeholder spanning the scheme and host would make the URL invalid.
   const url = exchange.url.replace(
     /(?<=:\/\/)([^/]*)(.*)/s,
     (_, host: string, target: string) => mask(host) + mask(target),

@@ -10,7 +10,10 @@ import { EVENTS_VARIABLE } from './events.ts';
 const SELF_EXIT_MILLIS = 1_000;
 const GRACE_MILLIS = 5_000;
 const POLL_MILLIS = 50;
-/** Waits for stdin to close, as it does even if barksim is killed, then kills processes with `$0` in their env. */
+/**
+ * A script that waits for stdin to close, which happens even if barksim is killed. It then kills every process that has
+ * the marker `$0` in its environment.
+ */
 const WATCHDOG = 'read line; kill -9 $(grep -lzxF -e "$0" /proc/[0-9]*/environ | cut -d/ -f3)';
 
 /** Returns the command's exit status or signal, or undefined if the user interrupted it. */
@@ -44,7 +47,10 @@ async function endProcesses(mark: string, signal: NodeJS.Signals | 0, maxMillis:
   }
 }
 
-/** Signals and counts the marked processes. A process group would lose the terminal and miss detached children. */
+/**
+ * Signals the processes with `mark` in their environment and returns how many there were. We avoid a process group,
+ * which would lose access to the terminal and miss detached children.
+ */
 function signalProcesses(mark: string, signal: NodeJS.Signals | 0): number {
   const pids = fs.readdirSync('/proc').map(Number).filter(Number.isInteger);
   return pids.filter((pid) => {

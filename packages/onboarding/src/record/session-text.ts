@@ -47,7 +47,10 @@ export function describeMail({ to, subject, text, html }: Mail): string {
   return [`Mail to ${to.join(', ')}: ${subject}`, ...shown].map(printable).join('\n  ');
 }
 
-/** Explains why nothing was recorded. `program` is the service's file and arguments, unless the user just ran that. */
+/**
+ * Explains why nothing was recorded. `program` is the service's file and arguments, and is omitted if the recorded
+ * command already ran that file.
+ */
 export function describeEmptyRecording({ end }: Session, { packages }: Package, program?: readonly string[]): string[] {
   if (end === undefined || end === 0) return [NO_REQUESTS, NO_SERVER, ...('hono' in packages ? [HONO] : [])];
   if (program === undefined) return [NO_REQUESTS];

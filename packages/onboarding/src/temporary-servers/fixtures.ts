@@ -28,7 +28,7 @@ export interface OmittedWrite {
 }
 
 export interface Fixtures {
-  /** The server option that loads the file `text` is saved to. */
+  /** The server option that loads these fixtures once they are saved to a file. */
   readonly option: 'sql' | 'documents';
   readonly text: string;
   readonly rowCount: number;

@@ -5,7 +5,7 @@ import type { Fixtures, Omission, OmittedWrite } from './fixtures.ts';
 
 const DUPLICATE_KEY = 11_000;
 
-/** Whether a command changed data. A write with no count in its reply, such as an unacknowledged one, is assumed to. */
+/** Whether a command changed data. Assumes that it did if the reply has no count, as with unacknowledged writes. */
 export function hasChangedData({ role }: MongoCommand, reply: BsonDocument): boolean {
   const { n, nModified = n, upserted } = asDocument(reply['lastErrorObject'] ?? reply);
   return role === 'write' && reply['ok'] !== 0 && (nModified !== 0 || upserted !== undefined);

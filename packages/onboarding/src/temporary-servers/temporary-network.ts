@@ -70,7 +70,7 @@ export class TemporaryNetwork {
     };
   }
 
-  /** The ports that the command was refused on, except those it listened on itself at some point. */
+  /** The ports on which the command's connections were refused, excluding any that it listened on at some point. */
   get refusedPorts(): number[] {
     const notes = fs.readdirSync(this.directory).map((name) => name.split(' '));
     const portsOf = (wanted: string): Set<number> =>

@@ -18,7 +18,10 @@ import { runLive, startLive, type TemporaryServer } from './temporary-server.ts'
 
 /** A copy of the scenario's database with write logging installed. */
 const TEMPLATE = 'barksim_template';
-/** An empty database for barksim's own statements. Connecting to any other would stop tests dropping or copying it. */
+/**
+ * An empty database for barksim's own statements. A connection to any other database would prevent tests from dropping
+ * or copying it.
+ */
 const ADMINISTRATION = 'barksim_administration';
 const LOG_SETTINGS = ['--log_line_prefix=', '--log_error_verbosity=terse', '--log_min_messages=log'];
 
@@ -91,7 +94,7 @@ function run(server: LiveServer, database: string, sql: string): string | undefi
   return results.at(-1)?.rows[0]?.[0] ?? undefined;
 }
 
-/** Runs SQL in a new session. Returns the query's batch, or the login's batch if the login failed. */
+/** Runs SQL in a new session. Returns the query's result, or the login's result if the login failed. */
 function attempt(server: LiveServer, database: string, sql: string): SqlBatch {
   const conversation = new PostgresConversation({});
   let isClosed = false;

@@ -1,7 +1,7 @@
 /**
  * Classifies the members of the real objects that all processes share: Node's native bindings, and namespaces such as
  * `Atomics`. A program could reach a real socket without calling any refused function, for example through a simulated
- * class's base class. This table blocks those routes.
+ * class's base class. This table closes those loopholes.
  */
 import { findDenials, type Classification } from '../confinement/classification.ts';
 import { notSimulated } from '../errors/not-simulated.ts';

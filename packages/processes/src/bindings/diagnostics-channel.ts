@@ -29,7 +29,7 @@ function registering(add: keyof ActiveChannel, remove: keyof ActiveChannel): Par
     [add](this: ActiveChannel, entry: object, ...rest: unknown[]): void {
       addEntry.call(this, entry, ...rest);
       const changes = findShownChanges();
-      // A second transform for a store replaces the first.
+      // Binding the same store again replaces its transform function.
       if (add === 'bindStore') changes?.unregister(this, entry);
       changes?.register({ list: this, entry, add: () => this[add](entry, ...rest), remove: () => this[remove](entry) });
     },

@@ -67,7 +67,7 @@ export function internalBinding(name: string): any {
   return findLoader().internalBinding(name);
 }
 
-/** The modules and bindings that a copy uses instead of Node's own, keyed by name. */
+/** The modules and bindings to inject into a copied internal module, keyed by name. */
 interface Replacements {
   readonly modules: Readonly<Record<string, unknown>>;
   readonly bindings: Readonly<Record<string, unknown>>;

@@ -140,7 +140,7 @@ class Channel {
   }
 }
 
-// Queries for other records, such as `queryMx`.
+// Add the queries for other record types, such as `queryMx`.
 for (const name of Object.getOwnPropertyNames(nameBinding.ChannelWrap.prototype))
   if (name.startsWith('query') && !(name in Channel.prototype))
     Object.defineProperty(Channel.prototype, name, { value: Channel.prototype.query });

@@ -226,7 +226,7 @@ export function createNet(context: HandleContext): SimulatedNet {
   return { module: module as unknown as typeof net, simulateServer };
 }
 
-/** Settings that Node keeps for the whole process. Each simulated process has its own. */
+/** Creates per-process copies of the `net` settings that Node.js stores globally. */
 function createSettings(): Partial<typeof net> {
   let isAutomatic = true;
   let attemptMillis = 250;

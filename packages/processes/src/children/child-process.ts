@@ -1,4 +1,4 @@
-/** The `ChildProcess` class. A child runs as another guest on its parent's machine. */
+/** The `ChildProcess` class. A child runs as a separate `Guest` on its parent's machine. */
 import { EventEmitter } from 'node:events';
 import fs from 'node:fs';
 import type net from 'node:net';

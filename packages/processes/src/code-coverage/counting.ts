@@ -47,7 +47,7 @@ export function isCounting(): boolean {
 
 let hidesAlways = false;
 
-/** Hides inserted code even when coverage is off. The line debugger needs this, as its stops use the same markers. */
+/** Hides inserted code even when coverage is off. The line debugger needs this, as its hooks use the same markers. */
 export function hideMarksAlways(): void {
   hidesAlways = true;
 }

@@ -34,7 +34,7 @@ export interface StopTracker<Call = any> {
 }
 
 export interface StoppingModule {
-  /** The 1-based line range of each statement that has a stop, keyed by absolute path. */
+  /** The 1-based line range of each statement that the debugger can stop at, keyed by absolute path. */
   readonly statements: Readonly<Record<string, readonly (readonly [first: number, last: number])[]>>;
   /** Keyed by absolute path. */
   readonly compiledNames: Readonly<Record<string, CompiledNames>>;
@@ -47,7 +47,9 @@ export interface StopOptions {
   readonly sourceType: 'module' | 'commonjs';
   /** Maps compiled code to its source. Must return absolute paths. */
   readonly locate: Locate;
-  /** Whether to add stops to top-level code, which is only useful if the module is evaluated during a run. */
+  /**
+   * Whether to let the debugger stop in top-level code, which is only useful if the module is evaluated during a run.
+   */
   readonly stopsAtTopLevel: boolean;
   /**
    * Reports conditions and reads to the tracker, instead of keeping variables for the inspector. This changes the code
@@ -66,7 +68,9 @@ const WAITING = /^(?:(?:Await|Yield)Expression|ForOfStatement)$/;
 
 const isBody = ({ type }: AnyNode): boolean => type === 'Program' || type.includes('Function');
 
-/** Adds stops to a module. Returns the code unchanged if it can't be parsed. */
+/**
+ * Instruments a module so that the debugger can stop at each line. Returns the code unchanged if it can't be parsed.
+ */
 export function addLineStops(code: string, options: StopOptions): string {
   let program: Program;
   try {
@@ -122,7 +126,7 @@ class StopWriter {
     return applyWraps(this.#code, [...reads, ...this.#wraps]);
   }
 
-  /** Instruments reads and conditions. `files` maps each body that has stops to its source file. */
+  /** Instruments reads and conditions. `files` maps each instrumented function body to its source file. */
   #wrapReads(files: ReadonlyMap<AnyNode, string | undefined>): Wrap[] {
     const sites = [...this.#parents.keys()].flatMap((parent) => findReadSites(parent, this.#code));
     return sites.flatMap(({ node, ...site }, id) => {
@@ -167,7 +171,9 @@ class StopWriter {
     return this.#options.locate(line - 1, side === 'start' ? column : column - 1);
   }
 
-  /** Adds the stops for one body and returns their source locations, which are all in the same file. */
+  /**
+   * Adds the debugger stops for one function body and returns their source locations, which are all in the same file.
+   */
   #addStops(sites: readonly Site[]): Place[] {
     const places: Place[] = [];
     for (const site of sites.toSorted((one, other) => one.start - other.start)) {
@@ -192,7 +198,9 @@ class StopWriter {
     return LOOP.test(parent.type);
   }
 
-  /** Returns the code for a stop. The `eval` never runs, but it keeps V8 from optimizing unused variables away. */
+  /**
+   * Returns the code for a debugger stop. The `eval` never runs, but it keeps V8 from optimizing unused variables away.
+   */
   #stopAt({ file, line }: Place, end?: Place): string {
     (this.#statements[file] ??= []).push([line + 1, Math.max(line, end?.line ?? 0) + 1]);
     return `${TRACKER}.reach(${CALL},${line + 1})${this.#options.tracksReads ? '' : '&&eval("")'}`;
@@ -209,7 +217,7 @@ class StopWriter {
     }
   }
 
-  /** Like `#wrap`, but nests inside any statement stop that covers the same range. */
+  /** Like `#wrap`, but nests inside any statement-level wrapper that covers the same range. */
   #wrapInside(node: AnyNode, before: string, after: string): void {
     this.#wraps.unshift(this.#wrapOf(node, before, after));
   }

@@ -23,7 +23,7 @@ const COMPUTED = /^(?:Binary|Logical|Unary)Expression$/;
 const COMPILED = /\(0,\s*__vite_ssr_import_\d+__\.([\w$]+)\)|__vite_ssr_import_\d+__\.|\b\$\d+\b/g;
 const MAX_LABEL_LENGTH = 48;
 
-/** Returns the sites among the children of a node. */
+/** Returns the conditions and reads to instrument among an AST node's children. */
 export function findReadSites(parent: AnyNode, code: string): ReadSite[] {
   const keyword = KEYWORDS[parent.type];
   const test = keyword !== undefined && 'test' in parent ? parent.test : undefined;

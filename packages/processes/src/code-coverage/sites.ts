@@ -13,7 +13,7 @@ export interface Site {
   readonly form: 'statement' | 'branch' | 'expression' | 'callback';
   readonly start: number;
   readonly end: number;
-  /** The node whose line appears in reports. */
+  /** The AST node whose line appears in reports. */
   readonly named: AnyNode;
   /** The kind of error handler, such as `catch`. If omitted, the site counts toward line coverage. */
   readonly handler?: string;
@@ -30,7 +30,7 @@ export function siteOf(form: Site['form'], node: AnyNode): Site {
   return { form, start: node.start, end: node.end, named: node };
 }
 
-/** Returns the site that counts calls to a function. */
+/** Returns the position of the counter for calls to a function. */
 export function entryOf({ body }: FunctionNode): Site {
   if (body.type !== 'BlockStatement') return siteOf('expression', body);
   const start = body.body.findLast(isDirective)?.end ?? body.start + 1;

@@ -55,7 +55,7 @@ const UNCLASSIFIED = `barksim does not know whether it is safe on Node.js ${proc
 export function findDenials(owner: object, classification: Classification): Denial[] {
   const deny = (name: string, advice: string | undefined): Denial => {
     const property = Object.getOwnPropertyDescriptor(owner, name)!;
-    // Node.js loads many classes lazily through getters, so go by the name for those.
+    // Node.js loads many classes lazily through getters, so recognize those classes by name.
     const isFunction = 'value' in property ? typeof property.value === 'function' : /^[A-Z]/.test(name);
     return { name, advice, isFunction };
   };

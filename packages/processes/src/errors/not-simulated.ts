@@ -40,7 +40,7 @@ export function notSimulated(what: string, advice = USE_SUBSTITUTE): () => never
 /** Like `notSimulated`, but for an object. Reading a property throws, as does calling it in case it is a function. */
 export function notSimulatedObject(what: string, advice?: string): object {
   const refuse = notSimulated(what, advice);
-  // `await` looks for `then`.
+  // Don't throw on `then`, because `await` reads it from every value.
   return new Proxy(refuse, {
     get: (_refuse, key) => (typeof key === 'symbol' || key === 'then' ? undefined : refuse()),
   });

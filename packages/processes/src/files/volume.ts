@@ -1,9 +1,9 @@
 /**
- * A simulated machine's file system, stored on its node's disk. Data and names are only guaranteed to survive a power
- * loss once they have been synced.
+ * A simulated machine's file system, stored on its node's disk. File contents and directory entries are only guaranteed
+ * to survive a power loss once they have been synced.
  *
- * All names live in a single disk cell. Cell writes are atomic, so renames are too. As on a journaling file system, a
- * disk fault can make a file's name durable before its data.
+ * All directory entries are stored in a single value on disk, called a cell. Cell writes are atomic, so renames are
+ * too. As on a journaling file system, a disk fault can make a file's name durable before its data.
  *
  * The disk is a copy-on-write overlay on top of the project's real files (see `project.ts`).
  */
@@ -20,7 +20,10 @@ import { findChangedEntries, type FileChange } from './file-changes.ts';
 export const BLOCK_BYTES = 4_096;
 /** Maximum number of symbolic links in a path, as in Linux. */
 const MAX_LINKS = 40;
-/** Copies of real files use a separate range, so a new file can't inherit data from a copy that a crash rolled back. */
+/**
+ * Copies of real files use a separate inode range, so a new file can't inherit data from a copy that a crash rolled
+ * back.
+ */
 const FIRST_COPY_INODE = 2 ** 29;
 
 type FileType = 'file' | 'directory' | 'link' | 'device' | 'socket';
@@ -169,7 +172,7 @@ export class Volume {
     if (this.#shared.listeners.size > 0 && names !== table.names) this.#report(findChangedEntries(names, table.names));
   }
 
-  /** Saves a table from which a link to `inode` was removed. If that was its last link, the inode is deleted too. */
+  /** Saves the metadata after a link to `inode` was removed. If that was the last link, the inode is deleted too. */
   #saveWithout(syscall: string, name: string, table: Table, inode: number | undefined): void {
     if (inode === undefined || Object.values(table.names).includes(inode)) {
       this.#save(syscall, name, table);
@@ -200,7 +203,7 @@ export class Volume {
     return this.#guest.clock.wallMicros() / 1_000;
   }
 
-  // Names.
+  // Directory operations.
 
   /** Resolves the symbolic links in a path. Throws ENOTDIR if an intermediate component is a file. */
   #locate(syscall: string, name: string, table: Table, followsLast = true): Place {
@@ -247,7 +250,7 @@ export class Volume {
       if (bytes !== undefined) {
         disk.file(`inode ${copy}`).truncate(0);
         disk.file(`inode ${copy}`).write(0, bytes);
-        // The original was durable, so a crash must never leave the copy's name without its data.
+        // The original was durable, so a crash must never preserve the copy's directory entry but lose its data.
         disk.barrier();
       }
       disk.cell<Table>('names').write({
@@ -432,7 +435,7 @@ export class Volume {
     this.#reportContent(number);
   }
 
-  // Contents.
+  // File contents.
 
   #file<Result>(syscall: string, inode: number, call: (file: File) => Result): Result {
     if (inode < 0) throw fileError('EROFS', syscall);

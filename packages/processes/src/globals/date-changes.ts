@@ -17,7 +17,7 @@ const MIDNIGHTS: readonly DateChange[] = [
   { millis: Date.UTC(2024, 1, 29), name: 'February 29' },
 ];
 
-/** Returns the date changes in a time zone, or an empty list if the zone is unknown. */
+/** Returns the calendar edge cases for a time zone, or an empty list if the zone is unknown. */
 export function findDateChanges(zoneName: string): DateChange[] {
   let zone: TimeZone;
   try {

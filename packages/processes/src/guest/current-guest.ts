@@ -47,7 +47,7 @@ export function isProgramRunning(): boolean {
 /** The process that called `outsideOfGuests`. */
 let waiting: Guest | null = null;
 
-/** Returns the process that is running, or that is waiting for `outsideOfGuests` to return. */
+/** Returns the process that is running, or is waiting for `outsideOfGuests` to return. */
 export function findGuestOnStack(): Guest | null {
   return current ?? exposing ?? waiting;
 }

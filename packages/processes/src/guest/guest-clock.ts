@@ -69,7 +69,7 @@ export class GuestClock {
     return this.#toWall(this.monotonicMicros());
   }
 
-  /** Like `wallMicros`, for when the program itself reads the date. Stalls target these reads. */
+  /** Like `wallMicros`, for when the program itself reads the date. Stall faults are injected between these reads. */
   dateMicros(): number {
     const isAgain = this.#dateReadInMicros === this.eventMicros;
     this.#dateReadInMicros = this.eventMicros;

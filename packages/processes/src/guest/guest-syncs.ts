@@ -13,7 +13,7 @@ export class GuestSyncs {
   readonly #guest: Guest;
   readonly #waits = new Map<number, (error?: DiskError) => void>();
   #lastWait = 0;
-  /** The number of synchronous syncs in progress. */
+  /** The number of blocking syncs, such as `fsyncSync` calls, in progress. */
   #synchronousSyncs = 0;
 
   constructor(guest: Guest) {
@@ -69,8 +69,8 @@ export class GuestSyncs {
 type Values = Readonly<Record<string, unknown>>;
 
 /**
- * Holds back a machine's exposed values during synchronous syncs. A simulated process keeps running after `fsyncSync`,
- * so it reaches states that a real process wouldn't be in yet.
+ * Holds back a machine's exposed values during blocking syncs. A simulated process keeps running after `fsyncSync`, so
+ * it reaches states that a real process wouldn't be in yet.
  *
  * Values never appear later than a message sent in the same event, because checks compare senders with receivers.
  */
@@ -79,7 +79,7 @@ export class ExposedQueue {
   readonly #waiting: { readonly sync: number; readonly values: Values }[] = [];
   #lastStarted = 0;
   #lastEnded = 0;
-  // These two describe the current event.
+  // This field and `#hasSyncFailed` are reset at the start of each event.
   #lastBeforeSend: number | undefined = undefined;
   #hasSyncFailed = false;
 

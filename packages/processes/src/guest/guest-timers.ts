@@ -62,7 +62,7 @@ export class Timeout {
     return this.#isReferenced;
   }
 
-  // As in Node.js, these do nothing when called on something that isn't a timer.
+  // As in Node.js, these methods do nothing when called on something that isn't a timer.
 
   ref(): this {
     if (#isReferenced in this) this.#setReferenced(true);
@@ -312,7 +312,7 @@ export class GuestTimers {
     this.#immediates = [];
     this.#phase = 'check';
     this.#isTurnSlow = false;
-    // Any native immediates that ticks added have to wait for the next turn.
+    // Any native immediates scheduled from `nextTick` callbacks have to wait for the next turn.
     if (this.#nativeImmediates.length > 0 && !this.#guest.isDead) this.setImmediate(() => {}, []);
     for (const immediate of due) if (immediate.run !== null) this.#guest.enter(immediate.run);
   }

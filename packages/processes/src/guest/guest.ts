@@ -104,7 +104,7 @@ export class Guest {
   readonly exposed = new Map<string, { read(): unknown; locate(): string | undefined }>();
   /** Set once the program has loaded `barksim/inside`. */
   inside: Inside | undefined = undefined;
-  /** Set once the program has called its device. */
+  /** Set once the program has called its `Device`, which connects it to a real server. */
   device: Device | undefined = undefined;
   /** Callbacks that run outside any process after this guest exits. Skipped if the whole machine goes down. */
   readonly onEnd: (() => void)[] = [];
@@ -230,7 +230,7 @@ export class Guest {
       this.#drain();
       if (before !== this && this.#isExitPostponed) this.#resumeExit();
     } finally {
-      // Do this even if the program made barksim's code throw, or this process would stay current in later runs.
+      // Switch back even after an exception. Otherwise, this process would still be the current one in later runs.
       if (before !== this) {
         this.isRunning = false;
         setCurrentGuest(before);
@@ -370,7 +370,7 @@ export class Guest {
     // Check the whole machine, because this message could be a reaction to one from a process that is still syncing.
     const isBlocked = this.machine.lives.some(({ guest }) => guest.syncs.isBlocked);
     this.stalls.send(() => {
-      // If the disk is already clean, the message would go out before we're notified that the syncs have finished.
+      // If there are no unsynced writes, the message would go out before we're notified that the syncs have finished.
       if (isBlocked && this.probe.isDiskClean()) this.machine.exposedQueue.endAllSyncs();
       this.use((host) => (isBlocked ? host.sendWhenDurable(to, message) : host.send(to, message)));
     });
@@ -403,7 +403,7 @@ export class Guest {
     if (this.isDead) return;
     const text = mapFiles(stripVTControlCharacters(output), (file) => this.project.toHost(file));
     this.probe.searchForSecrets(text);
-    // A process with a device only relays another program's output, so its source lines aren't useful.
+    // A real server's proxy process only relays that server's output, so its source lines aren't useful.
     this.noteAt(
       () => ({ text, place: this.device === undefined ? placeInStack(currentStack()) : undefined }),
       isDetail,

@@ -10,7 +10,7 @@ export interface NodeOptions {
 
 const WITH_VALUE = /^(?:-r|--require|--import|--(?:experimental-)?loader|--env-file|--env-file-if-exists)$/;
 
-/** Options that we can ignore, because they tune the heap, only affect warnings, or enable what is always on here. */
+/** Options that we can ignore, because they tune the heap, only affect warnings, or enable default behavior. */
 const IGNORED_OPTIONS = [
   'max[-_](?:old|semi)[-_]space[-_]size',
   'enable-source-maps',

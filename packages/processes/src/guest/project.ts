@@ -36,7 +36,7 @@ export interface ProjectOptions {
 }
 
 const NO_MOUNTS = new Mounts([]);
-/** Keyed by build or, if there is none, by package directory. */
+/** The cached mount tables, keyed by build or, if there is none, by package directory. */
 const knownMounts = projectMap<Build | string, Mounts>();
 
 function mountsOf({ packageDirectory, build }: ProjectOptions): Mounts {
@@ -142,7 +142,10 @@ export class Project {
     return false;
   }
 
-  /** Whether an import is allowed, reporting it if not. Hidden importers are substitutes, and can import anything. */
+  /**
+   * Returns whether an import is allowed, and reports it if not. A hidden file can only have been loaded through
+   * `substitutes`, so it may import anything.
+   */
   mayImport(file: string, importer: string): boolean {
     if (!this.#hidesModule(file) || this.#hidesModule(importer)) return true;
     this.#report(file, 'create it with cachedBuild, or add it to visibleFiles');
@@ -186,7 +189,7 @@ export class Project {
     });
   }
 
-  /** Git's ignore rules only apply inside the mounts, and the repository's only apply if it tracks the package. */
+  /** Ignore rules only apply inside the mounts. The repository's rules only apply if git tracks the package. */
   #createVisibility(): Visibility {
     const mounted = this.#mounts.all.map(([real]) => real);
     const isUnknown = mounted.length > 1 && standingOf(this.#directory, this.#directory) === 'unknown';

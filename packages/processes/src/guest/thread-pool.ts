@@ -52,7 +52,10 @@ export class ThreadPool {
   }
 }
 
-/** Does work immediately that Node.js would hand to the real thread pool, and calls back in a later event. */
+/**
+ * Runs a job that Node.js would send to the real thread pool. The job runs immediately, but calls back in a later
+ * event.
+ */
 export function callBackLater<Result>(
   guest: Guest,
   callback: (error: Error | null, result?: Result) => void,

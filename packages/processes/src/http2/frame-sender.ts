@@ -19,7 +19,7 @@ export interface Output {
 
 export class FrameSender {
   readonly #session: Session;
-  /** SETTINGS and PING. */
+  /** Queued SETTINGS and PING frames, which are sent first. */
   readonly #urgent: Send[] = [];
   readonly #regular: Send[] = [];
   /** Frames that open a stream. They stay queued while the peer's limit on concurrent streams is reached. */

@@ -24,7 +24,7 @@ export const DEFAULT_LIMITS = {
   maxReservedRemoteStreams: 200,
   maxSendHeaderBlockLength: 65_536,
   maxSessionInvalidFrames: 1_000,
-  /** In megabytes. Only unsent data counts. */
+  /** The memory limit in megabytes. Only unsent data counts toward it. */
   maxSessionMemory: 10,
   maxSessionRejectedStreams: 100,
   maxSettings: 32,

@@ -63,7 +63,7 @@ let watched: readonly SharedObject[] = [];
 let redefined: SharedObject[] = [];
 /** Whether a process has run since all objects were last compared. */
 let mayHaveLeaks = false;
-/** Properties whose changes other processes may have seen. */
+/** Modified properties that may have leaked to other processes. */
 let leaks: { readonly shared: SharedObject; readonly key: PropertyKey }[] = [];
 
 function has(list: readonly SharedObject[], shared: SharedObject): boolean {
@@ -94,7 +94,7 @@ function acceptGlobalVariables(): void {
   if (!objects.global.areVariablesUnchanged()) objects.global.takeSnapshot();
 }
 
-/** Undoes the changes that the checks after each event missed. */
+/** Undoes any changes that the per-event checks missed. */
 function undoLeaks(): void {
   if (!mayHaveLeaks) return;
   mayHaveLeaks = false;
@@ -217,7 +217,8 @@ export class OwnChanges {
     mayHaveLeaks = !this.#isLoading;
     for (let at = knownCount; at < changes.length; at += 1) {
       const { shared, key } = changes[at]!;
-      // A symbol-keyed global, such as undici's dispatcher, doesn't suggest a polyfill, and globals are slow to check.
+      // Don't watch the global object just because of a symbol key, such as undici's dispatcher. That's unlikely to be
+      // a polyfill, and the global object is slow to check.
       if (shared !== objects.global || typeof key !== 'symbol') this.#watch(shared);
     }
   }

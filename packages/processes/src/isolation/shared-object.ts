@@ -71,7 +71,7 @@ class Values {
 }
 
 export class SharedObject {
-  /** For example `Array.prototype`. */
+  /** The name to show in messages, such as `Array.prototype`. */
   readonly name: string;
   readonly object: object;
   #properties: Record<PropertyKey, Property> = bare({});

@@ -12,7 +12,7 @@ export function isSharedModule(name: string): boolean {
   return name !== UNLISTED_MODULE && MODULES[name]!.simulated === undefined;
 }
 
-/** Values whose prototypes aren't reachable from any global. */
+/** Sample values whose prototypes aren't reachable from any global. */
 const UNNAMED = {
   ArrayIterator: [].values(),
   MapIterator: new Map().values(),

@@ -64,7 +64,10 @@ export interface CompileOptions {
   readonly replace?: Readonly<Record<string, string>> | undefined;
 }
 
-/** An alias for `Object.defineProperty`, in case a module shadows `Object`. Equal length keeps source maps valid. */
+/**
+ * An alias for `Object.defineProperty`, in case a module shadows `Object`. It has the same length, so source maps stay
+ * valid.
+ */
 const DEFINE_PROPERTY = '__barksim_defineOwn__';
 
 const compiled = new SourceCache<CompiledModule>();
@@ -121,7 +124,7 @@ interface Rewritten {
   /** The function header and anything else that precedes the body. */
   readonly head: string;
   readonly source: string;
-  /** Missing if adding the counters overflowed the stack. A later attempt might succeed. */
+  /** The code with loop counters. Missing if adding them overflowed the stack, though a later attempt might succeed. */
   readonly withLoopCounters?: string;
   readonly maps: readonly SourceMapPayload[];
   readonly checks: readonly string[];
@@ -222,7 +225,7 @@ function compile(file: string, text: string, variant: Variant): CompiledModule {
         : (withLoopCounters ?? addLoopCounters(source)),
     );
   } catch {
-    // This throws again unless the error came from a misplaced loop counter or line stop.
+    // This throws again unless the error came from a misplaced loop counter or debugger hook.
     instantiate = build(source);
   }
   return {

@@ -53,7 +53,9 @@ export class Evaluation {
     return ready;
   }
 
-  /** The module's body runs one microtask after `ready`. If it isn't done two microtasks later, it's at an await. */
+  /**
+   * The module's body runs one microtask after `ready`. If it isn't done two microtasks later, it has hit an `await`.
+   */
   #expectBody(ready: Promise<unknown>): void {
     ready
       .then(() => {})

@@ -1,4 +1,4 @@
-/** Hashes a run's inputs as this thread currently sees them (see verifying traces in Mokhov et al., ICFP 2018). */
+/** Hashes a run's inputs as this thread currently sees them (see "verifying traces" in Mokhov et al., ICFP 2018). */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';

@@ -53,7 +53,7 @@ export class ModuleFiles {
     this.#nodePath = env['NODE_PATH'];
   }
 
-  /** Reloads `NODE_PATH`. Changing the variable has no effect until the program triggers this. */
+  /** Reloads `NODE_PATH`. Changing the variable has no effect until the program requests a reload. */
   rereadNodePath(): void {
     this.#nodePath = this.#guest.process.env['NODE_PATH'];
   }

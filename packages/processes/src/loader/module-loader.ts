@@ -41,7 +41,7 @@ interface Import {
 
 const WITH_SUFFIX = /^((?:\.\.?\/|file:)[^?#]*)(.*)$/;
 
-/** The approximate cost of loading a module, measured in events. Longer sources cost more. */
+/** The approximate cost of loading a module, measured in simulation events. Longer sources cost more. */
 const EVENTS_PER_MODULE = 1;
 const CHARACTERS_PER_EVENT = 20_000;
 
@@ -54,7 +54,10 @@ export class ModuleLoader {
   readonly #builtins: BuiltinModules;
   readonly #files: ModuleFiles;
   readonly #hooks: ModuleHooks;
-  /** Load hook results, keyed by file. They're kept here because the CommonJS loader only passes file names around. */
+  /**
+   * The results of `load` hooks, keyed by file. They're kept here because the CommonJS loader only passes file names
+   * around.
+   */
   readonly #hooked = new Map<string, Target>();
   readonly #esModules = new Map<string, EsModule>();
   readonly #namespaces = new Namespaces();
@@ -190,7 +193,7 @@ export class ModuleLoader {
       module,
       file,
       path.dirname(file),
-      // For `import` and `export` in TypeScript.
+      // These arguments support `import` and `export` in TypeScript.
       exports,
       (specifier: string) => toTypeScriptImport(require(specifier)),
       (other: Namespace) => this.#namespaces.exportAll(exports, other),

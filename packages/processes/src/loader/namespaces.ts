@@ -77,6 +77,6 @@ export class Namespaces {
 export function toTypeScriptImport(exports: unknown): unknown {
   if (!isObject(exports)) return { default: exports };
   if (exports['__esModule'] === true) return exports;
-  // Use a proxy to keep it callable: without `esModuleInterop`, programs call the result of `import * as`.
+  // Use a proxy to keep the export callable. Without `esModuleInterop`, programs call the result of `import * as`.
   return new Proxy(exports, { get: (target, key) => (key === 'default' ? target : Reflect.get(target, key)) });
 }

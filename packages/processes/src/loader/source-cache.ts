@@ -1,4 +1,4 @@
-/** Far more than any project needs. The limit is for programs that keep writing modules with random names. */
+/** The cache size limit. Only a program that keeps writing modules with random names should ever reach it. */
 const MAX_ENTRIES = 50_000;
 
 /** Caches a value computed from a file's source until that source changes. */

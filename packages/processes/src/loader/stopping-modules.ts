@@ -31,7 +31,7 @@ interface Module {
   readonly format: 'module' | 'commonjs';
 }
 
-/** Adds stops if the module is the user's own code. Unlike code coverage, this includes test files. */
+/** Adds debugger stops if the module is the user's own code. Unlike code coverage, this includes test files. */
 export function withStops(code: string, { file, text, maps, format }: Module): string {
   const relative = locatorOf(file, text, maps, true);
   if (relative === undefined) return code;

@@ -101,7 +101,7 @@ export class Machine implements GuestMachine {
       const { guest, tcp } = this.lives.splice(at, 1)[0]!;
       guest.dispose();
       this.tasks.cancelAll(guest);
-      // Other processes must not act on its final output until its blocking fsync has completed.
+      // Other processes must not act on this process's final output until its blocking fsync has completed.
       if (guest.syncs.isBlocked) this.main.guest.syncs.syncWithoutWaiting();
       tcp.closeAll(this.host);
       for (const callback of guest.onEnd) callback();
@@ -134,7 +134,7 @@ export class Machine implements GuestMachine {
     return this.#takeTurn(message.port, listening);
   }
 
-  /** Processes that share a port take turns. */
+  /** Picks one of the processes that share a port, in round-robin order. */
   #takeTurn(port: Port, candidates: readonly Life[]): readonly Life[] {
     if (candidates.length < 2) return [candidates[0] ?? this.main];
     const turn = this.#turns.get(port) ?? 0;

@@ -88,7 +88,7 @@ function handle(state: ProcessState, host: Host, body: (machine: Machine) => voi
     for (const { guest } of machine.lives) if (guest.exposed.size > 0) machine.exposedQueue.add(guest.readExposed());
     machine.exposedQueue.publish(state, machine.main.guest.isDead);
   } finally {
-    // This must come before the loop, because a process might have patched the array iterator.
+    // Undo the process's changes before the loop, because it might have patched the array iterator.
     findShownChanges()?.hide();
     for (const { guest } of machine.lives) {
       guest.changes.endEvent();

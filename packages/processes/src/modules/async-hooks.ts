@@ -13,7 +13,8 @@ export function createAsyncHooks(guest: Guest): typeof asyncHooks {
       : function call(this: unknown, ...args: unknown[]): void {
           if (findCurrentGuest() === guest) callback.apply(this, args);
         };
-  // Before Node.js 24, a storage that isn't disabled stays in a list that is scanned for every new promise.
+  // Before Node.js 24, each instance stays in a global list until it is disabled. That list is scanned for every new
+  // promise.
   class AsyncLocalStorage<Store> extends asyncHooks.AsyncLocalStorage<Store> {
     constructor(...args: []) {
       super(...args);

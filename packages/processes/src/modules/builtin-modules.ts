@@ -193,7 +193,7 @@ function createTty({ Socket }: typeof net, { process }: Guest): object {
       notSimulated('opening a terminal')();
     }
 
-    // Color libraries call these two on the prototype.
+    // Color libraries call these two methods on the prototype.
     getColorDepth(env: object = process.env): number {
       return tty.WriteStream.prototype.getColorDepth(env);
     }

@@ -29,7 +29,7 @@ const REFUSED_ENTRY_TYPES: ReadonlySet<string> = new Set(['dns', 'http', 'http2'
 
 type Observe = (list: object, observer: PerformanceObserver) => void;
 
-/** Startup takes no virtual time. */
+/** The startup timings are fixed, because startup takes no virtual time. */
 const NODE_TIMING = {
   name: 'node',
   entryType: 'node',
@@ -103,7 +103,7 @@ export function createPerformance(guest: Guest): {
     clearMeasures: (name?: string) => clear('measure', name),
     ...readersOf(() => entries),
     timerify,
-    // Code takes no virtual time.
+    // The event loop always appears idle, because running code takes no virtual time.
     eventLoopUtilization(later?: { readonly idle: number }, earlier?: { readonly idle: number }) {
       const idle = earlier === undefined ? now() - (later?.idle ?? 0) : later!.idle - earlier.idle;
       return { idle, active: 0, utilization: 0 };

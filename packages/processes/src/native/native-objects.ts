@@ -1,6 +1,6 @@
 /**
- * Stand-ins for the functions and objects on the helper thread. A call does its work synchronously, but its callbacks
- * run and its promise settles in a later event.
+ * Proxies for the functions and objects on the helper thread. A call does its work synchronously, but its callbacks run
+ * and its promise settles in a later event.
  *
  * Not modeled: callback return values, callbacks that an addon stores for a later call, and abort signals.
  */
@@ -68,7 +68,7 @@ class NativeObjects {
     return unpack(packed, { reference: (each) => this.#standIns.get(each.id) ?? this.#createStandIn(each) });
   }
 
-  /** Creates the stand-in for a reference. `instance` is the object created by `new`, possibly from a subclass. */
+  /** Creates the proxy for a reference. `instance` is the object created by `new`, possibly from a subclass. */
   #createStandIn({ id, name, prototype, properties = [] }: PackedReference, instance?: object): object {
     const standIn: any = instance ?? (name === undefined ? {} : this.#createFunction(id, name));
     this.#standIns.set(id, standIn);

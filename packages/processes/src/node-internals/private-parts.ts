@@ -1,7 +1,7 @@
 /**
- * This folder contains all the code that relies on Node.js internals: native bindings, handles, underscore-prefixed
- * members and internal symbols. Any Node.js release can change them, so each use documents its assumptions and checks
- * that the API exists. `test/node-internals.test.ts` keeps internals out of other folders.
+ * This folder and `bindings/` contain all the code that relies on Node.js internals: native bindings, handles,
+ * underscore-prefixed members and internal symbols. Any Node.js release can change them, so each use documents its
+ * assumptions and checks that the API exists. `test/node-internals.test.ts` keeps internals out of other folders.
  *
  * These checks can't detect a change in behavior. `npm run compare-nodes` and Node's own tests cover that.
  */

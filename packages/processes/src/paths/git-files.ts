@@ -1,4 +1,7 @@
-/** Queries git about a project's files, caching the results per thread. Call these functions outside of guests. */
+/**
+ * Queries git about a project's files, caching the results per thread. Call these functions outside simulated
+ * processes.
+ */
 import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path/posix';
@@ -9,7 +12,7 @@ import { toHostPath } from './paths.ts';
 
 /** Unsets the variables that git passes to hooks, which are only valid in the hook's own directory. */
 const WITHOUT_HOOK_VARIABLES = { GIT_DIR: undefined, GIT_WORK_TREE: undefined, GIT_INDEX_FILE: undefined };
-/** Lists ignored files. Unlike a list of all the other files, this stays valid when `init` adds files. */
+/** Lists ignored files. Unlike a list of visible files, the result stays valid when `init` adds files. */
 const ONLY_IGNORED = ['--others', '--ignored', '--directory'];
 
 const listings = projectMap<string, ReadonlySet<string> | undefined>();

@@ -2,7 +2,7 @@
 import { toProjectPath, type BuildOverlay } from './build-overlay.ts';
 import { isInside, toHostPath, toSimulatedPath } from './paths.ts';
 
-/** Far more than the number of modules in a project. */
+/** The cache size limit, which is far above the number of modules in a project. */
 const MAX_REMEMBERED_PATHS = 50_000;
 
 export type Mount = readonly [real: string, inside: string];

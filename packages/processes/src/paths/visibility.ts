@@ -12,7 +12,7 @@ import { noteInput } from './real-inputs.ts';
 export const HIDDEN_SETTINGS = /(?:^|\/)(?:\.env(?!\.(?:example|sample|template)$)(?:\.[^/]*)?|\.envrc|\.npmrc)$/;
 export const INSTALLED = /\/node_modules(?:\/|$)/;
 
-/** A filter for real files, which takes absolute POSIX paths. Use it outside of guests. */
+/** A filter for real files, which takes absolute POSIX paths. Use it outside simulated processes. */
 export class Visibility {
   readonly #folders: readonly string[];
   readonly #declared: readonly string[];

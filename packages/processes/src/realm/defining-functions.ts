@@ -45,7 +45,7 @@ function refusing(original: Function): Function {
 
 const legacy = Object.prototype as Record<string, Function>;
 
-/** Wrappers, grouped by owner, for functions whose changes could be permanent or invisible to a value comparison. */
+/** Wrappers, grouped by object, for functions whose changes could be permanent or invisible to a value comparison. */
 export const DEFINING_FUNCTIONS = [
   [
     Object,

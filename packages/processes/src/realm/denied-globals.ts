@@ -16,7 +16,7 @@ export function denyGlobals(): () => void {
     const { name } = denial;
     refusals.set(name, refusalOf(`the global ${name}`, { ...denial, advice: WAYS_OUT[name] ?? denial.advice }));
   }
-  // As in Node.js without `--localstorage-file`.
+  // Make `localStorage` behave as it does in Node.js without `--localstorage-file`.
   if ('localStorage' in globalThis) refusals.set('localStorage', undefined);
   const originals = [...refusals].map(([name, refusal]) => [name, hide(name, refusal)] as const);
   return () => {

@@ -109,7 +109,7 @@ const REPLACEMENTS: readonly (readonly [owner: object, values: Readonly<Record<s
   [fs, { close: withoutGracefulFs(fs.close), closeSync: withoutGracefulFs(fs.closeSync) }],
 ];
 
-/** Unwraps graceful-fs's patch, which reads the clock. Otherwise, runs would depend on when a test loaded it. */
+/** Unwraps graceful-fs's patch, which reads the clock. Otherwise, runs would depend on when graceful-fs was loaded. */
 function withoutGracefulFs(close: Function): Function {
   return Reflect.get(close, Symbol.for('graceful-fs.previous')) ?? close;
 }

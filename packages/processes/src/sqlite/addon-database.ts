@@ -101,7 +101,7 @@ export function createSqliteAddon(guest: Guest): object {
     }
 
     aggregate(...[start, step, inverse, result, ...described]: [unknown, any, any, any, ...FunctionArguments]): void {
-      // A step that returns nothing has changed its state in place.
+      // If the `step` callback returns nothing, assume that it updated the accumulator in place.
       const keepingState =
         (update: Aggregate['step']): Aggregate['step'] =>
         (state, ...args) => {

@@ -38,7 +38,10 @@ export function copyDatabases(machine: GuestMachine, project: Project): Database
   }
 }
 
-/** Includes unopened databases from the build. Otherwise, the first request to open one would seem to fill it. */
+/**
+ * Copies the database files, including any from the build that haven't been opened. Otherwise, the first request to
+ * open one would appear to have inserted all its rows.
+ */
 function copyFiles({ host: { disk } }: GuestMachine, project: Project): DatabaseCopy[] {
   const table = disk.cellNames().includes('names') ? disk.cell<Table>('names').read() : undefined;
   const { names = {}, inodes = {}, removed = [] } = table ?? {};

@@ -28,7 +28,7 @@ import type { ConnectionTimer, TcpStack } from './tcp-stack.ts';
 const LOCAL_SEGMENT_BYTES = 65_483;
 /** Maximum length of a header that can be fully masked. Node.js rejects longer headers. */
 const MAX_LINE_BYTES = 16 * 1_024;
-/** Extra context kept before a newline, since the length byte after an HTTP/2 header name can look like one. */
+/** Extra context kept before a newline, since the length byte after an HTTP/2 header name can look like a newline. */
 const MAX_NAME_BYTES = 66;
 /** Maximum number of unacknowledged segments. */
 const WINDOW = 64;
@@ -134,7 +134,7 @@ export class TcpConnection {
   #retries = 0;
   #timeoutMicros = FIRST_TIMEOUT;
   #repeatedAcks = 0;
-  /** Segments below this number were in flight when one was lost. Each acknowledgement resends the next of them. */
+  /** Segments below this number were in flight when one was lost. Each acknowledgement resends the next one. */
   #recoverBelow = 0;
 
   // Receiving.

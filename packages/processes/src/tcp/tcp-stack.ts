@@ -26,7 +26,7 @@ export interface TcpTimer extends Typed {
 }
 
 interface Listener {
-  /** Whether it only accepts connections from its own machine, as on `127.0.0.1`. */
+  /** Whether the listener only accepts connections from its own machine, as on `127.0.0.1`. */
   readonly isLocal: boolean;
   /** Listeners in different processes can share a port if their `sharedBy` is the same object. */
   readonly sharedBy: object | undefined;
@@ -235,7 +235,7 @@ export class TcpStack {
     return idle.length > 0;
   }
 
-  // Used by connections.
+  // Methods that `TcpConnection` calls.
 
   noteLoss(peer: NodeId, isOutgoing: boolean): void {
     const { hostNames } = this.#owner.options;

@@ -22,7 +22,7 @@ interface Waiter {
   onNotify(): void;
 }
 
-/** Longer timeouts never expire during a run. */
+/** The longest timeout to simulate. Anything longer would never expire during a run. */
 const MAX_TIMEOUT_MILLIS = 2 ** 31;
 /** Maximum number of events that other threads can handle during one `wait` call. */
 const MAX_EARLY_EVENTS = 10_000;

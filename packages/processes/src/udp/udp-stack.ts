@@ -6,7 +6,7 @@ export interface Datagram extends Typed {
   readonly type: 'udp';
   readonly port: number;
   readonly fromPort: number;
-  /** The multicast group that it was sent to. */
+  /** The multicast group that the datagram was sent to. */
   readonly group?: string;
   /** Set if the sender addressed another node as `localhost`. */
   readonly isToLocalhost?: true;

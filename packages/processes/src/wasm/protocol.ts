@@ -6,7 +6,7 @@ export type GuestEvent =
   | {
       readonly event: 'start';
       readonly node: string;
-      /** The names of the nodes in its group, including itself. */
+      /** The names of all nodes in this node's group, including its own. */
       readonly peers: readonly string[];
       readonly options: unknown;
       readonly records: readonly unknown[];

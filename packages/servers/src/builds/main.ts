@@ -21,7 +21,7 @@ import { describeProgress, describeStart, findLastSeconds, saveDuration } from '
 const ERROR_FD = 3;
 const PARENT_CHECK_MILLIS = 500;
 const NOTICE_SECONDS = 20;
-/** The limit is generous because a compiler may be silent for minutes. It catches watchers and servers. */
+/** How long a build may go without output. This catches watchers and servers, but allows for slow compilers. */
 const MAX_SILENT_SECONDS = 900;
 const DEFAULT_VARIABLES = {
   // These tools would otherwise phone home or write to the home folder.
@@ -70,7 +70,7 @@ async function runCommand(copy: ProjectCopy, { step }: BuildJob, lastSeconds?: n
   const own = { ...DEFAULT_VARIABLES, HOME: process.env['HOME'], PATH: searchPathOf(cwd), PWD: cwd, ...step.env };
   const env = {
     ...confineCommand(own, { directory, project: step.cwd, writable: [directory], isUserCommand: true }),
-    // In record mode with no servers, a bundler's workers can reach each other but nothing else.
+    // Use record mode with no servers, so that a bundler's workers can reach each other but nothing else.
     BARKSIM_CONFINE_MODE: 'record',
     BARKSIM_CONFINE_SOCKET: directory,
   };

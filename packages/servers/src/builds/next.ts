@@ -37,10 +37,10 @@ const ADDED_LINES = {
   'dist/server/config-shared.js':
     'Object.assign(defaultConfig.experimental, ' +
     '{ serverSourceMaps: true, serverMinification: false, turbopackMinify: false });',
-  // Recorded paths contain the build id, which is random by default.
+  // Pin the build id, which is random by default, because recorded request paths contain it.
   'dist/build/generate-build-id.js':
     "const generate = generateBuildId; generateBuildId = (own) => generate(own, () => 'barksim');",
-  // Listing the files to deploy can take half the build time.
+  // Skip output file tracing, which can take half the build time.
   'dist/build/collect-build-traces.js':
     'const collect = collectBuildTraces; ' +
     "collectBuildTraces = async (job) => job.config.output === 'standalone' && collect(job);",

@@ -87,7 +87,7 @@ export function storeOutputs(copy: ProjectCopy, job: BuildJob, changed: readonly
   const databases = files
     .filter((file) => isSqliteFile(file) && !SQLITE_SUFFIXES.some((suffix) => file.endsWith(suffix)))
     .map((file) => path.relative(mirror, file));
-  // Mask the journal files of the user's own database, or SQLite would apply them to the new one.
+  // Hide the journal files of the user's own database, or SQLite would apply them to the new one.
   const logs = databases
     .filter((name) => changed.includes(name))
     .flatMap((name) => SQLITE_SUFFIXES.map((suffix) => name + suffix));

@@ -41,10 +41,10 @@ export function confineCommand(env: NodeJS.ProcessEnv, confinement: Confinement)
     ...preload,
     BARKSIM_CONFINE_WRITABLE: [...writable, temporary, !isInMemory && SHARED_MEMORY].filter(Boolean).join('\n'),
     TMPDIR: temporary,
-    // npm cannot write to its cache.
+    // Disable npm's log files, because it can't write to its cache.
     npm_config_logs_max: '0',
     npm_config_update_notifier: 'false',
-    // `npx` would try for a minute to download a missing tool.
+    // Disable retries, or `npx` would spend a minute trying to download a missing tool.
     npm_config_fetch_retries: '0',
   };
 }

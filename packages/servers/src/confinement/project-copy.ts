@@ -188,7 +188,7 @@ export class ProjectCopy {
       return names;
     } else if (status.isFile() && (status.size <= MAX_FILE_BYTES || isSqliteFile(real))) {
       fs.copyFileSync(real, copy, fs.constants.COPYFILE_EXCL | fs.constants.COPYFILE_FICLONE);
-      // Build tools compare these times.
+      // Preserve the timestamps, because build tools compare them.
       fs.utimesSync(copy, status.atime, status.mtime);
       this.#bytes += status.size;
     }

@@ -24,7 +24,7 @@ export interface SqlOptions extends DatabaseOptions {
   readonly sql?: string | readonly string[];
   /** Queries that must return no rows after each commit. A query is skipped while a client has its table locked. */
   readonly always?: SqlChecks;
-  /** Queries that must return no rows at the end of a run. Without `duration`, the run waits for them. */
+  /** Queries that must return no rows at the end of a run. Without `duration`, the run waits until they pass. */
   readonly eventually?: SqlChecks;
 }
 

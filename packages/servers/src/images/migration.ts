@@ -72,7 +72,9 @@ const RESULT_FD = 3;
 const MAX_IDLE_SECONDS = 40;
 /** The limit for a silent command that isn't connected (such as a compiler) or is waiting for a statement. */
 const MAX_SILENT_SECONDS = 300;
-/** The total time limit with `stopAfter`. Silence is no guide here, since a service may be polling or compiling. */
+/**
+ * The total time limit with `stopAfter`. An idle timeout wouldn't work, since a service may be polling or compiling.
+ */
 const MAX_SERVICE_SECONDS = 300;
 /** The interval between notices that we are still waiting for `stopAfter`. */
 const NOTICE_SECONDS = 20;
@@ -157,7 +159,7 @@ async function runStep(
     for (const stream of [child.stdout, child.stderr]) stream.destroy();
     killTree(child.pid!);
   };
-  // This process exits if barksim is killed.
+  // Stop the command when this process exits, which also happens if barksim is killed.
   process.once('exit', stop);
   let output = '';
   let silentSeconds = 0;

@@ -55,7 +55,9 @@ class PrintedHistory {
       throw new ScenarioError(`${this.#host.name} prints ${line}: expected ${expected}`, undefined);
   }
 
-  /** Records an event. If it is invalid, returns a description of what was expected, as do the methods below. */
+  /**
+   * Records an event. Like the methods below, it returns a description of the expected input if the event is invalid.
+   */
   #read(line: string): string | undefined {
     if (!line.includes('"process"') || !line.includes('"type"')) return undefined;
     const event = parseObject(line);

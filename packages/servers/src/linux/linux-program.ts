@@ -90,7 +90,10 @@ function launchAt(
   return { ...launch, digest };
 }
 
-/** Replaces the path of a project file with its hash, which is the same in every checkout. Keeps other words. */
+/**
+ * Replaces the path of a project file with its hash, which is the same in every checkout. Other arguments are returned
+ * unchanged.
+ */
 function identify(word: string, base: string): string {
   return isProjectFile(base, word) ? hashOfFile(word) : word;
 }

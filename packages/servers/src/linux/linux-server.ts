@@ -33,7 +33,7 @@ export interface LinuxServerOptions extends LinuxProgramOptions, Pick<ProcessOpt
   readonly raftView?: ReadRaftView;
 }
 
-/** The latest allowed start. A test only waits for ports that open within ten seconds. */
+/** The maximum start delay. A test only waits for ports that open within ten seconds. */
 const MAX_DELAY_MICROS = 9 * SECOND;
 
 /** Matches an uncaught error in a background thread, which doesn't end the process in Rust, Java or Python. */

@@ -15,7 +15,7 @@ export class RaftLines {
   readonly #readView: ReadRaftView | undefined;
   #view: RaftView | undefined = undefined;
 
-  /** Throws ScenarioError if no kit would check the results of `readView`. */
+  /** Throws ScenarioError if `readView` is set but the scenario doesn't use `raftKit`. */
   constructor(host: DeviceHost, readView: ReadRaftView | undefined) {
     if (readView !== undefined && !host.hasKit)
       throw new ScenarioError(`\`raftView\` has no effect without the Raft kit. ${adviseKit(host)}`, undefined);
@@ -34,7 +34,7 @@ export class RaftLines {
     return json !== undefined;
   }
 
-  /** One binary may serve scenarios with and without the kit, so this is only a warning. */
+  /** One binary may serve scenarios with and without `raftKit`, so this is only a warning. */
   #warnOfMissingKit(): void {
     this.#host.report({
       rule: 'process/has-kit',
@@ -65,7 +65,7 @@ export class RaftLines {
         if (view.members?.[field] === null) view.members[field] = [];
       return view.log === null ? { ...view, log: [] } : view;
     } catch {
-      // A crash may cut a line short, and the kit doesn't need every line.
+      // A crash may cut a line short, and `raftKit` doesn't need every line.
       if (!this.#host.probe.isUndisturbed()) return undefined;
       throw new ScenarioError(
         `${this.#host.name} prints "barksim-raft ${json}": expected one JSON object on the rest of the line, ` +

@@ -11,7 +11,7 @@ import { StandaloneServer } from '../supervised/standalone-server.ts';
 
 /** Observes the bytes on one connection before they are delivered. */
 export interface Tap {
-  /** Called with the client's bytes. It is safe to use the link here. */
+  /** Called with the client's bytes. It is safe to use the `ServerLink` here. */
   fromClient?(bytes: string): void;
   /** Rewrites the client's bytes before they reach the server. */
   adaptInput?(bytes: string): string;
@@ -30,7 +30,10 @@ export interface Tap {
  */
 export type LiveClock = 'wall' | 'virtual';
 
-/** Images are built on the virtual clock. Reusing that seed would generate ids that are already in the image. */
+/**
+ * Each clock has its own seed. Images are built on the virtual clock, and reusing their seed would generate duplicate
+ * ids.
+ */
 const SEEDS: Readonly<Record<LiveClock, number>> = { virtual: 0, wall: 1 };
 /** Node.js timers overflow after 24 days. */
 const MAX_DELAY_MICROS = 3_600 * SECOND;

@@ -8,7 +8,7 @@ export interface LiveDatabaseSetup {
   readonly kind: 'postgres' | 'mysql' | 'mongo';
   readonly port: number;
   readonly database: string;
-  /** Only for MongoDB, which checks passwords. */
+  /** The user name. Only set for MongoDB, which checks passwords. */
   readonly user?: string | undefined;
   readonly password?: string | undefined;
   /** Builds the image without the given `sql` or `documents` files, which must be absolute paths. */

@@ -42,7 +42,7 @@ function service(consistency: Consistency): Program<Store, Envelope> {
   });
 }
 
-/** Handles a request. It may be served from a stale version if it wouldn't change that version. */
+/** Handles a request. Requests that don't write anything may be served from a stale version. */
 function serve(store: Store, { src, body }: Envelope, consistency: Consistency, { random, clock }: Node): Body {
   const { writes } = store;
   const { key = null } = body;

@@ -70,7 +70,7 @@ export function programNode(describe: () => ServerSetup, introduce: Introduce = 
   };
 }
 
-/** One boot of a program. */
+/** A running instance of the program, from boot until it exits or crashes. */
 class Life {
   readonly state: ProgramState = { awaited: null };
   readonly #host: Host;

@@ -13,7 +13,7 @@ interface Operation {
   readonly reply: string;
   readonly isValid?: (reply: Body, request: Body) => boolean;
   readonly resultOf?: (reply: Body) => unknown;
-  /** Maps error codes that really are results, such as "key does not exist", to those results. */
+  /** Maps error codes that represent valid outcomes, such as "key does not exist", to the results to record. */
   readonly resultsOfErrors?: Readonly<Record<number, unknown>>;
 }
 
@@ -33,7 +33,10 @@ export interface Workload {
   readonly loadMicros?: Micros;
   readonly introduce?: Introduce;
   readonly checks?: readonly Check[];
-  /** Checks one last read on each node, for workloads that allow stale reads. `seen` is appended to the node name. */
+  /**
+   * Checks one last read on each node, for workloads that allow stale reads. A finding's `seen` text is printed after
+   * the node name.
+   */
   readonly finalRead?: {
     readonly name: string;
     check(result: any, writes: readonly OperationRecord[]): Finding | undefined;

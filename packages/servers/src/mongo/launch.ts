@@ -18,7 +18,7 @@ const FLAGS = [
   '--bind_ip=0.0.0.0',
   '--nounixsocket',
   '--quiet',
-  // barksim needs to parse the messages.
+  // Disable compression, because barksim needs to parse the messages.
   '--networkMessageCompressors=disabled',
   '--wiredTigerCacheSizeGB=0.25',
   // With the default settings, the journal would add 200 MB to the image.

@@ -66,7 +66,10 @@ export class MongoProtocol implements Protocol {
     this.watch = new DatabaseWatch(checks, host, previous);
   }
 
-  /** Slack lets the many polling threads share ticks. It is off during a command, which may sleep many times. */
+  /**
+   * Timer slack lets the server's many polling threads wake up together. It is disabled during a command, which may
+   * sleep many times.
+   */
   get timerSlackMicros(): Micros {
     return this.isServing() ? 0 : 500 * MILLISECOND;
   }
@@ -94,7 +97,7 @@ export class MongoProtocol implements Protocol {
       onCommand,
       onReply,
       onUnacknowledged: (command) => this.#begin(command, own).end(command, {}),
-      // Note secrets here, because the packet is traced before the client reads it.
+      // Register secrets for masking here, because the packet is traced before the client reads it.
       onSecret: (value) => this.#host.probe.noteSecret(value),
     });
     return {
@@ -122,7 +125,7 @@ export class MongoProtocol implements Protocol {
   afterInput(): Micros | undefined {
     this.watch.reportBatches();
     this.watch.runDueChecks();
-    // The server has timers of its own, so this runs often enough.
+    // No timer is needed for this sweep, because the server's own timers trigger it often enough.
     if (this.#host.monotonicMicros() >= this.#nextSweepMicros) this.#closeAbortedTransactions();
     this.watch.reportBatches();
     for (const [key, session] of this.#transactions) {

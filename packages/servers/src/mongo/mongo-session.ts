@@ -29,7 +29,7 @@ export class MongoSession extends ClientSession<MongoCommand> {
   }
 
   begin(command: MongoCommand): void {
-    // A change stream may wait for as long as its client likes.
+    // Skip `getMore`, because a change stream can legitimately wait indefinitely.
     if (command.name === 'getMore') return;
     this.#commands.add(command);
     this.beginBatch(command);

@@ -6,7 +6,7 @@ import { MongoProtocol } from './mongo-protocol.ts';
 
 export const NAMES_EXIST: EndRule = {
   rule: 'database/names-exist',
-  // Faults may keep a program from writing.
+  // Skip runs with faults, which may prevent a program from writing anything.
   applies: ({ plan }) => plan.drawsNoFaults === true,
   suspect(group, node, view, { durationMicros }) {
     const protocol = findRelay(view.stateOf(node))?.protocol;

@@ -24,7 +24,7 @@ export interface MongoOptions extends DatabaseOptions {
   readonly settings?: Readonly<Record<string, string | number | boolean>>;
   /** Queries that must return no documents after each commit. */
   readonly always?: MongoChecks;
-  /** Queries that must return no documents at the end of a run. Without `duration`, the run waits for them. */
+  /** Queries that must return no documents at the end of a run. Without `duration`, the run waits until they pass. */
   readonly eventually?: MongoChecks;
 }
 

@@ -30,7 +30,7 @@ function fieldsOfFilter(filter: BsonDocument): string[] {
 }
 
 function fieldsOfExpression(value: BsonValue | undefined): string[] {
-  // `$$NOW` is a variable.
+  // Names such as `$$NOW` are variables, not fields.
   if (typeof value === 'string') return /^\$[^$]/.test(value) ? [value.slice(1)] : [];
   if (typeof value !== 'object' || value === null || '$literal' in value) return [];
   return Object.values(value).flatMap(fieldsOfExpression);

@@ -27,7 +27,7 @@ export function parseQuery(text: string): Aggregation {
 }
 
 function toExtendedJson(name: string, value: unknown): unknown {
-  // `JSON.stringify` would silently drop the condition.
+  // Reject these values, because `JSON.stringify` would silently drop the query condition.
   if (value === undefined || typeof value === 'function') throw new Error(`${name} has no value`);
   if (typeof value === 'number' && !Number.isFinite(value)) return { $numberDouble: String(value) };
   return types.isRegExp(value) ? { $regularExpression: { pattern: value.source, options: value.flags } } : value;

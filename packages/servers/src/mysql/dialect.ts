@@ -88,7 +88,7 @@ function findRowLockWaits(monitor: Asker, sessions: readonly SessionState[]): Lo
   if (sessions.filter(({ transaction }) => transaction !== undefined).length < 2) return [];
   const report = monitor.ask('show engine innodb status')?.results[0]?.rows[0]?.at(-1);
   if (typeof report !== 'string') return undefined;
-  // The report quotes statements, which may make it binary.
+  // The report quotes statements, so it may contain binary data and arrive hex-encoded.
   return readRowLockWaits(report.startsWith('\\x') ? Buffer.from(report.slice(2), 'hex').toString() : report);
 }
 

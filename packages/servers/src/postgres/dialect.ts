@@ -50,7 +50,7 @@ export const POSTGRES_DIALECT: Dialect = {
   stopSignal: 'SIGINT',
   waitsForClient: true,
   refusal: encodeMessage('E', 'SFATAL\0VFATAL\0C53300\0Msorry, too many clients already\0\0'),
-  // `pg_terminate_backend` does the same.
+  // This has the same effect as `pg_terminate_backend`.
   terminateSession: ({ connection }, link) => link.signal('SIGTERM', connection),
   deadlockCode: '40P01',
   loginOptions: { '28000': 'user', '3D000': 'database' },

@@ -62,7 +62,10 @@ function conninfoOf(primary: string, port: number): string {
   return `host=${primary} port=${port} user=postgres sslmode=disable gssencmode=disable`;
 }
 
-/** Only the primary may be lost. Nothing would take over a standby's clients, and commits may depend on it. */
+/**
+ * Only the primary may be lost permanently. A standby's clients have nowhere to fail over to, and commits may depend on
+ * it.
+ */
 export const REPLICATED_POSTGRES: ReplicatedProgram = {
   listReplaceable: (group, { roster }) => (roster.groups[group]!.length > 1 ? [roster.groups[group]![0]!] : []),
 };
@@ -94,7 +97,10 @@ export class ReplicatedPostgresProtocol extends SqlProtocol {
     return this.#host.place.index > 0 && !this.watch.isPromoted;
   }
 
-  /** Without slack, an idle standby wakes ten times a second, which would exhaust the work budget in a long wait. */
+  /**
+   * Without timer slack, an idle standby wakes ten times a second, which would exhaust the work budget during a long
+   * wait.
+   */
   get timerSlackMicros(): Micros {
     return this.#isStandby && !this.watch.isServing ? ROLE_INTERVAL : 0;
   }

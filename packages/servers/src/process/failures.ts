@@ -1,4 +1,4 @@
-/** How the servers can fail, beyond what happens to their node and network. */
+/** Failures in the servers themselves, as opposed to node and network faults. */
 
 /** The probability of each failure, from 0 (never) to 1 (always). The run's seed decides when they occur. */
 export interface ServerFailures {

@@ -90,7 +90,7 @@ export function listen(
     if (!server.listening || occurs(failures.refuse)) {
       socket.resetAndDestroy();
       if (!server.listening) return;
-      // Open connections stay open.
+      // This only stops new connections. Existing ones stay open.
       server.close();
       setTimeout(() => server.listen(port), REFUSAL_MILLIS);
       return;

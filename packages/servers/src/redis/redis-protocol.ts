@@ -26,7 +26,7 @@ const NO_REPLY = 'no reply: the server is busy, or the command would wait';
 
 export function createProtocol(link: ServerLink): Protocol {
   return {
-    // Redis does nothing else during a sync.
+    // Keep syncs short, because Redis blocks while they run.
     maxSyncMicros: MILLISECOND,
     refusal: '-ERR max number of clients reached\r\n',
     waitsForClient: true,

@@ -85,7 +85,7 @@ export function redisSentinel(target: string, options: SentinelOptions = {}): No
   return Object.assign(server, describeReplacements(watched, options));
 }
 
-/** Allows the primary or a Sentinel to be lost, but not a replica, because nothing would take over its clients. */
+/** Allows the primary or a Sentinel to be lost permanently, but not a replica, whose clients can't fail over. */
 function describeReplacements(target: Target, { settings }: SentinelOptions): ReplicatedProgram {
   const { quorum = 1, 'down-after-milliseconds': downMillis = 0 } = settings ?? {};
   return {

@@ -44,7 +44,8 @@ export interface Protocol extends Partial<DataSource> {
   readonly refusal?: string;
   /**
    * Returns whether the server has finished booting. Until then, the node's main port stays closed and syncs are
-   * instant. This is only called once the server is listening on its main port, and it may use the link. Default: true.
+   * instant. This is only called once the server is listening on its main port, and it may use the `ServerLink`.
+   * Default: true.
    */
   isReady?(): boolean;
   /** Whether a client is waiting for a reply. Only then does a slow sync count as a slow commit. Default: true. */
@@ -53,7 +54,9 @@ export interface Protocol extends Partial<DataSource> {
   openSession?(client: string): Session;
   /** Ends a client's session. By default, the relay just closes the connection. */
   terminateSession?(connection: number, session?: Session): void;
-  /** Runs after each input to a ready server, and may use the link. Returns the monotonic time to call it again. */
+  /**
+   * Runs after each input to a ready server, and may use the `ServerLink`. Returns the monotonic time to call it again.
+   */
   afterInput?(isTick: boolean): Micros | undefined;
   /** Called with each output line. Returns true to keep the line out of the node's log. */
   takesLine?(line: string): boolean;

@@ -69,14 +69,17 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   /** The deadline for a server that listens on 127.0.0.1 to open its main port to other nodes too. */
   #loopbackEndMicros: Micros = Infinity;
   #isReady = false;
-  /** Syncs are instant while ids are being shifted, so that the shift finishes before the first step. */
+  /**
+   * Whether id generators are being moved to separate ranges. Syncs are instant during this time, so that it finishes
+   * before the first workload step.
+   */
   #isShiftingIds = false;
   /** Whether the current input has started a sync that `slow-commits` delays. */
   #hasSlowSync = false;
   #isStopping = false;
   #hasExited = false;
   #hasPrinted = false;
-  /** How far the server's clocks lag behind the node's during the head start. */
+  /** How far the server's clocks lag behind the node's during an early boot. See `Protocol.headStartMicros`. */
   #lagMicros: Micros = 0;
   #lastMicros: Micros = -Infinity;
   /** When the last non-tick input arrived, or when the boot finished. */
@@ -214,7 +217,10 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     return this.#isReady;
   }
 
-  /** Holds back only the main port until the server is ready, since members may need the others to form a cluster. */
+  /**
+   * Opens new ports. Only the main port waits until the server is ready, since members may need the others to form a
+   * cluster.
+   */
   #openNewPorts(): void {
     for (const port of this.#link.ports) {
       if (this.#openPorts.has(port) || (port === this.#port && !this.#isReady)) continue;

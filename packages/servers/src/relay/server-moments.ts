@@ -7,11 +7,11 @@ const TRAFFIC_MOMENTS = ['server/answers', 'server/sends', 'server/sends-during-
 
 interface Occurrence {
   readonly name: (typeof TRAFFIC_MOMENTS)[number] | 'prints';
-  /** Distinguishes different occurrences of the same moment. */
+  /** Distinguishes different occurrences of the same trigger event. */
   readonly detail: string;
 }
 
-/** Records a server's moments during one boot. */
+/** Records the events that can fire a trigger during one boot of a server. */
 export class MomentLog {
   readonly occurrences: Occurrence[] = [];
   #syncEndMicros: Micros = -Infinity;

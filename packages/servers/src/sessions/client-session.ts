@@ -161,7 +161,7 @@ export abstract class ClientSession<Batch extends object = object> {
       tookMicros: tookMicros - (tookMicros % MILLISECOND),
     });
     transaction.lastFact = fact;
-    // Replies arrive in connection order, so rank them to put a batch before the ones it unblocked.
+    // Replies arrive in connection order, so rank each batch ahead of any that it unblocked.
     const freesLocks = isOver || isFailed;
     const rankAfterWait = freesLocks ? 1 : 2;
     this.unreported.push({ rank: hasWaited ? rankAfterWait : 0, fact, isDetail });

@@ -30,7 +30,10 @@ const DATABASE_RULES: readonly EndRule[] = [
 
 const AFTER_PROMOTION = '. Another node has been promoted. If only its data counts, query it in `finalCheck` instead';
 
-/** Keeps a misspelled table or database from passing. Skips runs with faults, which may prevent table creation. */
+/**
+ * Prevents a check from passing because of a misspelled table or database name. Skips runs with faults, which may
+ * prevent table creation.
+ */
 const CHECKS_SEE_CLIENTS: Check = checkOf({
   name: 'checks/run',
   isChecked: 'eventually',
@@ -89,7 +92,7 @@ function endRule(rule: Rule, expected: string, findOpen: FindOpen, onlyWarns = f
     suspect(group, node, view, { durationMicros, limitMicros, groups }) {
       const watch = findWatch(view.stateOf(node));
       if (watch === undefined || !view.isUp(node)) return [];
-      // Later transactions and locks do not count. Otherwise, a client that polls would keep the run going.
+      // Ignore transactions and locks that start later, or a polling client would keep the run from ending.
       const clockMicros = view.monotonicClockOf(node);
       const found = findOpen(watch, durationMicros + clockMicros - view.nowMicros, clockMicros);
       if (found === undefined) return [];

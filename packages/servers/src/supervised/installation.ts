@@ -109,7 +109,7 @@ function condaFolders({ conda }: PackageNames, versions: readonly number[]): str
 /** Returns a command that installs the server where `findInstallation` looks for it. */
 function condaCommand(name: string | undefined, version?: number): string {
   if (name === undefined) return 'download it from the official website';
-  // Under root, servers run as the user nobody, who can't access root's home folder.
+  // If barksim runs as root, servers run as `nobody`, who can't access root's home folder.
   const folder = process.getuid?.() === 0 ? '/opt' : `~/${CONDA_FOLDER}`;
   // Each version has its own folder, because the command replaces what is there.
   const target = version === undefined ? `${name} ${name}` : `${name}-${version} ${name}=${version}`;

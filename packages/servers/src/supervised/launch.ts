@@ -31,7 +31,7 @@ export interface Launch {
   readonly repository?: string | undefined;
 }
 
-/** One node's additions to its group's launch settings and image. */
+/** Node-specific launch settings and files, which are added to those of its group. */
 export interface NodeLaunch {
   readonly args?: readonly string[];
   readonly env?: Environment;
@@ -62,7 +62,8 @@ export interface ServerSetup {
   /** Finds the executable and builds the image, unless it is cached. Throws ScenarioError on failure. */
   prepare(): PreparedServer;
   /**
-   * Returns one node's additions. They may depend on `place`, the options and the project, but not the installation.
+   * Returns a node's own launch settings. They may depend on `place`, the options and the project, but not the
+   * installation.
    */
   forNode?(place: ServerPlace): NodeLaunch;
 }

@@ -12,7 +12,7 @@ const NEARLY_FULL = { bytes: 16 << 20, files: 500 };
 /** The pipe from which the supervisor reads. */
 export const REQUESTS = 'requests';
 
-/** Options for `spawn`. If barksim runs as root, servers run as nobody, because PostgreSQL refuses to run as root. */
+/** Options for `spawn`. If barksim runs as root, servers run as `nobody`, because PostgreSQL refuses to run as root. */
 export const SERVER_USER: { readonly uid?: number; readonly gid?: number } =
   process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {};
 
@@ -39,8 +39,8 @@ export function removeTree(file: string): void {
 }
 
 /**
- * Removes a large server directory in the background. It is first renamed after the removing process, so that it
- * doesn't look stale while that process is running.
+ * Removes a large server directory in the background. It is first renamed to include the cleanup process's pid, so that
+ * it doesn't look stale while that process is running.
  */
 export function removeInBackground(directory: string): void {
   const script = `taken="$1$$$2"; mv "$0" "$taken" && exec rm -rf "$taken"`;

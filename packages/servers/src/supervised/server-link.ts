@@ -31,7 +31,10 @@ export interface LinkOptions {
   readonly port: number;
   /** Receives stdout. See `Launch.hasStreams`. */
   readonly standardOutput?: Receiver;
-  /** Starts connecting to another node, followed later by `establish` or `close`. By default, this is refused. */
+  /**
+   * Starts connecting to another node. The outcome is reported later with `establish` or `close`. By default, outbound
+   * connections are refused.
+   */
   readonly connectOut?: (connection: number, peer: Endpoint) => Receiver;
 }
 
@@ -140,7 +143,7 @@ export class ServerLink {
     this.#request({ operation: 'signal', connection, argument: os.constants.signals[name] });
   }
 
-  /** Returns a link that continues from this state through another exchange. Only `runUntil` advances its clock. */
+  /** Returns a copy of this link that sends its requests through `exchange`. Only `runUntil` advances its clock. */
   branch(exchange: Exchange): ServerLink {
     const clock = { ...this.#clock!, syncMicros: 0 };
     const link = new ServerLink({
@@ -166,7 +169,9 @@ export class ServerLink {
     }
   }
 
-  /** Adds the time to a request. All requests have the same object shape, so V8 can optimize their readers. */
+  /**
+   * Adds the time to a request. All requests have the same object shape, so V8 can optimize the code that reads them.
+   */
   #addClock({ operation, connection, argument, bytes }: Order): ServerRequest {
     const { monotonicMicros, wallMicros, syncMicros } = this.#readClock();
     return { operation, connection, argument, bytes, monotonicMicros, wallMicros, syncMicros };

@@ -56,7 +56,7 @@ const runLogs = new WeakMap<object, RunLog>();
  */
 export class SupervisedRecording implements ServerRecording {
   readonly #prepare: () => PreparedServer;
-  /** A digest of the setup and the node's additions. */
+  /** A digest of the setup and the node's own launch settings. */
   readonly #digest: string;
   readonly #sources: string | undefined;
   readonly #node: string;

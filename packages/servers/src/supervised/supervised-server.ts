@@ -120,7 +120,8 @@ export class SupervisedServer {
   }
 
   /**
-   * Sends a request and blocks until the server is idle. Throws ServerError on a spin, supervisor error or full disk.
+   * Sends a request and blocks until the server is idle. Throws ServerError if the server is stuck in a busy loop, the
+   * supervisor fails or the disk is full.
    */
   exchange(request: ServerRequest): ServerReply {
     this.isUsable = false;
@@ -202,7 +203,7 @@ export class SupervisedServer {
       hasPrinted ||= record.kind === 'prints';
       addRecord(reply, record, this.#readLog);
     } while (record.kind !== 'done');
-    // Otherwise the server would keep running, and its clients would be blamed for the errors.
+    // Report the crash now. Otherwise the server would keep running, and its clients would be blamed for the errors.
     if (crashSignal !== undefined && reply.exit === undefined)
       this.fail(`failed: one of its processes crashed with signal ${crashSignal}`);
     if (this.#showsOutput && (hasPrinted || reply.exit !== undefined)) this.#addOutput(reply);
@@ -300,7 +301,7 @@ function installSupervisor(directory: string, supervisor: Buffer): void {
   if (status !== 0) throw error ?? new ScenarioError(`cannot prepare ${directory}: ${stderr}`, undefined);
 }
 
-/** The descriptors that barksim keeps. */
+/** The file descriptors that stay open in barksim's own process. */
 type Descriptors = Readonly<Record<'requests' | 'replies' | 'log', number>>;
 
 function startSupervisor(
@@ -336,7 +337,7 @@ function hideFromLinker(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
 }
 
 function openPipe(file: string): { readonly reading: number; readonly writing: number } {
-  // Opening one end blocks until the other one is open.
+  // Open the pipe for both reading and writing first, because opening just one end would block.
   const both = fs.openSync(file, 'r+');
   const ends = { reading: fs.openSync(file, 'r'), writing: fs.openSync(file, fs.constants.O_WRONLY) };
   fs.closeSync(both);

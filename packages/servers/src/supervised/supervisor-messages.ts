@@ -44,7 +44,7 @@ const RECORD_KINDS = [
 ] as const;
 const REQUEST_BYTES = 48;
 const RECORD_BYTES = 16;
-/** An offset added to monotonic times, which would otherwise be negative during a head start. */
+/** An offset added to monotonic times, which would otherwise be negative when a server boots before the run starts. */
 const UPTIME_MICROS = MINUTE;
 
 export interface ServerClock {

@@ -148,7 +148,7 @@ function prepareFile(file: string): void {
   checkWritable('--reporter', file);
 }
 
-/** Returns the expected coverage that wasn't reached. Empty with `--bug`, because a known bug ends runs early. */
+/** Returns the expected coverage that wasn't reached. Empty with `--bug`, because failing runs end early. */
 function uncoveredNames(scenario: Scenario, { bug }: SeedOptions, { coverage }: CampaignResult): string[] {
   if (bug !== undefined) return [];
   return scenario.expectedCoverage.filter((name) => (coverage[name] ?? coverage[`fault/${name}`] ?? 0) === 0);

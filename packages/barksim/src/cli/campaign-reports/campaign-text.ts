@@ -198,7 +198,8 @@ function describeGroup(
   ]);
   const { violation, story, plan } = first.failure ?? {};
   const lines = [...(violation?.seen.split('\n') ?? []), ...(story?.overlap ?? [])];
-  // After the first line, an assertion only adds a long diff, whereas a trial lists the rows that differ.
+  // Show only the first line, since the rest is usually a long diff. Trials keep the rest, which lists the differing
+  // rows.
   const seen = plan?.sharedSeed === undefined ? lines.slice(0, 1) : lines;
   const separator = first.title === first.property ? ':' : ',';
   return [

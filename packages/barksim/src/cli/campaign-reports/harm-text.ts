@@ -1,4 +1,4 @@
-/** Reports whether a broken rule leads to harm. */
+/** Reports whether a rule violation leads to user-visible harm, such as data loss. */
 import { describeFailure, printable, wrapped } from '@barksim/debugger';
 import { counted, HARMS, type Failure } from '@barksim/sim-core';
 import type { CampaignReport } from '../../output/campaign-report.ts';

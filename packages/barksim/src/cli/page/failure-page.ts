@@ -52,8 +52,8 @@ export function pageFileOf(file: string): string {
 }
 
 /**
- * Renders one page for the given failure files, of which the shrunk one must come first. If `recording` is given, it
- * belongs to the first file.
+ * Renders one page for the given failure files, starting with the shrunk one. If `recording` is given, it belongs to
+ * the first file.
  */
 export function renderFailurePage(
   terminal: Terminal,
@@ -75,7 +75,7 @@ export function renderFailurePage(
   return renderRuns(terminal, found, runs);
 }
 
-/** Recomputes the story. If the run has since changed, keeps the saved one, which is then all the page can show. */
+/** Recomputes the story. Falls back to the saved story if the run has changed since it was saved. */
 function recomputeStory({ scenario }: PageScenario, failure: Failure): Story | undefined {
   const { story, seed, fingerprint } = failure;
   const hasChanged = story && runSeed(scenario, seed, replayOptions(failure)).fingerprint !== fingerprint;

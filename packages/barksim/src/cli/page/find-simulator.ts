@@ -27,7 +27,8 @@ export async function findSimulator(
   if (file === null) return readPagePart('built-in-simulator.js');
   try {
     const packed = packScenario(file);
-    // Masked code may not run, and the page would show the credentials that the code computes.
+    // Don't embed code that contains credentials. Masking could break it, and wouldn't hide values computed at run
+    // time.
     if (maskText(packed) !== packed) return undefined;
     const program = packed + readPagePart('packed-simulator.js');
     return 'run' in (await openLikeBrowser(program, saved)) ? program : undefined;

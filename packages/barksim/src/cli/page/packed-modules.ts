@@ -26,7 +26,7 @@ export async function loadPackedScenarios(modules: readonly PackedModule[]): Pro
   const load = async (id: number, importers: readonly number[]): Promise<Exports> => {
     const known = loaded.get(id);
     if (known !== undefined) {
-      // Modules that import each other see what the other one has exported so far.
+      // With circular imports, a module sees only what the other has exported so far.
       if (!importers.includes(id)) await known.isDone;
       return known.exports;
     }

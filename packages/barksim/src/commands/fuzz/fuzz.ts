@@ -56,7 +56,10 @@ const DEFAULT_SEEDS = 1_000;
 const DEFAULT_PROGRAM_SEEDS = 100;
 const DEFAULT_VERIFY_EVERY = 64;
 const MAX_WORKERS = 256;
-/** With processes, shrinking one finding takes about as long as 20 seeds, and a new project has many findings. */
+/**
+ * The number of findings to shrink when runs are expensive. Each takes about as long as 20 seeds, and a new project has
+ * many.
+ */
 const SHRUNK_COSTLY_FINDINGS = 3;
 
 const OPTIONS = {
@@ -202,7 +205,7 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
   const isSaved = await callFromEventLoop(() => saveShard(plan, result, files));
   const { out, signal } = plan;
   const seedLimitMillis = args['seed-time'];
-  // A smaller run of a nondeterministic scenario would not fail again.
+  // Don't shrink a nondeterministic scenario, because the result wouldn't be reproducible.
   const shrinks = args.shrink && result.nondeterministic.length === 0;
   // If only some of the threads fit in memory, the shrinker must not wake the unused ones.
   const keepsPool = shrinks && !signal.aborted && plan.pool?.threadCount === plan.workers;
@@ -394,7 +397,7 @@ async function writePages(
   recordings: ExplainOptions['recordings'],
 ): Promise<void> {
   const { terminal } = plan;
-  // With processes, rendering the unshrunk run would take most of the time. `view` still shows both.
+  // For scenarios with processes, skip the unshrunk run, which is slow to render. `view` still shows both runs.
   const runsPerPage = hasCostlyRuns(plan.scenario) ? 1 : 2;
   const named = failuresByTitle(result).flatMap((failures) => failures.slice(0, SHOWN_PER_TITLE));
   const keys = named.filter(({ failure }) => failure !== undefined).map(keyOfFailure);

@@ -1,4 +1,4 @@
-/** Checks whether a rule that `fuzz` found broken leads to harm. */
+/** Checks whether a rule violation found by `fuzz` leads to user-visible harm, such as data loss. */
 import { mayLeadToHarm, searchHarm, type CampaignResult } from '@barksim/fuzzer';
 import { failuresByTitle, type HarmReport } from '../../output/campaign-report.ts';
 import { saveFailure } from '../../output/out-directory.ts';
@@ -6,8 +6,8 @@ import { createHarmProgress, withProgress } from '../../output/progress.ts';
 import { explainFailure, type ExplainOptions } from './explain-failure.ts';
 
 /**
- * Searches for a run that does harm, then saves and shrinks it. Returns undefined if the campaign already found harm or
- * broke no rule. `explained` holds the campaign's failures after shrinking.
+ * Searches for a run that causes harm, then saves and shrinks it. Returns undefined if the campaign already found harm,
+ * or found no rule violations. `explained` holds the campaign's failures after shrinking.
  */
 export async function findHarm(
   result: CampaignResult,

@@ -1,6 +1,6 @@
 /**
- * Loads the defects in published packages, one for each folder in `packages/gallery/entries`. The bundle includes these
- * folders but not their dependencies, so users copy a folder into their project and install its packages there.
+ * Loads the gallery's third-party package defects, one per folder in `packages/gallery/entries`. The bundle includes
+ * these folders but not their dependencies, so users copy a folder into their project and install its packages there.
  */
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
@@ -16,7 +16,7 @@ export interface Defect {
   readonly package: string;
   readonly title: string;
   readonly cause: string;
-  /** The difference between the control and the failing run. */
+  /** Describes how the passing control scenario differs from the failing one. */
   readonly control: string;
   /** The version of every package that the entry needs. */
   readonly versions: Readonly<Record<string, string>>;

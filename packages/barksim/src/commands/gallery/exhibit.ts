@@ -1,4 +1,6 @@
-/** A defect or outage in the gallery, made up of a failing run and a control in which the same run passes. */
+/**
+ * A defect or outage in the gallery. It pairs a failing scenario with a control, which passes under the same faults.
+ */
 import { firstSeeds } from '@barksim/fuzzer';
 import type { Incident } from '@barksim/scenarios';
 import {

@@ -37,7 +37,7 @@ const TYPESCRIPT_OPTIONS = {
   },
 };
 
-/** Progress by exercise name. An exercise that the learner chose comes before all others. */
+/** Progress by exercise name. An exercise that the learner picked explicitly takes priority over the course order. */
 type Progress = Record<string, { hints: number; isSolved: boolean; isChosen?: boolean } | undefined>;
 
 const ACTIONS: Readonly<Record<string, (terminal: Terminal, progress: Progress) => Promise<ExitStatus> | ExitStatus>> =

@@ -33,7 +33,7 @@ interface OpenFile {
   listener?: OpenFileListener | undefined;
 }
 
-/** Programs see inode numbers from here up for real files, so they never collide with those of simulated files. */
+/** The first inode number for real files, chosen so that they never collide with simulated files. */
 const FIRST_REAL_INODE = 2 ** 31;
 const EXT4_TYPE = 0xef53;
 const MAX_TEMPORARY_NAMES = 36 ** 6;
@@ -351,7 +351,7 @@ export class SystemCalls {
     });
   }
 
-  // Status.
+  // File metadata.
 
   #statusOf(number: number, inode: Inode, isBig: boolean): Float64Array | BigInt64Array {
     const size = inode.type === 'file' ? this.#volume.length(number) : (inode.target?.length ?? BLOCK_BYTES);
@@ -433,7 +433,7 @@ export class SystemCalls {
     if (((inode.mode >> 6) & mode) !== mode) throw fileError('EACCES', 'access', { path: text });
   }
 
-  // Names.
+  // Directory operations.
 
   rename(from: Path, to: Path): void {
     this.#begin('rename', from, { dest: textOf(to) });

@@ -30,7 +30,7 @@ export interface PendingRequest {
 export type WriteOutcome = number | 'pending';
 
 export abstract class StreamHandle extends BaseHandle {
-  // Node's stream code reads and sets these. They hide native accessors.
+  // Node's stream code reads and writes these fields, which shadow the native accessors.
   onread: ((buffer: ArrayBuffer | undefined) => Uint8Array | undefined) | null = null;
   reading = false;
   bytesRead = 0;

@@ -23,7 +23,7 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
   port = 0;
   readonly hasDescriptor = true;
   readonly groups = new Set<string>();
-  /** These two are set if cluster workers share the port. `share` returns the port to bind to. */
+  /** `sharedBy` and `share` are set if cluster workers share the port. `share` returns the port to bind to. */
   sharedBy: object | undefined = undefined;
   share: ((address: string, port: number) => number) | undefined = undefined;
   readonly #context: HandleContext;

@@ -120,7 +120,7 @@ export class Http2StreamHandle extends StreamHandle {
     return 0;
   }
 
-  /** Applies a request's or response's options. Returns what comes after its headers. */
+  /** Applies the options for a request or response. Returns whether a body follows the headers. */
   applyOptions(options: number): AfterFields {
     const stream = this.#stream;
     stream.expectsTrailers = (options & EXPECTS_TRAILERS) !== 0;
@@ -143,7 +143,7 @@ export class Http2StreamHandle extends StreamHandle {
 
   trailers(fields: PackedFields): number {
     const { sender } = this.#driver;
-    // Without fields, an empty DATA frame ends the stream.
+    // If there are no trailers, an empty DATA frame ends the stream.
     if (fields[1] === 0) sender.startBody(this.#stream);
     else sender.queueFields(this.#stream, unpackFields(fields), 'end');
     return this.#scheduleFlush();

@@ -113,7 +113,7 @@ export class NodeCallbacks implements SessionEvents {
     } else if (type === FRAME.altsvc) {
       const [origin = ''] = readStrings(payload);
       const args = [streamId, origin, payload.toString('latin1', 2 + origin.length)];
-      // The frame names either an origin or a stream.
+      // The frame must specify either an origin or a stream.
       const isValid =
         streamId === 0 ? origin !== '' : origin === '' && this.#handle.driver.session.streams.has(streamId);
       if (isValid && this.#hasBit(this.#binding.kSessionHasAltsvcListeners)) this.#call('altsvc', args);

@@ -27,7 +27,7 @@ interface Outstanding {
 }
 
 export class SessionHandle {
-  // Node's `http2` sets these.
+  // Node's `http2` sets these fields.
   readonly fields = new Uint8Array(internalBinding('http2').kSessionUint8FieldCount);
   ondone: (() => void) | null = null;
   ongracefulclosecomplete: (() => void) | null = null;
@@ -104,7 +104,7 @@ export class SessionHandle {
     return hasRoom;
   }
 
-  /** Completes the oldest PING or SETTINGS. Returns false if there is none. */
+  /** Handles the ACK for the oldest pending PING or SETTINGS frame. Returns false if there is none. */
   acknowledge(type: number, payload: Buffer): boolean {
     const oldest = (type === FRAME.ping ? this.#pings : this.#settings).shift();
     if (oldest === undefined) return false;
@@ -174,7 +174,7 @@ export class SessionHandle {
     for (const { callback } of this.#pings.splice(0)) driver.callLater(() => callback(false, 0));
   }
 
-  // These back the session's getters.
+  // The methods below implement the session's getters.
 
   describeSettings(isRemote: boolean): object {
     const { remoteSettings, localSettings, announcedSettings } = this.driver.session;

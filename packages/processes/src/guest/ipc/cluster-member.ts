@@ -6,7 +6,7 @@ import type { EventEmitter } from 'node:events';
 
 /** The ports that the workers of one cluster share. */
 export class SharedPorts {
-  /** The ports assigned to servers that listen on port 0. Every worker's Nth such server gets the Nth entry. */
+  /** The ports assigned to servers that listen on port 0. In each worker, these servers use the entries in order. */
   readonly chosen: number[] = [];
 }
 

@@ -1,6 +1,6 @@
 /**
- * Generates keys and primes from the seed. Node.js first generates a model key, which validates the options and
- * supplies the parameters. The model's secret is then replaced with a seeded one.
+ * Generates keys and primes from the seed. Node.js first generates a template key, which validates the options and
+ * supplies the parameters. The template's secret is then replaced with a seeded one.
  */
 import crypto, { type KeyObject } from 'node:crypto';
 import { notSimulated } from '../../errors/not-simulated.ts';
@@ -13,7 +13,7 @@ import { choosePrime, drawExponent } from './key-agreement.ts';
 import { fromPkcs8, toPkcs8 } from './key-objects.ts';
 import { drawRsaKey } from './rsa.ts';
 
-/** The smallest size that OpenSSL accepts. A full-size model key would take too long to generate. */
+/** The smallest size that OpenSSL accepts. A full-size template key would take too long to generate. */
 export const MODEL_RSA_BITS = 512;
 
 const refuseType = (type: unknown): never =>

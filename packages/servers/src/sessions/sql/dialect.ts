@@ -7,7 +7,7 @@ import type { ServerLink } from '../../supervised/server-link.ts';
 import type { Transaction } from '../client-session.ts';
 import type { ErrorCause } from '../query-checks.ts';
 
-/** The part of the monitor that a dialect uses. */
+/** The query interface that a dialect needs from barksim's monitoring session. */
 export interface Asker {
   /** Runs a query. Returns undefined if there is no immediate reply, for example because a table is locked. */
   ask(sql: string): SqlBatch | undefined;
@@ -60,7 +60,7 @@ export interface Dialect<Conversation extends SqlConversation = SqlConversation>
   /** Classifies an error from a check's query. */
   causeOf(error: SqlError): ErrorCause;
 
-  /** Gives `findWaits` its own monitor in this database, so that a late reply doesn't delay the checks. */
+  /** Gives `findWaits` its own connection to this database, so that a late reply doesn't delay the checks. */
   readonly waitMonitorDatabase?: string;
   /** Returns the lock waits, or undefined to keep the last result. `waiting` lists sessions that may be blocked. */
   findWaits(monitor: Asker, waiting: readonly SessionState[], all: readonly SessionState[]): LockWait[] | undefined;
@@ -73,7 +73,8 @@ export interface Dialect<Conversation extends SqlConversation = SqlConversation>
   readonly listTables: string;
   /**
    * Selects the columns with generated ids, and the foreign keys that reference them. Each row contains the table's
-   * key, the column, the table that owns the ids, and 1 if the id generator is in use but hasn't been shifted.
+   * key, the column, the table that owns the ids, and 1 if the id generator is in use but `shiftIds` hasn't moved it to
+   * its own range.
    */
   readonly listIdColumns: string;
   /** Gives each id generator its own range of `IDS_PER_RANGE` ids. */

@@ -53,7 +53,7 @@ export class SqlClientSession extends ClientSession<SqlBatch> implements Session
         events.onBatch(this, batch);
         this.endBatch(batch, endOf(batch, this.#conversation.status === 'idle'));
       },
-      // Note secrets here, because the packet is traced before the client reads it.
+      // Register secrets for masking here, because the packet is traced before the client reads it.
       onSecret: (value) => host.probe.noteSecret(value),
     });
   }

@@ -19,7 +19,7 @@ export interface SqlServer extends CheckedServer<string> {
 }
 
 export class SqlProtocol implements Protocol {
-  /** Typical of a busy cloud disk. Races between single statements need a window this wide. */
+  /** This sync latency is typical of a busy cloud disk, and long enough to expose races between single statements. */
   readonly maxSyncMicros = 10 * MILLISECOND;
   readonly refusal: string;
   readonly stopSignal: Protocol['stopSignal'];
@@ -32,7 +32,7 @@ export class SqlProtocol implements Protocol {
   readonly #host: DeviceHost;
   readonly #monitor: Monitor;
   readonly #waitMonitor: Monitor;
-  /** One monitor per database. */
+  /** barksim's own monitoring sessions, one per database. */
   readonly #monitors = new Map<string, Monitor>();
   readonly #deadlocks: Deadlocks;
   /** Advisory locks seen in statements. We only query locks after seeing one, since that takes a connection. */
@@ -98,7 +98,7 @@ export class SqlProtocol implements Protocol {
     watch.reportBatches();
     const areChecksLate = this.#monitor.takeLateReply();
     if (this.#waitMonitor.takeLateReply() || this.#hasNewStatement || watch.hasNewEnd) this.#findBlockers();
-    // A procedure or a list of statements can commit several times. Each sync ends in a tick.
+    // A procedure or a list of statements can commit several times. A tick follows each commit's sync.
     const hasChecked = watch.runDueChecks(areChecksLate || (isTick && [...watch.sessions].some(mayWait)));
     if (hasChecked && this.#namedLocks.size > 0) this.#findLocks();
     watch.reportBatches();

@@ -7,8 +7,8 @@ export const IDS_PER_RANGE = 100_000;
 
 /**
  * Returns the tables, or a string explaining why they can't be read right now. Small ids and their foreign keys are
- * qualified with the table name (`users#7`) to make them unique. If a sequence wasn't shifted, variant 1 adds a second
- * `#`, so that its ids are still recognized as generated.
+ * qualified with the table name (`users#7`) to make them unique. If `shiftIds` didn't move a sequence and `variant` is
+ * 1, its ids get a second `#`. They then differ between the variants, which marks them as generated.
  */
 export function readTables(dialect: Dialect, monitor: Asker, variant: IdVariant): Tables | string {
   const listed = resultsOf(monitor.ask(dialect.listTables));
