@@ -146,7 +146,7 @@ describe('the chain of causes', () => {
   it('falls back to the last writes to a checked table', () => {
     const facts = [statement(1, 1, 'update account where id = 1'), statement(2, 2, 'update job where id = 1')];
     const violation = violationWith('a row', aboutQuery('select * from account'));
-    expect(storyOf('', facts, { violation })).toEqual(['#1 db: transaction 1 of queue: update account where id = 1']);
+    expect(storyOf('', facts, { violation })).toEqual(['#1 db: transaction 1 from queue: update account where id = 1']);
   });
 
   it('reduces a long transaction to its start, its end, and distinct statements on checked tables', () => {
@@ -156,7 +156,7 @@ describe('the chain of causes', () => {
     const facts = sqls.map((sql, n) => statement(n, 1, sql));
     const story = storyOf('', facts, { violation });
     expect(story.map((line) => line.split(' ')[0])).toEqual(['#0', '#14', '#15', '#16', '#17']);
-    expect(story[0]).toContain('13 of its statements are left out');
+    expect(story[0]).toContain('13 statements omitted');
   });
 });
 
@@ -302,7 +302,7 @@ it('never truncates a line number', () => {
 it('collapses polling into one line', () => {
   const polls = Array.from({ length: 40 }, (_, n) => call(2 * n + 1, 'GET /jobs/job1', 'leased'));
   expect(storyOf('job1 is not done', polls)).toEqual([
-    '#79 worker calls queue: GET /jobs/job1 -> 200 leased [also 39 times before, since 0.030000s]',
+    '#79 worker calls queue: GET /jobs/job1 -> 200 leased [also 39 times earlier, starting at 0.030000s]',
   ]);
 });
 

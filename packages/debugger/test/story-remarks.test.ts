@@ -62,6 +62,6 @@ describe('story remarks', () => {
 });
 
 it("shows a binary reply's size only once", () => {
-  const end = { outcome: '20 bytes', reply: { body: '(20 bytes, not text)' } };
-  expect(describeReply({ end } as never, [])).toBe('(20 bytes, not text)');
+  const end = { outcome: '20 bytes', reply: { body: '(20 bytes of binary data)' } };
+  expect(describeReply({ end } as never, [])).toBe('(20 bytes of binary data)');
 });

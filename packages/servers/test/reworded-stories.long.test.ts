@@ -106,7 +106,7 @@ it('shows the request that a built-in rule is about, and what its node holds', a
   const app = `import http from 'node:http';
     http.createServer(({ url }, response) => url === '/rates' || response.end()).listen(80);`;
   const client = `${sleep(100)} fetch('http://app/rates').catch(() => {}); ${NOISE}`;
-  expect(await storyInAnyWords(scenarioOf({ app, client }))).toMatch(/GET \/rates.*no reply.*app then has/s);
+  expect(await storyInAnyWords(scenarioOf({ app, client }))).toMatch(/GET \/rates.*no reply.*app is left with/s);
 });
 
 it('shows the transactions in a race, with the lines of their statements', async (context) => {
@@ -126,7 +126,7 @@ it('shows the transactions in a race, with the lines of their statements', async
   });
   const story = await storyInAnyWords(scenarioOf({ db, app }));
   expect(new Set(story.match(/transaction \d+/g))).toEqual(new Set(['transaction 11', 'transaction 12']));
-  expect(story).toMatch(/transaction 12 of app waits for a lock held by transaction 11 of app: update .*:\d+\)/);
+  expect(story).toMatch(/transaction 12 from app waits for a lock held by transaction 11 from app: update .*:\d+\)/);
 });
 
 it('trims long transactions to their shared rows, the checked tables and the relevant columns', async (context) => {
@@ -148,7 +148,7 @@ it('trims long transactions to their shared rows, the checked tables and the rel
       for (const sql of ['update stock set amount = 8 where id = 1', 'commit']) await ask(session, sql);`;
   const db = postgresServer({ always: { 'one sale': 'select count(*) from sale having count(*) > 1' } });
   const story = await storyInAnyWords(scenarioOf({ db, app }));
-  expect(story.match(/(?<=transaction 3 of app: ).*(?= \(\S+:\d+\))/g)).toEqual([
+  expect(story.match(/(?<=transaction 3 from app: ).*(?= \(\S+:\d+\))/g)).toEqual([
     'begin',
     'select * from stock where id = 1 -> (amount 9, id 1, …)',
     'insert into sale values (1) -> 1 row',

@@ -93,15 +93,19 @@ async function select(name: string): Promise<string> {
 
 describe('SQL', () => {
   it('is labeled by transaction, including lock waits', async () => {
-    await page.getByRole('searchbox').fill('transaction of');
+    await page.getByRole('searchbox').fill('transaction from');
     const events = page.getByRole('listbox', { name: 'Events' });
     await page.getByRole('searchbox').press('Enter');
     expect(await events.getByRole('option', { selected: true }).innerText()).toContain('transaction');
     const text = await events.innerText();
-    expect(text).toMatch(/transaction 3 of bank: .*balance \+ -10 where id = 1 -> 1 row/);
-    expect(text).toMatch(/transaction 4 of bank: .*balance \+ -20 where id = 2 -> 1 row/);
-    expect(text).toMatch(/transaction 3 of bank waits for a lock held by transaction 4 of bank: .*\+ 10 where id = 2/);
-    expect(text).toMatch(/transaction 4 of bank waits for a lock held by transaction 3 of bank: .*\+ 20 where id = 1/);
+    expect(text).toMatch(/transaction 3 from bank: .*balance \+ -10 where id = 1 -> 1 row/);
+    expect(text).toMatch(/transaction 4 from bank: .*balance \+ -20 where id = 2 -> 1 row/);
+    expect(text).toMatch(
+      /transaction 3 from bank waits for a lock held by transaction 4 from bank: .*\+ 10 where id = 2/,
+    );
+    expect(text).toMatch(
+      /transaction 4 from bank waits for a lock held by transaction 3 from bank: .*\+ 20 where id = 1/,
+    );
   });
 
   it('has a lane for each of the racing transactions', async () => {
@@ -142,7 +146,9 @@ it('leaks no secrets from parameters, rows or commands', async () => {
 });
 
 it('marks a targeted fault only for the duration of its call', async () => {
-  expect(await rowOf('INCR visits').innerText()).toContain('Fault: bank sends INCR visits to cache and gets a reset');
+  expect(await rowOf('INCR visits').innerText()).toContain(
+    'Fault: bank sends INCR visits to cache, but the connection is reset',
+  );
   const { faults, activity } = JSON.parse(readContent(file)).runs[0].precomputed.run;
   const calls = activity.calls.filter(({ fault }: any) => fault !== undefined);
   expect(calls).toHaveLength(2);

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { listTransactionLanes } from '../src/page/transaction-lanes.ts';
 
 const stepOf = (number: number, waits = false) => ({
-  story: [{ text: '', transaction: { name: `transaction ${number} of shop`, number, waits } }],
+  story: [{ text: '', transaction: { name: `transaction ${number} from shop`, number, waits } }],
 });
 
 it('gives each overlapping transaction a lane, and records when it waits', () => {

@@ -58,7 +58,7 @@ export function fromHex(hex: string): string {
 export function shownBytes(bytes: string | Uint8Array, wholeBytes = bytes.length): string {
   const text = new TextDecoder().decode(typeof bytes === 'string' ? toArray(bytes) : bytes);
   const others = text.length - text.replace(NOT_TEXT, '').length;
-  if (others > text.length * MAX_BINARY_SHARE) return `(${wholeBytes} bytes, not text)`;
+  if (others > text.length * MAX_BINARY_SHARE) return `(${wholeBytes} bytes of binary data)`;
   // Keep any U+FFFD that was really in the input, because it reveals a decoding bug in the program.
   const isValid = new TextEncoder().encode(text).length === bytes.length;
   return text.replace(NOT_TEXT, (other) => (isValid && other === '\ufffd' ? other : '·'));

@@ -109,7 +109,7 @@ describe('a packet', () => {
     expect(summarizePacket('*2\r\n$4\r\nauth\r\n$3\r\nkey\r\n*1\r\n$4\r\nPING\r\n', 'server')).toBe('AUTH ***; PING');
     expect(summarizePacket('*2\r\n:1\r\n$-1\r\n', 'client')).toBe('[1, nil]');
     expect(summarizePacket('+OK\r\n$9\r\nabc', 'client')).toBe('OK; …');
-    expect(summarizePacket('\0\0\x01\x02', 'client')).toBe('(4 bytes, not text)');
+    expect(summarizePacket('\0\0\x01\x02', 'client')).toBe('(4 bytes of binary data)');
   });
 
   it('has a name only if a request or a response starts in it', () => {

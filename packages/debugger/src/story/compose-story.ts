@@ -68,7 +68,7 @@ export function composeStory(run: FailedRun): ComposedStory {
   for (const fact of new Set(ending)) writer.addRemark(fact, describeMissingValue(fact, causes));
   for (const fact of new Set(unanswered)) writer.addRemark(fact, describeHandler(fact.call));
   for (const fact of differing)
-    writer.addRemark(fact, { text: `first difference: without faults -> ${difference!.text}` });
+    writer.addRemark(fact, { text: `first difference: the fault-free run gets ${difference!.text}` });
 
   const faults = findNeededFaults(run, losses);
   const { trails, shown, culprit } = findRoots(run, causes, known);
@@ -82,7 +82,7 @@ export function composeStory(run: FailedRun): ComposedStory {
   chain.walkBack(starts, eventIndex, isFull);
   const race = findRace(chain.facts, causes);
   for (const { read, missed } of race)
-    writer.addRemark(read, { text: `stale read: it misses the write at #${momentOf(missed).eventIndex}` });
+    writer.addRemark(read, { text: `stale read: misses the write at #${momentOf(missed).eventIndex}` });
   const racing = race.flatMap(({ read, write, missed }) => [read, write, missed]);
   for (const fact of [...known, ...differing, ...faults, ...racing]) chain.add(fact);
 
@@ -100,7 +100,7 @@ export function composeStory(run: FailedRun): ComposedStory {
   const omission = healthyCalls && describeOmission(facts, healthyCalls, values);
   const isNew = omission !== undefined && omission.text !== difference?.text;
   const closing: EventSentence[] = [
-    ...(isNew ? [{ ...omission, text: `Only the run without faults has this call: ${omission.text}` }] : []),
+    ...(isNew ? [{ ...omission, text: `This call only happens in the fault-free run: ${omission.text}` }] : []),
     ...describeOpenStep(violation, activity),
     ...describeHoldings(symptoms, activity),
     ...describeLostConnections(losses, activity, { violationIndex: eventIndex, endMicros }, values),
@@ -144,7 +144,7 @@ function missingCallLines(difference: Difference | undefined, facts: readonly Fa
   if (difference?.omittedBy === undefined) return [];
   const { atMicros, mentions = [] } = difference;
   const { at } = facts.findLast((each) => each.at.atMicros <= atMicros) ?? facts[0]!;
-  const intro = `First difference: without faults, there is also this call at ${formatMicros(atMicros)}`;
+  const intro = `First difference: only the fault-free run makes this call, at ${formatMicros(atMicros)}`;
   const text = `${intro}: ${difference.text}`;
   return [{ at: { ...at, order: at.eventIndex + 0.99 }, text, mentions }];
 }

@@ -77,7 +77,7 @@ describe("a service's story", () => {
       '#10 app calls db: GET /rates -> no reply: still waiting after 9s ' +
         '[its handler got as far as pool.js:1, called by db.js:3]',
       '#100 app: the step read waits',
-      '#100 db then has 1 connection, last used by db.js:8; the file a; the file b; 1 more; no timer',
+      '#100 db is left with 1 connection, last used by db.js:8; the file a; the file b; 1 more; no timers',
     ]);
   });
 
@@ -89,7 +89,7 @@ describe("a service's story", () => {
     'counts a node as stuck on a request unless a crash lost it: the node %s',
     (_what, { calls = [], trace = [] }, isStuck) => {
       const story = storyOf({ calls: [call(10, 'GET /rates'), ...calls], trace, holdings: { db: [] } });
-      expect(story.includes('#100 db then has no timer')).toBe(isStuck);
+      expect(story.includes('#100 db is left with no timers')).toBe(isStuck);
     },
   );
 
@@ -98,7 +98,7 @@ describe("a service's story", () => {
       app: [{ kind: 'lost connection', text: '1 lost connection' }],
       db: [{ kind: 'connection', text: '1 connection' }],
     } as const;
-    expect(storyOf({ holdings })).toEqual(['#100 app then has 1 lost connection; no timer']);
+    expect(storyOf({ holdings })).toEqual(['#100 app is left with 1 lost connection; no timers']);
   });
 
   it('shows a dead connection that is never replaced', () => {
@@ -111,10 +111,10 @@ describe("a service's story", () => {
     expect(storyOf({ calls: [call(10, 'PING', { arrival: undefined, place: place(2) })], connections })).toEqual([
       '#7 Fault dead-connection: a connection from app to db dies without an error. ' +
         'Only a heartbeat or timeout that closes it can fix this',
-      '#10 app calls db: PING (app.js:2) -> no reply: still waiting after 9s [has not reached db]',
-      '#100 A connection from app to db is lost, and no calls arrive from 1.000000s on. ' +
-        'Its last call is at 1.000000s: app calls db: PING (app.js:2). app keeps it open. ' +
-        'As of 10.000000s, app has failed to reconnect to db once',
+      '#10 app calls db: PING (app.js:2) -> no reply: still waiting after 9s [not delivered to db]',
+      '#100 A connection from app to db was lost, and calls stopped arriving at 1.000000s. ' +
+        'Its last call was at 1.000000s: app calls db: PING (app.js:2). app kept the connection open. ' +
+        'As of 10.000000s, app had failed to reconnect to db once',
     ]);
   });
 
@@ -139,7 +139,7 @@ describe("a service's story", () => {
     ];
     expect(storyOf({ calls })).toEqual(['#100 app calls db: GET / -> ECONNRESET']);
     expect(storyOf({ calls, output: [{ ...at(120), node: 'db', text: 'pool is closed' }] }).at(-1)).toBe(
-      '#100 Later, the last of 2 more tries, at 12.000000s: app calls db: GET / -> ECONNRESET; db prints: ' +
+      '#100 Last retry (2 in total), at 12.000000s: app calls db: GET / -> ECONNRESET; db prints: ' +
         'pool is closed [db makes no more calls]',
     );
   });
@@ -153,7 +153,7 @@ describe("a service's story", () => {
       place: place(3),
       isUncaught: true,
     }));
-    expect(storyOf({ exits })[0]).toBe('#10 app exits with code 1, because it throws (app.js:3) [followed by other]');
+    expect(storyOf({ exits })[0]).toBe('#10 app exits with code 1 because it throws (app.js:3) [followed by other]');
   });
 
   it('shows the output of a failing node, without routine log records', () => {
@@ -170,7 +170,7 @@ describe("a service's story", () => {
   it('compares a reply with the fault-free run', () => {
     expect(storyOf({ calls: [call(100, 'GET /', failed(100))] }, [call(100, 'GET /', ok(100))])).toMatchInlineSnapshot(`
       [
-        "#100 app calls db: GET / -> ECONNRESET [first difference: without faults -> 200]",
+        "#100 app calls db: GET / -> ECONNRESET [first difference: the fault-free run gets 200]",
       ]
     `);
   });

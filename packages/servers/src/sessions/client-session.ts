@@ -29,7 +29,7 @@ export interface Transaction {
 
 /** Describes how a transaction ended, in case it causes a violation. */
 export interface TransactionEnd {
-  /** For example, `transaction 7 of app1 commits`. */
+  /** For example, `transaction 7 from app1 commits`. */
   readonly text: string;
   readonly about: readonly SessionSubject[];
 }

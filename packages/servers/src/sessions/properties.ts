@@ -116,17 +116,17 @@ function findOpenTransaction({ sessions }: DatabaseWatch, sinceMicros: Micros, n
   const name = nameSession(session.subject);
   const age = formatMicros(nowMicros - transaction!.startedAtMicros);
   const waiters = [...sessions].filter((other) => other.blockers.includes(session));
-  const effect = waiters.length === 0 ? '' : `. It holds up ${namesOf(waiters)}`;
+  const effect = waiters.length === 0 ? '' : `. It is blocking ${namesOf(waiters)}`;
   const about = aboutSessions([session, ...blockers, ...waiters].map(({ subject }) => subject));
   if (running === undefined) {
     const fact = transaction!.lastFact?.();
     const last = [fact?.batch.sql, fact?.result].filter(Boolean).join(' -> ');
     const seen =
-      `${name} has been open for ${age}, and is idle after: ${last}${effect}. ` +
+      `${name} has been open for ${age} and is idle after: ${last}${effect}. ` +
       'End it with COMMIT or ROLLBACK on every path';
     return { subject: 'has an idle transaction', seen, about };
   }
-  const doing = blockers.length === 0 ? 'is still running' : `waits for a lock held by ${namesOf(blockers)}`;
+  const doing = blockers.length === 0 ? 'is still running' : `is still waiting for a lock held by ${namesOf(blockers)}`;
   const seen = `${name} ${doing} after ${age}: ${session.asSent(running).sql}${effect}`;
   return { subject: 'has a statement that does not end', seen, about };
 }

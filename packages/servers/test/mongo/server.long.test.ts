@@ -38,10 +38,10 @@ describe('clients', () => {
     );
     expect(printed).toEqual(['WriteConflict 100,100', '90,100']);
     expect(told.slice(0, 4).map((line) => line.replace(/ \[after.*|(?<=WriteConflict).*/, ''))).toEqual([
-      'transaction 1 of app: accounts.updateOne({ _id: 1 }, { $inc: { balance: -10 } }) -> 1 modified',
-      'transaction 2 of app: accounts.updateOne({ _id: 1 }, { $inc: { balance: -20 } }) -> error WriteConflict',
+      'transaction 1 from app: accounts.updateOne({ _id: 1 }, { $inc: { balance: -10 } }) -> 1 modified',
+      'transaction 2 from app: accounts.updateOne({ _id: 1 }, { $inc: { balance: -20 } }) -> error WriteConflict',
       'app: accounts.find({}) -> { _id: 1, balance: 100 }, { _id: 2, balance: 100 }',
-      'transaction 1 of app: commitTransaction()',
+      'transaction 1 from app: commitTransaction()',
     ]);
   });
 
@@ -146,7 +146,7 @@ describe('faults', () => {
       bank('await add(1, 1, begin()); await add(1, 2); print(await balances(), performance.now() > 10_000)'),
     );
     expect([printed, report.violations]).toEqual([['102,100 true'], []]);
-    expect(told).toContain('transaction 1 of app rolls back because its session ends');
+    expect(told).toContain('transaction 1 from app rolls back because its session ends');
   });
 });
 
@@ -161,7 +161,7 @@ describe('checks', () => {
     );
     const { violations, plan, serverRecordings } = (await run(scenario)).report;
     expect(violations[0]!.seen).toBe(
-      'db returns { _id: 0, sum: -100 } after transaction 2 of app commits; it overlaps with transaction 1 of app',
+      'db returns { _id: 0, sum: -100 } after transaction 2 from app commits; it overlaps with transaction 1 from app',
     );
     const { report } = await run(scenario, '1', { plan: { ...plan, serverRecordings: serverRecordings! } });
     expect([report.violations[0]!.seen, report.hasLeftRecordings]).toEqual([violations[0]!.seen, undefined]);

@@ -70,7 +70,7 @@ describe('a session', () => {
       run(command);
     expect(node.violations.map(({ seen }) => seen)).toEqual([
       'db1 returns { _id: 1 }',
-      'db1 returns { _id: 1 } after transaction 3 of app commits',
+      'db1 returns { _id: 1 } after transaction 3 from app commits',
     ]);
     expect(protocol.watch.sessions.size).toBe(1);
   });
@@ -78,7 +78,7 @@ describe('a session', () => {
   it.each([
     [SECOND - 1, [], []],
     [SECOND, [TRANSACTION], []],
-    [SECOND, [], ['transaction 1 of app rolls back because its session ends']],
+    [SECOND, [], ['transaction 1 from app rolls back because its session ends']],
   ])('after %i µs, while the server has the transactions %j, shows %j', (micros, open, notes) => {
     const { protocol, run, node } = start(() => found(...open));
     run(BEGIN);

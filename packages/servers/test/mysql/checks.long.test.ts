@@ -32,7 +32,7 @@ it('finds a transaction that stays open after an error, and shows who waits for 
   const code =
     inSession('begin; delete from account where id = 7; selec') + inSession('insert into account values (8, 0)');
   const { report, told } = await run(scenarioOf(code + STAY));
-  expect(told).toContain('app waits for a lock held by transaction 1 of app: insert into account values (8, 0)');
+  expect(told).toContain('app waits for a lock held by transaction 1 from app: insert into account values (8, 0)');
   expect(report.violations[0]).toMatchObject({
     property: 'database/transactions-end',
     seen: expect.stringContaining('is idle after: selec -> error 1064'),

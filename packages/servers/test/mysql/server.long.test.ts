@@ -39,13 +39,13 @@ it('shows who waits for whom, names both in a violation, and replays from its se
   const scenario = scenarioOf(code, { nodes: { db } });
   const { told, report } = await run(scenario);
   expect(told.slice(-4).map((line) => line.replace(/ \[.*/, ''))).toEqual([
-    `transaction 2 of app waits for a lock held by transaction 1 of app: ${withdraw(1)}`,
-    'transaction 1 of app: commit',
-    `transaction 2 of app: ${withdraw(1)} -> 1 row`,
-    'transaction 2 of app: commit',
+    `transaction 2 from app waits for a lock held by transaction 1 from app: ${withdraw(1)}`,
+    'transaction 1 from app: commit',
+    `transaction 2 from app: ${withdraw(1)} -> 1 row`,
+    'transaction 2 from app: commit',
   ]);
   expect(report.violations[0]?.seen).toBe(
-    'db returns (balance -20) after transaction 2 of app commits; it overlaps with transaction 1 of app',
+    'db returns (balance -20) after transaction 2 from app commits; it overlaps with transaction 1 from app',
   );
   const replay = await run(scenario, '1', { plan: { ...report.plan, serverRecordings: report.serverRecordings! } });
   expect([replay.told, replay.report.hasLeftRecordings]).toEqual([told, undefined]);
@@ -57,7 +57,7 @@ it('warns of a deadlock, which aborts its transaction', async () => {
     await new Promise(() => {})`;
   expect((await run(scenarioOf(code))).report).toMatchObject({
     verdict: 'pass',
-    remarks: [{ seen: expect.stringMatching(/aborts transaction \d of app in a deadlock with transaction \d/) }],
+    remarks: [{ seen: expect.stringMatching(/aborts transaction \d from app in a deadlock with transaction \d/) }],
   });
 });
 

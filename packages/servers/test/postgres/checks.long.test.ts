@@ -126,7 +126,9 @@ describe('the built-in rules', () => {
   it('find a transaction that stays open, and the sessions that wait for it', async () => {
     const violation = await violationOf(inOrder('begin', setBalance(1)) + STAY, { nodes: { waiter } });
     expect(violation?.property).toBe('database/transactions-end');
-    expect(violation!.seen).toMatch(/transaction 1 of app has been open for .*balance = 1 .*\. It holds up waiter\./);
+    expect(violation!.seen).toMatch(
+      /transaction 1 from app has been open for .*balance = 1 .*\. It is blocking waiter\./,
+    );
   });
 
   it('warn of an advisory lock that is released on another connection', async () => {
@@ -157,7 +159,7 @@ describe('the built-in rules', () => {
       }),
     );
     expect(report.verdict).toBe('pass');
-    expect(told).toContain('transaction 2 of app rolls back because its session ends');
+    expect(told).toContain('transaction 2 from app rolls back because its session ends');
     expect(told).toContainEqual(expect.stringContaining(`waiter: ${setBalance(2)} -> 1 row`));
   });
 

@@ -64,9 +64,9 @@ describe('the server', () => {
         await timed(ask(b, 'select 1 from pg_advisory_lock(7)')));`),
     );
     expect(printed).toEqual(['2', '55P03 after 700 ms', '40P01 after 1000 ms 1', 'false 1 after 200 ms']);
-    expect(told).toContain(`transaction 1 of app waits for a lock held by transaction 4 of app: ${lock(2)}`);
-    expect(told).toContain(`transaction 4 of app waits for a lock held by transaction 1 of app: ${lock(1)}`);
-    expect(told).toContainEqual(expect.stringMatching(/^transaction 1 of app: .* error 40P01: deadlock detected/));
+    expect(told).toContain(`transaction 1 from app waits for a lock held by transaction 4 from app: ${lock(2)}`);
+    expect(told).toContain(`transaction 4 from app waits for a lock held by transaction 1 from app: ${lock(1)}`);
+    expect(told).toContainEqual(expect.stringMatching(/^transaction 1 from app: .* error 40P01: deadlock detected/));
   });
 
   it('names the statement that holds a lock outside a transaction', async () => {

@@ -16,13 +16,13 @@ it('shows a commit before the statement that waited for it, and names both in a 
   const db = bank({ always: { 'no debt': 'select balance from account\n where balance < 0' } });
   const { told, report } = await run(scenarioOf(code, { nodes: { db } }));
   expect(told.slice(-3).map((line) => line.replace(/ \[.*/, ''))).toEqual([
-    'transaction 1 of app: commit',
-    `transaction 2 of app: begin; ${WITHDRAW} -> 1 row`,
-    'transaction 2 of app: commit',
+    'transaction 1 from app: commit',
+    `transaction 2 from app: begin; ${WITHDRAW} -> 1 row`,
+    'transaction 2 from app: commit',
   ]);
   expect(report.violations[0]).toMatchObject({
     expected: 'no rows from: select balance from account where balance < 0',
-    seen: 'db returns (balance -20) after transaction 2 of app commits; it overlaps with transaction 1 of app',
+    seen: 'db returns (balance -20) after transaction 2 from app commits; it overlaps with transaction 1 from app',
     about: [
       ...[2, 1].map((transaction) => ({ type: 'session', client: 'app', transaction })),
       { type: 'query', names: expect.arrayContaining(['account', 'balance']) },
@@ -42,8 +42,8 @@ it('shows what a crash did to a transaction, and does not reuse its number', asy
     scenarioOf(code, { faults: [{ kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND }] }),
   );
   expect(told.slice(0, 3)).toEqual([
-    'transaction 1 of app: begin',
-    'transaction 1 of app is rolled back because it was still open at the crash',
-    'transaction 2 of app: begin',
+    'transaction 1 from app: begin',
+    'transaction 1 from app is rolled back because it was still open at the crash',
+    'transaction 2 from app: begin',
   ]);
 });

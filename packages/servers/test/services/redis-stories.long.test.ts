@@ -31,7 +31,7 @@ describe('a lost connection', () => {
 
   it('is shown with its last call and its end, unless the process replaces it', async () => {
     expect(await lossIn(subscriber('() => {}'), kill)).toMatch(
-      /SUBSCRIBE jobs.*\. It ends with \w+ at 1\.\d+s\. As of 8\.\d+s, app has not tried to reconnect to redis$/,
+      /SUBSCRIBE jobs.*\. It ended with \w+ at 1\.\d+s\. As of 8\.\d+s, app had not tried to reconnect to redis$/,
     );
     expect(await lossIn(subscriber('() => setTimeout(subscribe, 3000)'), kill)).toBeUndefined();
   });
@@ -76,7 +76,7 @@ describe('a lost connection', () => {
 
   it('is shown if the process has not noticed the loss', async () => {
     expect(await lossIn(subscriber('() => {}'), { ...kill, kind: 'crash' })).toMatch(
-      /SUBSCRIBE jobs.*app keeps it open/,
+      /SUBSCRIBE jobs.*app kept the connection open/,
     );
   });
 });
@@ -94,8 +94,8 @@ describe('a stuck command', () => {
     const story = (await storyOf({ redis, app, other: STAY }, [fault, ...pauses])).join('\n');
     expect(story).toContain(`Fault ${fault.kind}`);
     expect(story).toContain('PING (app.mjs:2) -> no reply');
-    expect(story).toMatch(/app then has a connection to redis \(app.mjs:1\) .*, last used by app.mjs:2/);
-    expect(story).toMatch(/no calls arrive from 3\.\d+s on\. Its last call comes later, at 40\./);
+    expect(story).toMatch(/app is left with a connection to redis \(app.mjs:1\) .*, last used by app.mjs:2/);
+    expect(story).toMatch(/calls stopped arriving at 3\.\d+s\. Its last call came after the violation, at 40\./);
   });
 });
 
@@ -168,7 +168,7 @@ describe('a Redis command', () => {
   it('that waits for data is not a hang', async () => {
     const programs = { worker: sending('BZPOPMIN', 'marker', '5'), other: sending('BRPOP', 'job7', '0') };
     const story = await storyOf({ redis, ...programs, judge: failsAfter(3_000) });
-    expect(story.filter((line) => /redis/.test(line))).toEqual(['other calls redis: BRPOP job7 0 -> waits for data']);
+    expect(story.filter((line) => /redis/.test(line))).toEqual(['other calls redis: BRPOP job7 0 -> waiting for data']);
   });
 
   it.each<[string, string, Fault]>([
@@ -177,6 +177,6 @@ describe('a Redis command', () => {
   ])('that blocks is a hang if the server %s', async (_, timeout, fault) => {
     const story = await storyOf({ redis, app: sending('BRPOP', 'job7', timeout) + failsAfter(5_000) }, [fault]);
     expect(story.join()).toContain('no reply: still waiting after');
-    expect(story.join()).not.toContain('redis then has');
+    expect(story.join()).not.toContain('redis is left with');
   });
 });

@@ -27,8 +27,8 @@ it('blames an idle transaction, and names the session that waits for it', async 
   expect(violations[0]!.title).toBe('database/transactions-end: db has an idle transaction');
   expect(violations[0]!.seen).toMatch(
     new RegExp(
-      '^in db, transaction 1 of app has been open for .* idle after: ' +
-        String.raw`begin; update job set id = 1 -> 1 row\. It holds up app\. End it`,
+      '^in db, transaction 1 from app has been open for .* idle after: ' +
+        String.raw`begin; update job set id = 1 -> 1 row\. It is blocking app\. End it`,
     ),
   );
 });

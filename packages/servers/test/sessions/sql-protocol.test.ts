@@ -62,11 +62,11 @@ describe('sessions', () => {
     const { connect, node } = start();
     connect('app')('begin', UPDATE, 'commit', 'discard all', 'select oid from pg_catalog.pg_type', UPDATE, 'begin');
     expect(node.notes).toEqual([
-      'transaction 1 of app: begin',
-      `transaction 1 of app: ${UPDATE} -> 1 row`,
-      'transaction 1 of app: commit',
+      'transaction 1 from app: begin',
+      `transaction 1 from app: ${UPDATE} -> 1 row`,
+      'transaction 1 from app: commit',
       `app: ${UPDATE} -> 1 row`,
-      'transaction 5 of app: begin',
+      'transaction 5 from app: begin',
     ]);
   });
 
@@ -106,8 +106,8 @@ describe('sessions', () => {
     bob('commit');
     expect(protocol.isServing()).toBe(false);
     expect(node.notes.slice(1)).toEqual([
-      `ann waits for a lock held by transaction 1 of bob: ${UPDATE}`,
-      'transaction 1 of bob: commit',
+      `ann waits for a lock held by transaction 1 from bob: ${UPDATE}`,
+      'transaction 1 from bob: commit',
       `ann: ${UPDATE} -> 1 row [after 20ms]`,
     ]);
   });
@@ -118,7 +118,7 @@ describe('sessions', () => {
     tickAt(SECOND);
     protocol.noteFailedRace();
     protocol.noteFailedRace();
-    const seen = expect.stringContaining(`db1 aborts ann in a deadlock with transaction 1 of bob: ${UPDATE}.`);
+    const seen = expect.stringContaining(`db1 aborts ann in a deadlock with transaction 1 from bob: ${UPDATE}.`);
     expect(node.findings).toMatchObject([
       { subject: 'has a deadlock at UPDATE account', seen, isWarning: true },
       { subject: 'has a deadlock at UPDATE account, and a request fails', seen },
@@ -142,7 +142,7 @@ describe('sessions', () => {
     connect('ann');
     connect('bob')('begin');
     for (const connection of [0, 1]) link.close(connection);
-    expect(node.notes.slice(1)).toEqual(['transaction 1 of bob rolls back because its session ends']);
+    expect(node.notes.slice(1)).toEqual(['transaction 1 from bob rolls back because its session ends']);
     expect(protocol.watch.sessions.size).toBe(0);
   });
 
@@ -193,7 +193,7 @@ describe('a check', () => {
     expect(node.violations).toMatchObject([
       {
         expected: `no rows from: ${CHECK}`,
-        seen: 'db1 returns (id 1) after transaction 1 of ann commits; it overlaps with transaction 2 of bob',
+        seen: 'db1 returns (id 1) after transaction 1 from ann commits; it overlaps with transaction 2 from bob',
         about: [{ client: 'ann' }, { client: 'bob' }, { type: 'query' }],
       },
     ]);

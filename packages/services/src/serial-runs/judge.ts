@@ -9,7 +9,7 @@ import type { Snapshot } from './snapshots/snapshot.ts';
 export const RULE_OF_MODE = { race: 'data/serializable', serial: 'data/serializable', fault: 'data/atomic' } as const;
 
 const EXPECTED = {
-  'data/serializable': 'two requests at once leave the same data as one after another',
+  'data/serializable': 'two requests produce the same data whether they run concurrently or serially',
   'data/atomic': 'after a fault, a request is applied completely or not at all',
 } as const;
 
@@ -81,13 +81,13 @@ function judgeRace(
   const [closest] = comparisons;
   if (closest === undefined) return undefined;
   const inOrder = findOrder(expected.serial, orderOf(outcome.replies)) ?? closest.serial;
-  const statuses = `statuses together: ${statusesOf(outcome)}; one after another: ${statusesOf(inOrder)}`;
+  const statuses = `statuses when concurrent: ${statusesOf(outcome)}; when serial: ${statusesOf(inOrder)}`;
   if (!isSame(closest)) {
     const lines = [
-      `${name}: no order of the two requests leaves this data`,
+      `${name}: neither serial order produces this data`,
       expected.how,
       statuses,
-      ...labeled('only together', describeDifference(closest.difference)),
+      ...labeled('only when concurrent', describeDifference(closest.difference)),
     ];
     return violationOf(name, lines, closest.difference, noise);
   }
@@ -100,7 +100,7 @@ function judgeRace(
   if (bodies.some((lines) => lines.length === 0)) return undefined;
   return {
     subject: `${name}: a reply differs`,
-    seen: `${seen} Only together: ${bodies[0]!.join('; ')}.`,
+    seen: `${seen} Only when concurrent: ${bodies[0]!.join('; ')}.`,
     isWarning: true,
   };
 }

@@ -288,7 +288,7 @@ export class WorkloadTest implements Driver {
         const step = findHanging(progress);
         if (step === undefined) return undefined;
         const advice = findRetryLoop(view) ?? 'If its client has no timeout, give it one';
-        return `the step '${step.name}' with ${step.id} never ends. ${advice}`;
+        return `the step '${step.name}' (${step.id}) never finishes. ${advice}`;
       },
     };
     const finalCheckPasses: Deadline = {

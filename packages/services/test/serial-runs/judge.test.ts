@@ -67,10 +67,10 @@ describe('a race', () => {
 
   it('is reported with its statuses, its data and an `ignore` suggestion', () => {
     expect(findingsOf('race', outcomeOf([200, 0], 7))[0]!.seen.split('\n')).toEqual([
-      'POST /pay twice at once: no order of the two requests leaves this data',
+      'POST /pay twice at once: neither serial order produces this data',
       'it is delayed',
-      'statuses together: 200, no reply; one after another: 200, 200',
-      'only together: db.accounts: balance is 7 instead of 10',
+      'statuses when concurrent: 200, no reply; when serial: 200, 200',
+      'only when concurrent: db.accounts: balance is 7 instead of 10',
       "if this data may differ: serialRuns: { ignore: ['accounts.balance'] }",
     ]);
   });

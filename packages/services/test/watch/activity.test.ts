@@ -121,7 +121,7 @@ describe('a request', () => {
 
 it.each([
   ['lose-reply', /^ECONNRESET$/, true],
-  ['cut-reply', /^201 Created, cut after \d+ bytes: /, true],
+  ['cut-reply', /^201 Created, cut off after \d+ bytes: /, true],
   ['answer', /^503 Service Unavailable$/, false],
 ])("the %s fault is shown from the caller's point of view", SLOW, async (action, outcome, arrives) => {
   const fault = { kind: 'call-fault', nodes: [1], action, code: 503, at: 0, until: SECOND } as Fault;
@@ -147,7 +147,7 @@ it('a request can be refused, abandoned or still pending', SLOW, async () => {
   const activity = await record({ server, client });
   expect(listCalls(activity)).toEqual([
     'GET /closed -> ECONNREFUSED @closed',
-    'GET /slow -> given up @slow',
+    'GET /slow -> caller gave up @slow',
     'GET /events -> undefined @events',
     'GET /two -> 200 @two',
   ]);
@@ -296,7 +296,9 @@ describe('a failure', () => {
     expect(failure.violation.seen).toMatch(/^server has not answered PUT \/orders for [\d.]+s\. /);
     expect(storyIn(failure)).toEqual([
       expect.stringMatching(/PUT \/orders .* still waiting .*\[its handler got as far as server\.ts:5\]$/),
-      expect.stringMatching(/^server then has an interval of 30s \(server\.ts:3\); a connection from client, idle for/),
+      expect.stringMatching(
+        /^server is left with an interval of 30s \(server\.ts:3\); a connection from client, idle for/,
+      ),
     ]);
   });
 
@@ -304,7 +306,7 @@ describe('a failure', () => {
     const faults = [{ kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND }] as const;
     const story = storyIn(await failureIn(scenarioOf({ server, client }, { faults })));
     expect(story.at(-1)).toMatch(
-      /^client then has a connection to server \(client\.ts:3\) whose other end is gone, .*; no timer$/,
+      /^client is left with a connection to server \(client\.ts:3\) whose other end is gone, .*; no timers$/,
     );
     expect(story.join()).not.toContain('its handler');
   });

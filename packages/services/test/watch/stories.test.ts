@@ -15,19 +15,19 @@ describe('an exit', () => {
     const story = await storyOf({ app, client });
     expect(story[0]).toContain('client calls app: GET /0 ');
     expect(story.filter((line) => line.includes(' exits '))).toEqual([
-      'app exits with code 0, because it calls process.exit (app.mjs:2)',
+      'app exits with code 0 because it calls process.exit (app.mjs:2)',
     ]);
   });
 
   it('is shown if it is the violation', async () => {
     expect(await storyOf({ app: `console.log('up'); setTimeout(() => process.exit(3), 10);` })).toContain(
-      'app exits with code 3, because it calls process.exit (app.mjs:1)',
+      'app exits with code 3 because it calls process.exit (app.mjs:1)',
     );
   });
 
   it('is shown at the start of a run without calls, once for all clients', async () => {
     expect(await storyOf({ one: '', two: '', judge: failsAfter(10) })).toContain(
-      'one exits with code 0, because its event loop is empty [followed by two]',
+      'one exits with code 0 because its event loop is empty [followed by two]',
     );
   });
 
@@ -46,10 +46,7 @@ describe('an unhandled rejection', () => {
   it('points to the timer that started the work, even inside a package', async () => {
     expect(
       await storyOf({ app: `${USE_CLIENT} ${query} poll(async () => { await null; await query(); });` }),
-    ).toContain(
-      'app exits with code 1, because nothing handles a rejection ' +
-        'that goes back to an interval of 5s (client/index.mjs:7)',
-    );
+    ).toContain('app exits with code 1 because of an unhandled rejection ' + 'from a 5s interval (client/index.mjs:7)');
   });
 
   it('points to the unawaited call, not to the request that originally opened the connection', SLOW, async () => {
@@ -64,7 +61,7 @@ describe('an unhandled rejection', () => {
     const client = `import http from 'node:http'; http.get('http://app/a', (reply) => reply.resume()); ${STAY}`;
     const story = (await storyOf({ app, feed, client })).join('\n');
     expect(story).toContain('bad message');
-    expect(story).toContain('a rejection that goes back to a call that nothing awaits (app.mjs:4)');
+    expect(story).toContain('an unhandled rejection from an unawaited call (app.mjs:4)');
   });
 
   it('points to its request, and picks that call out of many', SLOW, async () => {
@@ -79,7 +76,7 @@ describe('an unhandled rejection', () => {
         await new Promise((next) => http.get(url, (reply) => next(reply.resume())));
       }`;
     expect((await storyOf({ app, client })).join('\n')).toMatch(
-      /client calls app: GET \/audit .*rejection that goes back to the request GET \/audit$/ms,
+      /client calls app: GET \/audit .*rejection from the request GET \/audit$/ms,
     );
   });
 });

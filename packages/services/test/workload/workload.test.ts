@@ -86,7 +86,7 @@ describe('a workload', () => {
   it('shows the line where a hanging step is waiting', SLOW, async () => {
     const failure = failureOf(scenarios.hanging, await run(scenarios.hanging))!;
     const { story } = await callFromEventLoop(() => withStory(scenarios.hanging, failure));
-    expect(story!.lines.at(-1)!.text).toMatch(/the step maybeHang \(id\d+\) still waits at .*store\.sim\.ts:\d+$/);
+    expect(story!.lines.at(-1)!.text).toMatch(/the step maybeHang \(id\d+\) is still waiting at .*store\.sim\.ts:\d+$/);
   });
 
   it('does not pass if a step never succeeds without faults', SLOW, async () => {

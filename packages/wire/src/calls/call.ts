@@ -5,7 +5,7 @@ import type { ShownReply, ShownRequest } from './shown.ts';
 
 /** A pending call's outcome when the server (`CLOSED`) or the client (`GIVEN_UP`) closes the connection cleanly. */
 export const CLOSED = 'connection closed';
-export const GIVEN_UP = 'given up';
+export const GIVEN_UP = 'caller gave up';
 
 /**
  * Describes how a protocol replies. With `each`, every call receives a reply. With `status`, that reply also carries an

@@ -181,7 +181,7 @@ export class Exchange implements Call, HttpState {
       const { head, length, content } = this.#response;
       const expected = readHeader(head, 'content-length');
       const part = `${length}${expected === undefined ? '' : ` of ${expected}`} bytes`;
-      const end = cause === GIVEN_UP ? `${GIVEN_UP} after ${part}` : `cut after ${part}: ${cause}`;
+      const end = cause === GIVEN_UP ? `${GIVEN_UP} after ${part}` : `cut off after ${part}: ${cause}`;
       return { outcome: `${this.#statusText}, ${end}`, status: this.#statusText, isFailed: true, reply: content };
     });
   }

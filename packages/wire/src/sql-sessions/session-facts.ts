@@ -58,7 +58,7 @@ export interface SessionSubject extends SqlSession {
 
 /** Returns a session's display name: the client's name, plus the transaction number if there is one. */
 export function nameSession({ client, transaction }: SqlSession): string {
-  return transaction === undefined ? client : `transaction ${transaction} of ${client}`;
+  return transaction === undefined ? client : `transaction ${transaction} from ${client}`;
 }
 
 /** Formats a fact as a story line, without its duration. Wide rows are narrowed to `wantedColumns`. */

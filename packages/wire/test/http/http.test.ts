@@ -54,10 +54,10 @@ it('combines a request and its response into one call', () => {
 });
 
 it.each([
-  ['Content-Length: 9\r\n', CLOSED, 'break GET /orders/7 -> 200 OK, cut after 3 of 9 bytes: connection closed!'],
-  ['Content-Length: 9\r\n', GIVEN_UP, 'break GET /orders/7 -> 200 OK, given up after 3 of 9 bytes!'],
+  ['Content-Length: 9\r\n', CLOSED, 'break GET /orders/7 -> 200 OK, cut off after 3 of 9 bytes: connection closed!'],
+  ['Content-Length: 9\r\n', GIVEN_UP, 'break GET /orders/7 -> 200 OK, caller gave up after 3 of 9 bytes!'],
   ['', CLOSED, 'reply GET /orders/7 -> 200 OK'],
-  ['', 'ECONNRESET', 'break GET /orders/7 -> 200 OK, cut after 3 bytes: ECONNRESET!'],
+  ['', 'ECONNRESET', 'break GET /orders/7 -> 200 OK, cut off after 3 bytes: ECONNRESET!'],
 ])('distinguishes truncated bodies from complete ones: %j, %s', (header, cause, line) => {
   expect(linesOf([GET, ['server', `HTTP/1.1 200 OK\r\n${header}\r\nabc`], ['end', cause]]).at(-1)).toBe(line);
 });

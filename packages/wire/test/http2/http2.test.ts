@@ -32,7 +32,7 @@ it.each([1, Infinity])('demultiplexes streams, in %d-byte chunks', (pieceBytes) 
     'POST peer/b: POST /b',
     'POST peer/c: POST /c',
     'reply POST /b -> 404!',
-    'cancel POST /c -> given up!',
+    'cancel POST /c -> caller gave up!',
     'break POST /a -> ECONNRESET!',
   ]);
 });

@@ -15,15 +15,15 @@ const statement = {
 
 it.each<[string, SessionFact]>([
   ['app: delete from a -> 1 row', { ...statement, result: '1 row' }],
-  ['transaction 7 of app: delete from a', { ...statement, session: open, result: '' }],
+  ['transaction 7 from app: delete from a', { ...statement, session: open, result: '' }],
   [
-    'app waits for a lock held by transaction 7 of app and job (running `vacuum`): delete from a',
+    'app waits for a lock held by transaction 7 from app and job (running `vacuum`): delete from a',
     { type: 'lock-wait', session, batch, holders: [open, open, { client: 'job', sql: 'vacuum' }] },
   ],
   ["app's session ends with 57P01", { type: 'session-end', session, error: '57P01' }],
-  ['transaction 7 of app rolls back because its session ends', { type: 'session-end', session: open }],
+  ['transaction 7 from app rolls back because its session ends', { type: 'session-end', session: open }],
   [
-    'transaction 7 of app is rolled back because it was still open at the crash',
+    'transaction 7 from app is rolled back because it was still open at the crash',
     { type: 'session-lost', session: open },
   ],
   ['app got no reply before the crash: delete from a', { type: 'session-lost', session, batch }],

@@ -33,7 +33,7 @@ export function listExits({ exits, calls }: RunActivity, lastIndex: number): Sto
 }
 
 export function describeExit({ node, code, reason, place, others }: StoryExit): EventSentence {
-  const because = reason === undefined ? '' : `, because ${textAt(reason, place)}`;
+  const because = reason === undefined ? '' : ` because ${textAt(reason, place)}`;
   return {
     node,
     text: `${node} ${describeProgramEnd({ type: 'exit', code })}${because}`,

@@ -36,6 +36,6 @@ export function describeAftermath(
   const own = calls.filter((call) => call.node === target && call.file === undefined);
   const isSilent = own.length > 0 && own.every(({ start }) => start.eventIndex <= eventIndex);
   const remark = isSilent ? ` [${target} makes no more calls]` : '';
-  const intro = `Later, the last of ${tries.length} more tries, at ${formatMicros(last.start.atMicros)}`;
+  const intro = `Last retry (${tries.length} in total), at ${formatMicros(last.start.atMicros)}`;
   return [`${intro}: ${describeRequest(last, wanted)} -> ${after}${remark}`];
 }

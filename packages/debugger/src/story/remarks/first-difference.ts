@@ -93,7 +93,7 @@ function compare(
     return undefined;
   return {
     atMicros: Math.max(usual.end.atMicros, fact.at.atMicros),
-    text: excerpt(describeReply(usual, []), REPLY_WIDTH) || (usual.isSql ? 'success' : 'sent'),
+    text: excerpt(describeReply(usual, []), REPLY_WIDTH) || (usual.isSql ? 'a successful reply' : 'no error'),
     fact,
   };
 }

@@ -44,8 +44,8 @@ export function describeLostConnections(
     ).length;
     const sequel =
       tries === 0
-        ? `has not tried to reconnect to ${target}`
-        : `has failed to reconnect to ${target} ${tries === 1 ? 'once' : `${tries} times`}`;
+        ? `had not tried to reconnect to ${target}`
+        : `had failed to reconnect to ${target} ${tries === 1 ? 'once' : `${tries} times`}`;
     const place = ownPlaceOf(loss.lastCall);
     return {
       text: `${describeLoss(loss, violationIndex, wanted)}. As of ${formatMicros(endMicros)}, ${node} ${sequel}`,
@@ -105,12 +105,13 @@ function describeLoss(
   wanted: readonly string[],
 ): string {
   const { node, target, end } = connection;
-  const silence = undelivered ? `, and no calls arrive from ${formatMicros(undelivered.start.atMicros)} on` : '';
-  const last = lastCall.start.eventIndex > violationIndex ? 'Its last call comes later,' : 'Its last call is';
-  const closing = end?.cause === undefined ? `${node} closes it` : `It ends with ${end.cause}`;
-  const ending = end === undefined ? `${node} keeps it open` : `${closing} at ${formatMicros(end.atMicros)}`;
+  const silence = undelivered ? `, and calls stopped arriving at ${formatMicros(undelivered.start.atMicros)}` : '';
+  const last =
+    lastCall.start.eventIndex > violationIndex ? 'Its last call came after the violation,' : 'Its last call was';
+  const closing = end?.cause === undefined ? `${node} closed the connection` : `It ended with ${end.cause}`;
+  const ending = end === undefined ? `${node} kept the connection open` : `${closing} at ${formatMicros(end.atMicros)}`;
   return [
-    `A connection from ${node} to ${target} is lost${silence}`,
+    `A connection from ${node} to ${target} was lost${silence}`,
     `${last} at ${formatMicros(lastCall.start.atMicros)}: ${describeRequest(lastCall, wanted)}${placeOf(lastCall)}`,
     ending,
   ].join('. ');

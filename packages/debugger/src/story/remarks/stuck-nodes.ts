@@ -57,9 +57,12 @@ export function describeHoldings(
     const parts = [
       ...shown.map(({ text }) => text),
       ...(held.length > shown.length ? [`${held.length - shown.length} more`] : []),
-      ...(held.some(({ kind }) => kind === 'timer') ? [] : ['no timer']),
+      ...(held.some(({ kind }) => kind === 'timer') ? [] : ['no timers']),
     ];
-    return { text: `${node} then has ${parts.join('; ')}`, mentions: shown.flatMap(({ mentions = [] }) => mentions) };
+    return {
+      text: `${node} is left with ${parts.join('; ')}`,
+      mentions: shown.flatMap(({ mentions = [] }) => mentions),
+    };
   });
 }
 

@@ -55,7 +55,7 @@ export function callLines(fact: CallFact, context: CallContext): OrderedLine[] {
   const isUndelivered = arrival === undefined && (end === undefined || call.end!.isFailed) && !call.file;
   const ofResult = [
     ...(end !== undefined && tookMicros >= SLOW_MICROS ? [`after ${describeDuration(tookMicros)}`] : []),
-    ...(isUndelivered && result !== '' && result !== 'ECONNREFUSED' ? [`has not reached ${target}`] : []),
+    ...(isUndelivered && result !== '' && result !== 'ECONNREFUSED' ? [`not delivered to ${target}`] : []),
     ...resultRemarks,
   ];
   const isApart =
@@ -99,8 +99,8 @@ export function describeReply({ end }: RunCall, wanted: readonly string[]): stri
 }
 
 function describeWait({ node, orphaned, call, isIdle }: CallFact, waitedMicros: Micros): string {
-  if (isIdle) return 'waits for data';
-  if (call.partialReply !== undefined) return `an unfinished reply: ${excerpt(call.partialReply.body, BODY_WIDTH)}`;
+  if (isIdle) return 'waiting for data';
+  if (call.partialReply !== undefined) return `incomplete reply: ${excerpt(call.partialReply.body, BODY_WIDTH)}`;
   if (orphaned !== undefined) return call.file ? '' : `${node} exits before it handles a reply`;
   return waitedMicros < 5 * SLOW_MICROS ? '' : `no reply: still waiting after ${describeDuration(waitedMicros)}`;
 }

@@ -153,7 +153,8 @@ export class StoryWriter {
     const isFirstShown = !equal.slice(0, place).some((each) => shown.includes(each));
     const times = place === 1 ? 'once' : `${place} times`;
     const [start, end] = [equal[0]!, later.at(-1) ?? fact].map((each) => formatMicros(this.#whenOf(each).atMicros));
-    const repeats = isFirstShown && place > 0 ? [`also ${times} before, since ${start}`] : [];
+    const repeats =
+      isFirstShown && place > 0 ? [`also ${times} earlier, ${place === 1 ? 'at' : 'starting at'} ${start}`] : [];
     if (later.length > 0)
       repeats.push(`${later.length === 1 ? 'again' : `${later.length} more times, last`} at ${end}`);
     return 'pattern' in fact && repeats.length > 0 ? [`similar lines: ${repeats.join(', and ')}`] : repeats;
@@ -172,7 +173,7 @@ export class StoryWriter {
       remarks: [
         ...(step.type === 'statement' && step.tookMicros > 0 ? [`after ${formatDuration(step.tookMicros)}`] : []),
         ...(this.#whenOf(fact) === fact.at ? [] : [`executed at #${fact.at.eventIndex}`]),
-        ...(leftOut > 0 ? [`${leftOut} of its statements ${leftOut === 1 ? 'is' : 'are'} left out`] : []),
+        ...(leftOut > 0 ? [`${leftOut} ${leftOut === 1 ? 'statement' : 'statements'} omitted`] : []),
         ...this.#remarksOf(fact),
       ],
       ...(number !== undefined && {

@@ -288,8 +288,8 @@ export class GuestActivity {
   #explainExit(): ExitCause | undefined {
     const { uncaught, rejected, signal, hasRunOutOfWork } = this.#guest;
     if (rejected !== undefined) return explainRejection(rejected);
-    if (uncaught !== undefined) return { reason: 'an error goes uncaught' };
-    if (signal !== undefined) return { reason: `it gets ${signal}` };
+    if (uncaught !== undefined) return { reason: 'of an uncaught error' };
+    if (signal !== undefined) return { reason: `it receives ${signal}` };
     return this.#exitCall ?? (hasRunOutOfWork ? { reason: 'its event loop is empty' } : undefined);
   }
 
@@ -314,11 +314,11 @@ function explainRejection(promise: Promise<unknown>): ExitCause {
   const triggers: string[] = [];
   if (request !== undefined) triggers.push(`the request ${request.record.route}`);
   if (set !== undefined)
-    triggers.push(`${set.timer.isInterval ? 'an interval' : 'a timer'} of ${formatDuration(set.timer.delayMicros)}`);
-  if (creator !== undefined) triggers.push('a call that nothing awaits');
-  const origin = triggers.length === 0 ? '' : ` that goes back to ${triggers.join(' and ')}`;
+    triggers.push(`a ${formatDuration(set.timer.delayMicros)} ${set.timer.isInterval ? 'interval' : 'timer'}`);
+  if (creator !== undefined) triggers.push('an unawaited call');
+  const origin = triggers.length === 0 ? '' : ` from ${triggers.join(' and ')}`;
   return {
-    reason: `nothing handles a rejection${origin}`,
+    reason: `of an unhandled rejection${origin}`,
     ...(call && { place: placeOfCall(call) }),
     ...(request && { request: request.id }),
   };

@@ -57,7 +57,9 @@ export function listHoldings(
 function describeOldestStep(guest: Guest): Holding | undefined {
   const [step] = findActivity(guest)?.openSteps ?? [];
   const [place] = placesOf(step?.origins.findLast(({ pendingPromises }) => pendingPromises > 0)?.calls ?? []);
-  return place && { kind: 'task', place, text: `the step ${step!.title} still waits at ${place.file}:${place.line}` };
+  return (
+    place && { kind: 'task', place, text: `the step ${step!.title} is still waiting at ${place.file}:${place.line}` }
+  );
 }
 
 function describeGroup(items: readonly Item[]): Holding {

@@ -275,33 +275,41 @@ export class CallInterceptor {
   }
 }
 
+/** Formats a call kind for display. A commit's kind includes its transaction's first write. */
+function describeCallKind(kind: string): string {
+  return kind.replace(/^COMMIT of (.+) to /, 'COMMIT (after $1) to ');
+}
+
 /** Describes a call fault as a phrase that follows the caller's name, such as `is killed right after COMMIT`. */
 export function describeCallFault(fact: CallFaultFact): string {
   const { action, medium, durationMicros, awaits, receiver } = fact;
-  const kind = receiver === undefined ? fact.kind : `${fact.kind} (node ${receiver})`;
+  const call = describeCallKind(fact.kind);
+  const kind = receiver === undefined ? call : `${call} (node ${receiver})`;
   const duration = formatMicros(durationMicros);
   const after = `right after ${medium === 'proxied' || medium === 'stream' ? 'the reply to ' : ''}${kind}`;
   switch (action) {
     case 'fail':
       if (medium === 'file') return `gets EIO from ${kind}`;
-      return medium === 'message' ? `sends ${kind}, which is lost` : `gets a reset before ${kind} is sent`;
+      return medium === 'message'
+        ? `sends ${kind}, which is lost`
+        : `gets a connection reset before it can send ${kind}`;
     case 'abort':
       return `sends ${kind}, and its connection is reset ${duration} later`;
     case 'lose-reply':
-      return `sends ${kind} and gets a reset instead of the reply`;
+      return `sends ${kind}, but the connection is reset before the reply arrives`;
     case 'cut-reply':
-      return `sends ${kind} and gets only part of the reply`;
+      return `sends ${kind} but receives only part of the reply`;
     case 'cut-write':
       return `runs out of disk space in the middle of ${kind}`;
     case 'answer':
-      return `gets ${fact.code} for ${kind}, which does not reach the server`;
+      return `sends ${kind}, which is rejected with ${fact.code} before it reaches the server`;
     case 'delay':
       return `sends ${kind}, which arrives ${duration} late`;
     case 'delay-reply':
       return `sends ${kind} and gets the reply ${duration} late`;
     case 'hold': {
-      const competitor = awaits === fact.kind ? 'another one' : awaits;
-      return `sends ${kind}, which is delayed until ${competitor} is sent, for at most ${duration}`;
+      const competitor = awaits === fact.kind ? 'another one' : awaits && describeCallKind(awaits);
+      return `sends ${kind}, which is held for up to ${duration} until ${competitor} is sent`;
     }
     case 'pause':
       return `pauses for ${duration} ${after}`;
@@ -310,10 +318,7 @@ export function describeCallFault(fact: CallFaultFact): string {
     case 'crash':
       return `loses power ${after}`;
     case 'crash-callee':
-      return (
-        `sends ${fact.kind}, and ${fact.callee} loses power right after its reply; ` +
-        'its disk syncs slowly until then'
-      );
+      return `sends ${call}, and ${fact.callee} loses power right after its reply (disk syncs are slow until then)`;
   }
 }
 
