@@ -63,10 +63,10 @@ export class DebuggedRun {
   readonly #document: RunDocument;
   readonly #variables = new Variables();
   readonly #breakpoints = new Breakpoints();
-  /** Whether the run has user code to step through. Undefined until the line debugger has been asked. */
+  /** Whether the run has user code to step through. Undefined until the line debugger has checked. */
   #isByLine: boolean | undefined;
   #isAtViolation = false;
-  /** The `text` of the last stop. */
+  /** The `Arrival.text` from the last time the run stopped. */
   #explanation: string | undefined;
   #requestsInProgress = 0;
   /** Resolves when all queued moves have finished. */
@@ -285,7 +285,8 @@ export class DebuggedRun {
     // Move to the event first, in case the user cancels the search for the line.
     const text = openAtFocus(cursor, this.#target, { toViolation: 'click Continue' }).join('\n');
     const isFocus = cursor.focus !== undefined;
-    // Print it too: VS Code doesn't always show its exception popup in the event list, and closes it after one step.
+    // Also print the violation, because VS Code doesn't always show its exception popup in the event list, and closes
+    // the popup after one step.
     this.#notify(`Violation of ${violation.property}\n${describeViolation(violation, text)}`, 'console');
     if (await this.#hasLines()) await this.#lines.goToFocus();
     if (cursor.stop === undefined) await this.#goTo(cursor.position, 'exception');

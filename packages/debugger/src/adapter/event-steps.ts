@@ -19,7 +19,10 @@ export function findCaller({ timeline, model }: DebugCursor, event: number): num
   return cause;
 }
 
-/** Returns the adjacent event, or the start of the adjacent request if the run has any. Never skips the violation. */
+/**
+ * Returns the adjacent event or, in a run with requests, the event that starts the adjacent request. Never skips the
+ * violation.
+ */
 function findNeighbor(cursor: DebugCursor, direction: 'next' | 'previous'): number {
   const { position, end, model } = cursor;
   if (searchCalls(model.activity, []).length === 0) return position + (direction === 'next' ? 1 : -1);

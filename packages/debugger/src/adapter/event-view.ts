@@ -28,7 +28,7 @@ export class EventView {
     this.#variables = variables;
   }
 
-  /** Appends the current event, and the events that led to it, to the source line `frames`. */
+  /** Appends a frame to `frames` for the current event, and for each event that led to it. */
   describeStack(
     frames: DebugProtocol.StackFrame[],
     { startFrame = 0, levels = 0 }: DebugProtocol.StackTraceArguments,

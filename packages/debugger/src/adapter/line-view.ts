@@ -86,7 +86,7 @@ export class LineView {
   }
 }
 
-/** Returns a string such as `n2, event 618, 1.500000s`. */
+/** Describes a node, event and time, as in `n2, event 618, 1.500000s`. */
 export function describeMoment({ node, event, atMicros }: Pick<LineStop, 'node' | 'event' | 'atMicros'>): string {
   return [node ?? [], `event ${event}`, formatMicros(atMicros)].flat().join(', ');
 }

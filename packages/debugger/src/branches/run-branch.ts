@@ -42,7 +42,7 @@ export function runBranch(timeline: Timeline, change: BranchChange): Branch {
   return { timeline: branch, firstDifference, description, sentence: `${description}: ${outcome}` };
 }
 
-/** Returns a branch's end time. A shrunk run stops at its violation, so the branch runs on to show what follows. */
+/** Returns a branch's end time. A shrunk run stops at its violation, so a branch runs longer to show what follows. */
 function endOfBranch({ scenario, untilMicros, violation }: Timeline, plan: Plan): Micros {
   if (violation === undefined) return untilMicros;
   return Math.max(untilMicros, Math.min(violation.atMicros + EXTRA_MICROS, usualEndMicros(scenario, plan)));

@@ -61,7 +61,10 @@ export class DebugCursor {
     return this.#stop;
   }
 
-  /** The story's key event, set from `moveToFocus` until the next move. `stop` stays unset, to avoid a replay. */
+  /**
+   * The story's key event. Set by `moveToFocus` and cleared by the next move. `stop` stays unset in the meantime,
+   * because finding it would require a replay.
+   */
   get focus(): Focus | undefined {
     return this.#focus;
   }

@@ -48,7 +48,8 @@ export function replayWithBreak({ target, breakAt, isUserCode, announce }: Break
   if (stop === undefined) throw new RangeError(`no node runs any code from event ${breakAt} on: choose an earlier one`);
   const { node = 'the simulator', atMicros } = timeline.eventAt(stop.event).header;
 
-  // Print between events. During one, our output would be attributed to the running process and produce another note.
+  // Print only between events. During an event, our output would be attributed to the running process, and would itself
+  // be traced as a note.
   const notes: TraceLine[] = [];
   const printNotes = (): void => {
     if (notes.length > 0) withoutGuards(() => notes.splice(0).forEach((note) => announce(describeNote(note))));

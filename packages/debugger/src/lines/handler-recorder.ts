@@ -128,7 +128,7 @@ class EventRecorder {
     const { mask, texts } = this.#secrets;
     const values = read.values
       .map(maskFor(this.#secrets, read.label))
-      // Code that builds or splits a credential reads its pieces, such as a token's signature.
+      // Also mask parts of credentials, such as a token's signature, which code reads when it builds or splits them.
       .map((value) => value.replaceAll(STRING, (_quoted, piece: string) => `"${texts?.maskPiece(piece) ?? piece}"`));
     return { ...read, label: mask(read.label), values };
   }

@@ -57,7 +57,7 @@ export interface LoggedRun {
 }
 
 const NOTHING = { breakpoints: [], logs: [] } as const;
-/** How many conditions a backward search evaluates in its first replay. Each further replay covers four times more. */
+/** How many conditions a backward search evaluates in its first replay. The number quadruples with each replay. */
 const FIRST_BATCH = 16;
 
 /** Explains why a step has nowhere to go. */

@@ -1,4 +1,7 @@
-/** Binds breakpoints to lines in a `StopLog`. It can't read files: while paused, `node:fs` sees a simulated disk. */
+/**
+ * Binds breakpoints to lines in a `StopLog`. This module can't read files, because `node:fs` uses the simulated disk
+ * while the run is paused.
+ */
 import vm from 'node:vm';
 import { didYouMean } from '@barksim/sim-core';
 import type { BreakpointRequest, LineBreakpoint } from './line-types.ts';

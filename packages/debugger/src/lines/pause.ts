@@ -1,4 +1,4 @@
-/** Reads a paused run's stack frames through a V8 inspector session. It's on the same thread, so it's synchronous. */
+/** Reads a paused run's stack frames through a V8 inspector session, which is synchronous on the same thread. */
 import { Session, type Debugger, type Runtime } from 'node:inspector';
 import vm from 'node:vm';
 import type { World } from '@barksim/sim-core/internal';

@@ -29,7 +29,9 @@ export class Replayer {
     this.#tracker = tracker;
   }
 
-  /** Replays to the stop `first`, then follows the client until it asks for a stop that needs a new replay. */
+  /**
+   * Replays to the stop `first`, then pauses wherever `client` asks, until it requests a stop that needs a new replay.
+   */
   execute(first: number, client: ReplayClient): void {
     const timeline = this.#timeline;
     const stopLog = this.#stopLog;

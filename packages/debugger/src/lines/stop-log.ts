@@ -248,7 +248,10 @@ export class StopLog {
     return -1;
   }
 
-  /** Returns the stop that sent the current message. The request being handled wins over a reply that resumed it. */
+  /**
+   * Returns the stop that sent the current message. Prefers the request being handled to any reply that the handler
+   * awaited.
+   */
   #senderOf(stop: number): number {
     const { event } = this.describe(stop);
     const frames = this.stack(stop);

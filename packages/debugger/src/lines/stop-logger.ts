@@ -140,7 +140,7 @@ class StopLogger {
     if (type === 'arrival' && this.#calls.has(id)) this.#origin = { stop: this.#calls.get(id)!, link: 'request' };
   }
 
-  /** Catches up with the events that the world has started. */
+  /** Logs any events that have started since the last call. */
   #startEvents(): void {
     const { firstStops, times, length } = this.#stopLog;
     const { eventCount, nowMicros, nodes, queue, handled } = this.#world;
@@ -184,7 +184,7 @@ class StopLogger {
     if (inherited?.link === 'callback') schedulers.set(call.stretch, inherited.stop);
     // Code that resumes from an `await` is handling the current event's message, which is the reply.
     const isResumed = call.stretch !== call.firstStretch;
-    // Only a request carries over to later events. A reply isn't the origin of later code, such as the next test step.
+    // Only a request remains the origin in later events. A reply doesn't cause later code, such as the next test step.
     const arrived = !isResumed && inherited?.link === 'request' ? inherited : this.#origin;
     if (arrived !== undefined && arrived.link !== 'callback') this.#addArrival(call.stretch, arrived, node);
   }

@@ -27,7 +27,7 @@ export function detailsOf(value: unknown, mask: MaskText): string {
 
 interface Brief {
   readonly text: string;
-  /** A copy of the parts that the text shows. Reading it runs none of the program's code. */
+  /** A copy of the parts of the value that appear in the text. Reading it never runs the program's code. */
   readonly shown: unknown;
 }
 

@@ -1,4 +1,4 @@
-/** Masks credentials in variables, including values that are only recognizable as credentials somewhere else. */
+/** Masks credentials in variables, including values that were identified as credentials elsewhere in the run. */
 import { shownState, type World } from '@barksim/sim-core/internal';
 import type { Pause } from './pause.ts';
 import { textOf, type MaskText } from './values.ts';
@@ -25,7 +25,7 @@ export function maskFor(secrets: World['secrets'], code: string): MaskText {
   };
 }
 
-/** Returns `apiKey` for `state.apiKey[at]` and for `settings.get('apiKey')`. */
+/** Returns the last name in an expression, such as `apiKey` in `state.apiKey[at]` or `settings.get('apiKey')`. */
 export function lastNameIn(code: string): string {
   return (
     code

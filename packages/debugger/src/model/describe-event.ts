@@ -24,7 +24,7 @@ export const START: TimelineEvent = {
   change: undefined,
 };
 
-/** Shared by most events, which makes a long run faster to transfer to the HTML viewer. */
+/** An empty list that most events share, which makes a long run faster to transfer to the HTML viewer. */
 const NO_MESSAGES: readonly RunMessage[] = [];
 
 /** Builds a `RunEvent`, with a generic description if `sentences` is missing. `withLosses` adds the lost messages. */

@@ -6,7 +6,10 @@ import { placeOfException } from './event-focus.ts';
 type Result = readonly [expected: string, isValid: (result: any) => boolean];
 
 const TEXT: Result = ['a string', (result) => typeof result === 'string'];
-/** What each narrator method must return. Omits `replica` and `holdings`, which can fail when a node is down. */
+/**
+ * The required return type of each narrator method, except `replica` and `holdings`, which can fail on a node that is
+ * down.
+ */
 const RESULTS = {
   event: ['an array of { text, importance }', (result) => Array.isArray(result) && result.every(isSentence)],
   message: TEXT,
@@ -23,7 +26,7 @@ export function guardNarrator(narrator: Narrator, node: string, problems: Map<st
   function call(name: keyof typeof RESULTS, ...given: any[]): unknown {
     const [expected, isValid] = RESULTS[name];
     const report = (describe: () => string): void => {
-      // A node whose `start` throws has no state, which isn't the narrator's mistake.
+      // If a node's `start` throws, the node has no state, so don't blame the narrator.
       if (problems.has(node) || given[0] === undefined) return;
       const where = name === 'event' ? `${node} at #${given[0].header.i}` : node;
       const advice = `It must return ${expected}. The story uses generic descriptions instead`;

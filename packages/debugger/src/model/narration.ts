@@ -32,7 +32,10 @@ export class Narration {
   readonly #firstStates: ReplayedRun['firstStates'];
   /** The nodes that get generic descriptions of their handlers and state, because the scenario has no narrator. */
   readonly #unnarrated: ReadonlySet<string>;
-  /** The latest values exposed by each process that has no kit narrator. Kept across restarts, to show what is lost. */
+  /**
+   * The latest values exposed by each process that no kit narrates. They are kept across restarts, so that the story
+   * can show what a process lost.
+   */
   readonly #exposed = new Map<string, object>();
   #fields: StateFields | undefined = undefined;
   #texts: StateTexts | undefined = undefined;
@@ -105,7 +108,7 @@ export class Narration {
       const lines = hidesLog ? event.lines.filter((line) => factOf(line, 'placed-note') === undefined) : event.lines;
       const sentences: PlainSentence[] = [
         ...(nodes.narratorOf(node).event?.(narrated) ?? []).map((sentence) => ({
-          // A default: the narrators for built-in node kinds provide their own gist.
+          // This is only a fallback, because the narrators for built-in node kinds provide their own gist.
           gist: gistOfText('narrator', predicateOf({ node, text: sentence.text })),
           ...sentence,
           isNarrated: !change.hasBooted,
@@ -120,7 +123,8 @@ export class Narration {
       }
       const lost = nodes.listSent(node, losses);
       const lostGist = gistOfSent(nodes, node, losses);
-      // A message held for a sync is sent in an otherwise silent event. Report its loss once, even across a restart.
+      // A message that waited for a sync is sent in an event that has no other description. If the message is lost,
+      // report that only once, even if the node also restarts in this event.
       const isLastChange = change === event.changes.findLast((each) => each.node === node);
       const showsOnlyLoss = lost !== '' && sentences.length === 0 && isLastChange;
       if (showsOnlyLoss)

@@ -1,6 +1,6 @@
 /**
- * Guesses which numbers in states and messages are node ids. Fields with the same name share their evidence. Showing a
- * term or index as a node name is worse than showing a bare id, so doubtful fields are left as numbers.
+ * Guesses which numbers in states and messages are node ids. Fields with the same name are classified together. Showing
+ * a term or index as a node name is worse than showing a bare id, so uncertain fields are left as numbers.
  */
 import type { StatePath } from '@barksim/sim-core/internal';
 import { isList, isObject, partsOf } from '../rendering/short-values.ts';
@@ -13,7 +13,10 @@ interface Evidence {
   readonly numbers: Set<number>;
   /** For each role, such as the sender of a `vote`, whether the number was always that node's id. */
   readonly matches: Map<string, boolean>;
-  /** The links whose receiver stored the sender's id. Undefined once any other number has appeared. */
+  /**
+   * The network links whose receiver stored the sender's id in this field. Undefined once the field has held any other
+   * number.
+   */
   links: Set<string> | undefined;
 }
 
@@ -31,9 +34,15 @@ interface Context {
 
 const MAX_DEPTH = 6;
 const NO_NODE = -1;
-/** Whatever its name, a field holds ids if it matched this many senders, and a coincidence is at most 1 in `odds`. */
+/**
+ * Regardless of its name, a field holds node ids if it matched the ids of at least `senders` senders, and the chance of
+ * a coincidence is at most 1 in `odds`.
+ */
 const BEYOND_CHANCE = { senders: 3, odds: 500 };
-/** Scalar fields normally need one of these names, because in a short run the term often equals the leader's id. */
+/**
+ * A scalar field normally counts as a node id only if it has one of these names, because in a short run the term often
+ * equals the leader's id.
+ */
 const NODE_WORD =
   /(leader|primary|backup|candidate|client|owner|holder|author|writer|peer|node|sender|source|target|votedFor)(Id)?$/i;
 /** Collections that usually have an entry for each node. */
@@ -94,7 +103,7 @@ export class NodeIds {
     if (path.length === MAX_DEPTH) return;
     const parts = partsOf(value);
     const isGroup = (ids: readonly number[]): boolean => isSameValue([...ids.entries()], parts);
-    // A record's values, and items that repeat, are usually counts.
+    // The values in a record, or in a list with duplicates, are usually counts rather than ids.
     if (!isList(value) || new Set(value).size < parts.length) this.#refuted.add(`${slot}[]`);
     else if (context === undefined && parts.length > 1 && this.#groups.some(isGroup)) this.#memberships.add(slot);
     // A list that is sometimes empty isn't indexed by node id.
@@ -140,7 +149,7 @@ export class NodeIds {
     const hasRole = [...evidence.matches.values()].includes(true);
     const areKeys = slot.endsWith('{}');
     if (!areKeys && !slot.endsWith('[]')) return hasRole && NODE_WORD.test(slot);
-    // Accept lists named after a membership list, such as `proposedMembers` after `members`.
+    // Accept a list whose name ends with a membership list's name, as `proposedMembers` ends with `members`.
     if ([...this.#memberships].some((name) => slot.toLowerCase().endsWith(`${name.toLowerCase()}[]`))) return true;
     const numbers = [...evidence.numbers];
     // Indexes and terms start at 0 or 1 and count up.

@@ -16,12 +16,12 @@ import { describeOperand, describeOperation } from '../rendering/short-texts.ts'
 import { factOf, firstLineOf, sessionFactOf } from './trace-facts.ts';
 
 export interface PlainSentence extends SentenceWithGist {
-  /** Whether it comes from one of the scenario's narrators. Always false for a node's boot. */
+  /** Whether the sentence comes from one of the scenario's narrators. Always false for a node's boot. */
   readonly isNarrated?: boolean;
   readonly isFault?: boolean;
-  /** Whether it quotes a note or output. */
+  /** Whether the sentence quotes a note or program output. */
   readonly isNote?: boolean;
-  /** Whether it just lists a handler's state changes and sent messages. */
+  /** Whether the sentence just lists a handler's state changes and sent messages. */
   readonly isPlain?: boolean;
   /** The operation that the sentence is about. */
   readonly startOf?: OperationId;

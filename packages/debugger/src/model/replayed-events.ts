@@ -98,7 +98,10 @@ export function clockMicrosOf({ view }: World, node: number): Micros | undefined
   return view.isUp(node) ? view.monotonicClockOf(node) : undefined;
 }
 
-/** Reads the final state from a direct run. Unlike a recorded event, it keeps changes made before a handler threw. */
+/**
+ * Reads the final state by running the scenario directly. Unlike a recorded event, this includes any changes that a
+ * handler made before it threw.
+ */
 function loadEnding(timeline: Timeline, index: number): Ending {
   const world = timeline.worldAt(index);
   const ending = endingOf(world);

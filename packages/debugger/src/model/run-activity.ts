@@ -19,7 +19,7 @@ export interface RunActivity {
 export interface EventMoment {
   readonly eventIndex: number;
   readonly atMicros: Micros;
-  /** Orders moments within an event. It is the number of ordinary trace lines so far, plus a fraction. */
+  /** Orders moments within an event. It counts the trace lines so far, with activity lines adding only a fraction. */
   readonly position?: number;
 }
 

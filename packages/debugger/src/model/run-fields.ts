@@ -73,7 +73,7 @@ export class RunFields {
   readonly #groups: Groups;
   readonly #storyNodes: readonly string[];
 
-  /** Picks the fields to show, based on how they change during the narration. Returns undefined if there are none. */
+  /** Picks the fields to show, based on how they change in the narrated events. Returns undefined if there are none. */
   static of(
     model: RunModel,
     narration: Narration,
@@ -107,7 +107,10 @@ export class RunFields {
     return this.#tablesOf(this.#model.replay(Math.max(1, first), last));
   }
 
-  /** Returns the tables for the world's last event. Only a boot needs a replay, which is slow in a large cluster. */
+  /**
+   * Returns the tables for the world's last event. Replays the run only for a boot, because replays are slow in a large
+   * cluster.
+   */
   tablesAt({ eventCount, nodes }: World): FieldTable[] {
     const { index, header, lines, change } = this.#model.timeline.eventAt(eventCount);
     if (lines.some(({ kind }) => kind === 'boot')) return this.tablesBetween(index, index);
@@ -193,7 +196,10 @@ export class RunFields {
   }
 }
 
-/** Picks a node group's columns, or none if nothing changes. A field only counts as constant over a whole run. */
+/**
+ * Picks a node group's columns, or none if nothing changes. A field is only treated as constant if the events cover the
+ * whole run.
+ */
 function chooseFields(node: string, { ending, events, fields }: Narration): ShownField[] {
   const isWholeRun = events[0]?.index === 1;
   const states = [...ending.states].filter(([name]) => groupOf(name) === groupOf(node)).slice(0, MAX_ROWS);

@@ -37,7 +37,7 @@ import { ValueHistory } from './value-history.ts';
 export interface EventReasons {
   /** The event that sent the message, set the timer or began the sync. */
   readonly cause?: Cause | undefined;
-  /** The events that last changed what the handler read. */
+  /** The events that last modified the state that the handler read. */
   readonly writes: readonly StateWrite[];
   /** The chain of causes, minus routine events such as acks. Replaces `cause` and `writes` if the reads are unknown. */
   readonly origins: readonly number[];
@@ -77,7 +77,10 @@ export interface StoryFailure extends Pick<Failure, 'seed' | 'plan' | 'violation
   readonly options: Pick<Failure['options'], 'bug' | 'untilMicros'>;
 }
 
-/** Replays a failure up to its violation, even if it was detected later. A failed final check runs on to retry. */
+/**
+ * Replays a failure up to its violation, even if the violation was detected later. If the final check failed, the
+ * replay continues so that it includes the check's retries.
+ */
 export function timelineOfFailure(scenario: Scenario, failure: StoryFailure, listener?: ActivityListener): Timeline {
   const {
     seed,
@@ -121,8 +124,8 @@ export class RunModel {
   }
 
   /**
-   * Replays the run once and returns its events from `first` on, calling `watch` after each event. Afterward, the
-   * activity, event reasons, and narrations that end at the violation or the last event don't need another replay.
+   * Replays the run once and returns its events starting at `first`, calling `watch` after each event. The recording is
+   * then reused for the activity, for event reasons, and for narrations that end at the violation or the last event.
    */
   record(first: number, watch: (world: World) => void): readonly TimelineEvent[] {
     const { timeline, violation } = this;
@@ -211,7 +214,7 @@ export class RunModel {
     return this.#reasonsOf(index, explainEvent(this.timeline, index));
   }
 
-  /** Returns the reasons for all events from `first` on, avoiding a replay per event as with `findReasons`. */
+  /** Returns the reasons for all events starting at `first`. Unlike `findReasons`, it doesn't replay once per event. */
   findReasonsFrom(first: number): EventReasons[] {
     const { hasCheckpoints, totalEvents } = this.timeline;
     if (!hasCheckpoints)

@@ -32,7 +32,10 @@ import { isTurningPoint } from './turning-points.ts';
 
 export interface RunOverview {
   readonly nodeNames: readonly string[];
-  /** The nodes to show in a large cluster: the marked event's, then the violation's, then the rest of the story's. */
+  /**
+   * The nodes to show in a large cluster: first the marked event's nodes, then those involved in the violation, and
+   * then any others in the story.
+   */
   readonly storyNodes: readonly string[];
   /** Consecutive events. The first one is the start of the run, unless the run is very long. */
   readonly events: readonly OverviewEvent[];
@@ -88,13 +91,16 @@ export interface FaultSpan {
   /** The end time, or null if the fault lasts until the end of the run. */
   readonly untilMicros: Micros | null;
   readonly nodes: readonly number[];
-  /** Whether `splits` shows its effect. */
+  /** Whether the fault partitions the network, in which case `splits` shows its effect. */
   readonly isPartition: boolean;
 }
 
 /** Maximum number of events in an overview. Longer runs keep only their last events. */
 const MAX_EVENTS = 200_000;
-/** How many of the last events to narrate. 5,000 take about a second. Without a story, any event might matter. */
+/**
+ * How many of the last events to narrate. Narrating 5,000 takes about a second. The limit is higher without a story,
+ * because any event might then matter.
+ */
 const MAX_NARRATED = { withStory: 5_000, withoutStory: 50_000 };
 /** If a run has fewer turning points than this, less important sentences are shown too. */
 const MIN_TURNING_POINTS = 5;

@@ -126,7 +126,10 @@ function findPaths(values: readonly unknown[], path: StatePath): StatePath[] {
   return keys.flatMap((key) => findPaths([...new Set(records.map((record) => record?.[key]))], [...path, key]));
 }
 
-/** Whether timers keep incrementing or toggling a field. Unlike a term, such a field resets or counts every timer. */
+/**
+ * Whether timers keep incrementing or toggling a field. Unlike a Raft term, such a field is either reset from time to
+ * time, or changed by every timer.
+ */
 function measuresTime(steps: readonly Step[], all: readonly Step[]): boolean {
   const ticks = steps.filter(({ isTimer }) => isTimer).length;
   const timers = all.filter(({ isTimer }) => isTimer).length;
@@ -137,7 +140,10 @@ function measuresTime(steps: readonly Step[], all: readonly Step[]): boolean {
   return countsTimers || differences.some(({ before, after }) => Number(after) < Number(before));
 }
 
-/** Whether a field behaves like a log: it gains numbered items (from 0 or 1, or many) and rarely changes them. */
+/**
+ * Whether a field behaves like a log, which gains numbered items and rarely changes them. Unless there are many items,
+ * their numbers must start at 0 or 1.
+ */
 function growsAtEnd({ length }: StatePath, steps: readonly Step[]): boolean {
   const items = steps
     .flatMap(({ differences }) => differences)

@@ -149,7 +149,7 @@ export class StateTexts {
     if (field?.kind === 'log') {
       const log = changeAt(field.path);
       const inner = all.flatMap(({ path }) => (startsWith(path, log.path) ? [path.slice(log.path.length)] : []));
-      // A change inside a single item, or inside a record's items, would get lost among their other fields.
+      // Don't widen a change within a single item or within a record's items, or the unchanged fields would obscure it.
       const isEdited = !Array.isArray(log.after) && inner.some(({ length }) => length > 1);
       if (!isEdited && new Set(inner.map(([key]) => key)).size > 1) return log;
     }

@@ -28,7 +28,10 @@ function subjectsOf<Type extends KnownFact['type']>(
   return about.flatMap((fact) => factOf({ fact }, type) ?? []);
 }
 
-/** Whether a violation is about a request, query or similar. Operations don't count: they don't locate any data. */
+/**
+ * Whether a violation is about a request, query or similar call. Client operations don't count, because they don't say
+ * where the data is stored.
+ */
 export function hasSubject({ about = [] }: ReportedViolation): boolean {
   return about.some(({ type }) => type !== 'operation');
 }

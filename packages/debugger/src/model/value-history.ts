@@ -36,7 +36,7 @@ export class ValueHistory {
     return index === undefined ? [] : [index, ...this.lastChanges(node, path, index, count - 1)];
   }
 
-  /** Returns the events that last changed what an event's handler read, newest first. */
+  /** Returns the events that last modified the state read by an event's handler, newest first. */
   writesReadBy({ index, header, accesses }: ReplayedEvent): StateWrite[] {
     const reads = accesses?.reads ?? [];
     const writers = reads.map((path) => this.lastChange(header.node!, path, index) ?? 0);

@@ -7,7 +7,7 @@ export interface ValueOptions {
   /** Where the value is in its state or message. */
   readonly path?: StatePath;
   readonly ids?: Record<'nameOfValue' | 'nameOfKey', (path: StatePath, id: unknown) => string | undefined>;
-  /** The sentence so far. Long objects in it aren't repeated, except for whole messages. */
+  /** The sentence so far. A long object that already appears in it isn't repeated, unless it is a whole message. */
   readonly said?: string;
   /** The field or item that contains one of these words is kept. */
   readonly wanted?: readonly string[];

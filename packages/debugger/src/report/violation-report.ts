@@ -82,7 +82,7 @@ function starvationLines({ starvation }: Failure, style: Style, width: number): 
   ];
 }
 
-/** Describes when the violation happened. A retried check is dated at its first failure, so the run can end later. */
+/** Describes when the violation happened. For a retried check, this is its first failure, so the run can end later. */
 function describeMoment({ violation: { eventIndex, atMicros }, simulatedMicros }: Failure): string {
   const moment = `event ${eventIndex}, at ${formatMicros(atMicros)} of virtual time`;
   const laterSeconds = Math.floor((simulatedMicros - atMicros) / SECOND);

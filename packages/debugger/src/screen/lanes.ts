@@ -3,7 +3,7 @@ import type { RunEvent } from '../model/run-event.ts';
 import type { Palette } from '../rendering/palette.ts';
 
 const MIN_LANE_WIDTH = 3;
-/** Lanes are wider only if the names need it. */
+/** The default lane width. Lanes are widened only to fit long node names. */
 const USUAL_LANE_WIDTH = 7;
 const MAX_LANE_WIDTH = 10;
 /** Minimum number of columns that the sentences need. */
@@ -14,7 +14,7 @@ type Paint = (text: string) => string;
 export class Lanes {
   readonly #nodes: readonly string[];
   readonly #palette: Palette;
-  /** 0 if there is no room for lanes. */
+  /** The width of each lane, or 0 if there is no room for lanes. */
   readonly #laneWidth: number;
 
   /** `width` is the number of columns for lanes and sentences. */

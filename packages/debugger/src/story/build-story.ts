@@ -13,7 +13,10 @@ import { withException } from './remarks/exception.ts';
 import { findHealthyCalls } from './remarks/first-difference.ts';
 import { describeHealing, describeInterventions } from './sentences/describe-faults.ts';
 
-/** The event limit for real clusters, whose heartbeats would use up `MAX_EVENTS` in 30 s and crowd out the faults. */
+/**
+ * The event limit for clusters of real servers. Their heartbeats would use up `MAX_EVENTS` in 30 s, leaving the faults
+ * out of the story.
+ */
 const MAX_EVENTS_OF_CLUSTER = 20 * MAX_EVENTS;
 
 /** A story whose lines link to the calls and faults they describe. Remarks are already included in the text. */
@@ -132,7 +135,8 @@ function gatherFacts(steps: Steps, isShrunk: boolean): FailedRun {
   const violation = steps.model.violation!;
   const facts = listFacts(steps.narration.events, activity, nodes).filter((fact) => addsInformation(fact, steps));
   const faultCount = facts.filter((fact) => fact.kind === 'fault').length;
-  // The first difference is rarely the cause if there are many faults, or in a protocol, which any fault perturbs.
+  // The first difference from the fault-free run is rarely the cause if there are many faults. The same goes for
+  // protocols, where any fault changes the traffic.
   const isProtocol = (name: string): boolean => nodes.blackBoxes.includes(name) || steps.hasAllSteps(name);
   const compares = faultCount > 0 && (isShrunk || faultCount === 1) && !nodes.names.some(isProtocol);
   const healthy = compares ? findHealthyCalls(timeline, violation.atMicros) : undefined;
@@ -149,7 +153,10 @@ function gatherFacts(steps: Steps, isShrunk: boolean): FailedRun {
   };
 }
 
-/** Whether a fact adds anything. Steps already cover protocol datagrams, state machine notes and client operations. */
+/**
+ * Whether a fact adds anything to `steps`, which already cover protocol datagrams, state machine notes and client
+ * operations.
+ */
 function addsInformation(fact: Fact, steps: Steps): boolean {
   if (callOf(fact)?.isDatagram) return !steps.showsState(fact.node);
   if (fact.kind !== 'note' && fact.kind !== 'output') return true;

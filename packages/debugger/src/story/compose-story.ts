@@ -31,7 +31,10 @@ import { StoryWriter } from './sentences/story-writer.ts';
 
 /** The walk stops at this many lines. Each step counts as one line, even if its narrator writes several. */
 const MAX_LINES = 19;
-/** A shrunk run shows all its faults if there are at most `shown`. Only the first `counted` use up `MAX_LINES`. */
+/**
+ * A shrunk run's story includes all its faults if there are at most `shown`. Only the first `counted` faults count
+ * toward `MAX_LINES`.
+ */
 const MAX_FAULTS = { counted: 4, shown: 8 };
 const MAX_NOTES = 12;
 
@@ -149,7 +152,10 @@ function missingCallLines(difference: Difference | undefined, facts: readonly Fa
   return [{ at: { ...at, order: at.eventIndex + 0.99 }, text, mentions }];
 }
 
-/** Points out a reported value that is missing from a reply. Skips values seen in no call, as they may be encoded. */
+/**
+ * Points out a reported value that is missing from a reply. Skips values that don't appear in any call, because they
+ * may be encoded.
+ */
 function describeMissingValue(fact: CallFact, { values, facts }: Causes): EventSentence | undefined {
   const body = (fact.end && fact.call.end!.reply?.body) ?? '';
   // Skip empty replies, and truncated replies, which might contain the value further on.

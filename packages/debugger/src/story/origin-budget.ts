@@ -1,6 +1,7 @@
 /**
- * Limits how many stack traces a story captures. Finding a call's source line takes one per promise, which in a large
- * program costs more than the run itself. So we draft the story first, and capture them only near its events.
+ * Limits how many stack traces a story captures. Finding a call's source line requires a stack trace for every promise,
+ * which in a large program costs more than the run itself. So we draft the story first, and then capture stack traces
+ * only near the draft's events.
  */
 import type { Failure, Scenario, Timeline, TraceLine } from '@barksim/sim-core';
 import { ACTIVITY_KINDS, groupByEvent } from '@barksim/sim-core/internal';
@@ -49,7 +50,10 @@ export function modelForStory(scenario: Scenario, failure: StoryFailure): RunMod
   return new RunModel(timeline, violation, (eventIndex) => near[eventIndex] === 1);
 }
 
-/** Flags the events that need stack traces: around the draft story's calls, and each lost connection's last call. */
+/**
+ * Flags the events that need stack traces: those near the draft story's calls, and near the last call on each lost
+ * connection.
+ */
 function findEventsNearDraft(
   { scenario, plan, bug, totalEvents, endMicros }: Timeline,
   { violation, foundIn }: StoryFailure,

@@ -7,7 +7,7 @@ import type { RequestTemplate } from './request-template.ts';
 
 export const CLIENT_HOST = Symbol('client host');
 
-/** What a ready-made client needs from the test process. */
+/** What a built-in cluster client, such as `httpKeyValue`, needs from the test process. */
 export interface ClientHost {
   readonly history: HistoryWriter;
   /** The `recoversWithin` limit. */
@@ -109,8 +109,8 @@ export class ClusterClient {
   }
 
   /**
-   * Runs a step. If no member succeeds, its outcome is unknown. Before the first fault, that would make the run
-   * inconclusive, so the step retries: even a healthy cluster can change leaders.
+   * Runs a step. If no member succeeds, the step's outcome is unknown. Before the first fault, the step retries
+   * instead, because even a healthy cluster can change leaders, and an unknown outcome would make the run inconclusive.
    */
   step(context: StepContext, call: Try): Promise<void> {
     return context.attempt(async () => {

@@ -35,7 +35,10 @@ interface Store {
   clientOf(context: TestContext): KeyValueClient;
 }
 
-/** The load is high because requests cost less than a cluster's idle time, and faults reveal nothing without them. */
+/**
+ * The load is high because faults only reveal bugs under traffic, and requests are cheaper to simulate than a cluster's
+ * idle time.
+ */
 const LOAD = { clients: 5, steps: 60 };
 /** Keys that all clients write to. There are only two, so that writes race. */
 const SHARED_KEYS = ['key1', 'key2'];

@@ -9,7 +9,7 @@ type Replies = ReadonlyMap<string, Reply>;
 
 /** Maximum concurrent reads per member in the final check. More could time out in a slow leader's queue. */
 const BATCH_SIZE = 2;
-/** A member counts as a follower only if it refuses both the newest and the oldest key. */
+/** How many reads a member must refuse to count as a follower: one for the newest key and one for the oldest. */
 const FOLLOWER_REFUSALS = 2;
 
 export class KeyValueClient {
@@ -80,8 +80,9 @@ export class KeyValueClient {
 
   /** Reads all keys from all members. Throws if the cluster has not recovered yet. */
   async readEverything(): Promise<void> {
-    // A new Raft leader may apply older entries only after it has committed one of its own. That write stays out of
-    // `keys` unless it's the only one, or each retry of this check would wait for lagging members again.
+    // A new Raft leader may not apply older entries until it has committed one of its own. Leave this write out of
+    // `keys`, unless it's the only one. Otherwise, every retry of this check would have to wait for lagging members
+    // again.
     await this.cluster.expectWrite(async (member, value) => {
       const reply = await this.write(member, value);
       if (this.#acknowledged.size > 1) this.#acknowledged.delete(keyOf(value));
@@ -136,7 +137,7 @@ export class KeyValueClient {
     const served = all.flatMap((replies) => replies.get(key) ?? []).filter(({ outcome }) => outcome === 'ok');
     if (new Set(served.map(({ values }) => values.toSorted().join())).size <= 1) return;
     if (!host.expectsFreshReads) throw new Error(`the members disagree on ${key}: ${describeReplies(served)}`);
-    // A late write can explain one round of concurrent reads that differ, but not two.
+    // Read again, because a late write can make concurrent reads disagree once, but not twice.
     await Promise.all(members.map((member) => this.read(member, key)));
   }
 }

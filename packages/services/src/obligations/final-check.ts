@@ -27,7 +27,7 @@ export function finalCheckReads({ checks, finalCheckReads: reads = 0 }: Tested):
 
 /** How long the wiped nodes get to restart. A check that hasn't passed by then is assumed to have noticed the loss. */
 const RESTART_MICROS: Micros = 15 * SECOND;
-/** The event limit for the wiped run, as a multiple of the events in the run without faults. */
+/** The event limit for the run that wipes all nodes, as a multiple of the event count without faults. */
 const EVENT_FACTOR = 10;
 
 /** Repeats the run without faults, but wipes all nodes. Returns a warning if the scenario's checks still pass. */

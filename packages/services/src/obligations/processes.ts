@@ -100,19 +100,19 @@ export function findUnfinished(
   // A run with a workload always waits for its test process. Without a workload, the name isn't reserved.
   const tester = report.plan.workload && TEST_NODE;
   const clients = nodesOf(report).filter(({ name, group }) => {
-    // The longer run costs as much as ten seeds.
+    // Skip the extended run if possible, because it costs as much as ten seeds.
     if (!isRuleOn(scenario.disabledRules, 'process/finishes', group)) return false;
     const status = report.processes[name] as ServiceStatus | undefined;
     return name !== tester && status?.ports.length === 0 && status.isSupervised !== true;
   });
   if (clients.length === 0 || Object.keys(report.tested.skipped).length > 0) return [];
-  // The scenario's checks only count against a client that is still running its top-level code.
+  // Only run the scenario's checks if some client is still executing its top-level code.
   const skipsChecks = !clients.some(({ name }) => report.processes[name]!.isLoading);
   const longer = findLongerRun(scenario, { ...report, plan: { ...report.plan, skipsChecks } }, runAgain);
   const { violation } = longer;
   return clients.flatMap(({ name, group, actions }): Obligation[] => {
     const { isLoading } = report.processes[name]!;
-    // A passing assertion leaves no trace. If the scenario has no other checks, the remaining code may contain one.
+    // Passing assertions are invisible, so if the scenario has no checks, assume that the remaining code contains one.
     const hasWorked = longer.actions[name] !== actions || (isLoading && !hasOwnChecks(report));
     // A check in a timer is a watchdog, which may well fire once the workload is over.
     const isViolated = violation?.nodes.includes(name) === true && (isLoading || isBuiltIn(violation.property));

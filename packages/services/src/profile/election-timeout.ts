@@ -11,7 +11,7 @@ const SAMPLE_MICROS: Micros = 2 * SECOND;
 const LONGEST_MICROS: Micros = 10 * SECOND;
 /** The lower bound for the result. Faults shorter than this would end before TCP retransmits. */
 const SHORTEST_MICROS: Micros = 200 * MILLISECOND;
-/** How many messages above twice the usual rate indicate an election. A periodic probe sends fewer. */
+/** How many extra messages, beyond twice the usual rate, indicate an election. Periodic health checks send fewer. */
 const SURPLUS_MESSAGES = 20;
 
 /** Returns the sets of servers that talk to each other, over TCP or UDP. Empty unless all are black boxes. */

@@ -96,7 +96,10 @@ export function learnProfile(setup: ServiceSetup): ServiceProfile {
   return guessed.profile ?? runProfilingWith(setup, guessed.ports ?? findPortsAlone(setup));
 }
 
-/** Finds the servers' ports without running the test, which must not wait for ports that it causes to open. */
+/**
+ * Finds the servers' ports without running the test, so that it never waits for a port that only opens in response to
+ * the test itself.
+ */
 function findPortsAlone(setup: ServiceSetup): Workload['ports'] {
   return runProfiling(setup, (run) => {
     run.boot(testerOf(setup.cluster));
@@ -121,7 +124,10 @@ interface FinishedTest {
   /** When the steps started and ended in the profiling run. */
   readonly fromMicros: Micros;
   readonly untilMicros: Micros;
-  /** When the random steps start. Faults don't target the in-order replay before that, since other runs skip it. */
+  /**
+   * When the random steps start. They follow the in-order replay of recorded requests, which faults don't target
+   * because other runs skip it.
+   */
   readonly replayedMicros: Micros;
 }
 

@@ -1,4 +1,7 @@
-/** Learns when the programs' long timers fire. Most runs end earlier, so faults would never hit the timers' work. */
+/**
+ * Learns when the programs' long timers fire. Most runs end earlier, so faults would otherwise never hit the work that
+ * those timers start.
+ */
 import type { LongTimers } from '@barksim/authoring/internal';
 import type { Timeout } from '@barksim/processes';
 import { HOUR, SECOND, type Micros } from '@barksim/sim-core';
@@ -21,8 +24,8 @@ export class LongTimerWatch {
   }
 
   /**
-   * Call this after the test has finished. Advances the run briefly to measure its idle cost. If `hasBusyServers` is
-   * set, work done by real servers counts toward that cost, because they do more than just wake up.
+   * Call this after the test has finished. Advances the run briefly to measure the cost of simulating idle time. If
+   * `hasBusyServers` is set, that cost includes the real servers' background work.
    */
   conclude(run: OpenRun, fromMicros: Micros, hasBusyServers: boolean): LongTimers {
     const { nowMicros, events, extraWork } = run;

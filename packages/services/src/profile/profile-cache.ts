@@ -61,7 +61,8 @@ export function findCached<Value>(
   const known = withoutGuards(() => readCached<Value>(file));
   if (known !== undefined) return known;
   const [value, inputs] = recordInputs(learn);
-  // Don't cache failures. The cause may not be in the inputs (a broken install, say), so the entry would outlive a fix.
+  // Don't cache failures. If the cause isn't one of the tracked inputs (a broken install, say), fixing it wouldn't
+  // invalidate the entry.
   if (hasWorked(value))
     withoutGuards(() => storeInCache(file, JSON.stringify({ inputs, digest: digestInputs(inputs), value })));
   return value;

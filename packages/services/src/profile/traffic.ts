@@ -56,7 +56,7 @@ export function findReplicated({ paths }: Pick<Traffic, 'paths'>, { readyMadeGro
   return sets.map((groups) => groups.flatMap((group) => roster.groups[group]!)).filter((nodes) => nodes.length > 1);
 }
 
-/** Finds paths without a heartbeat. This extends the run, because a heartbeat interval can exceed its length. */
+/** Finds paths without a heartbeat. This extends the run, because a heartbeat interval can be longer than the run. */
 function findIdlePaths(run: OpenRun, candidates: readonly GroupPath[], cluster: Cluster): GroupPath[] {
   const endMicros = run.nowMicros;
   const maxEvents = run.events + SPARE_EVENTS;

@@ -23,7 +23,10 @@ export const USUAL_FIELDS = { usualRoutes: recordOf(listOf(text)), usualLines: t
 
 /** Records which routes work during the profiling run. */
 export class UsualBehavior {
-  /** One map per node, keyed by group. It holds each route that has worked, and is false if the route failed later. */
+  /**
+   * One map per node, keyed by group. Each map holds the routes that have worked, with the value false for any that
+   * failed later.
+   */
   readonly #routes = new Map<string, Map<string, boolean>[]>();
   /** The run's mask. It's applied last, once it knows all of the run's credentials. */
   #mask = (text: string): string => text;
@@ -41,7 +44,9 @@ export class UsualBehavior {
     };
   }
 
-  /** Returns the routes that work on every node in a group. Others may be refused on purpose, as by followers. */
+  /**
+   * Returns the routes that work on every node in a group. A node, such as a follower, may refuse others on purpose.
+   */
   toPlan({ tested, processes }: RunEnd): UsualFields {
     const groups = [...this.#routes].flatMap(([group, nodes]) => {
       // A server may stop when its work is done.

@@ -11,7 +11,10 @@ export interface Link {
   readonly from: number;
   /** Where the value came from: the place in an `ExtractedValue`, or the result of `chosenPlaceOf`. */
   readonly place: string;
-  /** Set if the match may be a coincidence: a small number under an unrelated name, or an account in a write. */
+  /**
+   * Set if the match may be a coincidence, as with a small number in an unrelated field, or an account name that a
+   * write sends.
+   */
   readonly isDoubtful?: true;
 }
 

@@ -113,7 +113,7 @@ export class Player {
     return reply;
   }
 
-  /** Tries each form of a request until one has the recorded outcome. If none does, returns the first form. */
+  /** Tries each variant of a request until one has the recorded outcome. If none does, returns the first variant. */
   async #sendForms(exchange: LinkedExchange, forms: readonly Form[], client: Client, copies: number): Promise<Tried> {
     const failed: Tried[] = [];
     for (const form of forms) {
@@ -130,7 +130,7 @@ export class Player {
     return { form, reply: endsWorse ? await this.#send(form.request, client) : reply };
   }
 
-  /** Returns the distinct forms of a request, in the order they should be tried. */
+  /** Returns the distinct variants of a request, in the order they should be tried. */
   #formsOf(exchange: LinkedExchange, live: LiveValues, { random }: Client): Form[] {
     const { chosen, linkedAccounts, route, reply } = exchange;
     const isRepeated = this.#sent.has(exchange);

@@ -43,8 +43,9 @@ export function findUnanswered(watched: WatchedProcess, surroundings: Surroundin
 }
 
 /**
- * Whether the process still owes a response. It can abandon a request when the client disconnects, unless the request
- * stayed open long after the faults ended, or arrived after them and nothing has been answered since.
+ * Whether the process still owes a response. It may abandon a request when the client disconnects, with two exceptions:
+ * the request stayed open long after the faults ended, or it arrived after they ended and the process hasn't responded
+ * to anything since.
  */
 function isStillOwed(
   request: IncomingRequest,
@@ -61,7 +62,7 @@ function isStillOwed(
 function describeSilence(request: IncomingRequest, waitedMicros: Micros, watched: WatchedProcess): ProcessSuspicion {
   const { name, route, place, receivedMicros } = request;
   const loop = adviseOnLoop(watched, request);
-  // In a retry loop, the current attempt isn't the cause, so only consider calls that have been waiting for long.
+  // In a retry loop, the current attempt isn't the cause, so only consider calls that have waited a long time.
   const calls = findWaitingCalls(watched).filter(
     ({ call }) => loop === undefined || watched.clock.eventMicros - call.startedAtMicros >= waitedMicros / 2,
   );
@@ -84,7 +85,10 @@ function describeSilence(request: IncomingRequest, waitedMicros: Micros, watched
   return { subject: `does not answer ${route}`, seen, about, cause, sinceMicros: receivedMicros };
 }
 
-/** Returns advice about pools if any connections are open. That's the only hint, since a pool wait isn't a call. */
+/**
+ * Returns advice about connection pools if any connections are open. Waiting for a pool isn't a call, so open
+ * connections are the only sign of it.
+ */
 function advisePool({ resources }: WatchedProcess): string {
   if (resources.list('socket').length === 0) return '';
   return 'If it is waiting for a pooled connection, make sure that earlier requests release theirs. ';

@@ -5,9 +5,9 @@ import { isLostMember } from '../faults/kinds/lost-member.ts';
 import { watchedOf, type WatchedProcess } from '../watch/watched-process.ts';
 
 /**
- * The minimum time and number of connection attempts that a process gets before it must give up on a lost member. The
- * normal recovery limit is too lenient: it would pass a pool in which every connection fails a request before moving on
- * (postgres.js #815).
+ * How much time, and how many connection attempts, a process is allowed before it must give up on a lost member. The
+ * normal recovery limit is too lenient, because it would accept a pool in which each connection fails a request before
+ * it switches servers (postgres.js #815).
  */
 const MIN_WAIT = { micros: 30 * SECOND, connections: 5 };
 
@@ -21,7 +21,10 @@ export function explainLoss(view: WorldView): string | undefined {
   return `${names.join(' and ')} will not return${client}. ${advice}`;
 }
 
-/** Wraps a deadline so that its failure mentions the lost member, and it stops waiting for a process stuck on it. */
+/**
+ * Wraps a deadline so that its failure mentions the lost member, and so that it stops waiting for a process that keeps
+ * retrying that member.
+ */
 export function withoutLostMember(deadline: Deadline): Deadline {
   const { check, gracePeriod } = deadline;
   return {
@@ -49,7 +52,10 @@ function hasWaitedLongEnough(view: WorldView, waitedMicros: Micros): boolean {
   );
 }
 
-/** Returns the user's processes that recently tried a lost member at least `connections` times, but not its peers. */
+/**
+ * Returns the user's processes that recently tried to connect to a lost member at least `connections` times, without
+ * trying any other member.
+ */
 function listStuck(view: WorldView, withinMicros: Micros, connections: number): WatchedProcess[] {
   const lost = listLostMembers(view);
   const running = listNodes(view).filter((node) => view.isUp(node));

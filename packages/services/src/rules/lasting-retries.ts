@@ -3,7 +3,10 @@ import { at, inFile } from '../watch/places.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
 import type { ProcessSuspicion } from './suspicion.ts';
 
-/** Finds intervals that were started when a call failed, and still run after the same code cleared a later one. */
+/**
+ * Finds intervals that were started when a call failed and are still running, even though the same code has since
+ * started and cleared another interval.
+ */
 export function findLastingRetries({ resources, callHistory }: WatchedProcess): ProcessSuspicion[] {
   return resources
     .list('interval')

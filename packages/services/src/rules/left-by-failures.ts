@@ -94,7 +94,7 @@ export function findLeftover({ requests }: WatchedProcess, resource: Resource): 
   const { site, openedMicros, usedMicros, answeredMicros, awaitsReply, connection } = resource;
   if (awaitsReply === true || answeredMicros === usedMicros) return undefined;
   if (connection !== undefined && (!connection.isOpen || connection.hasEnded)) return undefined;
-  // Only connections come from pools.
+  // Connections are the only resources that can be pooled.
   const takenMicros = site.kind === 'socket' ? usedMicros : openedMicros;
   const failures = requests.failed
     .map(({ request, atMicros }) => ({ resource, request, endMicros: request.endedMicros ?? atMicros }))
@@ -105,7 +105,7 @@ export function findLeftover({ requests }: WatchedProcess, resource: Resource): 
 export function judgeLeftover(watched: WatchedProcess, leftover: Leftover): LeftoverVerdict {
   const { resource, request, endMicros } = leftover;
   const { open, closed } = findAlike(watched, resource);
-  // A cache or a pool with a minimum keeps what other requests open, too.
+  // A cache, or a pool with a minimum size, would also keep the resources that other requests opened.
   const keepsOthers = open.some(
     (other) =>
       other.openedMicros >= request.receivedMicros &&
@@ -113,7 +113,7 @@ export function judgeLeftover(watched: WatchedProcess, leftover: Leftover): Left
       findLeftover(watched, other) === undefined,
   );
   if (!keepsOthers && closed.some((other) => provesLoss(watched, other, leftover))) return 'lost';
-  // A pool would have used this one, and a cache would have evicted it first.
+  // A newer resource suggests a leak: a pool would have reused the leftover, and a cache would have evicted it first.
   const successors = resource.site.kind === 'socket' ? [...open, ...closed] : closed;
   return successors.some(({ openedMicros }) => openedMicros > endMicros + IDLE) ? 'suspect' : 'kept';
 }
@@ -135,7 +135,7 @@ function findAlike(
   };
 }
 
-/** Whether the way in which `other` was closed shows that the code doesn't mean to keep the leftover. */
+/** Whether the way `other` was closed shows that the code didn't intend to keep the leftover open. */
 function provesLoss({ requests }: WatchedProcess, other: ClosedResource, leftover: Leftover): boolean {
   const { resource, request, endMicros } = leftover;
   const { site, openedMicros } = resource;

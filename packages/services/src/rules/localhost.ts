@@ -3,7 +3,7 @@ import { findMachine, FIRST_EPHEMERAL_PORT, type Guest, type ProcessState } from
 import type { NodeId } from '@barksim/sim-core';
 import type { WatchedProcess } from '../watch/watched-process.ts';
 
-/** Ports in the ephemeral range count as fixed if they are this close to the closed one, such as 50051 and 50052. */
+/** An ephemeral port counts as a fixed port if it is this close to the closed port, as 50052 is to 50051. */
 const NEARBY_PORTS = 100;
 
 /** Call this when a packet is sent to a closed port on `localhost`. */

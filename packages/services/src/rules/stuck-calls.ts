@@ -78,7 +78,8 @@ function describeWait(
 ): Omit<ProcessSuspicion, 'sinceMicros'> | undefined {
   const { call } = waiting;
   if (!needsReply(call) && !callHistory.getsReplies(call.kind)) return undefined;
-  // Only HTTP clients close the connection or stream when they abandon a call, so other timeouts are a guess.
+  // Only HTTP clients close the connection or stream when they abandon a call. For other clients, we have to guess
+  // whether the call timed out.
   const isCertain = needsReply(call) && (call.protocol.replies === 'status' || !callHistory.hasTimedOut(call));
   // The program abandoned the call and closed its side of the connection.
   if (!isCertain && callHistory.hasTimedOut(call) && waiting.socket.connection!.hasEnded) return undefined;

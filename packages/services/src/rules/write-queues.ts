@@ -13,7 +13,7 @@ const HIGHEST_LIMIT_BYTES = 32 * MEBIBYTE;
 
 /** Call this before each write. Restarts a process with a huge queue, because it could exhaust the host's memory. */
 export function noteSocketWrite(watched: WatchedProcess, record: Resource, socket: Backlog['socket']): void {
-  // Without backpressure from the peer, a full queue only means that one event wrote a lot.
+  // Without backpressure from the peer, a full queue only means that the process wrote a lot in a single event.
   if (!socket.writableNeedDrain || record.connection!.pendingBytes === 0) {
     record.backlog = undefined;
     return;

@@ -24,7 +24,7 @@ export const SAMPLED_FAULTS = 8;
 export interface Trial {
   /** The requests, in step order. A single request without a fault races against itself. */
   readonly examples: readonly Example[];
-  /** The last equivalent requests in the survey, used as a fallback if `examples` give no result. */
+  /** The last equivalent requests in the survey (see `Survey`), used as a fallback if `examples` give no result. */
   readonly spare: readonly Example[];
   readonly fault?: TrialFault;
   /** Trials with a lower rank are more likely to find bugs, so they run first. */
@@ -56,7 +56,7 @@ function mayShare(survey: Survey, { examples }: Trial, { examples: others }: Tri
   return added.every((step) => examples.every((each) => survey.areApart(each.step, step)));
 }
 
-/** Groups the sampled faults, followed by the rest. The sample takes the best ranks, round-robin across requests. */
+/** Groups the sampled faults, followed by the rest. The sample takes each request's best-ranked faults in turn. */
 export function groupFaults(faults: readonly Trial[]): Trial[][] {
   const sample = groupByRequest(faults)
     .flatMap((group) => group.map((trial, round) => ({ trial, round })))
@@ -75,12 +75,12 @@ function byRank(trials: readonly Trial[]): Trial[] {
   return trials.toSorted((left, right) => left.rank - right.rank);
 }
 
-/** Returns one pair per combination of two routes and pattern of matching arguments. */
+/** Returns one pair of requests for each combination of two routes and the arguments that they have in common. */
 export function choosePairs(survey: Survey): Trial[] {
   const pairs = new Map<string, Trial>();
   const candidates = survey.candidates.filter(({ writes }) => writes || survey.usesReads);
-  // A trial starts from its first request's state, so a request that only sometimes writes (to fill a cache, say) must
-  // come first.
+  // A trial starts from the state before its first request, so a request that only sometimes writes (to fill a cache,
+  // say) must come first.
   const occasional = new Set(survey.candidates.filter(({ writes }) => !writes).map(({ example }) => example.route));
   const isLate = ([first, second = first]: readonly Example[]): boolean =>
     !survey.usesReads && !occasional.has(first!.route) && occasional.has(second!.route);

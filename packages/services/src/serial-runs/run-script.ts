@@ -55,7 +55,7 @@ export interface TargetedCall extends SeenCall {
   readonly occurrence: number;
 }
 
-/** A fault that starts with the first request after the prefix. */
+/** A fault that starts with the first request after `Script.prefix`. */
 export type TrialCallFault = Omit<CallFault, 'at' | 'until'>;
 
 /** `crash` is a power loss right after the first reply. */
@@ -67,7 +67,8 @@ export interface ScriptRun extends ScriptResult {
 }
 
 /**
- * The varying fields for each kind of trial. Random seed data is the same in all races, but a restart can change it.
+ * The fields that vary between runs, for each kind of trial. A database's random seed data is the same in all races,
+ * but a restart can change it.
  */
 export type Variations = Readonly<Record<'race' | 'fault', Variation>>;
 
@@ -152,9 +153,9 @@ export function runScript({ scenario, services, run }: Stage, plan: Plan): Scrip
 }
 
 /**
- * Returns the fields that differ in variant 1 of a run. Returns nothing if a different set of requests succeeds there,
- * for example because a token has expired by the variant's date. Otherwise, everything that those requests write would
- * look generated.
+ * Returns the fields that differ when a run is repeated as variant 1 (see `Script.variant`). Returns nothing if a
+ * different set of requests succeeds there, for example because a token has expired by the variant's date. Otherwise,
+ * everything that those requests write would look generated.
  */
 export function findVariations(run: ScriptRun, runVariant: () => ScriptRun): Variations {
   const successesOf = ({ surveyed, replies }: ScriptRun): string =>

@@ -205,7 +205,7 @@ export class ScriptPlayer {
     };
   }
 
-  /** Runs the prefix, then runs each example's step until its request is captured. */
+  /** Runs the script's `prefix` steps, then runs each example's step until its request is captured. */
   async #prepare({ examples, reads }: Sending): Promise<Record<'requests' | 'reads', WrittenRequest[]>> {
     for (const step of this.#script.prefix) await this.#runStep(step);
     const requests: WrittenRequest[] = [];

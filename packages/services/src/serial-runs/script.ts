@@ -1,6 +1,6 @@
 /**
- * A script is the part of a plan that the test process executes instead of the workload. It only selects requests that
- * steps send, and doesn't contain them, so a failure file can't control what a real server receives.
+ * A script is the part of a plan that the test process executes instead of the workload. It refers to requests that
+ * steps send rather than containing them, so a failure file can't control what a real server receives.
  */
 import { SECOND, type Counts, type Micros, type RuntimeProbe } from '@barksim/sim-core';
 import { anything, count, fields, listOf, recordOf, text, trueOrFalse } from '@barksim/sim-core/schema';
@@ -60,7 +60,7 @@ export interface Sending {
   readonly reads?: readonly Example[];
 }
 
-/** Splits an order into the requests that start first, and the others. */
+/** Splits `Sending.order` into the requests that start first and the rest. */
 export function sidesOf(order: readonly number[]): [first: number[], second: number[]] {
   const count = order.length > 2 && order[0] !== 0 ? order.length - 1 : 1;
   return [order.slice(0, count), order.slice(count)];
@@ -101,7 +101,7 @@ export interface Expectation extends Omit<Noise, 'ignore'> {
   readonly how: string;
 }
 
-/** A request that a step sent during a survey. */
+/** A request that a step sent during a survey, the run that executes the steps one at a time. */
 export interface SurveyedRequest extends Pick<Example, 'step' | 'method' | 'index'> {
   readonly origin: string;
   readonly request: HttpRequest;
@@ -120,14 +120,14 @@ export interface SurveyedRequest extends Pick<Example, 'step' | 'method' | 'inde
 /** Says why a script has no result. */
 export interface ScriptProblem {
   readonly reason: string;
-  /** The example that its step failed to send. */
+  /** The request that its step failed to send. */
   readonly unsent?: Example;
 }
 
 /** What the test process observed while executing a script. */
 export interface ScriptResult extends Outcome {
   readonly surveyed: readonly SurveyedRequest[];
-  /** When the first request after the prefix started, and how long it took. */
+  /** When the first request after `Script.prefix` started, and how long it took. */
   readonly startMicros: Micros;
   readonly firstMicros: Micros;
   /** When the first request finished. In a shared run, `firstMicros` also covers the requests that follow it. */

@@ -40,7 +40,7 @@ export class SerialTrials implements NamedSeeds {
   readonly first = 'trial-0';
   readonly #extended: ServiceScenario;
   readonly #serialRuns = new Map<string, ScriptRun>();
-  /** The last group that tried a shared run. `result` is undefined if its pairs must run separately. */
+  /** The last group whose pairs were tried in a single run. `result` is undefined if they must run separately. */
   #shared: { readonly group: TrialGroup; readonly result: TrialResult | undefined } | undefined;
   #base: Plan | undefined;
   #schedule: TrialSchedule | NoResult | undefined;
@@ -101,7 +101,8 @@ export class SerialTrials implements NamedSeeds {
     const planned = { pairs: { [all.length - faults]: 1 }, faults: { [faults]: 1 } };
     const leftOut = Object.fromEntries(
       schedule.leftOut
-        // Disabling the rule for a table, such as sessions or rate limits, covers all routes that only touch it.
+        // Disabling the rule for a table, such as sessions or rate limits, covers every route that touches nothing
+        // else.
         .filter(([, names]) => names.some((name) => isRuleOn(stage.scenario.disabledRules, 'data/compared', name)))
         .map(([route, names]) => [route, { [describeLeftOut(names)]: 1 }]),
     );

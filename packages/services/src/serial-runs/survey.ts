@@ -124,7 +124,9 @@ export class Survey {
     return !left!.some((first) => right!.some((second) => collide(first, second)));
   }
 
-  /** Returns the steps to run before the examples: possible writes before `until`, and steps that supply values. */
+  /**
+   * Returns the steps to run before `examples`: those before `until` that might write, and those that supply values.
+   */
   prefixOf(examples: readonly Example[], until: Example): PlannedStep[] {
     const writing = this.#steps.filter(
       (step) =>
@@ -136,7 +138,7 @@ export class Survey {
     return this.#steps.filter((step) => writing.includes(step) || wanted.some((later) => this.needs(later, step)));
   }
 
-  /** Returns the distinct reads that come first in their step and only need values from the prefix. */
+  /** Returns the distinct reads that are their step's first request and only need values from the `prefix` steps. */
   readsAfter(prefix: readonly PlannedStep[]): Example[] {
     const reads = this.candidates.filter(
       ({ example: { step, route, index } }, at) =>

@@ -32,7 +32,7 @@ const HOLD_MICROS: Micros = 400 * MILLISECOND;
 const RECOVER_MICROS: Micros = 8 * SECOND;
 const MAX_CACHED_RUNS = 64;
 
-/** The prefix and requests shared by all runs in a trial. */
+/** The preparatory steps and the requests that all runs in a trial share. */
 export type Subject = Pick<Script, 'prefix' | 'shiftsIds'> & Pick<Sending, 'examples' | 'reads'>;
 
 export interface Schedule
@@ -233,7 +233,7 @@ export class TrialSearch {
       serial.push(this.#serial(each, waitMicros));
       if (find() === undefined) return { schedule, run, finding: undefined };
     }
-    // The survey may never have filled the field that differs.
+    // The difference might be in a generated field that stayed empty during the survey.
     const closest = compareWithSerial(run, serial, noiseOf(this.#stage, run, this.variation));
     const hasRightData = closest[0]?.difference.rows.length === 0;
     for (const each of closest.slice(0, hasRightData ? 1 : 2))

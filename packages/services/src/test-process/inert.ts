@@ -1,7 +1,7 @@
 /** No-op replacements for barksim and the test runner, used when a test file is reloaded as a simulated process. */
 
 interface InertOptions {
-  /** Members that are not inert. */
+  /** Members that keep a real implementation. */
   readonly members?: Readonly<Record<string, unknown>>;
   /** Called whenever the object or one of its inert members is called. */
   readonly onCall?: (args: any[]) => void;

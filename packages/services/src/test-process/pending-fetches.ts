@@ -10,7 +10,7 @@ interface Pending {
 const BODY_READS = ['arrayBuffer', 'blob', 'bytes', 'formData', 'json', 'text'] as const;
 
 export class PendingFetches {
-  /** Distinguishes the watched function's calls from other code's, such as a poller that a step started. */
+  /** Distinguishes the watched function's calls from those made by other code, such as a poller that a step started. */
   readonly #ofCaller = new AsyncLocalStorage<Set<Pending>>();
 
   /** Runs `work`, and returns its result along with a call that it neither awaited nor aborted, if any. */

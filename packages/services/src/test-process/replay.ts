@@ -154,7 +154,10 @@ export class Replay {
     return `fails with ${this.#guest.mask(String((error as Error).cause ?? error))}`;
   }
 
-  /** Warns if a repeat fails before any fault. It could be a bug or a race, or the request might only work once. */
+  /**
+   * Warns if a repeated request fails before any fault. That could be a bug or a race, or the request might only work
+   * once.
+   */
   #warnOfRepeat(name: string, { number }: LinkedExchange, problem: string, how = 'again'): void {
     if (this.#guest.probe.isUndisturbed() && this.#options.mustSucceed.includes(name))
       this.#warn(

@@ -47,11 +47,11 @@ export class StepWatch {
   readonly #recorded: ReadonlySet<string>;
   readonly #turns: Turn[] = [];
   #current: Turn | undefined = undefined;
-  /** The latest request and the data before it. Only set if its changes could decide whether a route works. */
+  /** The latest request and the data before it. Only set if we need its changes to tell whether the route works. */
   #unproven: { readonly request: Call; readonly dataBefore: StoredData } | undefined = undefined;
   /** The tables and files that redirects have changed, by route. */
   readonly #redirectChanges = new Map<string, string[]>();
-  /** The tables and files that every watched read and refusal has changed, such as an access log or the sessions. */
+  /** The tables and files that change on every read and refused request, such as an access log or a session table. */
   #routineChanges: string[] | undefined = undefined;
   /** The steps that have sent anything, or have changed a file. */
   readonly #active = new Set<string>();
@@ -183,7 +183,10 @@ export class StepWatch {
     if (isInDoubt) this.#unproven = { request, dataBefore: readData(this.#guest) };
   }
 
-  /** Records what the last request changed. Runs before the next request, so a redirect's target isn't included. */
+  /**
+   * Records what the last request changed. This runs before the next request, so that it excludes changes made by
+   * following a redirect.
+   */
   #settleRequest(): void {
     const { request, dataBefore } = this.#unproven ?? {};
     this.#unproven = undefined;

@@ -135,7 +135,8 @@ export class TestRun {
     if (this.#watch !== undefined) await this.#repeatUnproven(this.#watch, workload);
     if (this.#progress.replayedMicros !== undefined && (this.#watch !== undefined || this.#options.isSelfPaced))
       await this.#replay.report(this.#responses.filter(mayBeSuccess).map(({ route }) => route));
-    // Run the check before the wipe too. A faulty check that consumes its list will then pass after the wipe.
+    // Also run the check before the data is wiped. This exposes a faulty check that empties its list of expected items,
+    // because such a check will still pass after the wipe.
     if (this.#options.isWiped) {
       const tried = this.#try(() => finalCheck!(this.#context));
       await waitAtMost(guest, tried, TRY_LIMIT_MICROS);
@@ -195,7 +196,7 @@ export class TestRun {
     }
   }
 
-  /** Runs that watch or time their steps have no bursts, because each request there must belong to a step. */
+  /** Don't send bursts in runs that watch or time their steps, because every request must then belong to a step. */
   #startBursts(): Promise<void>[] {
     const { watchesSteps, isSelfPaced, bursts = [], faultsEndMicros } = this.#options;
     const store = findStore(this.#functions);

@@ -101,7 +101,10 @@ function optionsOfLife(
   };
 }
 
-/** Warns about files that the module can only read outside the simulation. A library's read may be harmless. */
+/**
+ * Warns about files that the module can only read outside the simulation. This isn't an error, because a library may
+ * not need the file.
+ */
 function warnOfHiddenFiles({ project, probe }: Guest): void {
   for (const file of project.refusedFiles)
     probe.report({

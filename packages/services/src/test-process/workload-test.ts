@@ -264,7 +264,7 @@ export class WorkloadTest implements Driver {
     const accepted = Object.keys(this.#scenario.options.rules?.accept ?? {});
     const isAccepted = (step: OpenStep): boolean =>
       accepted.some((entry) => coversTitle(entry, titleOfFinding({ rule: STEPS_END, subject: subjectOf(step) })));
-    // An accepted hang must not hide another one.
+    // A hang that the scenario accepts must not hide another hang.
     const findHanging = ({ openSteps }: TestProgress): OpenStep | undefined =>
       openSteps.find((step) => !isAccepted(step)) ?? openSteps[0];
     const workloadEnds: Deadline = {

@@ -5,7 +5,7 @@ const KEPT_WRITES = 3;
 const MAX_CHARACTERS = 400;
 /** Go, Java and Rust print the cause of a crash first, and then a stack trace with the innermost frame on top. */
 const CRASH_CAUSE = /^(?:panic: |fatal error: |Caused by: |Exception in thread |thread .* panicked at )/;
-/** Enough for the cause and two of Go's frames. */
+/** How many writes of a crash report to keep: enough for the cause and two Go stack frames. */
 const KEPT_CRASH_WRITES = 7;
 const MAX_TRACE_WRITES = 500;
 

@@ -179,7 +179,7 @@ export class OutgoingCalls {
     const { status, hasLength, outcome } = open.call.http!;
     open.status = status!;
     open.hasLength = hasLength;
-    // gRPC refuses a call with status 200.
+    // gRPC reports errors with HTTP status 200.
     const errors = status === 200 && outcome !== 'success' ? ' with errors' : '';
     open.settle(status === 101 ? 'connections' : `${Math.floor(status! / 100)}xx${errors}`);
     if (open.protocol.isMultiplexed === true) this.#complete(position);

@@ -57,7 +57,7 @@ export class Site {
 }
 
 export interface ClosedResource extends Pick<Resource, 'openedMicros' | 'requestMicros'> {
-  /** When the resource was closed. `otherwise` means that a different request may have closed it. */
+  /** The circumstances in which the resource was closed. `otherwise` means that another request may have closed it. */
   readonly closing: 'with its request' | 'when idle' | 'otherwise';
   /** The kinds of calls that it carried. Only set for outgoing connections. */
   readonly callKinds: ReadonlySet<string> | undefined;

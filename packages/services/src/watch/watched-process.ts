@@ -1,4 +1,4 @@
-/** Records what a process or thread does and holds until it exits. The built-in rules read this and report to it. */
+/** Records a process's or thread's activity and open resources. The built-in rules read it and report through it. */
 import { LONG_GRACE_PERIOD_MICROS } from '@barksim/authoring/internal';
 import type { Guest, TcpConnection, WriteQueue } from '@barksim/processes';
 import { MINUTE, type Micros, type NodeId, type Rule, type RuleFinding } from '@barksim/sim-core';

@@ -79,7 +79,7 @@ export function drawSteps(random: RandomStream, shape: WorkloadShape, needs?: Fa
   return steps;
 }
 
-/** Picks the longest pause. Faults end with the workload, so it must be stretched for them to outlast a timeout. */
+/** Picks the longest pause. Faults end with the workload, so only a long workload lets them outlast a timeout. */
 function drawMaxPause(random: RandomStream, needs: FaultNeeds | undefined): Micros {
   const { timeouts = [], load = 'usual' } = needs ?? {};
   if (load !== 'usual') return load === 'long' ? MAX_PAUSE_MICROS : BUSY_PAUSE_MICROS;

@@ -16,8 +16,8 @@ export const STEPS: PlannedWork = {
   sizesOf: (items) => [items.length, clientsOf(items).length],
 
   /**
-   * Removes all steps with the same name together, such as every read. Those steps might hit the bug first and violate
-   * a different property, so until they're gone, the shrinker can't remove faults that merely keep them from doing so.
+   * Removes all steps with the same name together, such as every read. Such steps might hit the bug first and violate a
+   * different property. Until they're gone, the shrinker has to keep any fault that happens to block them.
    */
   *removeCategories(all) {
     let items = all;

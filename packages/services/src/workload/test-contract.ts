@@ -21,7 +21,7 @@ export interface TesterOptions extends Pick<Plan, 'settings'>, Omit<Workload, 'p
   readonly faultsEndMicros: Micros;
   /** False if a planned fault is permanent or corrupts data, in which case a route is allowed to keep failing. */
   readonly canRecover: boolean;
-  /** How long the final check has to pass. */
+  /** The time limit for the final check to pass. */
   readonly recoveryLimitMicros: Micros;
   /** Whether to rerun failed steps after the workload, so that `process/recovers` has responses to check. */
   readonly repeatsFailedSteps: boolean;

@@ -69,7 +69,10 @@ export type ConnectionStep = { readonly id: number } & (
   | { readonly type: 'call'; readonly call: string }
   /** Like `call`, but for an HTTP/1 request. */
   | { readonly type: 'request'; readonly call: string }
-  /** The network starts dropping segments. `isBusy` is set if a read or write triggered this, not a fault's start. */
+  /**
+   * The network starts dropping segments. `isBusy` is set if a read or write triggered this, rather than the start of a
+   * fault.
+   */
   | { readonly type: 'drop'; readonly isBusy: boolean }
   /** The process on the given side exits or crashes. Recorded only for connections that carry calls. */
   | { readonly type: 'process-end'; readonly side: 'client' | 'server' }

@@ -17,7 +17,10 @@ export interface Reading {
   readonly events: readonly CallEvent[];
 }
 
-/** Each method normally returns one reading. A TLS handshake yields none, and a mid-chunk protocol switch two. */
+/**
+ * Each method normally returns one reading. It returns none for a TLS handshake, and two if the protocol changes
+ * partway through a chunk.
+ */
 export class ConnectionReader {
   readonly #protocols: readonly Protocol[];
   readonly #connection: ReadConnection;

@@ -20,7 +20,7 @@ export type Match = 'whole' | 'cut' | 'open';
 
 /** The minimum length of a secret. Shorter values would match ordinary text too often. */
 export const MIN_VALUE_LENGTH = 4;
-/** Above this many spellings, searches use an index of prefixes and suffixes to narrow down the candidates. */
+/** Above this many spellings (encoded forms of secrets), searches use an index of prefixes and suffixes. */
 const MAX_UNINDEXED_SPELLINGS = 200;
 /** A prefix of this length is enough to identify a value. */
 const PREFIX_LENGTH = 12;
@@ -58,7 +58,7 @@ export function spellingsOf(value: string): string[] {
 }
 
 export class KnownValues {
-  /** Maps each spelling to its secret. */
+  /** Maps each spelling (see `spellingsOf`) to its secret. */
   readonly #secrets = new Map<string, Secret>();
   /** Maps prefixes and suffixes to spellings. Built only once there are many spellings. */
   #index: Map<string, string[]> | undefined;

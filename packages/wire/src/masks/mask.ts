@@ -17,7 +17,10 @@ import {
 import { credentialsIn, isCommon, isPublic, privateValues, type Variables } from './origins.ts';
 import { findInVariable, findPlaces, findTokens, findValues, valuesIn } from './places.ts';
 
-/** The minimum length of a learned value. It is higher than usual because columns often contain ordinary words. */
+/**
+ * The minimum length of a credential found during a run. It is higher than usual because columns often contain ordinary
+ * words.
+ */
 const MIN_COLUMN_VALUE_LENGTH = 6;
 
 function withStars(text: string, spans: readonly Span[]): string {
@@ -115,7 +118,10 @@ export class Mask {
     return maskPrivateValues(text) !== text;
   }
 
-  /** Replaces private and added values with placeholders. Other credentials are kept so that replay can track them. */
+  /**
+   * Replaces private values, and values passed to `add`, with placeholders. Other credentials are kept so that a replay
+   * can track them.
+   */
   withStandIns(text: string, standInFor: (secret: Secret) => string): string {
     this.refresh();
     return replaceSpans(text, this.#findValues(text, 'whole'), (_length, { secret }) => standInFor(secret));

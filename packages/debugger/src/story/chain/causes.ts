@@ -70,7 +70,10 @@ export class Causes {
     this.facts = withoutExecuted(facts).filter((fact) => fact.at.atMicros >= startMicros && !bystanders.has(fact));
   }
 
-  /** Whether to explain a node's behavior through its calls. False for black boxes and for nodes that steps cover. */
+  /**
+   * Whether to explain a node's behavior through its calls. False for black boxes, and for nodes that `steps` already
+   * describes.
+   */
   isExplainedByCalls(node: string): boolean {
     return !this.blackBoxes.includes(node) && this.steps?.hasAllSteps(node) !== true;
   }
@@ -96,7 +99,10 @@ export class Causes {
     return [...parts, ...[fact, ...parts].filter(isLife).flatMap((life) => this.#lastOutputOf(life))];
   }
 
-  /** Whether to hide a fact. Except for services, exits and restarts are already implied by the fault's line. */
+  /**
+   * Whether to hide a fact. Exits and restarts are only shown for services, because on other nodes the fault's line
+   * implies them.
+   */
   isSilent(fact: Fact): boolean {
     const showsState = this.steps?.showsState(fact.node) === true;
     if (fact.kind === 'step') return fact.isSilent || !showsState;
@@ -186,7 +192,9 @@ export class Causes {
     }
   }
 
-  /** Returns the facts that shaped a node's memory: steps, output, calls, requests, restarts and clock faults. */
+  /**
+   * Returns the facts that affected a node's in-memory state: steps, output, calls, requests, restarts, clock faults.
+   */
   memoryOf(node: string, order = Infinity): Series[] {
     if (!this.isExplainedByCalls(node)) return this.#pastOf(node, order);
     const requests = this.lifeOf(node, order).filter((fact) => isNetworkCall(fact) && fact.call.target === node);
@@ -270,7 +278,8 @@ export class Causes {
 
   /**
    * Returns the causes of a read or write. Both depend on the request being handled. A read also depends on earlier
-   * writes to its data. For a write, adds the caller's reads from that server, and the outage that could undo it.
+   * writes to its data. A write also depends on the caller's reads from that server, and on any outage that could undo
+   * it.
    */
   #ofAccess(fact: CallFact | StatementFact): Series[] {
     const request = this.requestOf(fact);

@@ -8,7 +8,10 @@ const MAX_DISTANCE = 4;
 const MAX_VISITS = 3_000;
 /** Distances are rounded to multiples of `1 / RESOLUTION`. */
 const RESOLUTION = 12;
-/** A step's distance grows by 1 if it is `count` times as common, or `gap` times as many events from its origin. */
+/**
+ * A step's distance grows by 1 each time the number of similar steps is multiplied by `count`, and each time the number
+ * of events between the step and the path's origin is multiplied by `gap`.
+ */
 const FACTOR = { count: 16, gap: 4 };
 /** Steps within this many events of the origin count as roughly equally close. */
 const MIN_GAP = 50;
@@ -38,7 +41,10 @@ export class Chain {
   readonly #repeats: ReadonlyMap<Fact, readonly Fact[]>;
   /** Pending tasks, bucketed by distance. */
   readonly #queue: (() => void)[][] = [];
-  /** How many similar steps have been offered so far. Each adds 1 to the next one's distance, except turning points. */
+  /**
+   * How many similar steps have been queued so far. Each one adds 1 to the distance of the next, unless the steps are
+   * turning points.
+   */
   readonly #offerCounts = new Map<StepFact['alike'], number>();
 
   constructor(causes: Causes) {
@@ -104,7 +110,10 @@ export class Chain {
     return !(equal.length > 2 ? equal : [fact]).some((each) => this.visits.has(each));
   }
 
-  /** Queues a step, with a penalty for being routine or remote, because nearly every step is a cause in some way. */
+  /**
+   * Queues a step. Nearly every step is a cause in some way, so routine steps and steps that are far from the origin
+   * are given a greater distance.
+   */
   #offer(step: StepFact, position: Position): void {
     const gap = Math.abs(position.origin - step.at.eventIndex);
     const distance = position.distance + routineOf(step) + logarithm(1 + gap / MIN_GAP, FACTOR.gap);
@@ -123,7 +132,10 @@ export class Chain {
   }
 }
 
-/** Whether repeats of a fact can count as polling. Faults and black box logs can't: their patterns ignore numbers. */
+/**
+ * Whether repeats of a fact can count as polling. This excludes faults and black box log lines, whose patterns ignore
+ * numbers.
+ */
 function mayBePolling(fact: Fact): boolean {
   return fact.kind !== 'fault' && !('pattern' in fact) && callOf(fact)?.fault === undefined;
 }

@@ -1,4 +1,4 @@
-/** Picks the place in a causal chain to look at first: a race's reads, or the nearest suspicious call or step. */
+/** Picks the place in a causal chain to look at first: the racing reads, or the nearest suspicious call or step. */
 import { NO_EXCEPTION, type Focus } from '@barksim/sim-core';
 import type { StatePath } from '@barksim/sim-core/internal';
 import { valueAt } from '../../model/value-history.ts';
@@ -78,9 +78,9 @@ function isRollback({ step }: StatementFact): boolean {
 }
 
 /**
- * Picks the source line to look at when there is no race. Services are preferred over clients. Within them, the order
- * is uncaught errors, failed calls, concurrent writes, and then any call. An unanswered request points to its handler.
- * The `tester` node is never picked, because it only runs the checks.
+ * Picks the source line to look at when there is no race. Prefers services to clients, and then looks for uncaught
+ * errors, failed calls, concurrent writes and other calls, in that order. For an unanswered request, it picks the
+ * handler. The `tester` node is never picked, because it only runs the checks.
  */
 export function findFocus(
   chain: ReadonlySet<Fact>,
@@ -134,7 +134,8 @@ export function findSuspect(chain: Chain, steps: Steps, culprit: StepFact | unde
   const shown = [...chain.visits.keys()].filter((fact) => fact.kind === 'step').filter(isShown);
   if (property === NO_EXCEPTION) return shown[0];
   const isHistory = steps.returns.length > 0;
-  // Skip clients, which only observe the problem, and a conflict's earlier event, which was correct at the time.
+  // Skip clients, which only observe the problem. Also skip the earlier of two conflicting events, which was correct at
+  // the time.
   const ofSystem = shown.filter(({ at, node }) => !steps.isClient(node) && (isHistory || at.eventIndex !== evidence));
   const pathsOf = (step: StepFact): StatePath[] => followedBy(chain.visits.get(step)?.trails ?? []);
   // If a restart undid a change that never reached the disk, blame the step that made the change.
@@ -154,7 +155,7 @@ export function findSuspect(chain: Chain, steps: Steps, culprit: StepFact | unde
   const violating = ofSystem.filter(({ at }) => at.eventIndex === eventIndex);
   const suspect = [
     ...steps.lastRuleBreak(),
-    // Narrated protocols have rules that check individual steps, so the violating step is usually at fault.
+    // Protocols with a narrator have rules that check individual steps, so the violating step is usually at fault.
     ...violating.filter(({ sentences }) => sentences.some(({ isNarrated }) => isNarrated)),
     ...ofSystem.filter((step) => undone.includes(step) && isUnsaved(step)),
     ...direct.filter(({ at }) => fates.describeArrival(at.eventIndex) !== ''),

@@ -54,7 +54,7 @@ export function followInCalls(facts: readonly Fact[], value: string): Series[] {
   const erasure = saved === undefined ? [] : findErasure(facts, saved);
   const writes = sent.filter((fact) => isWrite(fact));
   const overwrite = findOverwrite(facts, writes, value);
-  // Also follow any value that a reply issued in exchange for this one, such as a lease token.
+  // Also follow any value that the server returned in exchange for this one, such as a lease token.
   const tokens = writes.filter(isCall).flatMap((fact) => valuesBegunBy(fact, facts));
   return [
     writes,
@@ -97,7 +97,7 @@ export function followWrites(steps: Steps): Life | undefined {
   const confirmations = steps.answersTo(steps.in(evidence));
   const answers = steps.answersTo(steps.in(eventIndex));
   const successors = [...rivals.map(({ step }) => step), ...answers];
-  // If another entry replaced the value, the reply is only interesting if it bypassed the protocol.
+  // If another entry replaced the value, only show replies that a server sent directly in response to a client.
   const news = answers.filter(({ event }) => rivals.length === 0 || steps.isClient(event.header.from!));
   const takeovers = [...successors, ...confirmations].flatMap((step) => steps.lastRoleChange(step));
   const context = [
@@ -140,7 +140,10 @@ export function followIdentifiers(steps: Steps, reported: readonly string[], [su
   };
 }
 
-/** Returns each node's last store up to an event, or its first if there is none. Retries can store a value twice. */
+/**
+ * Returns each node's last write of the value up to an event, or its first write if there is none by then. A retry can
+ * store a value twice.
+ */
 function storesAt(eventIndex: number, moves: readonly Move[]): Move[] {
   const stores = moves.filter(({ action }) => action === 'stores');
   const earlier = stores.filter(({ step }) => step.at.eventIndex <= eventIndex);
@@ -213,7 +216,10 @@ function onePerNode(moves: readonly Move[]): Move[] {
   return moves.filter((move) => firsts.get(move.step.node) === move);
 }
 
-/** For a value in a log, returns the next step (or failing that, the previous) that put another entry at its index. */
+/**
+ * For a value in a log, returns the next step that put another entry at the same index. Falls back to the previous such
+ * step.
+ */
 function findRival({ all, narration }: Steps, { path: whole, step: store, value }: Move): Move[] {
   const log = narration.fields.at(store.node, whole);
   if (log?.kind !== 'log') return [];
@@ -244,7 +250,7 @@ function findCounterparts(steps: Steps, confirmation: StepFact, { node, at }: St
   });
 }
 
-/** Returns the last store in which a node went back to a value it had held before, replacing another write. */
+/** Returns the last step in which a node overwrote a write with a value that the node had held before. */
 function findRevival(moves: readonly Move[], written: readonly unknown[]): Move[] {
   const firsts = new Set(onePerNode(moves));
   const again = moves.filter((move) => move.action === 'stores' && !firsts.has(move));
@@ -258,8 +264,9 @@ function withOverwrite(loss: Move, written: readonly unknown[]): Move {
 }
 
 /**
- * Follows a value to the nodes whose state doesn't show it. Returns its first arrival at each, their next restarts, and
- * the first loss on each link. For a black box, the sending step is used, since its own line only shows what it sends.
+ * Follows a value to the nodes whose state doesn't show it. Returns the value's first arrival at each of those nodes,
+ * their next restarts, and the first lost message on each link. An arrival at a black box is represented by the
+ * sender's step, because a black box's story lines only show what it sends.
  */
 function findRoute(steps: Steps, value: unknown, moves: readonly Move[]): Trail[] {
   const { blackBoxes } = steps.model.nodes;

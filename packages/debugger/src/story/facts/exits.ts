@@ -13,7 +13,10 @@ export interface StoryExit extends RunExit {
   readonly others: readonly string[];
 }
 
-/** Returns the exits up to event `lastIndex`. Nodes that receive no calls, such as clients, share a line. */
+/**
+ * Returns the exits up to event `lastIndex`. Similar exits are merged across nodes that are never called, such as
+ * clients.
+ */
 export function listExits({ exits, calls }: RunActivity, lastIndex: number): StoryExit[] {
   const called = new Set(calls.flatMap(({ node, target }) => (node === target ? [] : target)));
   // The violation already reports an uncaught error, so keep that exit only if it adds a source line or request.

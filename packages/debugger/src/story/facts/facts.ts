@@ -54,7 +54,7 @@ interface FactBase {
   readonly node: string;
 }
 
-/** A call that started at `at`. Its other moments are undefined if they hadn't happened by the violation. */
+/** A call that started at `at`. Its arrival and end are undefined if they hadn't happened before the violation. */
 export interface CallFact extends FactBase {
   readonly kind: 'call';
   readonly call: RunCall;
@@ -97,7 +97,7 @@ export interface LifeFact extends FactBase {
 export interface StatementFact extends FactBase {
   readonly kind: 'statement';
   readonly step: SessionFact;
-  /** The client's side of the statement, if it is known. */
+  /** The client call that sent the statement, if it is known. */
   readonly sentAs?: RunCall | undefined;
 }
 
@@ -174,7 +174,7 @@ export interface FactsOfRun {
 
 /** Number of events before the violation that a story covers. Replaying them takes less than a second. */
 export const MAX_EVENTS = 10_000;
-/** How many stack traces a story can capture before it has to be selective. This many take about a second. */
+/** How many stack traces a story can capture before it has to be selective. Capturing them takes about a second. */
 export const FREE_ORIGINS = 20_000;
 
 type Traced = Pick<TimelineEvent, 'index' | 'atMicros' | 'header' | 'lines'>;

@@ -64,7 +64,10 @@ export class FaultEffects {
       });
   }
 
-  /** Returns the faults that targeted a call. If it failed or was slow, adds any faults and outages in its way. */
+  /**
+   * Returns the faults that targeted a call. If the call failed or was slow, also returns any faults and outages that
+   * could have affected it.
+   */
   affecting(fact: CallFact): Fact[] {
     const { call, at, end, orphaned } = fact;
     const targeted = this.#faults.filter((fault) => this.targetedCalls.get(fault) === fact);

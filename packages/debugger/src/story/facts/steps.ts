@@ -84,14 +84,15 @@ export class Steps {
   #isSilent({ index, header, accesses }: ReplayedEvent, kinds: readonly string[]): boolean {
     if (index === this.model.violation!.eventIndex && !this.isStandstill && this.hasAllSteps(header.node!))
       return false;
-    // For a history violation, show only the offending operations' results. The servers' lines show the requests.
+    // For a history violation, show only the results of the offending operations. Their requests already appear in the
+    // servers' story lines.
     if (this.returns.length > 0 && this.isClient(header.node!)) return !this.returns.includes(index);
     if (this.narration.isDismissed(index)) return true;
     if (accesses === undefined) return kinds.length === 0;
     return (header.kind === 'sync' || header.kind === 'release') && accesses.notified.length === 0;
   }
 
-  /** Returns a key that groups events by the type they handle, the fields they change and the types they send. */
+  /** Returns a key that groups events by message or timer type, changed fields, and types of messages sent. */
   #behaviorOf(event: ReplayedEvent, kinds: readonly string[]): string {
     const { index, header, accesses, change } = event;
     if (accesses === undefined) return kinds.join();
@@ -228,7 +229,7 @@ export class Steps {
     return names.flatMap((name) => this.in(this.#values.lastDiskWrite(name, at.eventIndex + 1), node));
   }
 
-  /** Returns the last step before the violation that broke an ignored rule, if there is one. */
+  /** Returns the last step before the violation that violated one of the rules that this run ignores, if any. */
   lastRuleBreak(): StepFact[] {
     const { timeline, violation } = this.model;
     return this.in(timeline.firstRuleBreaks.findLast((each) => each.eventIndex < violation!.eventIndex)?.eventIndex);

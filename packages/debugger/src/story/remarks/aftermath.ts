@@ -1,4 +1,4 @@
-/** Describes how a failed call's retries ended, since a deadline violation is reported at the first failure. */
+/** Describes how a failed call's retries ended, since a missed deadline is reported at the call's first failure. */
 import { formatMicros, readLogRecord, type ReportedViolation } from '@barksim/sim-core';
 import type { EventMoment, RunActivity } from '../../model/run-activity.ts';
 import { excerpt } from '../facts/excerpts.ts';

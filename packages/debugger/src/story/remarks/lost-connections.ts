@@ -29,7 +29,7 @@ export function findLastLosses(activity: RunActivity, endMicros: Micros): Loss[]
   return [...lastOfPairs.values()].slice(-MAX_LINES);
 }
 
-/** Returns a line for each loss. */
+/** Returns a story line for each lost connection. */
 export function describeLostConnections(
   losses: readonly Loss[],
   { connections = [] }: RunActivity,
@@ -98,7 +98,7 @@ function breakOf({ end, processEnds }: RunConnection, lastCall: RunCall): EventM
   return end.cause === 'EOF' && isAnswered && !isServerGone ? undefined : end;
 }
 
-/** Describes a lost connection. Parts of this can happen after the violation, while the run waits for recovery. */
+/** Describes a lost connection. This can include events after the violation, while the run waits for recovery. */
 function describeLoss(
   { connection, lastCall, undelivered }: Loss,
   violationIndex: number,

@@ -45,11 +45,12 @@ export function findOverlap({ facts, violation, tester }: FactsOfRun, causes: Ca
   };
 }
 
-/** Groups the requests' calls into turns, in the order they took effect. */
+/** Sorts the calls by when they took effect, and groups consecutive calls made by the same request. */
 function listTurns(calls: readonly CallFact[], requests: readonly CallFact[], causes: Causes): Turn[] {
   const ownerOf = (fact: CallFact | undefined): number =>
     fact === undefined ? -1 : Math.max(requests.indexOf(fact), ownerOf(causes.requestOf(fact)));
-  // Behind a proxy, calls can't be traced to a request. Assume the newest open one, since the first is being delayed.
+  // Behind a proxy, calls can't be traced to a request. Attribute them to the newest open request, because the earlier
+  // request is being delayed.
   const latestAt = ({ at }: CallFact): number =>
     requests.findLastIndex((each) => each.at.order < at.order && at.order < (each.end?.order ?? Infinity));
   const findOwner = calls.some((fact) => ownerOf(fact) >= 0) ? ownerOf : latestAt;

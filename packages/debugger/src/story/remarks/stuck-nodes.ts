@@ -8,7 +8,10 @@ import type { Difference } from './first-difference.ts';
 
 const MAX_NODES = 2;
 const MAX_HOLDINGS = 3;
-/** How long a request must wait to count as hung. The usual 1 s timeout starts before it arrives, so this is less. */
+/**
+ * How long a request must wait to count as hung. This is just under the usual 1 s client timeout, which starts before
+ * the request arrives.
+ */
 const HANG_MICROS = 0.9 * SECOND;
 /** The built-in rules for hangs and leaks. */
 const ABOUT_HOLDINGS = /^process\/(?:calls-end|answers|no-leak|retries-subside)$/;

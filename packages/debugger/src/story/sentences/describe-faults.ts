@@ -1,11 +1,14 @@
-/** Describes fault activity outside the causal chain: interventions, final healing, and omitted faults. */
+/** Describes what faults did outside the causal chain: interventions, the end of all faults, and omitted faults. */
 import type { Intervention, TimelineEvent } from '@barksim/sim-core';
 import { faultKindOf } from '../../branches/change.ts';
 import type { EventSentence, PlacedSentence } from '../../model/run-event.ts';
 import { isFault, type Fact, type Series } from '../facts/facts.ts';
 import { patternOf } from '../facts/repeats.ts';
 
-/** Maximum number listed per action. The shrinker stays within this, but a search or branch can produce many more. */
+/**
+ * Maximum number of interventions listed per action. A shrunk run stays within this limit, but a search or branch can
+ * produce many more.
+ */
 const MAX_INTERVENTIONS = 6;
 
 /**

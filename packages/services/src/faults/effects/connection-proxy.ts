@@ -10,7 +10,7 @@ import type { ClientConnection } from '../../watch/client-connection.ts';
 
 /** How long the proxy takes to refuse a request. */
 const REFUSAL_MICROS: Micros = MILLISECOND;
-/** To cut a reply, the proxy buffers it for this long and then picks a point in the buffered bytes. */
+/** To truncate a reply, the proxy buffers it for this long and then picks a point in the buffered bytes. */
 const GATHERING_MICROS: Micros = 5 * MILLISECOND;
 
 /** The HTTP status codes that the proxy can respond with, and the status line and body for each. */

@@ -43,8 +43,8 @@ export class ProcessEffects {
   }
 
   /**
-   * A call site stalls on its 1st, 3rd, 7th, 15th read and so on. That way, a rarely used site stalls right away, and a
-   * busy one doesn't use up every handler's single stall.
+   * A call site stalls on its 1st, 3rd, 7th and 15th clock read, and so on. That way, a rarely used site stalls right
+   * away, and a busy site doesn't always take the one stall that each handler is allowed.
    */
   #isTurnOfPlace(): boolean {
     const place = identifyCaller(currentStack());

@@ -6,9 +6,9 @@ import type { ServiceProfile } from '../../profile/learn-profile.ts';
 import { findReplicated, groupsWith, withoutReadyMade, type GroupPath, type Traffic } from '../../profile/traffic.ts';
 import { TEST_NODE } from '../../workload/planned-steps.ts';
 
-/** A server whose nodes take over from each other. */
+/** A replicated server whose nodes can fail over to each other. */
 export interface ReplicatedProgram {
-  /** Returns the nodes that can be lost, one at most, because the others would take over their clients. */
+  /** Returns the nodes whose clients could fail over to another node. A run may lose at most one of them. */
   listReplaceable(group: string, cluster: Pick<Cluster, 'roster' | 'programs'>): readonly NodeId[];
 }
 

@@ -21,7 +21,7 @@ import { PROXY_ANSWERS } from '../effects/connection-proxy.ts';
 import { PROCESS_FAULTS } from '../kinds/processes.ts';
 import { findFailoverTargets, findMemberGroups, findPeers, needsProfile, TargetFinder } from './fault-targets.ts';
 
-/** By default, these kinds only appear in focused runs and failover runs, never in swarms. */
+/** By default, these kinds only appear in runs that focus on them and in failover runs, never in swarm testing. */
 const FOCUSED_KINDS: readonly FaultKind[] = [
   'refused-connections',
   'dead-connection',
@@ -36,7 +36,10 @@ const CLIENT_KINDS: readonly string[] = [
   ...PROCESS_FAULTS.map(({ kind }) => kind),
 ];
 
-/** For black boxes, the fault period spans at least this many election timeouts, enough for about one outage chain. */
+/**
+ * For black boxes, the fault period spans at least this many election timeouts, which leaves room for about one series
+ * of outages.
+ */
 const MIN_TIMEOUTS = 10;
 
 /** These moments are detected in `servers/src/relay/server-moments.ts`. */
@@ -94,7 +97,8 @@ export class ServiceFaults implements FaultSteering {
   }
 
   isInSwarms(kind: FaultKind, targets: FaultTargets): boolean {
-    // A swarm's delays are much shorter than an election timeout, so leave this kind to triggers, which scale them.
+    // Swarm testing picks delays much shorter than an election timeout. Leave `slow-link` to triggers, which scale
+    // their delays to the timeout.
     if (kind === 'slow-link') return profileOf(this.#scenario).electionMicros === undefined;
     return !FOCUSED_KINDS.includes(kind) && !(targets.areBlackBoxes === true && CLIENT_KINDS.includes(kind));
   }

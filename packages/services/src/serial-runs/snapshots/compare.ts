@@ -1,4 +1,4 @@
-/** Compares snapshots as multisets of rows, up to a renaming of generated values and a tolerance for times. */
+/** Compares snapshots as multisets of rows, allowing for different generated values and slightly different times. */
 import { createHash } from 'node:crypto';
 import { groupBy } from '@barksim/checkers/internal';
 import {
@@ -75,7 +75,10 @@ export function learnVarying(one: Snapshot, other: Snapshot): string[] {
   return [...left.keys()].filter((field) => right.has(field) && left.get(field) !== right.get(field)).sort();
 }
 
-/** Summarizes each field's values. Objects are compared by their keys, so generated keys mark the whole object. */
+/**
+ * Summarizes each field's values. Objects are compared by their keys, so an object with generated keys counts as
+ * generated.
+ */
 function valuesByField(snapshot: Snapshot): Map<string, string> {
   const groups = groupBy(listRows(snapshot).flatMap(listFields), ({ field }) => field);
   return new Map(
@@ -146,7 +149,7 @@ export function findReferences(snapshot: Snapshot, generated: readonly string[])
   return [...new Set(shared.flatMap(([, uses]) => uses.map(({ field }) => field)))];
 }
 
-/** Adds response fields that echo a generated value or a current timestamp, which saves a run to learn them. */
+/** Adds the response fields that echo a generated value or the current time to `noise`, which avoids an extra run. */
 export function withEchoes(noise: Noise, bodies: Snapshot, state: Snapshot): Noise {
   const { generated, times, span } = noise;
   const stored = listRows(state).flatMap(listFields);

@@ -24,7 +24,7 @@ export function describeDifference({ rows }: Difference): string[] {
   });
 }
 
-/** Returns the changes from `before` to `seen`, and those that would lead from there to `complete`. */
+/** Describes what a partial write changed (`before` to `seen`) and what it left out (`seen` to `complete`). */
 export function describePartialWrite(
   { before, seen, complete }: Readonly<Record<'before' | 'seen' | 'complete', Snapshot>>,
   noise: Noise,

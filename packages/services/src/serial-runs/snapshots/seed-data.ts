@@ -9,7 +9,7 @@ interface Change {
   readonly state: Snapshot;
 }
 
-/** Returns the fields that differ between two variants only in rows that no request changes or refers to. */
+/** Returns the fields that differ between two run variants, but only in rows that no request changes or refers to. */
 export function findOnlySeeded(one: Change, other: Change): string[] {
   const written = writtenBy(one);
   const generated = new Set(learnVarying(written, writtenBy(other)));

@@ -12,7 +12,7 @@ const DAY_MILLIS = 24 * HOUR_MILLIS;
 /** Nearly all time zone offsets are a multiple of this. */
 const ZONE_STEP_MILLIS = HOUR_MILLIS / 2;
 
-/** How much later variant 1 starts: a day, an hour, a minute, a second and a millisecond. */
+/** How much later `Script.variant` 1 starts: a day, an hour, a minute, a second and a millisecond. */
 export const OTHER_DATE_MILLIS: number = DAY_MILLIS + HOUR_MILLIS + MINUTE_MILLIS + SECOND_MILLIS + 1;
 /** Tolerance for the two variants' different latencies, and for values rounded to seconds. */
 const VARIANT_SLACK_MILLIS = 2 * SECOND_MILLIS;
@@ -40,7 +40,7 @@ export function millisOf(cell: Cell): number | undefined {
   return Number.isNaN(millis) ? undefined : millis;
 }
 
-/** Returns the fields whose values shift along with variant 1's clock. This excludes times with random jitter. */
+/** Returns the fields whose values shift with the run's start date. This excludes times with random jitter. */
 export function learnTimes(one: Snapshot, other: Snapshot): string[] {
   const left = cellsByField(listRows(one));
   const right = cellsByField(listRows(other));

@@ -100,7 +100,8 @@ export class FileTracer implements FileListener {
       file,
     } as const;
     const { isCertain, isOnStack, origin } = this.#context!;
-    // An async call runs in a later event than its `fs` function, so a line with a pending promise must be awaiting it.
+    // An async system call runs in a later event than its `fs` function, so if the originating line has a pending
+    // promise, it must be awaiting this call.
     const isItsOwn = isCertain === true || isOnStack === true || (origin?.pendingPromises ?? 0) > 0;
     const call = this.#activity.start(start, isItsOwn ? { origin, isCertain: true } : {});
     call.arrive();

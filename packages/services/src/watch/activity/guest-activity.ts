@@ -154,7 +154,7 @@ export class GuestActivity {
     const { origin, isCertain, isOnStack } = context;
     if (origin === undefined) return call;
     if (isCertain === true) call.setOrigin(origin);
-    // A client that writes a batch does so in the context of its first call.
+    // A client library writes a whole batch in the async context of the batch's first call.
     else if (isOnStack === true || !this.#candidates.some((each) => each.origin === origin))
       this.#candidates.push({ call, origin });
     return call;

@@ -58,7 +58,7 @@ export interface SetTimer {
   readonly call: NodeJS.CallSite;
 }
 
-/** What started the running work. Both fields are set if a request set the timer. */
+/** The request or timer that started the running code. Both fields are set if a request set the timer. */
 export interface Trigger {
   readonly request?: HandledRequest | undefined;
   readonly timer?: SetTimer | undefined;
@@ -73,7 +73,7 @@ export interface Context {
   readonly event?: number | undefined;
   /** Whether the origin's line is on the stack. */
   readonly isOnStack?: boolean;
-  /** Whether only Node.js has had control since the line, and none of its streams has queued a write. */
+  /** Whether only Node.js code has run since the origin's line, with no stream queuing a write in between. */
   readonly isCertain?: boolean;
 }
 
@@ -81,7 +81,7 @@ export interface Context {
 const MAX_TRACES_PER_EVENT = 50_000;
 
 const contexts = new WeakMap<object, Context>();
-/** Maps each pending promise to the origin that counts it. */
+/** Maps each pending promise to the origin whose `pendingPromises` includes it. */
 const creators = new WeakMap<object, Origin>();
 /** Number of events that have ended. */
 let eventCount = 0;

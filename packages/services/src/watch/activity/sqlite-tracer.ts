@@ -45,7 +45,7 @@ export class SqliteTracer implements DatabaseListener {
     this.#noteSecrets(secretsOfStatement(sent));
     const { name, verb } = sent.kind;
     const start = { kind: `${name} to ${this.#target}`, ...describeSqlRequest(sent) };
-    // If the user's line is on the stack, there can't be a queue between it and SQLite.
+    // If the user's code is on the stack, it must have made this call, because SQLite calls aren't queued.
     const context = currentContext();
     const isCertain = context.isCertain === true || context.isOnStack === true;
     const call = this.#activity.start(

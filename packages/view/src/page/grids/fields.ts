@@ -1,4 +1,4 @@
-/** Lays out one field across all nodes. Each entry has its own column, unless it is folded in with its neighbors. */
+/** Lays out one field across all nodes. Each entry has its own column, unless it is part of a collapsed range. */
 import type { FieldChange, FieldValue } from '@barksim/debugger';
 import type { ReplicaLog } from '@barksim/sim-core';
 import { chooseColumns } from './logs.ts';
@@ -21,7 +21,7 @@ export interface EntryColumn {
 
 const MAX_LABEL_PARTS = 3;
 const MAX_PART_LENGTH = 24;
-/** Entries are folded if they would need more than this many columns. */
+/** Entries are collapsed if they would need more than this many columns. */
 const ROOM = 4;
 const ORDER = new Intl.Collator('en', { numeric: true });
 
@@ -37,7 +37,9 @@ export function contentAt(changes: readonly FieldChange[], index: number): Field
   return { values, replaced };
 }
 
-/** Returns a field's columns. The first entry that differs between nodes and the first changed entry stay unfolded. */
+/**
+ * Returns a field's columns. Never collapses the first entry that differs between nodes, or the first changed entry.
+ */
 export function arrangeEntries(contents: readonly FieldContent[]): EntryColumn[] {
   const keys = [...new Set(contents.flatMap(({ values, replaced }) => [...values.keys(), ...replaced.keys()]))];
   keys.sort((one, other) => ORDER.compare(String(one), String(other)));
@@ -46,7 +48,7 @@ export function arrangeEntries(contents: readonly FieldContent[]): EntryColumn[]
     const distinct = [...new Set(texts.filter((text) => text !== undefined))];
     return texts.map((text) => (text === undefined ? null : distinct.indexOf(text)));
   });
-  // Reuse the folding logic for Raft logs by treating positions in `keys` as log indexes and variants as terms.
+  // Reuse the logic that collapses Raft logs, treating positions in `keys` as log indexes and variants as terms.
   const outlines = contents.map((_, node): ReplicaLog => {
     const spans = variants.map((column, at) => [column[node] ?? null, at + 1] as const);
     return { firstIndex: 1, commitIndex: 0, spans: spans.filter(([variant], at) => variant !== spans[at + 1]?.[0]) };

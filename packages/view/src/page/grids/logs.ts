@@ -11,7 +11,7 @@ export interface GridRow {
   readonly before: Replica | undefined;
 }
 
-/** A single log index, or a folded range of indexes whose columns would all look the same. */
+/** A single log index, or a collapsed range of indexes whose columns would all look the same. */
 export interface GridColumn {
   readonly first: number;
   readonly last: number;
@@ -22,7 +22,7 @@ export type GridCell =
   | { readonly kind: 'none' | 'snapshot' | 'unknown' | 'hole' }
   | { readonly kind: 'entry'; readonly term: number; readonly isCommitted: boolean; readonly isStored: boolean };
 
-/** The width of a folded column, measured in regular columns. */
+/** The width of a collapsed range, measured in regular columns. */
 const FOLDED_WIDTH = 2;
 const COLORS = 8;
 
@@ -75,7 +75,7 @@ export function cellAt(log: ReplicaLog | undefined, index: number): GridCell {
 
 /**
  * Returns columns that cover every log index. If there would be more than `room`, ranges of identical columns are
- * folded, oldest first. A `marked` index always keeps its own column.
+ * collapsed, oldest first. A `marked` index always keeps its own column.
  */
 export function chooseColumns(logs: readonly ReplicaLog[], marked: readonly number[], room: number): GridColumn[] {
   const start = Math.min(1, ...logs.map(({ firstIndex }) => firstIndex));

@@ -70,7 +70,10 @@ export function eventsOf({ calls, output, crashes }: PaneItems): Set<number> {
   return new Set([...calls.map(({ start }) => start), ...output, ...crashes].map(({ eventIndex }) => eventIndex));
 }
 
-/** Returns the calls that start, end or arrive in an event. Calls in the heading come first, then faulted calls. */
+/**
+ * Returns the calls that start, end or arrive in an event. Calls mentioned in the event's heading come first, followed
+ * by calls that a fault hit.
+ */
 export function callsAt(
   calls: readonly RunCall[],
   index: number | undefined,
