@@ -29,7 +29,8 @@ import { endFaultsEarlier, fewerNodes, startPhaseEarlier } from './simplificatio
 const SHORT_PROFILING_RUN: Micros = 2 * SECOND;
 
 /**
- * Returns a scenario for `simTest`, `assertHolds` and the command line. Throws ScenarioError if an option is invalid.
+ * Defines a scenario that you can run with `simTest`, `assertHolds` or the command line. Throws ScenarioError if an
+ * option is invalid.
  *
  * @example
  * import { defineScenario, nodeProcess } from 'barksim';

@@ -42,7 +42,7 @@ export interface Sample {
   readonly cluster: Cluster;
   readonly checks: CheckList;
   readonly extension: ScenarioExtension | undefined;
-  /** False if runs have a fixed duration. */
+  /** Whether a run continues until its checks hold, rather than having a fixed duration. */
   readonly waits: boolean;
 }
 
@@ -70,7 +70,7 @@ export class Definition {
   readonly faults: FaultPlan;
   readonly bugs: BugList;
   readonly declared: DeclaredNames;
-  /** Undefined if the nodes or the checks depend on the settings. */
+  /** The cluster that all runs share. Undefined if the nodes or the checks depend on the settings. */
   readonly fixedCluster: Cluster | undefined;
   /** Caches the most recent cluster, because each run needs it several times. Runs with the same settings share it. */
   #lastCluster: (Pick<Plan, 'settings'> & { nodeCounts: Plan['nodeCounts']; cluster: Cluster }) | undefined;
@@ -101,7 +101,7 @@ export class Definition {
     if (!isLazy) this.sample();
   }
 
-  /** The extension provided by the sample's programs, if any. */
+  /** The extension that the scenario's programs provide, if any. */
   get extension(): ScenarioExtension | undefined {
     return (this.#found ??= { extension: this.#extend() }).extension;
   }

@@ -9,7 +9,7 @@ import type { ScenarioOptions } from './scenario-options.ts';
 export interface ExploreOptions<Name extends string, Views> extends Partial<ExploreBounds> {
   /** The number of nodes in each group. Default: at most three per server group and two per client group. */
   readonly nodes?: { readonly [Group in Name]?: number };
-  /** Bounds the search with a condition such as `terms <= 2`. States that fail it aren't explored further. */
+  /** Bounds the search with a condition such as `terms <= 2`. States that don't satisfy it aren't explored further. */
   readonly within?: (nodes: Views) => boolean;
   /** For each group, returns the part of the state that matters. States that differ only elsewhere count as one. */
   readonly relevant?: { readonly [Group in Name]?: (state: any) => unknown };

@@ -54,7 +54,10 @@ export interface ScenarioExtension extends Extension, FaultExtension {
   readonly driver: Driver | undefined;
   /** Throws ContractError if a run's nodes or checks conflict with the extension's options. */
   check(cluster: Cluster, checks: CheckList): void;
-  /** Parses the subject of a disabled rule. Returns undefined if the valid names are only known at runtime. */
+  /**
+   * Parses the part after the colon in a `rules.disable` entry. Returns undefined if the valid names are only known at
+   * runtime.
+   */
   readSubject(rule: Rule, subject: string, findGroups: (wanted: string) => readonly string[]): NamedSubject | undefined;
   /** Performs the profiling run, or loads its result from the cache. */
   learn(setup: ProfilingSetup): ActivityProfile;
@@ -64,7 +67,7 @@ export interface ScenarioExtension extends Extension, FaultExtension {
   usualBehavior(): Partial<Plan>;
 }
 
-/** A name in the subject of a disabled rule. */
+/** A name that appears after the colon in a `rules.disable` entry. */
 export interface NamedSubject {
   /** The kind of thing that the name refers to, such as `group`. */
   readonly sort: string;

@@ -50,7 +50,8 @@ export interface FaultOptions<Name extends string = string, Views = any, Setting
   readonly except?: readonly FaultKind[];
   /**
    * The groups affected by crashes, pauses, clock faults and disk faults. Default: all groups except stubs. By default,
-   * `createClient` clients are also exempt from disk faults, and from all of these faults if `kinds` is `common`.
+   * `createClient` clients never get disk faults. If `kinds` is `common`, they are exempt from the other three types
+   * too.
    */
   readonly on?: readonly Name[];
   /** The most damage that the system is designed to survive. */

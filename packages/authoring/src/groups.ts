@@ -124,7 +124,9 @@ type ViewOf<G> = G extends readonly [number, infer P]
     ? readonly NodeView<StateOf<P>>[]
     : NodeView<StateOf<G>>;
 
-/** The nodes by group, as checks see them. Each group is a list, or a single node if it is just a bare program. */
+/**
+ * The nodes by group, as checks see them. Each group is a list, or a single node if it was declared as a bare program.
+ */
 export type ViewsOf<G extends Groups> = { readonly [Name in keyof G]: ViewOf<G[Name]> };
 
 /** Programs by group name. */
@@ -167,7 +169,7 @@ interface PlacedGroup extends DetailedGroup, Pick<NodeSpec, 'moments'> {
 
 export class Cluster {
   readonly roster: Roster;
-  /** Indexed by node id. */
+  /** The kind of each node, indexed by node id. */
   readonly nodeKinds: readonly NodeKind[];
   readonly #groups: readonly PlacedGroup[];
   readonly #hasDriver: boolean;
@@ -213,7 +215,7 @@ export class Cluster {
   }
 
   groupOf(node: NodeId): string {
-    // Ids are consecutive.
+    // A group's node ids are consecutive.
     return this.#groups.find(({ ids }) => node <= ids.at(-1)!)!.name;
   }
 

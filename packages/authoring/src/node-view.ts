@@ -8,13 +8,16 @@ export interface NodeView<State = any> {
   /** The node's state. If the node is down, this is its last state before the crash. */
   readonly state: State;
   readonly isUp: boolean;
-  /** The data that would survive a power loss now. */
+  /** The data that would survive if the node lost power right now. */
   readonly disk: DurableView;
   /** The current time on the node's monotonic clock. */
   readonly clockMicros: Micros;
 }
 
-/** Returns the node that currently has a role, or its id. If there is none, faults that target the role are skipped. */
+/**
+ * Returns the node that currently has a role, such as the leader, or that node's id. If no node has the role, faults
+ * that target the role are skipped.
+ */
 export type Role<Views = any, Settings = any> = (
   nodes: Views,
   run: { readonly view: WorldView; readonly settings: Settings },

@@ -25,13 +25,15 @@ export const PROFILING_SEED = 'timeouts';
 const DEFAULT_TIMEOUT: Micros = 100 * MILLISECOND;
 /** A timeout is attributed to a call if it is set within this time before or after the call. */
 const NEAR_MICROS: Micros = 10 * MILLISECOND;
-/** A route counts as busy once an exchange reaches this many hops, since it could get much longer in another run. */
+/** A message route counts as busy once a message chain reaches this many hops, since it may be longer in other runs. */
 const BUSY_HOPS = 100;
 
 /** All the timers that share a call site or a timer type. */
 interface TimerUse {
   readonly delays: Micros[];
-  /** Whether the program ever reset or canceled one of them. This distinguishes timeouts from periodic timers. */
+  /**
+   * Whether the program ever reset or canceled one of these timers. This distinguishes timeouts from periodic timers.
+   */
   isTimeout: boolean;
 }
 

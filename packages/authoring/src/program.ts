@@ -79,7 +79,7 @@ export interface Program<State, Message extends Typed> {
   };
   /** A handler for each timer. */
   readonly timers?: Readonly<Record<string, (state: State, node: Node<Message>, data: any) => void>>;
-  /** For clients: the data type of the operations that they record, or `transactions`. */
+  /** For clients, the model that their operations are checked against, such as `keyValue()`, or `transactions`. */
   readonly records?: Specification | 'transactions';
 }
 
@@ -106,7 +106,7 @@ export function program<State, Message extends Typed>(table: Program<State, Mess
 
 /** A cluster's node names and groups. */
 export interface Roster {
-  /** Indexed by node id. */
+  /** The node names, indexed by node id. */
   readonly names: readonly string[];
   readonly groups: Readonly<Record<string, readonly NodeId[]>>;
 }

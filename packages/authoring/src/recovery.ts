@@ -27,7 +27,7 @@ const BUSY_GRACE_PERIOD = { micros: 2 * MINUTE, events: 10_000 };
 interface RecoveringRun {
   readonly faults: readonly Fault[];
   readonly faultsEndMicros: Micros;
-  /** Indexed by node id. */
+  /** The kind of each node, indexed by node id. */
   readonly nodeKinds: readonly NodeKind[];
 }
 

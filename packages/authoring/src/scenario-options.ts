@@ -45,13 +45,13 @@ export interface ScenarioOptions<G extends Groups, Settings> extends AddedOption
   readonly duration?: Duration;
   /**
    * How long the system has to recover after the faults end. By then, the final checks must hold, and all requests and
-   * calls must have finished. Default: 1 minute, or 6 minutes with processes. If the system stays busy, the checks may
-   * give up after only 2 of those 6 minutes.
+   * calls must have finished. Default: 1 minute, or 6 minutes with processes. The 6-minute default can drop to 2
+   * minutes if the system keeps generating many events.
    */
   readonly recoversWithin?: Duration;
   /**
-   * The date that processes see at the start of a run, such as `'2026-03-29T00:59:55Z'`. Default: November 14, 2023.
-   * On other nodes, the wall clock always starts at 0.
+   * The date that processes see at the start of a run, such as `'2026-03-29T00:59:55Z'`. Default: November 14, 2023. On
+   * nodes that aren't processes, the wall clock always starts at 0.
    */
   readonly startDate?: string | Date;
 
@@ -64,7 +64,7 @@ export interface ScenarioOptions<G extends Groups, Settings> extends AddedOption
 
   /** Known bugs to plant with `--bug NAME`. Map each bug's name to its programs by group, or pass a list of bugs. */
   readonly bugs?: KnownBugs<Extract<keyof G, string>>;
-  /** The small cluster for `barksim explore`, which tries every order of events. */
+  /** The cluster size and limits for `barksim explore`, which tries every possible order of events. */
   readonly explore?: ExploreOptions<Extract<keyof G, string>, ViewsOf<G>>;
 }
 
@@ -72,10 +72,15 @@ export interface ScenarioOptions<G extends Groups, Settings> extends AddedOption
 export interface RuleOptions {
   /** Built-in rules to turn off, such as `process/answers`, or `process/answers:feed` for one group. */
   readonly disable?: readonly DisabledRule[];
-  /** Findings that shouldn't fail the test. Map each report title to your reason. Campaigns list unused entries. */
+  /**
+   * Findings that shouldn't fail the test. Map each finding's title to your reason for accepting it. Campaigns list
+   * unused entries.
+   */
   readonly accept?: Readonly<Record<string, string>>;
   /** Whether warnings from built-in rules also fail the test. Default: false. */
   readonly failOnWarnings?: boolean;
-  /** Coverage that a few hundred seeds should reach, such as `fault/crash`. Campaigns list any that they missed. */
+  /**
+   * Coverage points that a few hundred seeds should hit, such as `fault/crash`. Campaigns list any that they missed.
+   */
   readonly expectedCoverage?: readonly string[];
 }

@@ -86,7 +86,7 @@ class PathSchedule {
       for (const effect of effects.slice(effectsBeforeCrash)) this.#add(node, effect);
     }
     for (const [place, { on, isTimer }] of this.#pending.entries()) {
-      // A stuck run handles the remaining events after the path. Any other run ends before they are due.
+      // To confirm a stuck state, run the remaining events after the path. Other runs end before those events are due.
       const isLeft = isTimer ? isStuck : !losesMessages;
       if (isLeft) this.#interventions.push({ on, action: 'at', atMicros: timeOf(path.length) + 1 + place });
       else this.#interventions.push({ on, action: isTimer ? 'never' : 'drop' });

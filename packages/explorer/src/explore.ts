@@ -10,7 +10,7 @@ export interface ExplorationOptions {
   readonly bounds?: Partial<ExploreBounds>;
   /** Set to false to ignore the scenario's `explore.symmetric` option. Default: true. */
   readonly symmetry?: boolean;
-  /** Ends the search after this many states. Default: 10 million, which take about 1 GB of memory. */
+  /** Ends the search after this many states. Default: 10 million, which uses about 1 GB of memory. */
   readonly maxStates?: number;
 }
 

@@ -20,7 +20,7 @@ import { SearchDisk, type DiskData } from './search-disk.ts';
 export interface NodeSnapshot {
   readonly state: unknown;
   readonly disk: DiskData;
-  /** Absent if all writes are durable. */
+  /** The disk's durable contents. Absent if all writes are durable. */
   readonly durable?: DiskData;
   readonly timers: readonly (readonly [TimerId, Typed])[];
   readonly invokedCount: number;

@@ -22,7 +22,7 @@ import type { StateSpaceOptions } from './state-space.ts';
 import { StateTable } from './state-table.ts';
 import { notSymmetric, type Permutation } from './symmetry.ts';
 
-/** Only call its methods with states in which every node has booted. */
+/** Checks properties in a search state. Every node in that state must have booted. */
 export class PropertyChecker {
   readonly #view: SearchView;
   readonly #scope: ExploreScope;
@@ -93,7 +93,7 @@ export class PropertyChecker {
     });
   }
 
-  /** Whether the scenario lets the search continue from this state, or from one of its mirror images. */
+  /** Whether the scenario lets the search continue from this state, or from a symmetric equivalent. */
   isWithin(state: Int32Array): boolean {
     const { isWithin } = this.#scope;
     if (isWithin === undefined) return true;
@@ -103,7 +103,7 @@ export class PropertyChecker {
     );
   }
 
-  /** Checks a state. If it passes, its mirror images must pass too, because the search skips them. */
+  /** Checks a state. If it passes, its symmetric equivalents must pass too, because the search skips them. */
   #checkWithImages(
     state: Int32Array,
     check: (nodes?: readonly NodeId[]) => StepViolation | undefined,

@@ -43,7 +43,8 @@ export interface SearchProgress {
 
 export interface SearchResult extends SearchProgress {
   /**
-   * Why the search ended. `complete` means it covered every run within the bounds, and `limit` that it ran out of room.
+   * Why the search ended. `complete` means it covered every run within the bounds, and `limit` that it hit its state or
+   * memory limit.
    */
   readonly end: 'complete' | 'limit' | 'violation';
   readonly violation: FoundViolation | undefined;
@@ -148,7 +149,7 @@ export class Search {
     return hasBooted ? this.#checker.check(next, node) : undefined;
   }
 
-  /** Whether this state or any of its mirror images has already been visited. */
+  /** Whether this state or a symmetric equivalent has already been visited. */
   #hasImageOf(state: Int32Array): boolean {
     if (this.#states.find(state) >= 0) return true;
     for (const permutation of this.#permutations) {

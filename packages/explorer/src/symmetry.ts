@@ -37,7 +37,7 @@ export class Symmetry {
     for (const permutation of this.permutations) {
       const { nodes, states, messages } = permutation;
       const image = { node: nodes[node]!, state: states[state]!, event: event < 0 ? event : messages[event]! };
-      // Computing the image's outcomes mirrors them too, so the mapping also covers images of images.
+      // Computing the mirrored event's outcomes mirrors those too, so the mapping covers repeated permutations.
       const left = [...this.#nodes.outcomesOf(image.node, image.state, image.event)];
       const isMirrored = outcomes.every((outcome) => {
         const shape = this.#shapeOf(outcome, nodes);

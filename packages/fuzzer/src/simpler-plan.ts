@@ -38,7 +38,7 @@ export function renumberNodes(plan: Plan, before: readonly string[], after: read
     }),
     ...(rounds && { rounds: { ...rounds, nodes: rounds.nodes.flatMap((id) => ids.get(id) ?? []), repeats: [] } }),
     faults: plan.faults.flatMap((fault) => renumber(fault, ids) ?? []),
-    // The core must be chosen again, because it may be too small now.
+    // Let the liveness phase choose its nodes again, because too few of them may remain.
     ...(liveness === undefined ? {} : { liveness: { ...liveness, core: null } }),
   };
 }

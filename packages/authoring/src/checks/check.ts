@@ -40,7 +40,7 @@ export interface Checker {
   readonly countedAs?: string | undefined;
   /** Returns a copy of the check that is counted under another name. Only single-property checks support this. */
   readonly countAs?: (name: string) => Checker;
-  /** The properties whose violation counts as harm. Default: none. */
+  /** The properties whose violation is user-visible harm, such as data loss. Default: none. */
   readonly harms?: Harms;
   /** Whether a run without a fixed duration continues until the check holds. */
   readonly waits?: boolean;
@@ -56,7 +56,7 @@ export interface Checker {
   readonly observe?: (view: WorldView, report: Reporter, run: CheckedRun) => Observer;
   /** Returns a condition that must hold at a virtual time. `observerOf` returns this check's observer for a world. */
   readonly deadline?: (run: CheckedRun, observerOf: (view: WorldView) => Observer | undefined) => Deadline;
-  /** Ends some runs with a liveness phase. */
+  /** Options for the liveness phase that this check adds to the end of some runs. */
   readonly phase?: LivenessOptions;
   /** Provides roles, faults and a narrator for a group. */
   readonly kit?: Kit;
@@ -65,7 +65,7 @@ export interface Checker {
 /** A run's cluster, as seen by its checks. */
 export interface CheckedCluster {
   readonly roster: Roster;
-  /** Indexed by node id. */
+  /** The kind of each node, indexed by node id. */
   readonly nodeKinds: readonly NodeKind[];
   /** Returns live views of the nodes, by group. */
   view(view: WorldView): Readonly<Record<string, NodeView | readonly NodeView[]>>;

@@ -15,7 +15,7 @@ export type Condition<Views = any> = (nodes: Views, moment: Moment) => CheckResu
 
 /**
  * A property's name. In the object form, `expected` describes the property in reports, `applies` decides when the check
- * runs, and `harm` says what kind of harm a violation causes.
+ * runs, and `harm` says what kind of user-visible harm a violation causes.
  */
 export type PropertyName = string | Pick<Property, 'name' | 'expected' | 'applies' | 'harm'>;
 
@@ -49,8 +49,8 @@ export function eventually<Views = any>(name: PropertyName, condition: Condition
 }
 
 /**
- * Returns a check whose condition must hold at a virtual time. The time may be a function of the run, such as
- * `({ faultsEndMicros }) => faultsEndMicros + 2 * SECOND`.
+ * Returns a check whose condition must hold at the given virtual time. You can also pass a function that computes the
+ * time, such as `({ faultsEndMicros }) => faultsEndMicros + 2 * SECOND`.
  *
  * @example
  * import { at } from 'barksim';

@@ -23,7 +23,7 @@ export interface Kit {
   readonly epoch: (state: unknown) => number | string;
   /** Creates a narrator. The group's `narrator` takes precedence. `own` is the program's narrator, if any. */
   narrate(servers: readonly NodeId[], own?: Narrator): Narrator;
-  /** Added to the narrator, even if the group supplies its own narrator. */
+  /** Returns a node's copy of the replicated log. Used even if the group supplies its own narrator. */
   readonly replica: NonNullable<Narrator['replica']>;
   /** The moments at which a trigger can start a fault, such as a node winning an election. */
   readonly moments: Moments;
@@ -35,7 +35,9 @@ export interface Kit {
   survives(kind: FaultKind): boolean;
   /** The fault kinds to use if the scenario doesn't list any. */
   readonly defaultFaults?: readonly FaultKind[];
-  /** Returns the situations to pick from. A run skips any that need a fault kind that the scenario doesn't allow. */
+  /**
+   * Returns the scripted fault combinations. A run skips any that need a fault kind that the scenario doesn't allow.
+   */
   listSituations(cluster: KitCluster): readonly Situation<undefined>[];
 }
 

@@ -28,7 +28,7 @@ import { findWaitingClient } from './history-properties.ts';
  * operation.
  */
 export interface LivenessOptions<Settings = any> extends Partial<Omit<LivenessDemand, 'check' | 'isDrawn'>> {
-  /** How long the core has to make progress, such as `'5s'`. */
+  /** How long the healed nodes have to make progress, such as `'5s'`. */
   readonly within: Duration;
   /** Checks for progress, returning the same values as an `always` condition. `begun` is the result of `begin`. */
   check?(view: WorldView, core: LivenessCore, begun: any): CheckResult;

@@ -12,7 +12,7 @@ import type {
 } from '@barksim/sim-core';
 import type { NodeView } from '../node-view.ts';
 
-/** The history and the last event, for checks that need more than the nodes. */
+/** The client operation history and the last event, for checks that need more than the nodes. */
 export interface Moment {
   /** The node that handled the last event. Undefined if the event affected no node, or several nodes. */
   readonly node: NodeView | undefined;
@@ -30,13 +30,13 @@ export interface Property {
   readonly countedAs?: string;
   /** Describes the property in reports. Default: `name`. */
   readonly expected?: string;
-  /** The kind of harm that a violation causes, such as `loss`. If omitted, the property is a rule. */
+  /** The user-visible harm that a violation causes, such as `loss`. Omit it for an internal invariant. */
   readonly harm?: Harm;
   /** Whether an invalid history stays invalid as operations are added. If so, the check can also run before the end. */
   readonly isPrefixClosed?: boolean;
   /** Whether the property runs no user code, so that `name` and `expected` fully identify it. */
   readonly isReadyMade?: boolean;
-  /** The things that a violation involves. Only used by timed checks and `eventually`. */
+  /** The data involved in a violation, such as a query's tables. Only used by `at` and `eventually`. */
   readonly about?: Deadline['about'];
   /**
    * When to check: after every event, at the end of the run, or at a virtual time (which a shortened run may not
@@ -72,7 +72,7 @@ export interface RunFacts extends RunRules {
   readonly faultsEndMicros: Micros;
   /** The planned duration. A run with a `gracePeriod` may last longer. */
   readonly durationMicros: Micros;
-  /** Undefined if the run has a fixed duration. */
+  /** How long the system has to recover. Undefined if the run has a fixed duration. */
   readonly gracePeriod?: GracePeriod | undefined;
 }
 
@@ -86,7 +86,7 @@ export interface Finding {
   readonly at?: EventPosition;
   /** The index of an earlier event that conflicts with the violating one. */
   readonly evidence?: number;
-  /** The things that the violation involves, such as operations. */
+  /** The data involved in the violation, such as the conflicting operations. */
   readonly about?: Deadline['about'];
   /** Set if the check gave up. `seen` then contains the reason. */
   readonly isUndecided?: true;

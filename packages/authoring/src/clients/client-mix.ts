@@ -5,7 +5,7 @@ import type { ClientRun } from './client-program.ts';
 /** Probability that a run without triggers or rounds uses a random mix. */
 const MIX_PPM = 250_000;
 
-/** Runs with triggers or rounds look for data loss, so they always get a mix, usually one that never overwrites. */
+/** Runs with triggers or rounds look for data loss, so they always use a random mix, usually append-only. */
 export function drawClientMix(random: RandomStream, hasTriggers: boolean): Pick<Plan, 'clientMix'> {
   if (!hasTriggers && !random.chance(MIX_PPM)) return {};
   const onlyAppends = random.chance(hasTriggers ? 700_000 : 400_000);

@@ -40,7 +40,7 @@ export interface ClientOptions<Request extends ClientRequest, Message extends Ty
 export interface Answer {
   /** The request's id. Replies to earlier requests are ignored. */
   readonly id: number;
-  /** Absent for operations without a result, such as a write. */
+  /** The operation's result. Omit it for operations that return nothing, such as writes. */
   readonly result?: unknown;
   /** `refused` means that the operation didn't take effect and never will. With `retry`, the client retries in 1 ms. */
   readonly outcome?: 'ok' | 'refused' | 'retry';
@@ -55,7 +55,7 @@ export interface Workload<Request extends ClientRequest> {
    */
   draw(random: RandomStream, id: number, name: string, last: LastOperation | null, mix: ClientMix | null): Request;
   /**
-   * Returns the reads that verify that a request's effect wasn't lost, keyed by the item they read. Once the faults
+   * Returns read requests that detect whether this request's write was lost, keyed by the item to read. Once the faults
    * have ended, the client sends each read with a new id. Default: no reads.
    */
   readBack?(request: Request): Readonly<Record<string, Request>>;
@@ -77,7 +77,7 @@ export interface ClientState {
   retryTimer: TimerId;
   lastId: number;
   last: LastOperation | null;
-  /** Null in an exhaustive search. */
+  /** The client's options for this run. Null in an exhaustive search. */
   readonly run: ClientRun | null;
   /** The `readBack` reads that are still outstanding. Null once they are all done. */
   unread: Record<string, ClientRequest> | null;
@@ -88,7 +88,7 @@ export interface ClientState {
 /** The per-run options that a scenario passes to ready-made clients. */
 export interface ClientRun {
   readonly mix: ClientMix | null;
-  /** Null if faults never end. */
+  /** The time by which all faults have ended, or null if they never end. */
   readonly faultsEndMicros: Micros | null;
 }
 

@@ -45,7 +45,10 @@ export function withLiveness(definition: Definition, plan: Plan, streams: Random
   return withPhase(plan, phase!, definition.faultsEndOf(plan) ?? definition.durationMicros, streams);
 }
 
-/** Adds the drawn faults. Faults delay the work, so in an open-ended run, call faults stay active for late calls. */
+/**
+ * Adds the drawn faults to the plan. If the run has no fixed duration, call faults stay active longer, because faults
+ * can delay the workload's calls.
+ */
 function withDrawn(definition: Definition, plan: Plan, drawn: Plan['faults']): Plan {
   const { waits, checks } = definition.sample();
   const mayWait = waits && definition.faultOptions.until === undefined && checks.phase === undefined;
@@ -101,7 +104,7 @@ function withWork(definition: Definition, plan: Plan, streams: RandomStreams, ha
   return definition.driver?.addWork(plan, streams, hasFaults) ?? plan;
 }
 
-/** Returns undefined if the scenario has no kit. */
+/** Returns the kit's settings for drawing faults, or undefined if the scenario has no kit. */
 function describeProtocol(definition: Definition, plan: Plan, targets: FaultTargets): KnownProtocol | undefined {
   const { faults, profile } = definition;
   const { kit, checkers } = definition.checksFor(plan.settings);

@@ -1,4 +1,4 @@
-/** Limits rounds to the nodes and fault kinds that the scenario allows. */
+/** Limits fault rounds (a series of shifting partitions) to the nodes and fault kinds that the scenario allows. */
 import { ROUND_KINDS, SeededStreams, type FaultKind, type NodeId, type Plan, type RoundScope } from '@barksim/sim-core';
 import { serversOf, type Kit } from '../checks/kit.ts';
 import type { Definition } from '../definition.ts';
@@ -17,7 +17,7 @@ const ASSUMED_TIMEOUTS = 20;
 
 const samples = new WeakMap<Definition, readonly DrawnRun<unknown>[]>();
 
-/** Returns undefined if the scenario draws none of the kinds that rounds use. */
+/** Returns the limits for fault rounds, or undefined if the scenario allows none of the fault kinds that they use. */
 export function roundScopeOf(definition: Definition, plan: Plan): RoundScope | undefined {
   const fromMicros = definition.driver?.startMicros ?? 0;
   const untilMicros = definition.faultsEndOf(plan) ?? definition.durationMicros;

@@ -7,7 +7,7 @@ export type Source = keyof RaftView | keyof RaftKitOptions;
 
 interface PropertyDefinition {
   readonly expected: string;
-  /** The property is only checked if all of these are provided. */
+  /** The view fields and options that must be provided for the property to be checked. */
   readonly needs: readonly Source[];
 }
 
@@ -139,8 +139,8 @@ export const SOUND_WITH_LAG: ReadonlySet<RaftProperty> = new Set([
 ] as const);
 
 /**
- * The properties whose violation counts as harm. The rest are rules: even a leader that is missing a committed entry
- * might be replaced before it overwrites anything.
+ * The properties whose violation is user-visible harm. The rest are internal invariants: even a leader that is missing
+ * a committed entry might be replaced before it overwrites anything.
  */
 export const HARMS_OF_RAFT = {
   'raft/election-safety': 'two-leaders',

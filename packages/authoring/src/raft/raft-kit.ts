@@ -15,7 +15,7 @@ import { electionTimeoutOf, listSituations } from './situations.ts';
 import { withKitSpelling } from './spellings.ts';
 import type { KitOptions, RaftDiskView, RaftKitOptions, RaftView } from './views.ts';
 
-/** A smaller number was probably meant as milliseconds rather than microseconds. */
+/** The minimum numeric election timeout. A smaller number was probably meant as milliseconds, not microseconds. */
 const MIN_NUMERIC_TIMEOUT = 20_000;
 
 const DISK = s.object<RaftDiskView>(
@@ -45,7 +45,7 @@ const OPTIONS = s.object<RaftKitOptions>(
 
 /** A cluster gets at least this many election timeouts to recover. */
 const RECOVERY_TIMEOUTS = 100;
-/** After that, this many events mean the cluster is stuck. A quieter one might just be waiting for a long timer. */
+/** A cluster that misses its recovery time is stuck after this many events. Until then, a long timer may be pending. */
 const RECOVERY_EVENTS = 30_000;
 
 /**
@@ -79,7 +79,7 @@ export function raftKit<State = any, Entry = any, Message = any>(
       leader: findBest(kit, isLeader, ({ term }) => term),
       // The most likely next leader.
       'best-follower': findBest(kit, isVotingFollower, lastIndexOf),
-      // It must not become the next leader if it lacks committed entries.
+      // This follower must not become the next leader if it lacks committed entries.
       'worst-follower': findBest(kit, isVotingFollower, (each) => -lastIndexOf(each)),
     },
     epoch(state) {

@@ -110,7 +110,7 @@ export class RaftObserver implements Observer {
     this.#claims = [];
     this.#replies = [];
     known.isKnown = false;
-    // It may have started an election.
+    // The interrupted handler may have started an election.
     memory.unseenTerm = Math.max(memory.unseenTerm, known.term + 1);
   }
 
@@ -243,7 +243,7 @@ export class RaftObserver implements Observer {
     checkRestart(this.#run, node);
   }
 
-  /** The `electionTimeout` option, or else the time until the first election. Infinity if there hasn't been one. */
+  /** The `electionTimeout` option, falling back to the time of the first election, or Infinity before that. */
   get electionMicros(): Micros {
     const { kit, memory } = this.#run;
     return kit.electionMicros ?? Math.max(memory.firstElectionMicros ?? Infinity, PAPER_ELECTION_MICROS);

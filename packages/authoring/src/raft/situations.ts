@@ -20,7 +20,7 @@ interface Drawing extends KitCluster {
 }
 
 interface RaftSituation extends Omit<Situation<KitCluster>, 'draw'> {
-  /** Whether it crashes nodes, which rules it out for nodes without a disk. */
+  /** Whether the situation crashes nodes, which rules it out for nodes without a disk. */
   readonly restarts: boolean;
   readonly draw: (drawing: Drawing) => Fault[];
 }
@@ -114,12 +114,12 @@ function drawIsolatedLeader(drawing: Drawing): Fault[] {
   return [{ kind: 'partition', groups: [['leader'], drawing.servers], ...drawWindow(drawing, 1, 6) }];
 }
 
-/** The followers hear the leader, but it does not hear them. */
+/** The leader's messages reach the followers, but their replies are lost. */
 function drawDeafLeader(drawing: Drawing): Fault[] {
   return [{ kind: 'one-way-partition', from: drawing.servers, to: ['leader'], ...drawWindow(drawing, 1, 6) }];
 }
 
-/** The others elect a new leader, but the old one doesn't find out, because it only receives replayed messages. */
+/** The followers elect a new leader, but the old one doesn't find out, because it only receives replayed messages. */
 function drawOldMessages(drawing: Drawing): Fault[] {
   const { random, servers, timeoutMicros, endMicros } = drawing;
   const length = Math.min(random.int(4, 8) * timeoutMicros, Math.floor(endMicros / 2));
@@ -135,7 +135,9 @@ function drawOldMessages(drawing: Drawing): Fault[] {
   ];
 }
 
-/** Elections keep failing while clients are idle, so no new entries set the logs apart or help commit older ones. */
+/**
+ * Elections keep failing while clients are idle, so there are no new entries to distinguish logs or commit older ones.
+ */
 function drawIdleAndLossy(drawing: Drawing): Fault[] {
   const { random, servers, clients, timeoutMicros } = drawing;
   const { at, until } = drawWindow(drawing, 6, 16);
@@ -156,7 +158,7 @@ function drawSlowElections(drawing: Drawing): Fault[] {
   }));
 }
 
-/** The leader crashes. During the election, nodes crash and are back before the others notice. */
+/** The leader crashes. During the election, nodes crash and restart before the others notice. */
 function drawQuickRestarts(drawing: Drawing): Fault[] {
   const { random, servers, timeoutMicros } = drawing;
   const { at, until } = drawWindow(drawing, 2, 4);
@@ -277,7 +279,7 @@ function drawTornFiles(drawing: Drawing): Fault[] {
   ];
 }
 
-/** A node falls behind. When it returns, a minority of the others is lost permanently. The rest must recover alone. */
+/** A node falls behind. When it returns, a minority of its peers fails permanently, and the survivors must recover. */
 function drawLostMinority(drawing: Drawing): Fault[] {
   const { random, servers } = drawing;
   const [behind, ...others] = shuffled(random, servers);

@@ -19,7 +19,8 @@ export interface RaftKitOptions<State = any, Entry = any, Message = any> {
   readonly contentOf?: (entry: Entry) => unknown;
   /**
    * Reads the data that would survive a power loss, so that the kit can detect a missing sync without a crash. Use
-   * `none` if the nodes don't store anything: the kit then won't crash them by default, or check what they remember.
+   * `none` if the nodes don't store anything: the kit then won't crash them by default, or check their state after a
+   * restart.
    */
   readonly disk?: RaftDiskView | 'none';
   /** Your implementation's id for each node, in group order, such as `{ n1: 1, n2: 2, n3: 3 }`. */
@@ -38,24 +39,24 @@ export interface RaftKitOptions<State = any, Entry = any, Message = any> {
   readonly message?: (message: Message) => RaftMessageView | readonly (RaftMessageView | undefined)[] | undefined;
   /** Returns extra details for stories to show after a node's role and log, such as its application state. */
   readonly describe?: (state: State) => string;
-  /** Adds what the kit can't see to its stories, such as the command in an entry. */
+  /** Adds application details to failure stories, such as the command in a log entry. */
   readonly story?: RaftStory<State, Entry, Message>;
-  /** The shortest election timeout. The kit's faults last a few times as long. Default: guessed from the timers. */
+  /** The minimum election timeout, used to scale fault durations. Default: inferred from the nodes' timers. */
   readonly electionTimeout?: Duration;
   /**
-   * Also checks the rules in figure 2 that aren't needed for safety: a node stores its term before sending any message,
-   * and a match index never decreases or reaches the next index. Default: false.
+   * Also checks the rules in figure 2 of the Raft paper that aren't needed for safety: a node stores its term before
+   * sending any message, and a match index never decreases or reaches the next index. Default: false.
    */
   readonly followsFigure2?: boolean;
   /** Properties to skip because your implementation doesn't guarantee them, such as `raft/commits-own-term`. */
   readonly except?: readonly RaftProperty[];
 }
 
-/** Additions to the kit's stories. The sentences from `event` follow the kit's own. */
+/** Custom text for failure stories. Sentences returned by `event` appear after the built-in ones. */
 export interface RaftStory<State, Entry, Message> extends Pick<Narrator<State, Message>, 'event' | 'isRoutine'> {
   /** Describes the content of an entry that a node appends, such as `put x 7`. */
   entry?(entry: Entry, event: NarratedEvent<State>): string | undefined;
-  /** Names a message. Return undefined to keep the kit's name for it. */
+  /** Returns a label for a message, or undefined to use the default label. */
   message?(message: Message): string | undefined;
 }
 
@@ -68,11 +69,13 @@ export type RaftNode = string | NodeId;
 /** A node's Raft state. Leave out any fields that your implementation doesn't have. */
 export interface RaftView<Entry = any> {
   readonly term: number;
-  /** A learner is a follower. A pre-candidate asks for pre-votes, and is still in its old term. */
+  /**
+   * The node's role. Report learners as followers. A pre-candidate requests pre-votes without incrementing its term.
+   */
   readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader';
-  /** The node it voted for in `term`. Null or -1 if it hasn't voted. */
+  /** The candidate that this node voted for in `term`. Null or -1 if it hasn't voted. */
   readonly votedFor?: RaftNode | null | undefined;
-  /** The leader of `term`, as far as the node knows. Null or -1 for none. */
+  /** The leader of `term`, as far as the node knows. Null or -1 if unknown. */
   readonly leader?: RaftNode | null | undefined;
   /**
    * The log, or just its tail. Exposed values are copied, so a process should only expose its uncommitted entries and a
@@ -87,11 +90,11 @@ export interface RaftView<Entry = any> {
   readonly lastApplied?: number | undefined;
   /** The last index that the node's snapshot covers, or 0. Leave it out if `log` is only the log's tail. */
   readonly snapshotIndex?: number | undefined;
-  /** A leader's match index for each node, in group order. Ignored in other roles. */
+  /** A leader's match index for each node, in group order. Ignored unless the node is the leader. */
   readonly matchIndex?: readonly (number | undefined)[] | undefined;
-  /** Like `matchIndex`. Checked only with `followsFigure2`. */
+  /** A leader's next index for each node, in group order. Only checked with `followsFigure2`. */
   readonly nextIndex?: readonly (number | undefined)[] | undefined;
-  /** The configuration that the node uses for its quorums. Default: all nodes of the group are voters. */
+  /** The configuration that the node uses for its quorums. Default: every node in the group is a voter. */
   readonly members?: RaftMembers | undefined;
   /** Whether the node has detected data loss on its disk. The kit allows the loss if that disk had a fault. */
   readonly hasLostData?: boolean | undefined;
@@ -100,7 +103,7 @@ export interface RaftView<Entry = any> {
 /** A cluster configuration (Raft dissertation, chapter 4). Extra fields are ignored. */
 export interface RaftMembers {
   readonly voters: readonly RaftNode[];
-  /** The old voters of a joint configuration. */
+  /** The voters in the old configuration, during joint consensus. */
   readonly outgoing?: readonly RaftNode[] | undefined;
   readonly learners?: readonly RaftNode[] | undefined;
 }
@@ -123,7 +126,7 @@ export interface RaftPacket {
   readonly to: string;
   /** The message body, as a Buffer. */
   readonly bytes: any;
-  /** The parsed bytes, if they are a JSON object or array. */
+  /** The body parsed as JSON, if it is a JSON object or array. */
   readonly json: any;
   /** The HTTP or gRPC path, such as `/raft.Raft/RequestVote`. A response has the same path as its request. */
   readonly path?: string;
@@ -150,7 +153,7 @@ export type RaftMessageView =
       readonly prevLogIndex: number;
       readonly prevLogTerm: number;
     }
-  /** Also used for snapshot replies. On success, it acknowledges all entries up to `matchIndex` (null if unknown). */
+  /** A reply to AppendEntries or a snapshot. Success acknowledges all entries up to `matchIndex` (null if unknown). */
   | {
       readonly type: 'append-reply';
       readonly term: number;

@@ -25,11 +25,13 @@ import type { AllowedFaults, KnownProtocol } from './steering.ts';
 import { CallTargeter } from './targeted-faults.ts';
 
 const RARE_MOMENTS_PER_RUN = 4;
-/** The share of state machine runs that use rounds. */
+/** The share of state machine runs that use fault rounds, in parts per million. */
 const ROUNDS_PPM = 667_000;
 /** Processes get a limited number of rounds, because rounds restart nodes and processes are slow to boot. */
 const MAX_PROCESS_ROUNDS = 30;
-/** A kit can't see a black box's syncs and replies, so this share of trigger runs bypasses the kit to target them. */
+/**
+ * A kit can't see a real server's syncs and replies, so this share of runs with triggers targets them without the kit.
+ */
 const BLACK_BOX_TRIGGERS_PPM = 250_000;
 
 interface RunOptions {
@@ -37,11 +39,11 @@ interface RunOptions {
   readonly targets: FaultTargets;
   readonly profile: ActivityProfile;
   readonly protocol: KnownProtocol | undefined;
-  /** Returns undefined if the run can't use rounds. */
+  /** Returns the limits for fault rounds, or undefined if the run can't use them. */
   readonly findRoundScope: () => RoundScope | undefined;
 }
 
-/** Returns the sort of run that a seed gets. */
+/** Returns the fault strategy for a seed, such as a swarm or targeted faults. */
 export function runMixOf(
   allowed: AllowedFaults,
   seed: string,
@@ -67,7 +69,7 @@ export function drawRunFaults(
   // Rounds achieve little without partitions, and stop advancing once a protocol without timers goes idle.
   const hasPartitions = rounds !== undefined && rounds.nodes.length > 1 && rounds.kinds.includes('partition');
   const mayBeAlone = triggers.length > 0 || (hasPartitions && profile.timers.length > 0);
-  // Timed faults often spoil what triggers and rounds set up, but some bugs need both.
+  // Timed faults often disrupt the states that triggers and rounds create, but some bugs need both.
   const isAlone = mayBeAlone && random.chance(500_000);
   // Consecutive seeds work through all the calls, so skipping a targeted run would leave some untested.
   const hasTimed = !isAlone || ('turn' in mix && allowed.draws('call-fault'));
@@ -92,7 +94,7 @@ function drawRounds(streams: RandomStreams, mix: RunMix, { targets, findRoundSco
   if (scope === undefined) return undefined;
   const random = streams.stream('faults/rounds');
   const hasProcesses = targets.peers !== undefined;
-  // With processes, most other sorts of run set up a specific situation, which rounds would spoil.
+  // With processes, most other fault strategies set up a specific situation, which rounds would spoil.
   const hasRounds = hasProcesses ? mix.sort === 'targeted-and-swarm' : random.chance(ROUNDS_PPM);
   if (!hasRounds) return undefined;
   return { ...scope, style: random.next() >>> 0, ...(hasProcesses && { count: MAX_PROCESS_ROUNDS }) };
@@ -131,7 +133,7 @@ function runTargetsOf(allowed: AllowedFaults, targets: FaultTargets, profile: Ac
   };
 }
 
-/** Cycles through the sorts of failover run that the scenario supports. `place` counts the earlier failover runs. */
+/** Cycles through the types of failover run that the scenario supports. `place` counts the earlier failover runs. */
 function drawFailoverRun(random: RandomStream, place: number, allowed: AllowedFaults, targets: FocusOptions): Fault[] {
   if (targets.areBlackBoxes === true)
     return drawOutageChains(random, place, {

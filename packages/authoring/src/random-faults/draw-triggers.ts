@@ -14,8 +14,8 @@ import {
 } from '@barksim/sim-core';
 
 /**
- * Decides whether a run uses triggers. A third of ordinary runs do, as do most runs in a search for harm. The rest go
- * without, because some bugs only show up under timed faults.
+ * Decides whether a run uses triggers. A third of ordinary runs do, as do most runs that search for user-visible harm.
+ * The rest don't, because some bugs only show up under timed faults.
  *
  * @example
  * import { drawsTriggers, type FaultOptions } from 'barksim/protocols';
@@ -29,9 +29,9 @@ export function drawsTriggers(random: RandomStream, { onlyHarm }: DrawPurpose): 
   return random.chance(onlyHarm ? 850_000 : 333_000);
 }
 
-/** A moment at which a fault might expose a bug. */
+/** Something that happens on a node, such as winning an election, and is a good time to inject a fault. */
 export interface TriggerMoment {
-  /** As in `Trigger.when`. */
+  /** The moment's name, such as `sends:vote`. See `Trigger.when` for the syntax. */
   readonly when: string;
   /**
    * What the node is doing at this moment, which determines the most likely fault. A node that `decides` is cut off
@@ -41,7 +41,7 @@ export interface TriggerMoment {
   readonly does?: 'decides' | 'promises' | 'asks';
   /** How often runs target this moment, relative to the others. Default: 1. */
   readonly weight?: number;
-  /** Whether the moment occurs constantly. If so, it only fires occasionally, or after a lull. Default: false. */
+  /** Whether the moment occurs constantly. If so, it triggers a fault only rarely, or after a lull. Default: false. */
   readonly isFrequent?: boolean;
 }
 
@@ -67,13 +67,13 @@ type Response = Pick<Trigger, 'fault' | 'lastsMicros'>;
 interface Action {
   readonly kind: FaultKind;
   readonly weight: number;
-  /** The moments that it suits best. */
+  /** The types of moment at which this fault is most effective. */
   readonly suits?: readonly TriggerMoment['does'][];
   /** The minimum cluster size. Default: 1. */
   readonly needs?: number;
   /** Returns the fault's remaining fields. */
   readonly draw: (drawing: Drawing) => object;
-  /** Default: long enough for the other nodes to give up. */
+  /** Picks the fault's duration. Default: long enough for the other nodes to time out. */
   readonly drawLength?: (drawing: Drawing) => Micros;
 }
 

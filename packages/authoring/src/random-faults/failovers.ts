@@ -7,7 +7,7 @@
 import { SECOND, shuffled, type Fault, type Micros, type NodeId, type RandomStream } from '@barksim/sim-core';
 import type { FaultTargets } from './fault-targets.ts';
 
-/** Partitions are listed twice because they come in two forms: the member either keeps its clients or loses them. */
+/** Partitions are listed twice because they come in two forms: clients either can or can't reach the member. */
 export const FAILOVER_KINDS = ['partition', 'partition', 'crash', 'pause'] as const;
 
 type FailoverKind = (typeof FAILOVER_KINDS)[number];
@@ -18,7 +18,7 @@ const MAX_OUTAGES = 3;
 const OUTAGE_PERCENT = { least: 70, most: 85 };
 /** A deposed leader that clients can still reach might keep serving them alongside its successor. */
 const KEEPS_CLIENTS_PPM = 750_000;
-/** Such a leader holds unreplicated data, but a failover manager that can reach it only acts if it also crashes. */
+/** A partitioned leader holds unreplicated data, but a failover manager that can reach it only acts if it crashes. */
 const THEN_CRASHES_PPM = 400_000;
 
 /** Returns how long a failover run's fault period must be for a single outage to last twice the longest timeout. */
@@ -26,7 +26,10 @@ export function failoverMicrosFor(timeouts: readonly Micros[] = [MIN_SLOT_MICROS
   return Math.max(MIN_SLOT_MICROS, MAX_OUTAGES * Math.max(0, ...timeouts));
 }
 
-/** `turn` counts these runs, and selects the first victim. `kinds` and `replicated` must not be empty. */
+/**
+ * Draws a failover run's faults. `turn` is the number of earlier failover runs, and selects the first member to fail.
+ * `kinds` and `replicated` must not be empty.
+ */
 export function drawFailovers(
   random: RandomStream,
   turn: number,
@@ -51,7 +54,7 @@ export function drawFailovers(
   return kinds.includes('crash') ? outages.flatMap((outage) => [outage, ...drawLateCrash(random, outage)]) : outages;
 }
 
-/** Sometimes crashes a member for the second half of a partition in which it keeps its clients. */
+/** Sometimes crashes a member for the second half of a partition during which clients can still reach it. */
 function drawLateCrash(random: RandomStream, outage: Fault): Fault[] {
   if (outage.kind !== 'partition' || outage.othersJoin !== undefined || !random.chance(THEN_CRASHES_PPM)) return [];
   const until = outage.until!;

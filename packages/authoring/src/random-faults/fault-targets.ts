@@ -41,7 +41,7 @@ export interface MemberGroup {
   readonly nodes: readonly NodeId[];
   /** All of the server's nodes, across its groups. */
   readonly members: readonly NodeId[];
-  /** The subset of `nodes` that the server can afford to lose. */
+  /** The subset of `nodes` that can fail permanently without taking the service down. */
   readonly replaceable: readonly NodeId[];
   /** The non-members that connect to the group, including the test process. */
   readonly clients: readonly NodeId[];
@@ -51,7 +51,7 @@ export interface MemberGroup {
 export interface LongTimers {
   /** When each timer first fires, in ascending order. Only includes timers that a run can afford to wait for. */
   readonly dueMicros: readonly Micros[];
-  /** The source locations that set the remaining timers, such as `src/jobs.ts:7`. */
+  /** The source locations that set timers too long to wait for, such as `src/jobs.ts:7`. */
   readonly unreached: readonly string[];
   /** The longest that a run can afford to wait. The busier the system, the shorter this is. */
   readonly affordableMicros: Micros;

@@ -1,6 +1,7 @@
 /**
  * Draws outages for a cluster of black boxes. In a chain, each outage takes down the members that are most up to date
- * after the previous one. These runs are too expensive for a campaign to wait until rounds do that by chance.
+ * after the previous one. These runs are too expensive for a campaign to wait until random faults produce that
+ * sequence.
  */
 import {
   shuffled,
@@ -46,7 +47,7 @@ const TAKEOVER = [2, 4] as const;
 
 const CHAINS = [returnStaleMembersFirst, cutOffEachMinority, restartEveryone];
 
-/** Fills the run with chains. `turn` counts these runs, and chooses the first chain. */
+/** Fills the run with outage chains. `turn` is the number of earlier runs of this type, and selects the first chain. */
 export function drawOutageChains(random: RandomStream, turn: number, options: OutageOptions): Fault[] {
   const { members, kinds, timeoutMicros, endMicros } = options;
   if (kinds.length === 0) return [];
@@ -74,7 +75,9 @@ function returnStaleMembersFirst({ random, minorities, drawMicros }: Drawing, at
   ];
 }
 
-/** Cuts off each minority in turn. One includes the leader, which keeps receiving requests while it's replaced. */
+/**
+ * Cuts off each minority in turn. One of them includes the leader, which keeps receiving requests while it's replaced.
+ */
 function cutOffEachMinority({ random, minorities, drawMicros }: Drawing, startMicros: Micros): Outage[] {
   let nextMicros = startMicros;
   return minorities.map((nodes) => {

@@ -8,7 +8,7 @@ export interface ActivityProfile extends Profile {
   readonly timeouts: readonly Micros[];
   /** Like `timeouts`, but for all timers, because a protocol might detect failures with a periodic timer. */
   readonly timers: readonly Micros[];
-  /** Sorted by first occurrence. */
+  /** The calls that the nodes made, in order of first occurrence. */
   readonly calls: readonly ProfiledCall[];
   /** The groups that use their disks: real servers, processes that modify files, and state machines that do I/O. */
   readonly diskUsers: readonly string[];

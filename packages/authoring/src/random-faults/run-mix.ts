@@ -1,7 +1,10 @@
-/** Derives the sort of run from the seed alone, so that a campaign doesn't need to share state between runs. */
+/** Derives a run's fault strategy from the seed alone, so that a campaign doesn't need to share state between runs. */
 import { SeededStreams } from '@barksim/sim-core';
 
-/** `turn` is the index among targeted runs, and `place` among runs of the same sort. `focus` needs an extension. */
+/**
+ * A run's fault strategy. `turn` is the run's index among targeted runs, and `place` is its index among runs with the
+ * same strategy. The `focus` strategy requires an extension.
+ */
 export type RunMix =
   | { readonly sort: 'swarm' | 'triggers' }
   | { readonly sort: 'targeted' | 'targeted-and-swarm'; readonly turn: bigint }
@@ -10,7 +13,7 @@ export type RunMix =
 /** Consecutive seeds cycle through this list. Every other `swarm` becomes a `focus`. */
 const SORTS = ['swarm', 'targeted', 'targeted-and-swarm', 'focus', 'targeted', 'targeted-and-swarm'] as const;
 
-/** If failovers are possible, odd seeds get failover runs and even seeds cycle through the other sorts. */
+/** If failovers are possible, odd seeds get failover runs and even seeds cycle through the other strategies. */
 export function mixOf(seed: string, hasFailovers: boolean): RunMix {
   const number = numberOf(seed);
   if (!hasFailovers) return mixAt(number);
@@ -32,7 +35,7 @@ function numberOf(seed: string): bigint {
 function mixAt(number: bigint): RunMix {
   const sort = SORTS[Number(number % 6n)]!;
   if (number % 12n === 0n) return { sort: 'swarm' };
-  // Both targeted sorts share one counter, so together they cover every target.
+  // Both targeted strategies share one counter, so together they cover every target.
   if (sort === 'targeted' || sort === 'targeted-and-swarm') return { sort, turn: number - number / 3n - 1n };
   return { sort: 'focus', place: Number((number / 3n - number / 12n - 1n) % 2n ** 32n) };
 }

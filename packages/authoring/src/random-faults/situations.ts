@@ -1,4 +1,4 @@
-/** Picks situations and special runs from the tables that a protocol declares. */
+/** Picks scripted fault combinations and special run configurations from a protocol's tables. */
 import type { Fault, RandomStream, RandomStreams } from '@barksim/sim-core';
 
 /** A scripted combination of faults that would rarely occur by chance. */
@@ -17,7 +17,8 @@ export interface Situation<Cluster> {
 }
 
 /**
- * Picks a run's situations, and returns one list of faults per occurrence. `cluster` is passed to `suits` and `draw`.
+ * Picks a run's situations (scripted fault combinations), and returns one list of faults per occurrence. `cluster` is
+ * passed to `suits` and `draw`.
  *
  * @example
  * import { SECOND } from 'barksim';
@@ -49,7 +50,8 @@ export function pickSituations<Cluster>(
 }
 
 /**
- * Picks at most one special run from a table. Entries are tried in order, each with its probability in `ppm`.
+ * Picks at most one entry from a table of special run configurations. Entries are tried in order, each with its
+ * probability in `ppm`.
  *
  * @example
  * import type { RandomStream } from 'barksim';

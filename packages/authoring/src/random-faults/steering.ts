@@ -24,7 +24,7 @@ export interface AllowedFaults {
 
 export type RunTargets = FaultTargets & TargetingOptions;
 
-/** What only an extension knows about its nodes. */
+/** Hints from an extension about which faults suit its nodes. */
 export interface FaultSteering {
   /** See `TargetingOptions.proxyCodes`. */
   readonly proxyCodes: readonly number[];
@@ -33,12 +33,12 @@ export interface FaultSteering {
   describeBlackBoxes(): BlackBoxes;
 }
 
-/** What a kit knows about its protocol: the moments worth targeting, and its scripted situations. */
+/** Protocol knowledge from a kit: the moments worth targeting, and scripted fault combinations. */
 export interface KnownProtocol extends TriggerOptions {
   readonly situations: readonly Situation<undefined>[];
 }
 
-/** What barksim can observe about programs whose protocol it doesn't know. */
+/** Moments and timeouts observed from outside, for programs whose protocol barksim doesn't know. */
 export interface BlackBoxes extends Pick<TriggerOptions, 'moments' | 'progress'> {
   /** Additional moments. Each run uses only a few of them. */
   readonly rareMoments: readonly TriggerMoment[];

@@ -6,7 +6,7 @@ import type { Micros, RandomStream } from '@barksim/sim-core';
 import { MILLISECOND, SECOND } from '@barksim/sim-core';
 
 export interface StormCalendar {
-  /** Sorted and non-overlapping. If there are none, faults may start at any time. */
+  /** The fault bursts, sorted and non-overlapping. If there are none, faults may start at any time. */
   readonly storms: readonly Storm[];
   readonly endMicros: Micros;
 }
@@ -16,14 +16,16 @@ export interface Storm {
   readonly toMicros: Micros;
 }
 
-/** Probability that a run has no storms, in parts per million. */
+/** Probability that a run has no fault bursts, in parts per million. */
 const WITHOUT_STORMS_PPM = 300_000;
-/** Probability that a fault starts in a storm. */
+/** Probability that a fault starts during a burst, in parts per million. */
 const IN_STORM_PPM = 800_000;
-/** Probability that any other fault starts while the nodes boot. */
+/** For each fault that isn't assigned to a burst, the probability that it starts while the nodes boot. */
 const AT_BOOT_PPM = 200_000;
 const BOOT_MICROS = 50 * MILLISECOND;
-/** About 40 minutes' worth. Without a cap, a run lasting days would have so many storms that no faults shared one. */
+/**
+ * Enough bursts for about 40 minutes. Without a cap, a days-long run would rarely have two faults in the same burst.
+ */
 const MAX_STORMS = 1_000;
 
 export function drawCalendar(random: RandomStream, endMicros: Micros): StormCalendar {

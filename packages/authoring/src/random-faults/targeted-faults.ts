@@ -23,21 +23,21 @@ import {
 } from '@barksim/sim-core';
 import type { ActivityProfile, ProfiledCall } from './profile.ts';
 
-/** A round takes about this many runs, or more if they would exceed the limit on targets per run. */
+/** One pass over all targets takes about this many runs, or more if there are too many targets to fit. */
 const RUNS_PER_ROUND = 16;
 /** Targets interfere with each other, so cheap runs get only a few. The limit grows with the cost of a run. */
 const MAX_TARGETS_PER_RUN = { cheap: 4, costly: 16 };
 const WORK_PER_TARGET = 1_500;
-/** In every `period` targeted runs, the one at index `place` crashes callees `count` times. That run has no swarm. */
+/** One in every `period` targeted runs (at index `place`) crashes callees `count` times, with no swarm faults. */
 const CALLEE_CRASHES = { period: 8n, place: 6n, count: 4 };
 
 /** One thing that can happen to a call. */
 interface Variant {
   /** Each run picks one of these actions. */
   readonly actions: readonly CallAction[];
-  /** Whether to try it early in a round, because it exposes common mistakes and a large service's rounds are long. */
+  /** Whether to try this variant early, because it exposes common mistakes and a large service has many targets. */
   readonly isEarly?: true;
-  /** Whether the caller's next call fails too, as in an outage. This pair is so common that every round includes it. */
+  /** Whether the caller's next call fails too, as in an outage. This is so common that every pass tests it. */
   readonly failsNext?: true;
   /** Whether a held call waits for a different kind of call. */
   readonly awaitsOther?: true;
@@ -243,7 +243,7 @@ export class CallTargeter {
 
   #drawDuration(random: RandomStream, call: ProfiledCall, action: CallAction): Pick<CallFault, 'durationMicros'> {
     const { profile, endMicros } = this.#options;
-    // A lease or a lock may expire without a timer.
+    // Sometimes ignore the profiled timeouts, because a lease or lock can expire without a timer.
     const anyTimeout = random.chance(750_000) ? random.pick(profile.timeouts) : random.int(SECOND, 4 * SECOND);
     const ownTimeout = call.timeouts.length > 0 ? random.pick(call.timeouts) : anyTimeout;
     const lasting = (timeout: Micros, leastPercent: number, mostPercent: number) => ({
@@ -255,7 +255,7 @@ export class CallTargeter {
         if (random.chance(200_000)) return lasting(ownTimeout, 30, 99);
         return lasting(random.chance(600_000) ? ownTimeout : anyTimeout, 105, 200);
       case 'abort':
-        // This soon after the request, the server is often waiting for its own first call.
+        // Use a short delay, so that the server is often still waiting for its own first call.
         return { durationMicros: random.int(100, random.pick([500, 500, 20 * MILLISECOND])) };
       case 'hold':
         return lasting(Math.max(ownTimeout, ...call.timeouts), 90, 95);
@@ -296,7 +296,7 @@ function splitIntoRuns(targets: readonly CallTarget[], maxTargets: number): Call
   return runs;
 }
 
-/** Lower ranks come earlier in a round. Within a rank, writes come before reads. */
+/** Returns a target's rank. Lower ranks are tried first, and within a rank, writes come before reads. */
 function rankOf({ call, actions, isEarly, failsNext }: CallTarget): number {
   // The caller cannot know whether its transaction has committed.
   if (call.isCommit === true && actions.includes('lose-reply')) return -1;

@@ -39,13 +39,13 @@ export interface Call<Request extends Typed = Typed> {
   readonly request: Request;
   /** A number for the caller's own use, such as an operation id. */
   readonly owner: number;
-  /** A node, or `LEADER`. */
+  /** The node being called, or `LEADER` for the service's current leader. */
   readonly callee: NodeId;
   /** When to give up, according to the caller's monotonic clock. */
   readonly deadlineMicros: Micros;
   readonly maxAttempts: number;
   attempts: number;
-  /** When the call started. The data in the reply may date from as early as this. */
+  /** When the call started. The data in the reply may be this old. */
   readonly startedAtMicros: Micros;
   /** The node that the latest attempt was sent to, or null while the call is backing off. */
   asked: NodeId | null;
@@ -54,7 +54,7 @@ export interface Call<Request extends Typed = Typed> {
 
 /** Options for `startCall`. */
 export interface NewCall<Request extends Typed> {
-  /** A node, or `LEADER`. */
+  /** The node to call, or `LEADER` for the service's current leader. */
   readonly callee: NodeId;
   /** Builds the request for the given call number. */
   readonly request: (number: number) => Request;
@@ -149,7 +149,8 @@ function wait(call: Call, delayMicros: Micros, host: CallHost): void {
 }
 
 /**
- * Ends a call when its reply arrives or you want to cancel it. Returns the call, or undefined if it had already ended.
+ * Ends a call because its reply arrived or you want to cancel it. Returns the call, or undefined if it had already
+ * ended.
  *
  * @example
  * import type { Node } from 'barksim';
@@ -172,7 +173,8 @@ export function endCall<Request extends Typed>(
 }
 
 /**
- * Handles a `call` timer by backing off or retrying. If the call is out of time or attempts, ends it and returns it.
+ * Handles a `call` timer by backing off or retrying. If the call has reached its deadline or attempt limit, this
+ * function ends the call and returns it.
  *
  * @example
  * import type { Node } from 'barksim';

@@ -27,8 +27,8 @@ export function followFirst(service: readonly NodeId[]): FollowedLeader {
 }
 
 /**
- * Switches to the suggested leader (`named`), or to the next node in round-robin order if there is no suggestion. Never
- * follows two suggestions in a row, because nodes with stale information could redirect to each other forever.
+ * Switches to the suggested leader (`named`), or to the next node in round-robin order if there is no suggestion. It
+ * never follows two suggestions in a row, because nodes with stale information could redirect to each other forever.
  *
  * @example
  * import { followFirst, followOther } from 'barksim/protocols';

@@ -26,7 +26,7 @@ export interface ReplyTable<Reply = any> {
 /** One caller's session. */
 export interface CallerSession<Reply = any> extends RepliesOf<Reply> {
   readonly caller: NodeId;
-  /** Number of the call that opened the session. */
+  /** The call number of the request that opened the session. */
   readonly openedBy: number;
 }
 

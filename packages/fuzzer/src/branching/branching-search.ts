@@ -1,7 +1,8 @@
 /**
- * Searches for harm, starting from a run that broke a rule. Broken rules are recorded but don't stop a run. The search
- * keeps each one as a lead and branches from it: a branch has the same faults up to some point, followed by new rounds
- * of faults. Branches are replayed from the start, so this also works for processes.
+ * Searches for user-visible harm, starting from a run that broke a rule (violated an internal invariant). Broken rules
+ * are recorded but don't stop a run. The search keeps each one as a lead and branches from it: a branch has the same
+ * faults up to some point, followed by new rounds of faults. Branches are replayed from the start, so this also works
+ * for processes.
  *
  * The search is deterministic, given the scenario and the first run.
  */
@@ -31,13 +32,13 @@ export type RunForHarm = (seed: string, options: Pick<RunOptions, 'plan' | 'unti
 
 /** Possible mutation rates: the fraction of a parent plan's random choices that a mutant replaces. */
 const MUTATION_PPMS = [20_000, 50_000, 50_000, 150_000];
-/** Possible numbers of mutants to generate in one step. Only the mutant with the easiest cluster is run. */
+/** Possible numbers of mutants to generate in one step. Only the one whose cluster is easiest to break is run. */
 const MUTANT_COUNTS = [1, 3, 8];
 /** Event limit for most newly drawn plans. A busy run costs more than a quiet one but doesn't have more faults. */
 const DRAWN_EVENTS = 2_500;
 /** A mutant runs for this many events past the point where its parent broke the rule. */
 const MUTANT_EVENTS = 1_000;
-/** How long earlier faults last into a branch, which gives the first round time to start its own. */
+/** How long inherited faults continue into a branch, so that its first round has time to start new faults. */
 const HANDOVER_MICROS = 21;
 
 /**
@@ -46,7 +47,7 @@ const HANDOVER_MICROS = 21;
  */
 export const RUNS_WITH_SAME_SEED = 100;
 
-/** A lead, with the faults that its next rounds may repeat. */
+/** A point to branch from, with the faults that the branch's rounds may repeat. */
 interface Attempt extends Lead {
   readonly repeats: readonly Fault[];
 }
@@ -120,7 +121,7 @@ export class BranchingSearch {
     return undefined;
   }
 
-  /** Returns the kind of run that has used the least of its share of the events. */
+  /** Returns the kind of run that is furthest below its share of the event budget. */
   #chooseKind(): RunKind {
     if (!this.hasLeads) return 'draw';
     const { shares } = this.#stage;
@@ -219,7 +220,10 @@ export class BranchingSearch {
     return report;
   }
 
-  /** Draws rounds that start at or shortly before the broken rule. Many are brief, and just let the harm surface. */
+  /**
+   * Draws fault rounds that start at or just before the rule violation. Many are brief, and only expose existing
+   * damage.
+   */
   #drawBranch({ atMicros, node }: Lead, scope: RoundScope): Partial<Rounds> {
     const random = this.#random;
     const { nodes, timeoutMicros } = scope;

@@ -39,7 +39,7 @@ interface RuleLeads {
 
 export interface ArchivePolicy {
   readonly leadsPerRule: number;
-  /** Maximum number of leads per rule from a single family. */
+  /** Maximum number of leads per rule from runs that derive from the same plan. */
   readonly leadsPerFamily: number;
   /** Estimates the cost of following a lead, including replaying the events before it. Cheap leads are preferred. */
   readonly costOf: (lead: Lead) => number;
@@ -102,7 +102,10 @@ export class LeadArchive {
   }
 }
 
-/** Groups breaks by rule. Back-to-back breaks on different nodes are closer to harm, so they get their own group. */
+/**
+ * Groups violations by rule. Consecutive violations on different nodes are likelier to cause harm, so they form a
+ * separate group.
+ */
 function groupBreaks(breaks: readonly BrokenRule[], afterMicros: Micros): Map<string, BrokenRule[]> {
   const groups = new Map<string, BrokenRule[]>();
   const latest = new Map<string, BrokenRule>();

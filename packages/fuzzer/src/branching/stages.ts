@@ -14,7 +14,7 @@ export interface Stage extends ArchivePolicy {
    * Number of timeouts that a branch keeps running after its faults, so the cluster can recover and clients can read.
    */
   readonly quietTimeouts: number;
-  /** Possible event limits for a branch. Most branches hit theirs, but damage to server data tends to show up early. */
+  /** Possible event limits for a branch. Most branches are cut short, but data damage tends to show up early. */
   readonly branchEvents: readonly number[];
 }
 
@@ -37,8 +37,8 @@ export const NARROW: Stage = {
 };
 
 /**
- * The second stage briefly tries many families, including ones with busy clients and larger clusters. If the first
- * stage found no harm, its settings probably ruled it out, for example because no client reads.
+ * The second stage briefly tries many different plans, including ones with busy clients and larger clusters. If the
+ * first stage found no harm, its settings probably ruled it out, for example because no client reads.
  */
 export const WIDE: Stage = {
   shares: { branch: 0.35, restart: 0.13, draw: 0.1, mutant: 0.42 },
@@ -53,7 +53,8 @@ export const WIDE: Stage = {
 };
 
 /**
- * Rates how hard a cluster is to harm. Large ones take more faults, and below three servers there is only one majority.
+ * Rates how hard a cluster is to break. Large clusters need more faults, and below three servers there is only one
+ * majority.
  */
 export function difficultyOf(serverCount: number): number {
   return serverCount < 3 ? 12 : serverCount;

@@ -33,14 +33,17 @@ export interface CampaignResult extends RunTotals {
   readonly undecided: readonly UndecidedSeed[];
   readonly broken: BrokenSeed | undefined;
   readonly nondeterministic: readonly NondeterministicSeed[];
-  /** Number of seeds that also ran through Immer and in another process. 0 without `verify`. */
+  /** Number of seeds that `verify` also ran with Immer and in a child process to check determinism. */
   readonly verifiedSeeds: number;
-  /** The things that went untested. If a seed failed, this only includes gaps from the fault-free run. */
+  /** The parts of the scenario that went untested. If a seed failed, only gaps from the fault-free run are listed. */
   readonly gaps: readonly Gap[];
   readonly wallMillis: number;
 }
 
-/** A campaign's overall outcome. `incomplete` means that some things went untested, but more seeds might cover them. */
+/**
+ * A campaign's overall outcome. `incomplete` means that parts of the scenario went untested, but more seeds might cover
+ * them.
+ */
 export type CampaignVerdict =
   | 'interrupted'
   | 'nondeterministic'

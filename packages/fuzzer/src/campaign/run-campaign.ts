@@ -54,7 +54,10 @@ const DEFAULT_EXAMINED_PER_TITLE = 200;
 export interface CampaignOptions {
   readonly scenario: Scenario;
   readonly seeds: SeedSequence;
-  /** Named seeds to run before `seeds`. By default, the scenario decides which ones run and when. */
+  /**
+   * Seeds with names instead of numbers, to run before `seeds`. By default, the scenario decides which ones run and
+   * when.
+   */
   readonly namedSeeds?: readonly string[] | undefined;
   /** Whether this is one shard of a larger campaign. If so, the check for untested parts is left until the merge. */
   readonly isShard?: boolean;
@@ -70,7 +73,7 @@ export interface CampaignOptions {
    * failures.
    */
   readonly bail?: boolean | string;
-  /** Counts the lines and error handlers that processes reach. */
+  /** Collects line and error handler coverage for Node.js processes. */
   readonly codeCoverage?: boolean;
   /** Runs seeds in worker threads. By default, they run in the current thread. */
   readonly workers?: WorkerOptions;
@@ -91,11 +94,11 @@ export interface CampaignOptions {
   readonly returnsBroken?: boolean;
   /** Stops the campaign early. The result contains the failures so far. */
   readonly signal?: AbortSignal;
-  /** Called for each gap in the fault-free run, unless that run ends the campaign. */
+  /** Called for each untested part that the fault-free run reveals, unless that run ends the campaign. */
   readonly onGap?: (gap: Gap) => void;
   /** Called for each violation, in seed order, before the seed is rerun. */
   readonly onViolation?: (violation: ViolatingSeed) => void;
-  /** Called for each failure, in seed order. The failure has no story yet. */
+  /** Called for each failure, in seed order. Its `story` field isn't set yet. */
   readonly onFailure?: (failure: CampaignFailure) => void;
   readonly onProgress?: (progress: CampaignProgress) => void;
 }
@@ -183,7 +186,10 @@ class Campaign {
     return this.#totals.result(this.#options.scenario.name, this.#endedBy ?? 'seeds', this.#wallMillis());
   }
 
-  /** Runs before any lane starts, because it produces the profile and reveals how much memory a thread needs. */
+  /**
+   * Runs before the concurrent batches start, because it produces the profile and reveals how much memory a thread
+   * needs.
+   */
   async #runFirstBatch(): Promise<void> {
     const { scenario, run: { bug, plan, untilMicros } = {} } = this.#options;
     // Skip the fault-free run with a known bug, which is meant to fail, or with a plan, which has its own faults.
@@ -235,7 +241,7 @@ class Campaign {
     this.#endedBy = broken === undefined ? 'first-run' : 'broken';
   }
 
-  /** Runs batches one after another. Several such lanes run concurrently. */
+  /** Runs batches one after another. Several of these loops, called lanes, run concurrently. */
   async #lane(lane: number): Promise<void> {
     while (lane < this.#runner.concurrency && (await this.#runNextBatch())) {
       // One batch per iteration.
@@ -250,7 +256,7 @@ class Campaign {
     const left = (this.#options.seeds.count ?? Infinity) - this.#nextSeed;
     const groups = this.#namedGroups[left > 0 ? 'before' : 'after'];
     if (this.#endedBy !== undefined || left + groups.length === 0) return false;
-    // A waiting batch that bails will end the campaign as soon as the earlier batches finish.
+    // If a finished batch meets the `bail` condition, the campaign ends as soon as the earlier batches finish.
     if ([...this.#waiting.values()].some((batch) => bails(this.#options.bail, batch))) return false;
     const named = this.#nextNamed > 0 && isLate ? undefined : groups.shift();
     const seeds = named ?? seedsAt(this.#options.seeds, this.#nextSeed, Math.min(this.#batchSize.current, left));
@@ -392,7 +398,10 @@ class Campaign {
     this.#totals.nondeterministic.push(diagnosed ?? { seed, divergence: findDivergence(scenario, seed, compared) });
   }
 
-  /** Records a mismatch between the cold and warm runs. It has no details, because any rerun would be warm. */
+  /**
+   * Records that the campaign's first run differs from its repeat. There are no details, because a rerun can't recreate
+   * the initial module state.
+   */
   #addColdMismatch(summary: string): void {
     if (this.#hasMismatch(NO_FAULTS)) return;
     const runs = { seed: NO_FAULTS, between: ['a cold run', 'a warm run'], nodeNames: [] } as const;

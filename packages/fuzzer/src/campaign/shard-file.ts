@@ -65,7 +65,7 @@ export function identifyCampaign(scenario: Scenario, seeds: SeedSequence, option
     const run = runStoppable(() => runSeed(scenario, first, options), MAX_SEED_MILLIS);
     if (run.end === 'done') firstFingerprint = run.result.fingerprint;
   } catch {
-    // The campaign reports the error.
+    // Ignore the error here, because the campaign will report it.
   }
   return { scenario: scenario.name, seeds: `${first}..${last}`, options, firstFingerprint };
 }

@@ -112,7 +112,10 @@ export function withUsableRecordings(scenario: Scenario, failure: Failure): Fail
   return makeUsable(scenario, failure).usable;
 }
 
-/** Drops stale recordings and regenerates a stale shared-seed plan, which embeds results from other runs. */
+/**
+ * Drops stale recordings and regenerates a stale plan with a `sharedSeed`, since such a plan embeds results from other
+ * runs.
+ */
 function makeUsable(scenario: Scenario, failure: Failure): ReturnType<typeof tryRecordings> {
   const tried = tryRecordings(scenario, failure);
   const { namedSeeds } = scenario.extension ?? {};

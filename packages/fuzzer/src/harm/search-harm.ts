@@ -1,6 +1,6 @@
 /**
- * Tries to turn a broken rule into real harm. The result depends only on the scenario and the failure, unless the
- * search hits its time limit.
+ * Tries to turn a violated internal invariant (a broken rule) into user-visible harm, such as data loss. The result
+ * depends only on the scenario and the failure, unless the search hits its time limit.
  */
 import {
   callFromEventLoop,
@@ -52,8 +52,8 @@ const MAX_RUNS = 1_000;
 const LIMIT_MILLIS = 20_000;
 
 /**
- * Whether a failure is only a broken rule, in a scenario that also checks for harm. Missed deadlines, exceptions,
- * built-in rule findings and failed client assertions are real failures already.
+ * Whether a failure only violates an internal invariant, in a scenario that also checks for user-visible harm. Missed
+ * deadlines, exceptions, built-in rule findings and failed client assertions are real failures already.
  */
 export function mayLeadToHarm(scenario: Scenario, { violation, plan, options, nodeNames }: Failure): boolean {
   const { property, harm, title, nodes } = violation;

@@ -1,4 +1,4 @@
-/** Obligations that make sure a scenario's checks actually ran. */
+/** Requires that a scenario's checks actually ran. */
 import {
   activityOfGroups,
   EXPOSED,

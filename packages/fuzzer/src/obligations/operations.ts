@@ -1,4 +1,4 @@
-/** Obligations that make sure client operations actually complete. */
+/** Requires that client operations actually complete. */
 import {
   activityOfGroups,
   addCounts,

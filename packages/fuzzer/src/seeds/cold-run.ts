@@ -11,7 +11,7 @@ export function coldRunOf({ learning }: Scenario, withoutFaults: RunReport): Col
   return { events, fingerprint, isProfilingRun: learning?.profile !== undefined };
 }
 
-/** Repeats the cold run and describes the mismatch, if any. */
+/** Repeats the campaign's first run and describes the mismatch, if any. */
 export function findColdMismatch(
   { learning }: Scenario,
   cold: ColdRun,

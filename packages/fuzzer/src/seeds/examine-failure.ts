@@ -46,7 +46,7 @@ export function firstRunOf(
 }
 
 export interface Examination {
-  /** Undefined if the second run did not fail. */
+  /** The failure from the second run, or undefined if that run passed. */
   readonly failure: Failure | undefined;
   /** Set if the second run differs from the first. */
   readonly divergence: Divergence | undefined;

@@ -29,8 +29,8 @@ import { hasCostlyRuns, sampledEventsOf } from './seed-sequence.ts';
 import { findMismatches } from './verify-batch.ts';
 
 /**
- * A campaign's first seeds skip their strict runs if they exceed this much work (about five seconds' worth). The limit
- * isn't in wall-clock time, because that would make the verdict depend on the machine.
+ * A campaign's first seeds aren't rerun in strict mode if they cost more than this (about five seconds of work). The
+ * limit isn't in wall-clock time, because that would make the verdict depend on the machine.
  */
 const MAX_FIRST_WORK = 12_000;
 
@@ -53,7 +53,7 @@ export interface BatchTask {
   readonly profile?: Profile | undefined;
   /** If set, a sample of seeds runs twice in strict mode. These extra runs are excluded from the totals. */
   readonly sample?: {
-    /** The seeds of this batch for which `isAmongFirst` holds. */
+    /** The seeds in this batch that belong to the campaign's initial sample (see `isAmongFirst`). */
     readonly first: readonly string[];
     /** The campaign's first run, to be repeated after the first sampled seed. */
     readonly coldRun?: ColdRun | undefined;
@@ -94,9 +94,9 @@ export interface BatchResult extends RunTotals {
   readonly nondeterministic: readonly string[];
   /** The scenario's profile, unless the task already included it. */
   readonly profile?: Profile | undefined;
-  /** Set if the batch included the `no-faults` seed. */
+  /** A summary of the campaign's first run. Set if the batch included the `no-faults` seed. */
   readonly coldRun?: ColdRun | undefined;
-  /** Set if the batch repeated the task's cold run. */
+  /** The result of repeating the campaign's first run, if this batch repeated it. */
   readonly warmRun?: { readonly mismatch: string | undefined } | undefined;
   /** The `throughImmer` seeds that ran, with their fingerprints. */
   readonly verified: readonly (readonly [seed: string, fingerprint: string])[];
@@ -134,7 +134,7 @@ interface BatchSeed {
   readonly seed: string;
   /** The seed's position in the task. */
   readonly position: number;
-  /** Set only for named seeds. */
+  /** The plan to run. Only set for named seeds. */
   readonly plan?: Plan;
 }
 

@@ -30,16 +30,16 @@ export interface RunTotals {
 interface FaultTally {
   /** Number of runs whose plan included this kind of fault. */
   readonly drawn: number;
-  /** Number of runs in which it started. That takes a matching node, a long enough run and room in the fault budget. */
+  /** Number of runs in which the fault started, which requires a matching node, enough time and enough fault budget. */
   readonly fired: number;
-  /** Number of runs in which it had an effect. */
+  /** Number of runs in which the fault had an effect. */
   readonly mattered: number;
 }
 
 /** Run counts by fault kind. They reveal faults that never have an effect. */
 export type FaultTallies = Readonly<Record<string, FaultTally>>;
 
-/** A remark, along with the first seed that produced it. */
+/** A warning or accepted finding, along with the first seed that produced it. */
 export interface CountedRemark extends Remark {
   readonly seed: string;
   /** Number of seeds that produced the remark. */

@@ -16,7 +16,7 @@ const READINGS = { perLimit: 100, minPauseMillis: 25 };
 const MIN_SHARE = 1 / 50;
 /** Stalls shorter than this are ignored, since the machine may be to blame. */
 const MIN_BLOCKED_MILLIS = 1_000;
-/** If checks come closer together than this, the engine makes them less often. */
+/** If time limit checks are closer together than this, the engine checks less often. */
 const QUICK_MILLIS = 2;
 /** How long a CPU time reading is cached. A run's first reading may be older by `STALE_SHARE` of its limit. */
 const FRESH_MILLIS = 10;

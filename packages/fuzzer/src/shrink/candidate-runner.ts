@@ -58,7 +58,7 @@ export class CandidateRunner {
   readonly #scenario: Scenario;
   readonly #failure: Failure;
   readonly #strategy: Strategy;
-  /** The remaining overtime caps, starting with the current one. Once the list is empty, runs wait the full time. */
+  /** The remaining limits on recovery time, starting with the current one. If empty, runs wait the full time. */
   readonly #overtimeCapsMicros: Micros[];
   /** The rejected candidates, as JSON. */
   readonly #rejected = new Set<string>();
@@ -179,8 +179,8 @@ export class CandidateRunner {
   };
 
   /**
-   * Reruns a result without an overtime cap, and returns undefined if it no longer fails. Throws SeedTimeoutError if it
-   * takes too long.
+   * Reruns a result with the full recovery time, and returns undefined if it no longer fails. Throws SeedTimeoutError
+   * if it takes too long.
    */
   confirm({ seed, plan }: FailingRun): Failure | undefined {
     const { untilMicros: _until, ...saved } = replayOptions(this.#failure);
@@ -219,7 +219,7 @@ function runWithinLimit(scenario: Scenario, setup: CandidateSetup, candidate: Ca
 
 /** Runs a candidate without a time limit. */
 export function execute(scenario: Scenario, setup: CandidateSetup, { seed, plan, maxEvents }: Candidate): RunReport {
-  // The budget is based on the original run, so let it finish, just as a passing candidate would.
+  // The budget is based on the original run, so let that run finish, just as a passing candidate would.
   const endsAtFocus = maxEvents < Infinity;
   const options = { ...setup.options, maxEvents, endsAtFocus, ...optionsFor(scenario, setup.found, plan) };
   // A plan drawn specifically to cause harm is much more likely to do so than the seed's regular plan.
@@ -313,7 +313,10 @@ function withDueTime(endRules: EndRules, title: string, maxMicros: Micros): EndR
   };
 }
 
-/** Returns the plan without its unused interventions. Also clears the liveness core, so each run picks its own. */
+/**
+ * Returns the plan without its unused interventions. Also clears the liveness phase's choice of nodes, so each run
+ * picks its own.
+ */
 function simplestPlan({ plan, unmatchedInterventions }: RunReport): Plan {
   const { liveness, interventions = [], ...others } = plan;
   const matched = interventions.filter(({ on }) => !unmatchedInterventions.includes(on));

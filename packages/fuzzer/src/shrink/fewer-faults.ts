@@ -42,7 +42,7 @@ export function* removeKinds(start: FailingRun): Stage {
 
 /**
  * Tries each fault on its own: first unchanged, then on single nodes, then with variations. The other faults may only
- * have influenced what it hit.
+ * have influenced which node or call it hit.
  */
 export function* keepOneFault(start: FailingRun): Stage {
   if (start.plan.faults.length < 2) return start;

@@ -44,7 +44,7 @@ export interface ShrinkProgress {
   readonly maxEvents: number;
 }
 
-/** The smallest run found after `rounds` rounds. */
+/** The smallest run found after the given number of shrinking rounds. */
 interface RoundResult {
   readonly run: FailingRun;
   readonly rounds: number;
@@ -211,7 +211,7 @@ function* shrinkInSteps(
   let confirmed: RoundResult & { readonly failure?: Failure } = { run: found, rounds: 0 };
   let unconfirmed: RoundResult[] = [];
 
-  /** Confirms the newest result that still fails without an overtime cap. Returns false if any had to be discarded. */
+  /** Reruns results with the full recovery time, newest first, until one still fails. Returns false if any passed. */
   function confirmLatest(): boolean {
     const results = unconfirmed.toReversed();
     unconfirmed = [];

@@ -27,7 +27,9 @@ import { removeTriggers, shrinkTriggers } from './simpler-triggers.ts';
 export type Round = (start: FailingRun) => Generator<StartStage, void, FailingRun>;
 
 export interface Strategy {
-  /** The rounds to run, in order. Any round's result may be confirmed without an overtime cap. The last always is. */
+  /**
+   * The shrinking rounds, in order. The last result, and sometimes an earlier one, is confirmed by a full-length run.
+   */
   readonly rounds: readonly Round[];
   /** Increasing caps on overtime. The search moves to the next cap whenever a result can't be confirmed. */
   readonly overtimeCapsMicros: readonly Micros[];
@@ -103,7 +105,7 @@ const FEWEST_EVENTS: Strategy = {
   skipsRepeats: false,
   // A run only exceeds `maxEvents` in overtime, in which case it will probably be accepted.
   costOf: (report, maxEvents) => Math.min(report?.events ?? 0, maxEvents) + EVENTS_PER_RUN,
-  // Dropping a capture's schedule is allowed any number of events, since nothing else can shrink until then.
+  // Don't limit events when dropping a capture's schedule, because nothing else can shrink until it is gone.
   maxEventsOf: ({ maxEvents }, smallest, found) =>
     maxEvents === Infinity ? maxEvents : Math.min(maxEvents, Math.max(found.events, smallest.events) + 1),
   isBetter: (run, best) => sizeOf(run) <= sizeOf(best),

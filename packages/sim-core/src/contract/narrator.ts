@@ -8,7 +8,7 @@ import type { DurableView } from '../disk/durable-image.ts';
 import type { Micros } from '../values/time.ts';
 import type { TraceLine } from '../trace/trace-line.ts';
 
-/** Describes nodes of one kind in words. Use the same node names as the trace. */
+/** Describes a node's behavior in plain language. Use the same node names as the trace. */
 export interface Narrator<State = any, Message = any> {
   /** Describes an event that a node handled, with a sentence for each fact. */
   event?(event: NarratedEvent<State>): readonly Sentence[];
@@ -16,7 +16,9 @@ export interface Narrator<State = any, Message = any> {
   message?(message: Message): string;
   /** Whether the message is routine, like a heartbeat, so that losing it is not worth mentioning. */
   isRoutine?(message: Message): boolean;
-  /** Describes a message that holds only part of what its sender wrote. Stories always show suspicious splits. */
+  /**
+   * Describes a message that carries only part of a write, such as a TCP segment. Stories always show suspicious ones.
+   */
   piece?(message: Message): { readonly text: string; readonly isSuspicious: boolean } | undefined;
   /** Describes an operation that the node recorded, such as `put key 1 7`. */
   operation?(operation: any, nodeNames: readonly string[]): string;
@@ -28,7 +30,9 @@ export interface Narrator<State = any, Message = any> {
   role?(state: State): 'leader' | 'candidate' | undefined;
   /** Returns the node's copy of a replicated log, for the HTML page. Also called for nodes that are down. */
   replica?(state: State, disk: DurableView, nodeNames: readonly string[]): Replica | undefined;
-  /** Returns the versioned items that the node stores or manages, for the HTML page. Undefined hides its row. */
+  /**
+   * Returns the versioned items that the node stores or manages, for the HTML page. Return undefined to hide the node.
+   */
   holdings?(state: State, holder: Holder): readonly HeldItem[] | undefined;
 }
 
@@ -57,7 +61,7 @@ export interface Replica {
   /** The node's role, such as `follower`. */
   readonly role: string;
   readonly term: number;
-  /** The name of the node it voted for, or null if it has not voted. Omitted if unknown. */
+  /** The name of the candidate that this node voted for, or null if it has not voted. Omitted if unknown. */
   readonly vote?: string | null;
   /** The term and vote that would survive a power loss. Omitted if unknown. */
   readonly stored?: { readonly term: number; readonly vote: string | null };

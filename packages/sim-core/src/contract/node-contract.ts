@@ -43,7 +43,7 @@ export interface NodeProgram<State, Message extends Typed, Timer extends Typed, 
   onSyncFailed?(state: State, error: DiskError, host: Host<Message, Timer>): void;
   /** Whether each sent message is a fresh deep copy. If true for all programs, hosts may set `handsOverMessages`. */
   readonly sendsCopies?: boolean;
-  /** Set by programs that run other code, such as a Node.js process. Default: `STATE_MACHINE`. */
+  /** The kind of node, for programs that host other code, such as a Node.js process. Default: `STATE_MACHINE`. */
   readonly nodeKind?: NodeKind<State>;
 }
 

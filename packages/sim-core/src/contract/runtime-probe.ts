@@ -25,7 +25,7 @@ export type Shortcut = 'copy-on-receipt' | 'file-stack' | 'socket-stack' | 'inte
 export interface Shortcuts {
   /** Returns whether the caller may skip this work. */
   maySkip(shortcut: Shortcut): boolean;
-  /** Call this before reading the work's result. If it was skipped, the run is repeated. */
+  /** Call this before reading the result of skippable work. If the work was skipped, the run is repeated. */
   need(shortcut: Shortcut): void;
 }
 
@@ -71,7 +71,7 @@ export interface RuntimeProbe extends Probe {
   lastStateOf(node: NodeId): unknown;
   /** Returns true until a fault starts or a program fails. Always false if the plan has interventions. */
   isUndisturbed(): boolean;
-  /** Declares that the program's next exit is part of a normal start, so the run stays undisturbed. */
+  /** Declares that the program's next exit is part of a normal start, so `isUndisturbed` stays true. */
   expectExit(): void;
   /** Returns a counter that increases whenever a fault starts or ends on any node. */
   countFaultChanges(): number;

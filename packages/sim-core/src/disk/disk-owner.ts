@@ -13,6 +13,6 @@ export interface DiskOwner {
   isSeenByProgram(): boolean;
   /** Returns this disk's random stream for a fault kind. */
   stream(kind: string): Stream;
-  /** Records in the coverage that a fault had an effect. */
+  /** Adds a fault's effect to the coverage counters. */
   hadEffect(kind: string): void;
 }

@@ -26,7 +26,7 @@ export interface Disk {
   freeBytes(): number;
   /** Starts making all earlier writes durable. Does nothing if no writes are pending. */
   sync(): void;
-  /** Orders writes without waiting: later ones can only become durable if all earlier ones do. */
+  /** Orders writes without waiting for a sync: later writes can only become durable if all earlier writes do. */
   barrier(): void;
 }
 
@@ -42,8 +42,8 @@ export interface Log<Record> {
   /**
    * Returns a record. Throws RangeError outside `firstIndex..lastIndex`, and DiskError if the record is unreadable:
    *
-   * - `ETORN`: the record was never written completely. At the end of the log, it was never durable. Before intact
-   *   records, a sync may have reported it as durable by mistake.
+   * - `ETORN`: the record was never written completely. If it is at the end of the log, it was never durable. If intact
+   *   records follow it, a sync may have wrongly reported it as durable.
    * - `ECORRUPT`: the record was complete, and was damaged later.
    *
    * To repair the log, truncate it and append the records again.
@@ -58,7 +58,10 @@ export interface Log<Record> {
   rewrite(index: number): void;
   /** Removes the record at `index` and all later ones. Throws RangeError if `index` is below `firstIndex`. */
   truncateFrom(index: number): void;
-  /** Removes all records below `index`. If `index` is past the end, the log is empty and continues at `index`. */
+  /**
+   * Removes all records below `index`. If `index` is past the end, the log becomes empty and the next record is
+   * appended at `index`.
+   */
   compactTo(index: number): void;
 }
 

@@ -97,6 +97,6 @@ export interface DurableView {
   fileLength(name: string): number;
   /** Returns a copy of the bytes, or undefined if the file does not exist. */
   readFile(name: string, offset: number, length: number): Uint8Array | undefined;
-  /** Like `readFile`, but faster. Empty if the file does not exist. */
+  /** Like `readFile`, but faster. Returns an empty payload if the file does not exist. */
   readPayload(name: string, offset: number, length: number): Payload;
 }

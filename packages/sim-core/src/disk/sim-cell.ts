@@ -73,7 +73,7 @@ export class SimCell implements Cell<unknown> {
     this.#disk.note(CELL_WRITE, this, 0, undefined);
   }
 
-  /** Damages the cached value, and the durable value too if both are the same. */
+  /** Damages the cached value, and the durable value too if the two are equal. */
   damage(damage: CellDamage): void {
     this.#damage = [...(this.#damage ?? []), damage];
     if (this.#value === this.#durable) this.#durableDamage = this.#damage;
@@ -90,7 +90,7 @@ export class SimCell implements Cell<unknown> {
     this.#durableDamage = withoutLabel(this.#durableDamage, label);
   }
 
-  /** The durable value without damage. */
+  /** The durable value before any fault damaged it. */
   get pristineDurable(): unknown {
     return this.#durable;
   }
@@ -117,7 +117,7 @@ export class SimCell implements Cell<unknown> {
     this.load({ value: undefined, durable: undefined, damage: null, durableDamage: null });
   }
 
-  /** The cached value without damage. */
+  /** The cached value before any fault damaged it. */
   get pristine(): unknown {
     return this.#value;
   }
@@ -126,7 +126,7 @@ export class SimCell implements Cell<unknown> {
     return { value: this.#value, durable: this.#durable, damage: this.#damage, durableDamage: this.#durableDamage };
   }
 
-  /** The state after a power loss, without damage. */
+  /** Returns the contents that would survive a power loss, ignoring damage from faults. */
   durableSave(): CellSave {
     return { value: this.#durable, durable: this.#durable, damage: null, durableDamage: null };
   }

@@ -422,7 +422,7 @@ function namesOf(stored: ReadonlyMap<string, SimCell | SimFile>): string[] {
 }
 
 export interface DiskOptions {
-  /** Duration of a sync, drawn uniformly from this range. */
+  /** The minimum sync latency. Each sync takes a uniformly random time between this and `syncMaxMicros`. */
   readonly syncMinMicros: Micros;
   readonly syncMaxMicros: Micros;
   /** Duration of `File.prefetch`. Default: 50 to 150 microseconds. Other reads take no time. */

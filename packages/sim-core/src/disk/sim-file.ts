@@ -136,7 +136,7 @@ export class SimFile implements File {
       : payloadText(this.readDurable(offset, length));
   }
 
-  /** Damages durable bytes, and the cached bytes too if both are the same. */
+  /** Damages durable bytes, and the cached bytes too if the two are equal. */
   damage(patch: FilePatch): void {
     const { offset, length } = patch;
     const isNewer = !areEqual(this.#cached.read(offset, length), this.#durable.read(offset, length));
@@ -170,7 +170,7 @@ export class SimFile implements File {
     };
   }
 
-  /** The state after a power loss, without damage. */
+  /** Returns the contents that would survive a power loss, ignoring damage from faults. */
   durableSave(): FileSave {
     const durable = this.#durable.save();
     return { bytes: durable, durable, damage: null, durableDamage: null };
@@ -196,7 +196,7 @@ function areEqual(a: Uint8Array, b: Uint8Array): boolean {
 }
 
 export interface FileSave {
-  /** Undefined if the file does not exist. */
+  /** The file's contents, or undefined if it does not exist. */
   readonly bytes: Uint8Array | undefined;
   readonly durable: Uint8Array | undefined;
   readonly damage: Patches;

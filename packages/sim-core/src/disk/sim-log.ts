@@ -175,7 +175,7 @@ export class SimLog implements Log<unknown> {
     return this.#durableDamage?.find((one) => one.index === index)?.code;
   }
 
-  /** Damages a durable record, and the cached record too if both are the same. */
+  /** Damages a durable record, and the cached record too if the two are equal. */
   damage(damage: LogDamage): void {
     const { index } = damage;
     const at = index - this.firstIndex;
@@ -232,7 +232,7 @@ export class SimLog implements Log<unknown> {
     };
   }
 
-  /** The state after a power loss, without damage. */
+  /** Returns the contents that would survive a power loss, ignoring damage from faults. */
   durableSave(): LogSave {
     const firstIndex = this.durableFirstIndex;
     const durable = this.#durable.slice();

@@ -16,7 +16,7 @@ export const FAILED_AND_REVERTED = 3;
 
 /**
  * Draws the outcome of a sync. Every active fault draws a random number, so that removing one fault does not change the
- * others. If a sync would both fail and be lost silently, it fails.
+ * others. A failure takes precedence over a falsely reported success.
  */
 export function drawSyncOutcome(conditions: DiskConditions, owner: DiskOwner): number {
   let outcome = drawLie(conditions, owner) ? LIE : DONE;

@@ -24,7 +24,10 @@ const LONG_HOPS = 250;
 const MAX_STEPS = 64;
 /** Minimum number of events for a verdict. States can be large, so they are only compared for this many events. */
 const COMPARED_EVENTS = 500;
-/** Limits at which an exchange is judged before the run ends. They are divided by the highest node `eventCost`. */
+/**
+ * A message exchange that reaches these limits is checked before the run ends. The limits are divided by the highest
+ * node `eventCost`.
+ */
 const LIMITS = { hops: 100_000, events: 1_000_000, inFlight: 100_000 };
 /** An exchange is considered over once it has been silent for this many events plus the queue size. */
 const SILENT_EVENTS = 1_000;
@@ -33,7 +36,7 @@ export interface ExchangeOptions {
   /** See `Plan.busyRoutes`. */
   readonly busyRoutes?: readonly string[] | undefined;
   readonly disabledRules?: readonly DisabledRule[] | undefined;
-  /** The run's normal end time. Outlasting a run that was cut short is not suspicious. */
+  /** The run's normal end time. If a run stops earlier, unfinished message exchanges aren't reported. */
   readonly endMicros?: Micros;
 }
 
@@ -58,7 +61,7 @@ interface Exchange {
   hops: number;
   events: number;
   lastEventIndex: number;
-  /** The value of `events` at which to recount the exchange's in-flight messages if the queue is crowded. */
+  /** The value of `events` at which to recount the exchange's in-flight messages if the event queue is long. */
   nextCountEvents: number;
   /** Number of in-flight messages at the first count. */
   firstInFlight?: number;
@@ -84,7 +87,7 @@ export class ExchangeWatch {
   readonly #world: World;
   readonly #options: ExchangeOptions;
   readonly #eventCost: number;
-  // Captured at the start of the current event.
+  // A hash of the message's content, captured at the start of the current event.
   #content = 0;
   #stateBefore = 0;
   #writesBefore = 0;
@@ -137,13 +140,15 @@ export class ExchangeWatch {
     else if (exchange.events >= exchange.nextCountEvents && this.#isCrowded) this.#judgeFlood(exchange);
   }
 
-  /** Whether it is time to judge the exchange. The hop limit is lower once it has used up its event budget. */
+  /**
+   * Whether the exchange has run long enough to check for a loop. Fewer hops suffice once it exceeds the event limit.
+   */
   #isAtLimit({ hops, firstHops, events }: Exchange): boolean {
     const isCostly = events >= LIMITS.events / this.#eventCost;
     return hops - firstHops >= (isCostly ? COMPARED_EVENTS : LIMITS.hops / this.#eventCost);
   }
 
-  /** Judges the exchanges that outlast the run. */
+  /** Checks the message exchanges that are still active when the run ends. */
   finish(): void {
     if (this.#world.nowMicros < (this.#options.endMicros ?? Infinity)) return;
     for (const exchange of this.state.followed.values())

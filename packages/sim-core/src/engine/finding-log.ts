@@ -28,7 +28,7 @@ export interface FindingOptions extends FindingPolicy {
 export class FindingLog {
   /** Warnings and accepted findings, by title. */
   readonly remarks = new Map<string, Remark>();
-  /** The rule violations that were ignored because the run only checks for harm. */
+  /** The internal invariant violations that were ignored because the run only checks for user-visible harm. */
   readonly brokenRules: BrokenRule[] = [];
   /** The findings that fail the run, keyed by title in order of discovery. */
   readonly #failing = new Map<string, { readonly violation: Violation; readonly error: unknown }>();

@@ -48,7 +48,7 @@ export function beat(world: World): void {
   if (isRare) checkRunaway(world);
   if (limit === undefined) world.beatMask = HEARTBEAT_MASK;
   else world.beatMask = limit(position) ? (4 * world.beatMask + 3) & HEARTBEAT_MASK : 0;
-  // Events in a realm are many times slower, so report progress after fewer of them.
+  // Events in processes are many times slower, so report progress after fewer of them.
   const isProgressDue = isRare || (realms.length > 0 && (events & HEARTBEAT_MASK) === 0);
   if (listener !== undefined && isProgressDue) withoutGuards(() => listener!(position()));
 }

@@ -20,12 +20,12 @@ const MIN_PAUSE_MICROS: Micros = 500 * MILLISECOND;
 const PAUSE_DIVISOR = 8;
 /** A recovery counts as slow if it takes longer than this. */
 const SLOW_MICROS: Micros = SECOND;
-/** For this long, a changed failure message means a new cause. Later changes may just reflect the passing time. */
+/** Within this period, a changed failure message indicates a new cause. Later changes may just reflect elapsed time. */
 const SETTLING_MICROS: Micros = 10 * SECOND;
 /** The longest wait with `ShortOvertime`. It's enough to show whether a process reconnects. */
 const SHORT_WAIT_MICROS: Micros = 60 * SECOND;
 
-/** The work budget for overtime, in events. State machine events are many times cheaper than events in a realm. */
+/** The work budget for overtime, in events. State machine events are many times cheaper than process events. */
 export const MAX_WAITING_WORK = { inRealms: 300_000, otherwise: 10_000_000 };
 /** Converts `extraWork` from ordinary events to the cheaper timer events that make up most of overtime. */
 const TIMERS_PER_EVENT = 3;
@@ -52,7 +52,10 @@ export class Overtime {
   readonly #world: World;
   readonly #deadlines: readonly Deadline[];
   readonly #endRules: EndRules | undefined;
-  /** The suspicions from the last check, by title. Not saved, since the nodes they concern can't be checkpointed. */
+  /**
+   * The suspected problems from the last check, by title. Not saved, since the nodes they concern can't be
+   * checkpointed.
+   */
   #suspected = new Map<string, { readonly at: EventPosition; readonly suspicion: Suspicion }>();
   #hasCheckedEndRules = false;
   readonly #extendsRun: boolean;
@@ -67,7 +70,7 @@ export class Overtime {
     this.#short = short;
   }
 
-  /** Whether a missed deadline or a suspicion is still waiting for a verdict. */
+  /** Whether a missed deadline or a suspected problem is still waiting for a verdict. */
   get isPending(): boolean {
     return this.state.nextCheckMicros > 0;
   }
@@ -166,7 +169,7 @@ export class Overtime {
     return undecided.map(({ property }) => property);
   }
 
-  /** Reports the suspicions that are due, and returns when to recheck each of the others. */
+  /** Reports the suspected problems whose deadline has passed, and returns when to recheck each of the others. */
   #checkEndRules(): Micros[] {
     const { view, nowMicros, findings, tally } = this.#world;
     const endRules = this.#endRules!;
@@ -189,7 +192,7 @@ export class Overtime {
     return open.map(({ dueMicros }) => Math.min(dueMicros, nowMicros + pauseAfter(nowMicros - endRules.atMicros)));
   }
 
-  /** Whether the suspicion's cause already fails the run, or will when due. If so, it isn't reported separately. */
+  /** Whether the suspected problem's cause fails the run, now or later. If so, only the cause is reported. */
   #isExplained({ cause }: Suspicion): boolean {
     if (cause === undefined) return false;
     const { findings } = this.#world;
@@ -198,7 +201,7 @@ export class Overtime {
     return open === undefined ? findings.hasFailed(title) : findings.wouldFail(open.suspicion);
   }
 
-  /** Whether a deadline held at the end of its grace period. A longer one may still be keeping the run going. */
+  /** Whether a deadline held at the end of its grace period. Another deadline may still be extending the run. */
   #hasHeldInTime(position: number): boolean {
     const { view, nowMicros } = this.#world;
     const { sinceMicros, limitMicros } = this.#deadlines[position]!.gracePeriod!;
@@ -244,7 +247,7 @@ export class Overtime {
     return report(`${seen}${separator}(${describeWait(gracePeriod!, waitedMicros)})`);
   }
 
-  /** Whether an earlier run showed that this miss is permanent, and this run has waited long enough. */
+  /** Whether an earlier run showed that this check never recovers, and this run has waited long enough. */
   #isDecided(title: string, miss: EventPosition): boolean {
     if (this.#short === undefined) return false;
     const { violation, laterEvents } = this.#short;
@@ -287,6 +290,6 @@ function pauseAfter(waitedMicros: Micros): Micros {
 export interface ShortOvertime {
   /** The violation from a full run. It is reused if the same check first fails at the same event. */
   readonly violation: ReportedViolation;
-  /** The run ends at the first check that is at least this many events, or a minute, after the miss. */
+  /** The run ends at the first check that is at least this many events, or a minute, after the missed deadline. */
   readonly laterEvents: number;
 }

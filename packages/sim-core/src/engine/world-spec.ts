@@ -61,7 +61,7 @@ export interface NodeSpec {
   readonly versions?: Readonly<Record<string, ProgramVersion>>;
   /** Returns a value that changes with the node's role, term or session. `late-delivery` faults wait for a change. */
   readonly epoch?: (state: any) => number | string;
-  /** The named moments that triggers can wait for. */
+  /** Named events that triggers can wait for, such as winning an election. */
   readonly moments?: Moments;
   /** Describes the node's behavior in failure stories. */
   readonly narrator?: Narrator;
@@ -81,13 +81,13 @@ export interface WorldSpec {
   readonly harms?: Harms;
   /** A cache key for each check. It is undefined if the check runs user code, which makes the run uncacheable. */
   readonly checkKeys?: readonly (string | undefined)[];
-  /** If set, the run ignores violations that cause no harm. Assertions on the `clients` nodes still count. */
+  /** If set, the run ignores violations that users wouldn't notice. Assertions on the `clients` nodes still count. */
   readonly onlyHarm?: { readonly clients: readonly NodeId[] };
   readonly deadlines?: readonly Deadline[];
   readonly endRules?: EndRules;
   /** The property to check in the liveness phase. Required if the plan has such a phase. */
   readonly liveness?: LivenessDemand;
-  /** When the fault-free period that some properties rely on begins, or null for never. Interventions stop then. */
+  /** The start of the final fault-free period, or null if there isn't one. Interventions stop applying at this time. */
   readonly quietFromMicros?: Micros | null;
 }
 

@@ -14,10 +14,13 @@ export interface Failure {
   readonly seed: string;
   /**
    * The seed that fails on its own, without a saved plan. For a shrunk failure, it reproduces the original run. Absent
-   * if the plan wasn't generated from a seed, as with captures and branches.
+   * if the plan wasn't generated from a seed, for example because it was captured from a real cluster.
    */
   readonly failingSeed?: SeedRun;
-  /** The seed that the search for harm started from, if that search found this failure. Used in the file name. */
+  /**
+   * The seed that first violated an internal invariant, if this failure was found by searching from there for
+   * user-visible harm. Used in the file name.
+   */
   readonly ruleSeed?: string;
   /** The commit that was checked out when the file was saved. Absent outside a Git repository. */
   readonly commit?: Commit;

@@ -8,7 +8,7 @@ export interface Story {
   readonly nodes: readonly NodeSummary[];
   /** If two requests raced, the calls where they interleave, with source locations. */
   readonly overlap?: readonly string[];
-  /** Where to look first. The report points here, and the viewer, debugger and editor all open here. */
+  /** The event to look at first. The report highlights it, and the viewer, debugger and editor open at it. */
   readonly focus?: Focus;
   /** If two requests raced, the earlier of their two reads. `focus` is the later one. */
   readonly rival?: Focus;

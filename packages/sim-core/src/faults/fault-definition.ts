@@ -7,7 +7,7 @@ export type FaultFamily = 'links' | 'partitions' | 'processes' | 'clocks' | 'dis
 
 export interface FaultDefinition<F = any> extends FaultEffect<F> {
   readonly family: FaultFamily;
-  /** What happens, in one sentence. */
+  /** A one-sentence description of the fault. */
   readonly summary: string;
   /** The paper, incident or simulator that the fault is based on. */
   readonly source: string;

@@ -3,7 +3,7 @@ import type { NodeId, OperationId } from '../values/ids.ts';
 import type { Micros } from '../values/time.ts';
 import type { EventPosition } from '../trace/trace-line.ts';
 
-/** How an operation ended. `unknown`: it may have taken effect, or may still do so. */
+/** How an operation ended. `unknown` means that it may have taken effect, or may still do so. */
 export type Outcome = 'open' | 'ok' | 'failed' | 'unknown';
 
 /** A client operation. */

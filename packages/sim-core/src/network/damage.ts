@@ -20,7 +20,7 @@ function isLeaf(value: unknown): boolean {
   return (typeof value === 'string' && value !== '') || typeof value === 'number' || typeof value === 'boolean';
 }
 
-/** The parts of a value that may contain leaves. */
+/** Yields the children of a value that may contain a string, number or boolean to corrupt. */
 function* partsOf(value: object, isMessage: boolean): Iterable<unknown> {
   if (Array.isArray(value) || value instanceof Set) yield* value;
   else if (value instanceof Map) yield* value.values();
@@ -35,7 +35,7 @@ function countLeaves(value: unknown, isMessage: boolean): number {
 }
 
 class Copier {
-  /** Number of leaves before the one to corrupt. */
+  /** Number of primitive values to skip before corrupting one. */
   #leavesBefore: number;
   readonly #random: RandomStream;
 

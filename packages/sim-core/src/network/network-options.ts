@@ -6,14 +6,14 @@ import type { Micros } from '../values/time.ts';
 import type { BurstLoss } from './burst-loss.ts';
 import { DROP_POLICIES, type QueueLimit } from './send-queue.ts';
 
-/** How a link delays, loses and changes messages. */
+/** A network link's latency, bandwidth and error rates. Probabilities are in parts per million. */
 export interface LinkOptions {
   readonly delay: DelayShape;
   /** Probability that a message is lost. */
   readonly lossPpm: number;
   /** Probability that a message is delivered twice. */
   readonly duplicatePpm: number;
-  /** Maximum extra delay for the duplicate. */
+  /** Maximum extra delay for the second copy of a duplicated message. */
   readonly duplicateSpreadMicros: Micros;
   /** Probability that a message is delayed, so that later messages overtake it. */
   readonly reorderPpm: number;
@@ -23,11 +23,11 @@ export interface LinkOptions {
   readonly fifo: boolean;
   /** Loss that occurs in bursts, in addition to `lossPpm`. */
   readonly burstLoss?: BurstLoss;
-  /** Probability that a message is corrupted. A checksum detects that, so the message is dropped. */
+  /** Probability that a message is corrupted. Corrupted messages fail their checksum and are dropped. */
   readonly corruptPpm?: number;
   /** The link's bandwidth. Default: no limit. */
   readonly bytesPerSecond?: number;
-  /** Limits the send queue of a link with limited bandwidth. Default: no limit. */
+  /** The maximum size of the send queue. Only applies if bandwidth is limited. Default: no limit. */
   readonly queueLimit?: QueueLimit;
 }
 

@@ -14,7 +14,8 @@ const LANGUAGE_ERRORS = [TypeError, RangeError, ReferenceError, SyntaxError];
 
 /**
  * Runs a check and describes the violation, if any. An invalid result throws, as in `readCheckResult`. An error thrown
- * by the check counts as a violation, unless a harm check simply crashed, which doesn't prove harm.
+ * by the check counts as a violation, unless the check looks for user-visible harm and simply crashed, which proves
+ * nothing.
  */
 export function runCheck(name: string, check: () => unknown, locate: Locate, isHarm = false): string | undefined {
   let result: unknown;

@@ -57,7 +57,7 @@ export interface EndRules {
   readonly names: readonly Rule[];
   /** When these rules are first checked. */
   readonly atMicros: Micros;
-  /** Up to this time, the run waits for a suspicion to clear no matter how much work that takes. */
+  /** Up to this time, the run waits for a suspected problem to clear, however many events that takes. */
   readonly assuredUntilMicros?: Micros | undefined;
   suspect(view: WorldView): readonly Suspicion[];
 }

@@ -16,16 +16,16 @@ export const HARMS = {
   },
 } as const;
 
-/** The kind of harm caused by violating a property. */
+/** A kind of user-visible harm, such as data loss. */
 export type Harm = keyof typeof HARMS;
 
-/** The properties whose violation counts as harm, keyed by name. */
+/** Maps property names to the user-visible harm that violating them causes, such as data loss. */
 export type Harms = Readonly<Record<string, Harm>>;
 
-/** An event that broke a rule during a run that only checks for harm. */
+/** An event that violated an internal invariant, in a run that only checks for user-visible harm. */
 export interface BrokenRule {
   readonly rule: string;
-  /** The first node that the rule blames, falling back to the event's node, or -1 if there is neither. */
+  /** The first node involved in the violation, falling back to the event's node, or -1 if there is neither. */
   readonly node: NodeId;
   readonly eventIndex: number;
   readonly atMicros: Micros;

@@ -19,7 +19,7 @@ import { ContractError } from '../validation/contract-error.ts';
 /** A plan's liveness phase, as plain JSON. */
 export interface LivenessPhase {
   readonly atMicros: Micros;
-  /** How long the core has to make progress, measured from the start of the phase. */
+  /** How long the healed nodes have to make progress, measured from the start of the phase. */
   readonly boundMicros: Micros;
   /** The nodes to heal. If null, they are chosen when the phase starts and recorded in the report's plan. */
   readonly core: LivenessCore | null;
@@ -35,7 +35,7 @@ export interface LivenessCore {
   readonly clients: readonly NodeId[];
 }
 
-/** The property that a healed core must satisfy. */
+/** The property that the healed nodes (the core) must satisfy in the liveness phase. */
 export interface LivenessDemand {
   /** Name of the property. */
   readonly property: string;

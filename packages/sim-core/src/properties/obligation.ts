@@ -18,7 +18,7 @@ export interface Obligation {
   readonly nodes?: readonly string[];
 }
 
-/** An obligation that is neither met nor waived. */
+/** Something that the scenario declares, but that was neither tested nor waived. */
 export interface Gap {
   readonly rule: Rule;
   /** See `Obligation.subject`. */

@@ -21,8 +21,8 @@ export interface WorldView {
   nameOf(node: NodeId): string;
   kindOf(node: NodeId): string;
   /**
-   * The state of a node. If the node is down, this is its last state before the crash. It can be inconsistent, because
-   * a crash can interrupt a handler.
+   * The state of a node. If the node is down, this is its last state before the crash. That state can be inconsistent,
+   * because a crash can interrupt a handler.
    */
   stateOf(node: NodeId): any;
   isUp(node: NodeId): boolean;
@@ -33,7 +33,7 @@ export interface WorldView {
   bootCountOf(node: NodeId): number;
   /** The disk as the node sees it, including unsynced writes. */
   diskOf(node: NodeId): Disk;
-  /** The data that would survive a power loss now. */
+  /** Returns the data that would survive if the node lost power right now. */
   durableDiskOf(node: NodeId): DurableView;
   /**
    * For a process, returns the size in bytes of each file that would survive a power loss, keyed by path. This is slow,
@@ -64,7 +64,7 @@ export interface WorldView {
 export interface Violation {
   /** Name of the property, such as `raft/election-safety`. */
   readonly property: string;
-  /** The kind of harm done. Absent if the violation only breaks a rule. */
+  /** The user-visible harm, such as data loss. Absent if only an internal invariant was violated. */
   readonly harm?: Harm;
   /** Identifies a built-in rule's finding, and stays the same across seeds. Absent for other violations. */
   readonly title?: string;
@@ -90,7 +90,7 @@ export interface ViolationEvents {
    * run finds an earlier wrong result. Default: the current event.
    */
   readonly at?: EventPosition | undefined;
-  /** Index of the conflicting event. The debugger shows it alongside the violation. */
+  /** Index of an earlier event that conflicts with the violating one. The debugger shows it alongside the violation. */
   readonly evidence?: number;
   /**
    * Structured data for the things that `seen` mentions. For example, `{ type: 'entry', index, node }` highlights an
@@ -103,7 +103,7 @@ export interface ViolationEvents {
 export interface Reporter {
   /** Reports that a property does not hold. The run stops after the current event. */
   violation(property: string, expected: string, seen: string, nodes: readonly NodeId[], events?: ViolationEvents): void;
-  /** Records in the coverage that the run reached an interesting state. */
+  /** Records that the run reached an interesting state. The count appears in the coverage report. */
   sometimes(name: string): void;
   /** Reports that a check gave up, for example because a search was too large. */
   inconclusive(property: string, reason: string): void;
@@ -111,7 +111,7 @@ export interface Reporter {
 
 /** Checks properties after every event. */
 export interface Observer {
-  /** Runs after every event. `node` is the node that the event touched, or -1 if it touched none or several. */
+  /** Runs after every event. `node` is the node that the event affected, or -1 if it didn't affect exactly one node. */
   afterEvent(node: NodeId): void;
   /**
    * Runs when a crash or disk error interrupts a handler, just before the node goes down. The state reflects the
@@ -144,7 +144,7 @@ export interface Deadline {
   readonly atMicros: Micros;
   /** Description of the condition that must hold. */
   readonly expected: string;
-  /** What a violation would be about, such as a query's tables. Stories give priority to related events. */
+  /** The data involved in a violation, such as a query's tables. Stories give priority to related events. */
   readonly about?: readonly TraceFact[] | undefined;
   /** Whether there is anything to check, such as an operation in the history. Default: true. */
   readonly applies?: (view: WorldView) => boolean;
@@ -178,7 +178,7 @@ export interface GracePeriod {
 /** A violation with node names instead of node ids. */
 export interface ReportedViolation {
   readonly property: string;
-  /** The kind of harm done. Absent if the violation only breaks a rule. */
+  /** The user-visible harm, such as data loss. Absent if only an internal invariant was violated. */
   readonly harm?: Harm;
   /** Identifies a built-in rule's finding, and stays the same across seeds. Absent for other violations. */
   readonly title?: string;
@@ -187,7 +187,7 @@ export interface ReportedViolation {
   readonly eventIndex: number;
   readonly atMicros: Micros;
   readonly nodes: readonly string[];
-  /** Index of the conflicting event. */
+  /** Index of an earlier event that conflicts with the violating one. */
   readonly evidence?: number;
   /** Structured data for the things that `seen` mentions, such as a request. */
   readonly about?: readonly TraceFact[];

@@ -69,7 +69,10 @@ interface EndedRun {
   readonly codeCoverage: CodeCoverage;
 }
 
-/** Shortcuts known to fail. Keyed by scenario name, because searches such as shrinking run modified scenario copies. */
+/**
+ * The optimizations that proved unsafe (see `shortcuts.ts`). Keyed by scenario name, because searches such as shrinking
+ * run modified scenario copies.
+ */
 const ruledOutShortcuts = new Map<string, Set<Shortcut>>();
 
 /** Runs a seed, retrying if a shortcut fails. A scenario's first run uses no shortcuts and detects most unsafe ones. */
@@ -122,7 +125,10 @@ function runToEnd(source: WorldSource, options: RunOptions, shortcuts: RunShortc
   return { source, world, last, watch, thrown, codeCoverage };
 }
 
-/** Runs up to `maxEvents` events. With `checksEnd`, overtime may exceed that, since its violation is backdated. */
+/**
+ * Runs up to `maxEvents` events. With `checksEnd`, waiting for recovery may take more events, because a missed deadline
+ * is reported at the event where it first failed.
+ */
 function runEvents(world: World, untilMicros: Micros, maxEvents: number, checksEnd = true): void {
   while (world.eventCount < maxEvents || (checksEnd && world.overtime.isRunning))
     if (!world.step(untilMicros)) return world.runUntil(untilMicros);

@@ -37,9 +37,14 @@ export interface RunOptions {
   readonly endsAtFocus?: boolean;
   /** Adds a liveness phase if the plan doesn't already have one. */
   readonly liveness?: boolean;
-  /** Continues past broken rules and only fails on harm. An exception in a handler still ends the run. */
+  /**
+   * Continues past violated internal invariants, and only fails on user-visible harm such as data loss. An exception in
+   * a handler still ends the run.
+   */
   readonly onlyHarm?: boolean;
-  /** Hashes messages and states into the fingerprint, and freezes values passed to the host. Slower. */
+  /**
+   * Hashes messages and states into the fingerprint, and freezes values passed to the host. This slows the run down.
+   */
   readonly strict?: boolean;
   /** Whether handlers run directly or through Immer, which is slower. The run is the same either way. */
   readonly handlers?: 'direct' | 'immer';
@@ -65,15 +70,15 @@ export interface RunReport {
   readonly bug: string | undefined;
   readonly untilMicros: Micros;
   readonly verdict: Verdict;
-  /** The violations found. A failed scenario check stops the run and is listed first, then one entry per finding. */
+  /** The violations found. A failed scenario check, which stops the run, comes first. Built-in rule findings follow. */
   readonly violations: readonly ReportedViolation[];
-  /** The rules that were broken during an `onlyHarm` run, in order. */
+  /** The internal invariants that were violated during an `onlyHarm` run, in order. */
   readonly brokenRules: readonly BrokenRule[];
   /** Warnings, and the findings that the scenario accepts. */
   readonly remarks: readonly Remark[];
   /** The error that a program threw, if it caused the first violation. Its stack trace points into the program. */
   readonly exception: unknown;
-  /** Checks that gave up, each with the reason. */
+  /** The checks that couldn't reach a verdict, each with the reason. */
   readonly inconclusive: readonly string[];
   /** What the nodes did, how often each check ran, and which checks were skipped because the run was cut short. */
   readonly tested: Tested;

@@ -28,7 +28,7 @@ import type { Micros } from '../values/time.ts';
 import type { CreateMask } from '../trace/secrets.ts';
 import type { Schema } from '../validation/schema.ts';
 
-/** The random choices made before a run. Plain JSON. */
+/** The random choices made before a run starts, as plain JSON. */
 export interface Plan<Settings = any> extends AddedPlanFields {
   /** Scenario settings, such as the cluster size, timeouts, network and workload. */
   readonly settings: Settings;
@@ -37,7 +37,9 @@ export interface Plan<Settings = any> extends AddedPlanFields {
    * Triggers that add faults during the run. In the report's plan, they move to `drawn` and their faults to `faults`.
    */
   readonly triggers?: readonly Trigger[];
-  /** Settings for rounds, which also add faults during the run. A plan can't have both triggers and rounds. */
+  /**
+   * Settings for fault rounds, which repeatedly repartition the cluster. A plan can't have both triggers and rounds.
+   */
   readonly rounds?: Rounds;
   /**
    * The original faults, triggers and rounds that produced `faults`. Runs ignore this, but the shrinker starts from it.
@@ -49,7 +51,7 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   };
   /** The operation mix for ready-made clients. Default: about as many reads as writes, at an even pace. */
   readonly clientMix?: ClientMix;
-  /** Whether the run ignores broken rules and only checks for harm. */
+  /** Whether the run ignores internal invariants and only checks for user-visible harm, such as data loss. */
   readonly onlyHarm?: boolean;
   /** The new size of each group that the shrinker made smaller. */
   readonly nodeCounts?: Readonly<Record<string, number>>;
@@ -58,8 +60,8 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   /** The title of the violation to report first if there are several. It doesn't affect the run. */
   readonly focus?: string;
   /**
-   * Messages that take part in long exchanges even without faults, such as `follower fetch`. Used by the
-   * `run/exchanges-end` rule. Absent if there is no representative profiling run.
+   * The senders and message types that form long message chains even without faults, such as `follower fetch`. Used by
+   * the `run/exchanges-end` rule. Absent if there is no representative profiling run.
    */
   readonly busyRoutes?: readonly string[];
   /** True for the `no-faults` seed. */
@@ -71,7 +73,7 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   readonly sharedSeed?: string;
   /** Set by `barksim explore`, where checks see states in no particular order. */
   readonly isExplored?: boolean;
-  /** Set for the one run that detects conditions reading state fields that don't exist. */
+  /** Set for an extra run that detects whether checks read nonexistent state fields. */
   readonly watchesFields?: boolean;
   /** Whether to skip the scenario's `checks`. Built-in rules and the programs' own assertions still apply. */
   readonly skipsChecks?: boolean;
@@ -94,7 +96,7 @@ export interface Plan<Settings = any> extends AddedPlanFields {
 
 /** Tells `draw` what the plan will be used for. */
 export interface DrawPurpose {
-  /** Whether the plan is for a search for harm, which doesn't need a fault-free period for progress checks. */
+  /** Whether the run only checks for user-visible harm, and so doesn't need a fault-free period for progress checks. */
   readonly onlyHarm: boolean;
 }
 
@@ -110,15 +112,15 @@ export interface ClientMix {
 
 /** A known bug that can be turned on in a scenario. */
 export interface PlantedBug {
-  /** Id in the list of known bugs, such as `R1` or `B47`. */
+  /** The bug's id, such as `R1` or `B47`. */
   readonly id: string;
   /** Describes the buggy behavior in one line. */
   readonly summary: string;
-  /** Where the bug occurred. */
+  /** Where the bug comes from, such as a paper or an issue report. */
   readonly source: string;
-  /** The properties that should catch the bug. The first violation must be of one of them. */
+  /** The properties that should catch the bug. One of them must be the first to fail. */
   readonly expectedProperties: readonly string[];
-  /** Names of the rules that the bug replaces. Empty if it wraps the program instead. */
+  /** Names of the protocol rules that the bug replaces. Empty if it wraps the program instead. */
   readonly replaces: readonly string[];
   /** The faults and features required to expose the bug, if any. */
   readonly needs: readonly string[];
@@ -168,7 +170,7 @@ export interface ExploreScope {
 
 /** A cluster with its faults and properties, as returned by `defineScenario`. */
 export interface Scenario extends FindingPolicy {
-  /** `family/name`, as on the command line. */
+  /** The name used on the command line, such as `raft/swarm`. */
   readonly name: string;
   /** The first line of the description, shown in scenario lists. */
   readonly summary: string;
@@ -181,9 +183,9 @@ export interface Scenario extends FindingPolicy {
   /** Default duration of a run. */
   readonly durationMicros: Micros;
   readonly bugs: readonly PlantedBug[];
-  /** The properties whose violation counts as harm. All others are treated as rules. Default: none. */
+  /** The properties whose violation is user-visible harm. All others are internal invariants. Default: none. */
   readonly harms?: Harms;
-  /** Coverage that a campaign of a few hundred seeds should reach: fault kinds and `sometimes` names. */
+  /** Coverage points that a few hundred seeds should hit, such as fault kinds and names passed to `sometimes`. */
   readonly expectedCoverage: readonly string[];
   /** The faults that a campaign must exercise in order to pass. Default: none. */
   readonly declaredFaults?: DeclaredFaults;
@@ -212,7 +214,7 @@ export interface Scenario extends FindingPolicy {
    * every run. Default: the settings from `draw`, with no faults.
    */
   drawWithoutFaults?(streams: RandomStreams): Plan;
-  /** Returns what rounds are allowed to do when branching from this plan, or undefined if rounds aren't allowed. */
+  /** Returns the limits for fault rounds in runs derived from this plan, or undefined if rounds aren't allowed. */
   roundScopeOf?(plan: Plan): RoundScope | undefined;
   /** Adds a liveness phase to a plan. Absent if the scenario doesn't support one. */
   readonly withLiveness?: ((plan: Plan, streams: RandomStreams) => Plan) | undefined;
@@ -229,7 +231,7 @@ export interface Scenario extends FindingPolicy {
   earliestEndMicros?(plan: Plan): Micros;
   /** For scenarios with no fixed duration, returns when a run ends unless a check needs more time. */
   readonly plannedEndMicros?: ((plan: Plan) => Micros) | undefined;
-  /** Absent if the scenario does not support `barksim explore`. */
+  /** Returns the cluster and bounds for `barksim explore`. Absent if the scenario doesn't support that command. */
   exploreScope?(): ExploreScope;
   /** Builds the world specification for a plan. Throws if `bugId` is not in `bugs`. */
   build(plan: Plan, bugId?: string): WorldSpec;
@@ -313,12 +315,12 @@ export interface NamedSeeds {
   renew(scenario: Scenario, plan: Plan): Plan;
 }
 
-/** Named seeds whose searches share runs. */
+/** A group of named seeds whose searches reuse each other's runs. */
 export interface NamedGroup {
   readonly seeds: readonly string[];
   /**
-   * Whether a campaign runs them before its numbered seeds, after them, or not at all. With a time budget, it runs all
-   * groups first, because the numbered seeds take whatever time is left.
+   * Whether a campaign runs this group before its numbered seeds, after them, or not at all. With a time budget, it
+   * runs all groups first, because the numbered seeds take whatever time is left.
    */
   readonly turn: 'before' | 'after' | 'deferred';
 }
@@ -326,13 +328,16 @@ export interface NamedGroup {
 /** Executes one run for a search, subject to the campaign's limits. */
 export type RunPlan = (scenario: Scenario, plan: Plan) => RunReport;
 
-/** Functions that list a scenario's obligations. They may omit obligations that are already met. */
+/** Functions that list what a campaign must test in order to pass. They may omit anything already tested. */
 export interface Obligations {
   /**
-   * Checks for the fault-free run. Only the first to find a gap is reported, since later gaps tend to follow from it.
+   * The obligations of the fault-free run. Only the first function that finds a gap is reported, because later gaps
+   * tend to be consequences.
    */
   readonly ofFirstRun: readonly RunObligations[];
-  /** Checks a single run with faults. The faults could explain a gap, so the fault-free run has to confirm it. */
+  /**
+   * Lists the obligations of a run with faults. Faults could explain a gap, so the fault-free run has to confirm it.
+   */
   ofRunWithFaults?(report: RunReport): readonly Obligation[];
   /** Checks the totals across all runs in a campaign. */
   ofCampaign(tested: Tested): readonly Obligation[];
@@ -353,7 +358,7 @@ export interface PlannedWork<Item extends WorkItem = WorkItem> {
   itemsOf(plan: Plan): readonly Item[];
   /** Returns the plan fields to override in order to replace the items. */
   replaceItems(plan: Plan, items: readonly Item[]): Partial<Plan>;
-  /** Returns measures of how complex the items are to read, most important first. Smaller is simpler. */
+  /** Returns metrics for the items' complexity, most important first. Smaller is simpler. */
   sizesOf(items: readonly Item[]): readonly number[];
   /** Removes entire categories of items. The shrinker tries this before it removes faults. */
   removeCategories(items: readonly Item[]): SimplerItems<Item>;

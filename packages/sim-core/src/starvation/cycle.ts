@@ -7,7 +7,7 @@ export interface Cycle {
   readonly repeats: number;
 }
 
-/** Fewer repetitions can be a coincidence. */
+/** The minimum number of repetitions, since fewer could be a coincidence. */
 const MIN_REPEATS = 3;
 const MAX_LENGTH = 200;
 

@@ -1,6 +1,6 @@
 /**
- * Explains why a healed core makes no progress: messages that never arrive, timers that never fire, and nodes that
- * repeat the same steps. Uses the trace of the liveness phase.
+ * Explains why the healed nodes (the core) make no progress: messages that never arrive, timers that never fire, and
+ * nodes that repeat the same steps. Uses the trace of the liveness phase.
  */
 import type { SimNode } from '../engine/node/sim-node.ts';
 import type { Micros } from '../values/time.ts';

@@ -108,7 +108,7 @@ export class Timeline {
   readonly #repetition: Repetition;
   /** For each event, a hash of all events up to it. */
   readonly #hashes: number[] = [];
-  /** Undefined if any node kind doesn't support checkpoints. */
+  /** The run's checkpoints. Undefined if any node kind doesn't support them. */
   readonly #checkpoints: CheckpointStore | undefined;
   readonly #windowSize: number;
   #window: readonly TimelineEvent[] = [];

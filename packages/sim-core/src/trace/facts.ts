@@ -21,7 +21,7 @@ export interface CallFaultFact extends Pick<Call, 'kind' | 'medium' | 'receiver'
   readonly code?: number;
   /** The node that loses power, for the `crash-callee` action. */
   readonly callee?: string;
-  /** The kind of call that ends a hold. */
+  /** The kind of call that releases the held call. */
   readonly awaits: string;
 }
 

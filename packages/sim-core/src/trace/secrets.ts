@@ -58,7 +58,7 @@ export const STREAM_PIECES = new WeakMap<object, Neighborhood>();
 
 /** Tracks and masks the credentials in one run. */
 export class Secrets {
-  /** Undefined if the scenario masks nothing. */
+  /** Masks credentials in strings. Undefined if the scenario masks nothing. */
   readonly texts: TextMask | undefined;
   readonly #learned: Set<string>;
   /** Each message's masked copy. Trace lines must share one copy, because consumers compare messages by identity. */

@@ -118,7 +118,7 @@ export function recordOf(item: Schema, expected?: string, key = text): Schema {
 }
 
 export interface ObjectDetails<Shape> {
-  /** Default: all keys are optional. */
+  /** The keys that must be present. By default, all keys are optional. */
   readonly required?: readonly (keyof Shape)[];
   /** Describes the whole object. Default: a list of its keys. */
   readonly expected?: string;

@@ -1,6 +1,6 @@
 /**
- * A call is anything that a node asks of the outside world: a request or file operation for a process, or a message for
- * a state machine. A `call-fault` targets one kind of call.
+ * A call is any interaction that a node starts with the outside world: a request or file operation for a process, or a
+ * message for a state machine. A `call-fault` targets one kind of call.
  */
 import type { NodeId } from './ids.ts';
 import type { Micros } from './time.ts';
@@ -90,7 +90,10 @@ export interface Interference {
   describe(): string;
   /** For `hold`, registers a callback that runs when the competing call starts. It receives the remaining delay. */
   onCompetitor(release: (delay: Micros) => void): void;
-  /** For `pause`, `kill` and `crash`, invoke this right after the call. The last two throw to abort the handler. */
+  /**
+   * For `pause`, `kill` and `crash`, invoke this right after the call. For `kill` and `crash`, it throws to abort the
+   * handler.
+   */
   stopCaller(): void;
   /** For `crash-callee`, invoke this when the reply arrives. The callee loses power after the current event. */
   stopCallee(): void;

@@ -127,7 +127,7 @@ function compareCommitted(run: WatchedRun, node: number, index: number, entry: u
   const committed = committedAt(run.memory.entries, index)!;
   const term = reader.termOf(node, entry);
   if (term === committed.term && hasSameContent(run, entry, committed.entry)) return;
-  // The contents only matter if the terms do not tell the entries apart.
+  // Only show the entries' contents if their terms are equal.
   const describe = (each: unknown, eachTerm: number): string =>
     `${term === committed.term ? show(reader.contentOf(each)) : 'an entry'} of term ${eachTerm}`;
   const own = term === NO_TERM ? 'nothing' : describe(entry, term);
@@ -170,7 +170,7 @@ function checkNewCommit(run: WatchedRun, leader: number, before: Members): void 
   const { nodes } = memory;
   const { term, members } = nodes[leader]!;
   const index = memory.entries.lastCommitted;
-  // Acks were compared with the disk when they were sent.
+  // Each ack was already checked against its sender's disk when it was sent.
   let holders = 0;
   for (let node = 0; node < nodes.length; node += 1)
     if (nodes[node]!.ackedTerm === term && nodes[node]!.ackedIndex >= index) holders |= 1 << node;

@@ -91,7 +91,7 @@ function checkNewVote(run: WatchedRun, voter: number, candidate: number, view: R
   // The voter may have replaced entries in this event, before it voted.
   const newEnd = { lastLogIndex: firstIndex + log.length - 1, lastLogTerm: run.reader.termOf(voter, log.at(-1)) };
   if (log.length > 0 && isUpToDate(otherEnd, newEnd)) return;
-  // With printed views, it may also have received new entries since it voted.
+  // If views are parsed from output, the voter may also have received new entries since it voted.
   const hasSameEnd = newEnd.lastLogIndex === ownEnd.lastLogIndex && newEnd.lastLogTerm === ownEnd.lastLogTerm;
   if (run.viewsLag && !hasSameEnd) return;
   const seen = `${voting}, whose log ends with ${describeEnd(otherEnd)}; its own ends with ${describeEnd(ownEnd)}`;

@@ -8,11 +8,11 @@ export interface KnownEntry {
   entry: unknown;
   /** The term of the previous entry, or `NO_TERM` if no view has shown it. */
   termBefore: number;
-  /** The first node that held it. */
+  /** The first node that held this entry. */
   holder: number;
   /** The next entry with the same index but a different term. */
   next: KnownEntry | undefined;
-  /** The first node that committed it, or `NOBODY`. The next two fields say when. */
+  /** The first node that committed this entry, or `NOBODY`. The next two fields say when. */
   committedBy: number;
   committedInTerm: number;
   committedInEvent: number;

@@ -8,7 +8,7 @@ export interface KnownNode {
   isKnown: boolean;
   /** The event in which the node last booted. */
   bootInEvent: number;
-  /** The event that produced its first view after that boot. */
+  /** The event that produced the node's first view after its last boot. */
   firstViewInEvent: number;
   term: number;
   role: RaftView['role'];
@@ -33,22 +33,22 @@ export interface KnownNode {
   termJumps: [number, number][];
   /** For a candidate, the set of nodes whose votes it has received. */
   receivedVotes: number;
-  /** When it last received AppendEntries for its current term, by its own clock. Undefined after a boot. */
+  /** When the node last received AppendEntries for its current term, by its own clock. Undefined after a boot. */
   heardAtMicros: number | undefined;
 
-  /** The latest term that it must remember because of messages it sent, and the vote it sent in that term. */
+  /** The latest term that the node's sent messages oblige it to persist, and the vote that it sent in that term. */
   sentTerm: number;
   sentVote: number;
-  /** The latest term in which it acknowledged entries, and the highest index it acknowledged in that term. */
+  /** The latest term in which the node acknowledged entries, and the highest index it acknowledged in that term. */
   ackedTerm: number;
   ackedIndex: number;
-  /** The latest term in which it has sent an ack without an index. */
+  /** The latest term in which the node sent an ack without an index. */
   vagueAckTerm: number;
   /** Like `ackedIndex`, but reset by data loss, and lowered when entries are removed in a later term. */
   promisedIndex: number;
-  /** The last index that it has committed as leader while its own disk held the entry. */
+  /** The last index that the node committed as leader while its own disk held the entry. */
   ownCommitIndex: number;
-  /** The event in which it last sent an ack, and the value of `promisedIndex` before that event. */
+  /** The event in which the node last sent an ack, and the value of `promisedIndex` before that event. */
   ackedInEvent: number;
   promisedBeforeEvent: number;
 }

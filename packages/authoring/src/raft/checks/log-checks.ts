@@ -29,7 +29,7 @@ export function continuesLog(known: KnownNode, log: readonly unknown[], firstInd
 /** The node's state before the event. */
 interface Before {
   readonly term: number;
-  /** Whether it remained this term's leader throughout the event. */
+  /** Whether the node remained this term's leader throughout the event. */
   readonly keepsLead: boolean;
 }
 
@@ -99,7 +99,7 @@ function checkTruncation(run: WatchedRun, node: number, from: number, before: Be
     const seen = `${removal}, although it acknowledged entry ${promised} in its current term, ${known.term}`;
     run.violation('raft/durable-ack', seen, [node]);
   }
-  // The removal stays valid if a crash takes the node back to the term of its ack.
+  // Lower the promised index, because a crash could return the node to its ack's term with the entries still removed.
   if (known.term > known.ackedTerm) known.promisedIndex = Math.min(known.promisedIndex, from - 1);
 }
 

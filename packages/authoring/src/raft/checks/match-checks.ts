@@ -39,7 +39,7 @@ function findProblem(run: WatchedRun, leader: number, peer: number, before: numb
     if (match < before) return follower.hasEverLostData ? undefined : `it was ${before} before`;
     if (next <= match) return `next index ${next}`;
   }
-  // A lower match index claims nothing new.
+  // A match index that didn't increase doesn't need to be checked again.
   if (match <= before) return undefined;
   if (match > known.lastIndex) return `its own log ends at entry ${known.lastIndex}`;
   if (seesAcks && follower.vagueAckTerm < known.term) {

@@ -23,7 +23,7 @@ interface KnownTerm {
   candidates: number;
   /** The set of nodes that may have won the election and stepped down between two views. */
   unseenLeaders: number;
-  /** For each candidate, the set of nodes that sent it their vote. */
+  /** For each candidate, the set of nodes that sent a vote for it. */
   sentVotes: number[];
 }
 
@@ -48,7 +48,7 @@ export interface Memory {
   seesRequests: boolean;
   /** Up to this term, an interrupted handler may have done things that never appeared in a view. */
   unseenTerm: number;
-  /** When a view first had a role other than follower. */
+  /** The time at which any node first had a role other than follower. */
   firstElectionMicros: number | undefined;
   /** The last committed index when the faults ended. Undefined until then. */
   recoveryIndex: number | undefined;

@@ -36,7 +36,7 @@ function describeRole(step: Step): void {
     const leader = votes ? `leader of term ${term} with ${votes}${describeOddVote(step)}` : describeNode(kit, after);
     step.say(3, `becomes ${leader}`);
   } else if (enters(step, 'candidate')) {
-    // Give it the same importance as the votes, which matter more when the kit can compare the logs.
+    // Give the election the same importance as its votes, which matter more when the kit can compare the logs.
     step.say(kit.message ? 3 : 2, `starts an election in term ${term}${explainElection(step)}`);
   } else if (enters(step, 'pre-candidate')) {
     step.say(2, `asks for pre-votes for term ${term + 1}${explainElection(step)}`);

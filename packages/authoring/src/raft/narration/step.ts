@@ -13,7 +13,7 @@ export class Step {
   readonly servers: readonly string[];
   /** The Raft message that the node handles. Undefined for a process, which may handle it long after its delivery. */
   readonly received: RaftMessageView | undefined;
-  /** The sender of that message. */
+  /** The name of the node that sent `received`. */
   readonly from: string;
   readonly sentences: Sentence[] = [];
 

@@ -11,7 +11,7 @@ import type { MemberGroup } from '../fault-targets.ts';
 import { takeTurn, type Turn } from '../run-mix.ts';
 import { RESTART_MICROS, type FocusOptions } from './focused-runs.ts';
 
-/** Returns the faults for one sort of run. `turn` counts the earlier runs of that sort. */
+/** Returns the faults for one type of run. `turn` is the number of earlier runs of that type. */
 type DrawTurn = (random: RandomStream, turn: number) => Fault[];
 
 export interface FailoverOptions extends Pick<FocusOptions, 'servers' | 'stops' | 'endMicros' | 'draws'> {
@@ -23,7 +23,7 @@ const CUT_OFF_PPM = 400_000;
 /** How often the clients restart, which makes them forget every address except the configured ones. */
 const RESTART_PPM = 500_000;
 
-/** Returns a draw function for each sort of run that is possible in the scenario. */
+/** Returns a draw function for each type of run that is possible in the scenario. */
 export function listFailovers(options: FailoverOptions): DrawTurn[] {
   const { memberGroups, servers, draws } = options;
   const losable = memberGroups.filter(({ replaceable }) => replaceable.some((node) => servers.includes(node)));
@@ -49,7 +49,7 @@ function drawLoss(random: RandomStream, { item: group, turn }: Turn<MemberGroup>
   ];
 }
 
-/** Makes one node refuse connections. The first node goes first, as it's usually the one that clients start from. */
+/** Makes one node refuse connections. Starts with the first node, which clients usually contact first. */
 function drawSeedOutage(
   random: RandomStream,
   { item: group, turn }: Turn<MemberGroup>,

@@ -64,7 +64,7 @@ const MAX_SLOW_CALLS = 24;
 /** Caps the delay of a slow call, so that it rarely hits a timeout that the profiling run didn't reveal. */
 const MAX_DELAY_MICROS: Micros = 900 * MILLISECOND;
 export const RESTART_MICROS: Micros = 50 * MILLISECOND;
-/** Enough for a one-second timer to look more than a millisecond early, which is the resolution of `Date`. */
+/** A slew rate that makes a one-second timer look early by more than a millisecond, the resolution of `Date`. */
 const SLEW_PPM = 3_000;
 /** A run with stalls lasts for `least`, plus up to `most` to wait for long timers. */
 const STALLS_MICROS = { least: 30 * SECOND, most: 5 * MINUTE };
@@ -109,18 +109,23 @@ export function drawFocusedRun(random: RandomStream, run: FocusedRun, options: F
   return hasOutage ? [...drawDualStack(random, options, run), ...faults] : faults;
 }
 
-/** Sometimes adds IPv6 addresses, which change the error for a refused connection. Skips each focus's first run. */
+/**
+ * Sometimes adds IPv6 addresses, which change the error for a refused connection. The first run of each focus never
+ * gets them.
+ */
 function drawDualStack(random: RandomStream, options: FocusOptions, { turn }: FocusedRun): readonly Fault[] {
   if (turn === 0 || !options.draws('dual-stack') || !random.chance(500_000)) return [];
   return drawKind(findKind('dual-stack', options), { random, cluster: options, at: 0, until: options.endMicros });
 }
 
-/** Returns a time at which connections are open, and most steps are still to come. */
+/** Returns a time at which connections are open, and most workload steps haven't started. */
 function drawEarlyTime(random: RandomStream, { endMicros }: FocusOptions): Micros {
   return random.int(Math.ceil(endMicros / 20), Math.ceil(endMicros / 3));
 }
 
-/** Draws outages that span the long timers. A timer might call any dependency, so every other run cuts off all. */
+/**
+ * Draws outages that span the long timers. A timer might call any dependency, so every second run cuts off all of them.
+ */
 function drawLastingOutage(random: RandomStream, options: FocusOptions, { turn }: FocusedRun): Fault[] {
   const { dependencies, longTimers } = options;
   if (dependencies.length === 0 || longTimers === undefined) return [];

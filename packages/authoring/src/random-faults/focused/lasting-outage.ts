@@ -2,11 +2,11 @@
 import { MINUTE, SECOND, type Micros } from '@barksim/sim-core';
 import type { LongTimers } from '../fault-targets.ts';
 
-/** This is a constant because the profiling run has no retries to measure. */
+/** The length of an outage. It is fixed because the profiling run has no retries to measure. */
 const OUTAGE_MICROS: Micros = 2 * MINUTE;
 /** An outage starts this long before a timer is due, because the due time varies from seed to seed. */
 const LEAD_MICROS: Micros = 15 * SECOND;
-/** The first outage starts by this time, so that most steps run into it. */
+/** The first outage starts by this time, so that it affects most workload steps. */
 export const FIRST_OUTAGE_MICROS: Micros = 2 * SECOND;
 
 interface Outage {

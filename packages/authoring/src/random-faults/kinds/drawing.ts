@@ -7,14 +7,14 @@ export interface FaultDrawing {
   readonly random: RandomStream;
   readonly cluster: SwarmCluster;
   readonly at: Micros;
-  /** Later than `at`, and at most the cluster's `endMicros`. */
+  /** When the fault ends. This is after `at`, and no later than the cluster's `endMicros`. */
   readonly until: Micros;
 }
 
 /** The cluster that faults are drawn for. */
 export interface SwarmCluster {
   readonly nodeCount: number;
-  /** Nodes whose disks matter. */
+  /** The server nodes, which disk faults can target. */
   readonly servers: readonly NodeId[];
   /** Whether faults on individual nodes only target servers. Default: false. */
   readonly sparesClients?: boolean;
@@ -37,7 +37,10 @@ export interface SwarmCluster {
   readonly paths?: readonly { readonly node: NodeId; readonly peers: readonly NodeId[]; readonly staysIdle: boolean }[];
   /** The nodes that `clock-correction` and `stalls` may target. Default: the servers. */
   readonly dateReaders?: readonly NodeId[];
-  /** Calendar changes for `start-date`, which starts the run shortly before one of them. Default: none. */
+  /**
+   * Calendar boundaries, such as midnight. A `start-date` fault starts the run shortly before one of them. Default:
+   * none.
+   */
   readonly dateChanges?: readonly DateChange[];
 }
 

@@ -109,7 +109,7 @@ export const LINKS: Generators = {
       spreadMicros: random.pick([1, 30, 300, 1_500]) * MILLISECOND,
     })),
   },
-  // Replays may come from an earlier term or lease, but arrive before the quiet period ends.
+  // Replays may come from an earlier term or lease, but arrive before the final fault-free period ends.
   replay: {
     drawFields: onLinks((random) => {
       const afterMicros = random.pick([20, 200, 800]) * MILLISECOND;

@@ -86,7 +86,8 @@ export const PROCESSES: Generators = {
     frequency: 'often',
     drawFields: (drawing) => ({ nodes: drawLoadedServers(drawing), workers: drawing.random.int(1, 4) }),
   },
-  // Work that starts during the fault stays slow, so the slowdown is capped to let it finish in the quiet period.
+  // Work that starts during the fault stays slow, so the slowdown is capped to let it finish in the final fault-free
+  // period.
   'slow-service': {
     frequency: 'often',
     drawFields(drawing) {

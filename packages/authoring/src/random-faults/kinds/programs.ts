@@ -118,7 +118,7 @@ export const PROGRAMS: Generators = {
   },
 };
 
-/** Picks one database, or none if the scenario spares them all. */
+/** Picks one database, or none if the scenario exempts all databases from faults. */
 function drawDatabase({ random, cluster }: FaultDrawing): Target[] {
   const databases = cluster.servers.filter((node) => hasFeature(cluster, 'database', node));
   return databases.length === 0 ? [] : [random.pick(databases)];

@@ -1,4 +1,4 @@
-/** Matches calls against the active `call-fault`s and applies the engine's share of their effects (`calls.ts`). */
+/** Matches calls against the active `call-fault`s and applies the effects that the engine implements (`calls.ts`). */
 import {
   canAffect,
   stopsCaller,
@@ -44,7 +44,7 @@ interface Effect {
   readonly node: NodeId;
   /** Whether `node` is a callee that has not lost power yet. */
   readonly holdsSyncs?: true;
-  /** The kind of call that ends a hold. */
+  /** The kind of call that releases the held call. */
   readonly awaits?: string;
   readonly message?: { readonly to: NodeId; readonly code: number; readonly payload: Typed };
   /** Releases a process's held call. Storing a closure is safe because processes can't be checkpointed. */
@@ -151,7 +151,7 @@ export class CallInterceptor {
     return isAfter && (follows === 'any-call' || made.get(call.kind) === 1);
   }
 
-  /** Pins the fault to the call it hit, so that it replays even without the fault that preceded it. */
+  /** Records which call the fault hit, so that it hits the same call even if the preceding fault is removed. */
   #resolve(target: CallTarget, { kind }: Call): void {
     const { follows, ...fault } = this.#faultAt(target.position);
     if (fault.call !== undefined && follows === undefined) return;
@@ -344,6 +344,9 @@ export interface CallFault extends FaultWindow {
   readonly awaits?: string;
   /** Restricts the fault to calls to these nodes. Required for `crash-callee`. */
   readonly callees?: readonly Target[];
-  /** Waits until the plan's previous fault hits a call. `new-call` then only matches the first call of each kind. */
+  /**
+   * Waits until the plan's previous fault hits a call. With `new-call`, this fault then only matches the first call of
+   * each kind.
+   */
   readonly follows?: 'any-call' | 'new-call';
 }

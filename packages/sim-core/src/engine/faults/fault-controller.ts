@@ -35,8 +35,8 @@ export interface PlannedFaults {
 }
 
 /**
- * What became of a fault. It is `unfired` if no node had its role, the budget rejected it or the run ended first, and
- * `idle` if it started but changed nothing.
+ * A fault's outcome. It is `unfired` if no node had its role, the budget rejected it or the run ended first, and `idle`
+ * if it started but changed nothing.
  */
 export type FaultOutcome = 'unfired' | 'idle' | 'effective';
 
@@ -344,7 +344,7 @@ export class FaultController {
     refreshHost(node, this.#world);
   }
 
-  /** Whether the node belongs to the core of the liveness phase. */
+  /** Whether the node was permanently healed by the liveness phase. */
   isHealed(node: NodeId): boolean {
     return this.core !== null && this.core.members.includes(node);
   }

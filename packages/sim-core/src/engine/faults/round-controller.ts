@@ -29,7 +29,7 @@ interface Server {
 
 const FAVORITE_PPM = 700_000;
 const CALM_PPM = 300_000;
-/** Number of replies in the last round, enough for its majority to overwrite any data that it missed. */
+/** Number of client replies in the last fault round, enough for the majority to overwrite any data that it missed. */
 const LAST_REPLIES = 6;
 
 export class RoundController {
@@ -51,7 +51,7 @@ export class RoundController {
   #changedAtMicros: Micros;
   #dueMicros: Micros = 0;
   #repliesLeft = 0;
-  /** Whether only replies or time can end the round. Without such rounds, no majority would get any work done. */
+  /** Whether only client replies or a timeout can end this fault round. Such rounds let the majority make progress. */
   #isCalm = false;
   #endedOperations = 0;
   #brokenRules = 0;
@@ -97,7 +97,7 @@ export class RoundController {
     if (!nodes[from]!.disk.isClean) this.#sentPpm = Math.max(this.#sentPpm, style.unsyncedPpm);
   }
 
-  /** Starts the next round if it is due. `node` is the node that handled the event, or -1. */
+  /** Starts the next fault round if it is due. `node` is the node that handled the event, or -1. */
   afterEvent(node: NodeId): void {
     const { nowMicros, faults, history, findings, view } = this.#world;
     const isOver =
@@ -111,7 +111,7 @@ export class RoundController {
     this.#brokenRules = findings.brokenRules.length;
   }
 
-  /** Returns the server that the next round targets, or undefined if the current one continues. */
+  /** Returns the server that the next fault round targets, or undefined if the current one continues. */
   #findStarter(node: NodeId): NodeId | undefined {
     const { nodes, nowMicros, findings, view } = this.#world;
     const { firstNode } = this.#rounds;
@@ -135,7 +135,7 @@ export class RoundController {
   #isReply(replier: NodeId, isOnClient: boolean): boolean {
     const { nowMicros, history } = this.#world;
     const hasEnded = history.invokedCount === 0 ? isOnClient : history.endedCount > this.#endedOperations;
-    // Earlier replies were in flight when the round started.
+    // Ignore replies early in the round, because they may already have been in flight when it started.
     const isRecent = nowMicros > this.#changedAtMicros + this.#rounds.timeoutMicros / 8;
     return hasEnded && isRecent && this.#majority.includes(replier);
   }

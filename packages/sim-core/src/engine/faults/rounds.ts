@@ -12,7 +12,7 @@ import type { Micros } from '../../values/time.ts';
 /** The fault kinds that rounds can generate. */
 export const ROUND_KINDS = ['partition', 'crash', 'kill', 'pause', 'stalled-disk', 'slow-link'] as const;
 
-/** The nodes, fault kinds and time range that rounds may use. */
+/** The nodes, fault kinds and time range that fault rounds may use. */
 export interface RoundScope {
   /** The servers to inject faults into. */
   readonly nodes: readonly NodeId[];
@@ -26,7 +26,7 @@ export interface RoundScope {
   readonly untilMicros: Micros;
 }
 
-/** The round configuration for one run, as plain JSON. */
+/** The configuration for a run's fault rounds, as plain JSON. */
 export interface Rounds extends RoundScope {
   /** The seed for the run's preferences, such as which faults it uses and what ends a round. */
   readonly style: number;
@@ -42,9 +42,11 @@ export interface Rounds extends RoundScope {
 
 /** Weighted choices of which nodes a round cuts off. `it` is the node whose event started the round. */
 const SPLITS = { 'it and partners': 6, partners: 2, it: 2, partner: 1, random: 2, nobody: 1, same: 1, 'it briefly': 2 };
-/** Weighted choices of additional faults. */
+/** Weighted choices of the fault that a round injects in addition to its partition. */
 const HITS = { restart: 5, repeat: 4, delay: 2, stall: 1, pause: 1 };
-/** Weighted choices of which nodes those faults hit. `overlap` is a node in both the old and the new majority. */
+/**
+ * Weighted choices of which nodes a round's extra faults hit. `overlap` is a node in both the old and the new majority.
+ */
 const VICTIMS = { it: 3, overlap: 2, partner: 1, all: 1, any: 1 };
 
 export type Split = keyof typeof SPLITS;

@@ -16,7 +16,7 @@ import type { FaultEffects } from './fault-effect.ts';
 import { findStateMoment, SENDS } from './trigger-moments.ts';
 import { TRIGGER_CHECK, TRIGGER_ROLES, triggerProblem, type AnyTrigger } from './trigger.ts';
 
-/** One trigger on one node. */
+/** The state of one trigger on one node. */
 interface Watch {
   readonly trigger: AnyTrigger;
   readonly createWatcher: () => MomentWatcher;
@@ -35,7 +35,7 @@ export class TriggerController {
   readonly #kinds: FaultEffects;
   /** The end of the fault period. All faults end by this time. */
   readonly #endMicros: Micros;
-  /** The watches, indexed by node id. */
+  /** Each node's trigger states, indexed by node id. */
   readonly #watches: Watch[][];
   /** The message types sent during the current event. */
   readonly #sent: string[] = [];

@@ -21,20 +21,24 @@ export interface TriggerOf<F> {
   readonly nodes: readonly NodeId[];
   /**
    * The fault to start. It can target three extra roles. `it` is the node that fired the trigger. Each `peer` is a
-   * different member of `nodes`, starting with the sender of the message that `it` just handled. `others` is the rest.
+   * different member of `nodes`, starting with the sender of the message that `it` just handled. `others` means all
+   * remaining members.
    */
   readonly fault: F;
   /** How long the fault lasts. Default: until all faults end. */
   readonly lastsMicros?: Micros;
-  /** Probability that a moment starts the fault, in parts per million. Default: always. */
+  /** Probability that each occurrence of `when` starts the fault, in parts per million. Default: always. */
   readonly ppm?: number;
   /** Delay before the fault starts. By default, it starts before any message sent in the same event arrives. */
   readonly delayMicros?: Micros;
-  /** Ignores a moment that already occurred on the node within this time. For `changes`, the value must match too. */
+  /**
+   * Ignores an occurrence of `when` that comes within this time of the previous one on the same node. For `changes`,
+   * only changes to the same value count as repeats.
+   */
   readonly rareMicros?: Micros;
-  /** A cooldown: all moments are ignored for this long after any trigger starts a fault. */
+  /** A cooldown: this trigger doesn't fire for this long after any trigger starts a fault. */
   readonly calmMicros?: Micros;
-  /** Ignores all moments before this virtual time. Default: 0. */
+  /** The trigger doesn't fire before this virtual time. Default: 0. */
   readonly fromMicros?: Micros;
   /** Whether to end all previously triggered faults before starting this one. Default: false. */
   readonly endsOthers?: boolean;

@@ -24,7 +24,7 @@ const SCAN_INTERVAL = 64;
 /** Skips frozen objects, which were already checked. */
 const ONLY_NEW_PARTS = { checked: FROZEN };
 
-/** The state that an object belongs to. */
+/** Identifies the node state that an object belongs to. */
 interface Owner {
   /** Identifies the run. */
   readonly run: object;

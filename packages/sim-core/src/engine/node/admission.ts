@@ -48,7 +48,7 @@ export class Admission {
     this.#world = world;
   }
 
-  /** Returns whether to handle the popped event now, and defers it otherwise. Not called for open nodes. */
+  /** Returns whether to handle the popped event now, and defers it otherwise. Not called if `node.isOpen`. */
   admits(node: SimNode): boolean {
     const { kind, source, payload } = this.#world.queue;
     if (this.#isStopped(node)) {
@@ -110,7 +110,7 @@ export class Admission {
 
   /**
    * Returns whether to notify the program of a completed sync now. Otherwise defers a RELEASE event with this code. Not
-   * called for open nodes.
+   * called if `node.isOpen`.
    */
   releases(node: SimNode, code: number): boolean {
     // The process was killed, so there is no reason to defer.

@@ -146,7 +146,7 @@ class WatchedHost implements Host {
     return this.#node.resolvesNames;
   }
 
-  /** Runs `body` between its two crash points. */
+  /** Runs `body`, passing through a crash point before and after it. */
   around<T>(what: 'send' | 'write' | 'sync', body: () => T): T {
     this.#reach(`before-${what}`);
     const result = body();

@@ -35,7 +35,7 @@ export class LateMessages {
   #messages: LateMessage[] = [];
   #seen: Incarnation | undefined = undefined;
 
-  /** Picks how many incarnation changes an arriving message waits for. Returns 0 to deliver it now. */
+  /** Picks how many reboots or epoch changes an arriving message waits for. Returns 0 to deliver it now. */
   drawChanges(random: RandomStream): number {
     const fault = this.faults.find(({ ppm }) => random.chance(ppm));
     return fault === undefined ? 0 : (fault.changes ?? 1);
@@ -45,7 +45,7 @@ export class LateMessages {
     this.#messages.push({ event, changesLeft: changes });
   }
 
-  /** Records the node's current incarnation, then removes and returns the messages that have waited long enough. */
+  /** Records the node's current boot and epoch, then removes and returns the messages that have waited long enough. */
   takeDue(now: Incarnation): readonly ParkedEvent[] {
     if (now.bootCount === this.#seen?.bootCount && now.epoch === this.#seen.epoch) return NONE;
     this.#seen = now;

@@ -246,7 +246,7 @@ class HostProbe implements RuntimeProbe {
 
   always(condition: boolean, name: string, expected: string, seen: string, about?: readonly TraceFact[]): void {
     const { tally } = this.#world;
-    // Some code only calls this to fail, so passing runs never list that check (see `Failure.isCheckListed`).
+    // Some code only calls `always` on failure, so passing runs never list that check (see `Failure.isCheckListed`).
     if (condition === true || tally.checks.has(name)) tally.countCheck(name);
     if (condition === true && typeof name === 'string') return;
     // oxlint-disable-next-line typescript/unbound-method -- not called: marks where the stack trace starts

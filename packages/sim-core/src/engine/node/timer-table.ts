@@ -20,7 +20,7 @@ export interface TimerSlot {
   /** When the queue entry is due, which is at or before the deadline. */
   queuedFor: Micros;
   code: number;
-  /** Undefined if the slot is free. */
+  /** The pending timer, or undefined if the slot is free. */
   timer: Typed | undefined;
 }
 

@@ -6,7 +6,7 @@ import type { FaultDefinition } from '../fault-definition.ts';
 import { choice, type NodesFault } from '../fault-fields.ts';
 
 export interface WithClock {
-  /** Default: both. */
+  /** The clocks that the fault affects. Default: both. */
   readonly clock?: ClockChoice;
 }
 
@@ -77,7 +77,7 @@ const clockFreeze: FaultDefinition<ClockFreezeFault> = {
 export interface ClockJitterFault extends NodesFault, WithClock {
   readonly kind: 'clock-jitter';
   readonly amplitudeMicros: Micros;
-  /** Default: 1,000. */
+  /** The time between random clock errors. Default: 1,000. */
   readonly intervalMicros?: Micros;
 }
 
@@ -164,7 +164,7 @@ const clockCorrection: FaultDefinition<ClockCorrectionFault> = {
 export interface ClockSlewFault extends NodesFault {
   readonly kind: 'clock-slew';
   readonly slewMicros: Micros;
-  /** Default: 500. */
+  /** How fast the clock is adjusted, in parts per million. Default: 500. */
   readonly ratePpm?: number;
 }
 
@@ -202,11 +202,11 @@ const clockSlew: FaultDefinition<ClockSlewFault> = {
 /** Inserts or deletes a leap second. The change is undone when the fault ends. */
 export interface LeapSecondFault extends NodesFault {
   readonly kind: 'leap-second';
-  /** Default: repeated. */
+  /** Whether the clock jumps by a second or is adjusted gradually. Default: repeated. */
   readonly style?: 'repeated' | 'smeared';
-  /** Default: inserted. */
+  /** Whether the leap second is inserted or deleted. Default: inserted. */
   readonly second?: 'inserted' | 'deleted';
-  /** Default: 12. */
+  /** The rate at which a smeared leap second is applied, in parts per million. Default: 12. */
   readonly smearPpm?: number;
 }
 

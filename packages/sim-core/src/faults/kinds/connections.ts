@@ -68,7 +68,8 @@ export const IDLE_LIMITS = { real: 350 * SECOND, short: 500 * MILLISECOND } as c
 
 /**
  * Models a NAT gateway or firewall that drops idle connections. Real devices wait minutes, but most runs last only
- * seconds. Swarms therefore also use a short timeout, but only on connections known to stay idle past the real one.
+ * seconds. Swarms therefore also use a short timeout, but only on connections known to stay idle past the realistic
+ * timeout.
  */
 const idleDrop: FaultDefinition<IdleDropFault> = {
   kind: 'idle-drop',

@@ -130,9 +130,9 @@ const crashAndWipe: FaultDefinition<CrashAndWipeFault> = {
 export interface CrashAtFault extends NodesFault, WithLoss {
   readonly kind: 'crash-at';
   readonly point: CrashPoint;
-  /** Default: every handler. */
+  /** Restricts the crash to one handler. Default: any handler. */
   readonly handling?: string;
-  /** Default: 1. */
+  /** How many times the node must reach the point before it crashes. Default: 1. */
   readonly occurrence?: number;
 }
 

@@ -79,9 +79,9 @@ const tornWrite: FaultDefinition<TornWriteFault> = {
 /** Lets newer writes survive a power loss even if older ones are lost. */
 export interface ReorderedWritesFault extends NodesFault {
   readonly kind: 'reordered-writes';
-  /** Default: 500,000. */
+  /** Probability that each unsynced write survives, in parts per million. Default: 500,000. */
   readonly ppm?: number;
-  /** Default: any. */
+  /** Which unsynced writes can survive. Default: any. */
   readonly survivors?: 'any' | 'metadata';
 }
 
@@ -114,7 +114,7 @@ const reorderedWrites: FaultDefinition<ReorderedWritesFault> = {
  */
 export interface SyncLiesFault extends NodesFault {
   readonly kind: 'sync-lies';
-  /** Default: 1,000,000. */
+  /** Probability that a sync falsely reports success, in parts per million. Default: 1,000,000. */
   readonly ppm?: number;
 }
 

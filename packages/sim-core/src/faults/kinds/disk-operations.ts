@@ -108,9 +108,9 @@ const syncHangs: FaultDefinition<SyncHangsFault> = {
 /** Makes syncs fail and lose their writes. A later sync does not retry those writes. */
 export interface SyncFailsFault extends NodesFault {
   readonly kind: 'sync-fails';
-  /** Default: 1,000,000. */
+  /** Probability that a sync fails, in parts per million. Default: 1,000,000. */
   readonly ppm?: number;
-  /** Default: kept. */
+  /** Whether the page cache keeps the lost writes or reverts to the durable data. Default: kept. */
   readonly cache?: 'kept' | 'reverted';
 }
 

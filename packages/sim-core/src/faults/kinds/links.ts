@@ -63,9 +63,9 @@ const loss = onLinks<LossFault>({
 /** Switches each link independently between a good and a bad state. See `BurstLoss` for the model. */
 export interface BurstLossFault extends LinkFault, Pick<BurstLoss, 'enterPpm' | 'leavePpm'> {
   readonly kind: 'burst-loss';
-  /** Default: all messages. */
+  /** Loss probability in the bad state, in parts per million. Default: 1,000,000. */
   readonly badLossPpm?: number;
-  /** Default: none. */
+  /** Loss probability in the good state, in parts per million. Default: 0. */
   readonly goodLossPpm?: number;
 }
 
@@ -171,7 +171,7 @@ const reorder = onLinks<ReorderFault>({
 export interface SlowLinkFault extends LinkFault {
   readonly kind: 'slow-link';
   readonly extraMicros: Micros;
-  /** Default: 0. */
+  /** Extra delay per kilobyte of message size. Default: 0. */
   readonly microsPerKilobyte?: Micros;
 }
 
@@ -213,7 +213,7 @@ export interface BandwidthFault extends LinkFault {
   /** Maximum send queue length, not counting the message being transmitted. Default: no limit. */
   readonly queueMessages?: number;
   readonly queueBytes?: number;
-  /** Default: newest. */
+  /** Which message to drop when the send queue is full. Default: newest. */
   readonly drop?: DropPolicy;
 }
 

@@ -45,11 +45,11 @@ const slowNode: FaultDefinition<SlowNodeFault> = {
 /** Blocks requests by message type, sender or both. Timers and all other messages are handled normally. */
 export interface GrayFailureFault extends NodesFault {
   readonly kind: 'gray-failure';
-  /** Default: all message types. */
+  /** The message types to block. Default: all. */
   readonly types?: readonly string[];
-  /** Default: all senders. */
+  /** The senders whose messages are blocked. Default: all. */
   readonly from?: readonly Target[];
-  /** Default: released. */
+  /** What happens to blocked messages when the fault ends. Default: released. */
   readonly atEnd?: 'released' | 'dropped';
 }
 
