@@ -14,7 +14,7 @@ const OUT = 'barksim-failures/demo';
 const HAS_COLOR = process.stdout.isTTY === true && !process.env.NO_COLOR;
 
 /** The lines of a report that say what went wrong, and how. */
-const STORY = /^(?:Violation|What happened|raft\/swarm| {2}(?:seen|look at|size) |[> ] *#\d)/;
+const STORY = /^(?:Violated:|What happened|raft\/swarm| {2}(?:seen|look at|size) |[> ] *#\d)/;
 const FIGURE_8 = { property: 'raft/state-machine-safety', maxEvents: 150, maxFaults: 4 };
 
 // barksim's exit statuses.

@@ -157,7 +157,7 @@ async function tryTools(folder, tools, barksim) {
   await folder.run(`${manager} test`);
   folder.write(serviceFiles(tools, true));
   fs.rmSync(path.join(folder.path, test));
-  matches(await folder.run(`${manager} test`, 1), /(Violation the first request counts once)/g);
+  matches(await folder.run(`${manager} test`, 1), /(Violated: the first request counts once)/g);
 
   if (runner === 'jest@30') await tryImportsInJest(folder, tools, test);
 

@@ -26,7 +26,7 @@ describe('a key-value store on one server', () => {
     const { violations, events } = firstViolation(storeScenario, bug)!;
     const [violation] = violations;
     expect(violation!.property).toBe('linearizable');
-    expect(violation!.seen).toMatch(/client\d: (get|put) /);
+    expect(violation!.seen).toMatch(/\((get|put) .*?, called by client\d /);
     // The wrong answer came before the end of the run.
     expect(violation!.eventIndex).toBeLessThan(events);
   });

@@ -94,7 +94,7 @@ const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
     },
     {
       usage: 'gallery [entry]',
-      summary: 'Reproduce real defects and well-known outages',
+      summary: 'Reproduce real bugs and well-known outages',
       load: async () => (await import('./commands/gallery/gallery.ts')).galleryCommand,
     },
   ],

@@ -64,7 +64,7 @@ describe('integers beyond 2^53', () => {
     );
     const report = checkFile(stale);
     expect(report.verdict).toBe('violation');
-    expect(report.explanation).toContain('called at 4, returned at 5');
+    expect(report.explanation).toContain('called by client 1 at 4, returned at 5');
     expect(report.notes).toEqual([`times are relative to the earliest one, ${at(10)}`]);
   });
 

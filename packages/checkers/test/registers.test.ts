@@ -39,9 +39,9 @@ describe('unique values', () => {
     const { witness, explanation } = violationOf(checkKeyValueHistory(history));
     expect(witness).toEqual(history);
     expect(explanation.replace(/op\d+/g, 'op')).toBe(
-      'Key "a": op client 3: get -> 1 (called at 5, returned at 6) is a stale read. ' +
-        'Its value was written only by op client 1: put 1 (called at 1, returned at 2), ' +
-        'and then overwritten by op client 2: put 2 (called at 3, returned at 4).',
+      'Key "a": op (get -> 1, called by client 3 at 5, returned at 6) is a stale read. ' +
+        'It returned the value written by op (put 1, called by client 1 at 1, returned at 2), ' +
+        'which had already been overwritten by op (put 2, called by client 2 at 3, returned at 4).',
     );
   });
 
@@ -50,7 +50,9 @@ describe('unique values', () => {
     const gets = [get(1, 2, 3), get(2, 4, 5), get(1, 6, 7)];
     const { witness, explanation } = violationOf(checkKeyValueHistory([...puts, ...gets]));
     expect(witness).toHaveLength(5);
-    expect(explanation).toMatch(/^Key "a": The values 1 and 2 must each come before the other\. 1 before 2, because /);
+    expect(explanation).toMatch(
+      /^Key "a": The values 1 and 2 were seen in contradictory orders\. 1 must come before 2 because /,
+    );
     expect(explanation).toMatch(/Each value was written only once\.$/);
   });
 
@@ -67,7 +69,7 @@ describe('unique values', () => {
 
   it.each([undefined, null])('rejects an absent key after a put, if the result is %s', (result) => {
     const { explanation } = violationOf(checkKeyValueHistory([put(1, 1, 2), get(result, 3, 4)]));
-    expect(explanation).toContain('Its value was the initial one, and then overwritten by');
+    expect(explanation).toContain('It returned the initial value, which had already been overwritten by');
   });
 
   it('allows a pending put to take effect late, or never', () => {
@@ -82,7 +84,7 @@ describe('repeated values, compare-and-set and append', () => {
   it('lists the states that were possible while the blocked operation ran', () => {
     const history = [put(3, 0, 1), put(1, 2, 3), put(1, 4, 5), put(2, 6, 9), get(3, 7, 8)];
     expect(violationOf(checkKeyValueHistory(history)).explanation).toContain(
-      'get -> 3 (called at 7, returned at 8) does not fit into any legal order. ' +
+      'get -> 3, called by client 1 at 7, returned at 8) does not fit into any legal order. ' +
         'While it ran, the state could only be 1 or 2.',
     );
   });
@@ -100,7 +102,7 @@ describe('repeated values, compare-and-set and append', () => {
     const { witness, statesBefore, explanation } = violationOf(checkKeyValueHistory(history));
     expect(statesBefore).toEqual([null]);
     expect(witness).toEqual([history[3], history[5]]);
-    expect(explanation).toMatch(/Initial state: absent\. Other operations: op\d+ client 1: put 2 /);
+    expect(explanation).toMatch(/Initial state: absent\. Other operations: op\d+ \(put 2, called by client 1 /);
   });
 
   it('does not blame an operation that was still running', () => {

@@ -107,7 +107,7 @@ describe('the other commands', () => {
   it("show each fault's status and node names", async () => {
     const answer = await answerTo(target, 'next crash', 'faults');
     expect(answer).toMatch(/active +crash +at 0\.450000s, on n2 until 0\.650000s/);
-    expect(answer).toMatch(/pending +partition +at 0\.900000s, between \{n1\}, \{n3\} until 1\.100000s/);
+    expect(answer).toMatch(/pending +partition +at 0\.900000s, between \{n1\} and \{n3\} until 1\.100000s/);
     expect(await answerTo(target, 'next heal', 'faults')).toMatch(/over +crash/);
   });
 

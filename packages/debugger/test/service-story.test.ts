@@ -401,11 +401,11 @@ it('never shows a slow reply before a call that started earlier', () => {
 it.each<[Fault, string]>([
   [
     { kind: 'slow-link', extraMicros: 125_673, microsPerKilobyte: 0, to: [0, 1], at: 0, until: 2_000_000 },
-    'Fault slow-link to worker, queue until 2.000000s: every message takes longer [extra delay per message: 126ms]',
+    'Fault (slow-link) to worker, queue until 2.000000s: every message takes longer [extra delay per message: 126ms]',
   ],
   [
     { kind: 'write-errors', nodes: [1], ppm: 25_000, at: 0 },
-    'Fault write-errors on queue: some writes fail with EIO and change nothing [probability per write: 2.5%]',
+    'Fault (write-errors) on queue: some writes fail with EIO and change nothing [probability per write: 2.5%]',
   ],
 ])('describes a fault with units, omitting default values', (told, text) => {
   const fault = { type: 'planned', plan: told, definition: findFaultDefinition(told.kind) };

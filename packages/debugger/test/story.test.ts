@@ -143,7 +143,7 @@ describe("a failure's story", () => {
         lines.some(({ kind }) => kind === 'drop') ? [{ text: `${node} tries in vain`, importance: 3 }] : [],
     };
     expect(storyOf(narratedBy(narrator))).toContainEqual(
-      expect.stringContaining('n3 tries in vain [lost: rumor {text: "n3-10"} to n1]'),
+      expect.stringContaining('n3 tries in vain [lost in transit: rumor {text: "n3-10"} to n1]'),
     );
   });
 

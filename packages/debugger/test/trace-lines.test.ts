@@ -35,7 +35,7 @@ describe('formatTraceLines', () => {
     ).toEqual([
       'fault crash  on n3 until 2.000000s',
       'heal loss  from all others to leader (probability that a message is lost: 0.0007%)',
-      'fault partition  between {n1 n2}, {n3} permanently',
+      'fault partition  between {n1, n2} and {n3} permanently',
       'n2  sync ends',
       '  n3  boots',
     ]);
@@ -80,8 +80,8 @@ describe('formatTraceLines', () => {
       'n1 -> n2  Vote  blocked: the link is clogged, or the message is late',
       'n1 -> n2  Vote  duplicated; the copy arrives much later',
       'n1 -> n2  Vote  corrupted in flight:  { term: 19 }',
-      'fault partial-partition  between {n1 n2}, {n2 n3} permanently (messages are held...',
-      'heal bridge-partition  bridge n2 between {n1}, {n3} permanently',
+      'fault partial-partition  between n1 and n2, n2 and n3 permanently (messages are ...',
+      'heal bridge-partition  with bridge n2 between {n1} and {n3} permanently',
     ]);
   });
 });

@@ -11,7 +11,7 @@ const failure = failureOf(scenario, runSeed(scenario, '0', options), options)!;
 describe('a violation report', () => {
   it('shows the violation, the last events and the command that reproduces it', () => {
     expect(describeFailure(failure, 'barksim replay relay.json', { width: 80, events: 3 })).toMatchInlineSnapshot(`
-      "Violation relay/modest
+      "Violated: relay/modest
         expected  at most 19 rumors
         seen      20 rumors
         at        event 198, at 1.200279s of virtual time
@@ -38,7 +38,7 @@ describe('a violation report', () => {
     const found = failureOf(scenario, runSeed(scenario, '0', { plan }))!;
     const report = describeFailure(withStory(scenario, { ...found, foundIn: { events: 900 } }), undefined);
     expect(report).toContain('events, 1 fault; 900 events before shrinking');
-    expect(report).toContain('Fault drop: every message from n1 to n2');
+    expect(report).toContain('Fault (drop): every message from n1 to n2');
   });
 
   it('does not exceed its width', () => {
@@ -55,7 +55,7 @@ describe('a violation report', () => {
       faint: (text: string) => text,
     };
     const report = describeFailure(failure, 'barksim replay', { style });
-    expect(report).toContain('<Violation> *relay/modest*');
+    expect(report).toContain('<Violated:> *relay/modest*');
     expect(report).toContain('<violation of relay/modest>');
   });
 });

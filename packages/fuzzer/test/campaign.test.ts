@@ -191,7 +191,7 @@ describe('a campaign', () => {
       broken: { seed: '4' },
     });
     expect(result.broken!.message.split(/\. It is in |, called by /).slice(0, 4)).toEqual([
-      'no result after 1.5 s of processor time; a handler may be in an infinite loop',
+      'no result after 1.5 s of CPU time; a handler may be in an infinite loop',
       expect.stringMatching(/^spin \(.*token-ring\.mjs:\d+\)$/),
       expect.stringMatching(/^draw \(.*token-ring\.mjs:\d+\)$/),
       expect.stringMatching(/^learnAndDraw \(.*build-world\.ts:\d+\)$/),
@@ -268,7 +268,7 @@ describe('a campaign', () => {
     const result = await runCampaign({ scenario: nondeterministicRing(), seeds: firstSeeds(5), run: { bug: 'D1' } });
     expect(result.nondeterministic.length).toBeGreaterThan(0);
     const { divergence, seed } = result.nondeterministic[0]!;
-    expect(divergence.summary).toMatch(new RegExp(`^two runs of seed ${seed} differ from event \\d+ on`));
+    expect(divergence.summary).toMatch(new RegExp(`^two runs of seed ${seed} diverge at event \\d+`));
     expect(divergence.differences.length).toBeGreaterThan(0);
   });
 

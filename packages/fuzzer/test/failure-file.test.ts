@@ -150,7 +150,7 @@ describe('readFailureFile rejects', () => {
     ['a list', '[]', /expected an object with "format": "barksim-failure"$/],
     ['null', 'null', /expected an object with "format"/],
     ["another tool's file", '{"format":"jepsen"}', /its format is "jepsen"; expected "barksim-failure"$/],
-    ['a file without a version', '{"format":"barksim-failure"}', /is broken: version is missing; expected an integer/],
+    ['a file without a version', '{"format":"barksim-failure"}', /is invalid: version is missing; expected an integer/],
     ['a non-numeric version', '{"format":"barksim-failure","version":"one"}', /version is "one"; expected an integer/],
     [
       'a newer version',
@@ -200,7 +200,7 @@ describe('a validation error identifies the field', () => {
       const owner = parents.reduceRight((object, name) => object[name], whole);
       delete owner[last!];
     });
-    expect(errorFor(content)).toContain(`FILE is broken: ${field} is missing; expected `);
+    expect(errorFor(content)).toContain(`FILE is invalid: ${field} is missing; expected `);
   });
 
   const mistyped: [string, (content: any) => void, string][] = [
@@ -236,7 +236,7 @@ describe('a validation error identifies the field', () => {
     ],
   ];
   it.each(mistyped)('%s', (_what, change, expected) => {
-    expect(errorFor(edited(change))).toBe(`FILE is broken: ${expected}`);
+    expect(errorFor(edited(change))).toBe(`FILE is invalid: ${expected}`);
   });
 });
 
@@ -259,7 +259,7 @@ describe('faults in a failure file', () => {
   );
   it.each(withRequiredFields)('of kind %s are rejected without their fields', (kind) => {
     expect(errorFor(edited((content) => (content.plan.faults = [{ kind, at: 1 }])))).toMatch(
-      /^FILE is broken: plan\.faults\[0\]\.\w+ is missing; expected /,
+      /^FILE is invalid: plan\.faults\[0\]\.\w+ is missing; expected /,
     );
   });
 
@@ -289,7 +289,7 @@ describe('faults in a failure file', () => {
   ];
   it.each(wrong)('are rejected with %s', (_what, fault, expected) => {
     const said = errorFor(edited((content) => (content.plan.faults = [fault])));
-    if (typeof expected === 'string') expect(said).toBe(`FILE is broken: ${expected}`);
+    if (typeof expected === 'string') expect(said).toBe(`FILE is invalid: ${expected}`);
     else expect(said).toMatch(expected);
   });
 });

@@ -159,7 +159,7 @@ const DEPENDENCES: Record<string, [dependsOn: string, summary: RegExp, path: str
     /n1 \(leaky\) handled the same timer in the same state/,
     '[0].data.value',
   ],
-  'a state that a module changes later': ['aliasing', /differ from event \d+ on/, '[0]'],
+  'a state that a module changes later': ['aliasing', /diverge at event \d+/, '[0]'],
 };
 
 describe('`diagnose` finds the cause of', () => {

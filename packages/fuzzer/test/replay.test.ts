@@ -88,7 +88,7 @@ describe('a replay', () => {
     };
     const { outcome, divergence } = replayFailure(leaky, failure);
     expect(outcome).toBe('nondeterministic');
-    expect(divergence!.summary).toMatch(/^two runs of seed 0 differ from event \d+ on/);
+    expect(divergence!.summary).toMatch(/^two runs of seed 0 diverge at event \d+/);
   });
 
   it('can record a trace', () => {

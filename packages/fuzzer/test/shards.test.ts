@@ -114,7 +114,7 @@ describe('shards are not merged if', () => {
     const file = path.join(directory, await runShard({ number: 1, count: 1 }));
     const content = JSON.parse(fs.readFileSync(file, 'utf8'));
     fs.writeFileSync(file, JSON.stringify({ ...content, result: { ...content.result, coverage: { elections: -1 } } }));
-    expect(() => merge('.')).toThrow('is broken: result.coverage.elections is -1; expected an integer >= 0');
+    expect(() => merge('.')).toThrow('is invalid: result.coverage.elections is -1; expected an integer >= 0');
   });
 
   it('the directory is missing or empty', () => {

@@ -39,10 +39,10 @@ function runTaking({ wall, processor }: typeof clocks): string {
   return runSeed(tokenRing, '0', { peek }).fingerprint;
 }
 
-it('stops a run between events when its processor time is used up', () => {
+it('stops a run between events when its CPU time is used up', () => {
   expect(runStoppable(() => runTaking({ wall: 2, processor: 2 }), LIMIT_MILLIS)).toEqual({
     end: 'stopped',
-    message: expect.stringContaining('no result after 1000 s of processor time. The run was stopped after event'),
+    message: expect.stringContaining('no result after 1000 s of CPU time. The run was stopped after event'),
   });
 });
 

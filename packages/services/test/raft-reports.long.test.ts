@@ -56,6 +56,6 @@ it('a story shows the request behind a vote, and omits faults that had no effect
   );
   expect(report).toContain('whose request claims a log up to entry 99');
   expect(report).toContain('slow-disk');
-  expect(report).not.toContain('Fault no-keep-alive');
+  expect(report).not.toContain('Fault (no-keep-alive)');
   expect(report).not.toContain('HTTP');
 });

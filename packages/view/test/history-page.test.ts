@@ -27,15 +27,15 @@ describe('the history page', () => {
   it('has a lane for each client, and shows the legal order with its states', () => {
     for (const client of [1, 2, 3]) expect(html).toContain(`>client ${client}<`);
     expect(/class="bar ordered witness"[^>]*data-detail="(op2 [^"]*)"/.exec(html)?.[1]).toMatch(
-      /^op2 client 1: write 2 .*state before: 1\nstate after: 2\nposition in the order: 2$/s,
+      /^op2 \(write 2, called by client 1 .*state before: 1\nstate after: 2\nposition in the order: 2$/s,
     );
   });
 
   it('marks the blocked operation and explains it', () => {
     expect(/class="bar blocked witness"[^>]*data-detail="([^"]*)"/.exec(html)?.[1]).toMatch(
-      /^op3 client 2: read -&gt; 1 .*does not fit into any legal order: while it ran, the state could only be 2$/s,
+      /^op3 \(read -&gt; 1.*client 2 .*does not fit into any legal order: while it ran, the state could only be 2$/s,
     );
-    expect(html).toMatch(/class="bar later"[^>]*data-detail="op4 client 3/);
+    expect(html).toMatch(/class="bar later"[^>]*data-detail="op4 \([^"]*called by client 3/);
     expect(html).toContain('class="verdict violation"');
   });
 

@@ -100,7 +100,7 @@ it('stories describe terms, votes and entries', () => {
     memory: new Map(),
   };
   expect(narrator.event!(event as unknown as NarratedEvent).map(({ text }) => text)).toEqual([
-    'n1 steps down, and is follower of term 2',
+    'n1 steps down and becomes follower of term 2',
     'n1 votes for n2 in term 2',
     'n1 removes entries 2 to 3 of term 1',
     'n1 appends entry 2 of term 2 from n2',

@@ -43,14 +43,14 @@ const SHORTEST_SEED_TIME_MILLIS = 100;
 /** Node.js fires a timer immediately if its delay exceeds this. */
 const LONGEST_TIMER_MILLIS = 2 ** 31 - 1;
 
-/** Parses to milliseconds of processor time. There is no `default`, so commands can tell whether it was passed. */
+/** Parses to milliseconds of CPU time. There is no `default`, so commands can tell whether it was passed. */
 export const SEED_TIME_OPTION = {
   coerce(typed: string): number {
     const millis = asMillis(typed);
     if (millis < SHORTEST_SEED_TIME_MILLIS) expected(`${SHORTEST_SEED_TIME_MILLIS}ms or more`);
     return Math.min(millis, LONGEST_TIMER_MILLIS);
   },
-  describe: 'Stop a run after this much processor time',
+  describe: 'Stop a run after this much CPU time',
   defaultDescription: `${SEED_LIMIT_MILLIS / 1_000}s`,
 } as const;
 

@@ -65,7 +65,7 @@ function describeRepeats({ hasDroppedRecordings, isSameRun, outcome }: Replay): 
 function describeUnmatched({ report: { unmatchedInterventions: names } }: Replay): string {
   if (names.length === 0) return '';
   const more = names.length > 3 ? ` and ${names.length - 3} more` : '';
-  return ` These saved interventions affected nothing: ${names.slice(0, 3).join(', ')}${more}.`;
+  return ` These saved changes to individual events had no effect: ${names.slice(0, 3).join(', ')}${more}.`;
 }
 
 function verdictOf({ saved, replay, other }: ReplayReport): string {

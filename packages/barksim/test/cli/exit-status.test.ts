@@ -56,7 +56,7 @@ describe('exit status 1', () => {
   it('if a run violates a property; its failure file reproduces the violation', async () => {
     const ended = await barksim(['run', 'raft/steady', '--bug', 'E3', '--seed', 'abc def']);
     expect(ended).toMatchObject({ status: 1, stderr: '' });
-    for (const part of ['Violation raft/', 'expected  ', 'seen      ', 'at        event ', 'nodes     n', 'Replay: ']) {
+    for (const part of ['Violated: raft/', 'expected  ', 'seen      ', 'at        event ', 'nodes     n', 'Replay: ']) {
       expect(ended.stdout).toContain(part);
     }
     const [file] = filesIn('barksim-failures');

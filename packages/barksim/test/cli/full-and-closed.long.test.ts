@@ -70,7 +70,7 @@ describe.skipIf(process.platform === 'win32')('on a full disk', () => {
     (args) => {
       const { status, stdout, stderr } = inShell(`${FULL_DISK}$BARKSIM ${args}`);
       expect(status).toBe(1);
-      expect(stdout).toMatch(/^Violation raft\//);
+      expect(stdout).toMatch(/^Violated: raft\//);
       expect(stdout).toMatch(/Replay: .* run raft\/steady --seed 0 --bug E3/);
       expect(stderr).toMatch(/^barksim: cannot write the failure file for seed 0: /m);
       expect(filesIn('barksim-failures')).toEqual([]);
@@ -85,7 +85,7 @@ describe.skipIf(process.platform === 'win32')('on a full disk', () => {
       stderr: expect.stringMatching(/^barksim: cannot write the trace run\.jsonl: /),
     });
     const violation = inShell(`${FULL_DISK}$BARKSIM run raft/steady --bug E3 --trace run.jsonl`);
-    expect(violation).toMatchObject({ status: 1, stdout: expect.stringMatching(/^Violation/) });
+    expect(violation).toMatchObject({ status: 1, stdout: expect.stringMatching(/^Violated:/) });
     expect(filesIn('.')).toEqual(['barksim-failures']);
   });
 

@@ -12,7 +12,7 @@ it.each([
   ['fuzz ticks --seeds 4', 0, /^ticks: 4 seeds, no failures\n/],
   ['explore raft/small --timers 1 --crashes 0', 0, /^raft\/small: all [\d,]+ states pass\n/],
   ['learn', 0, /^Exercise 1 of /],
-  ['gallery', 0, /^Defects in published packages\n/],
+  ['gallery', 0, /^Bugs in published packages\n/],
 ])('barksim %s exits with status %i', async (line, status, output) => {
   expect(await spawnBarksim(line.split(' '))).toMatchObject({ status, stdout: expect.stringMatching(output) });
 });

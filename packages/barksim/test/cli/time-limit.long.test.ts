@@ -34,7 +34,7 @@ beforeEach(() => {
 });
 
 describe('a slow run stops between events', () => {
-  const STOPPED = /no result after 1 s of processor time\. The run was stopped after event \d+, .* --seed-time/;
+  const STOPPED = /no result after 1 s of CPU time\. The run was stopped after event \d+, .* --seed-time/;
 
   it.each(['run', 'debug'])('in %s', async (command) => {
     const { status, stderr } = await barksim([command, 'app=slow.ts', ...LIMIT]);

@@ -166,7 +166,7 @@ function applyDiff(file: string, diff: string): void {
 
 /** Returns the machine-independent part of the output, such as a failure report or an error's first line. */
 function excerpt(output: string): string {
-  const [report = output] = /^Violation .*?^Replay: .*?\n|^Nondeterminism: .*/ms.exec(output) ?? [];
+  const [report = output] = /^Violated: .*?^Replay: .*?\n|^Nondeterminism: .*/ms.exec(output) ?? [];
   return report
     .replace(LINKED_SOURCE, ', at node_modules/barksim/bundle/sources/')
     .replace(/(?:^ {4}at .*\n)+/m, '')
@@ -281,7 +281,7 @@ async function tryFrontPage(text: string): Promise<void> {
   const ended = [];
   for (const command of others) ended.push(await run(`npx barksim ${command}`, 'quit\n'));
   expect(ended).toEqual([
-    { status: 1, output: expect.stringMatching(/^Violation /m) },
+    { status: 1, output: expect.stringMatching(/^Violated: /m) },
     { status: 0, output: expect.stringContaining('raft/figure-8') },
     { status: 0, output: expect.stringContaining('.html') },
   ]);
@@ -334,7 +334,7 @@ export function testPages(topic: keyof typeof TOPICS): void {
     if (name === 'README.md') await tryFrontPage(text);
     if (name === SERVICE_PAGE)
       expect((await run('npx barksim fuzz service --bail --no-shrink')).output).toContain(
-        'Violation every team has a member',
+        'Violated: every team has a member',
       );
     if (name === DATABASES_PAGE) expect(typeErrors()).toBe('');
     // Express is installed without its types.

@@ -36,5 +36,5 @@ it.each(TRANSPORTS)('catches a vote that is sent over %s without being stored', 
   const source = fs.readFileSync(file, 'utf8');
   fs.writeFileSync(file, source.replace('await this.#setTerm(term, from, this.role);', 'this.votedFor = from;'));
   const { stdout } = await barksim(['fuzz', name, '--seeds', '1', '--bail', '--no-shrink']);
-  expect(stdout).toContain('Violation raft/durable-vote');
+  expect(stdout).toContain('Violated: raft/durable-vote');
 });

@@ -60,7 +60,7 @@ it("the counter's own tests pass", SLOW, () => {
 it('the counter hands out a number twice if it saves without fsync', SLOW, async () => {
   copyExample('counter');
   const { stdout } = await barksim(['run', 'counter', '--bug', 'no-fsync', '--seed', '0']);
-  expect(stdout).toMatch(/^Violation results are unique/m);
+  expect(stdout).toMatch(/^Violated: results are unique/m);
 });
 
 const SEARCHES = [

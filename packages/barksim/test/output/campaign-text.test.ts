@@ -93,7 +93,7 @@ it('shows the first failure in full, and three seeds for each finding', () => {
   const files = new Map([[keyOfFailure(FOUND), 'a.json']]);
   const smallFiles = new Map([[keyOfFailure(FOUND), 'a.small.json']]);
   expect(report({ failures }, { files, smallFiles }).text).toMatchInlineSnapshot(`
-    "Violation paid
+    "Violated: paid
       expected  once
       seen      twice
       at        event 100, at 0.000001s of virtual time

@@ -55,7 +55,7 @@ describe('a simulation test', () => {
       `
 dice fails with seed 0, the first of 100
 
-Violation dice/fair
+Violated: dice/fair
   expected  a roll from 1 to 6
   seen      a roll of 7
   at        event 1, at 0.001000s of virtual time
@@ -121,16 +121,14 @@ Debug:  npx barksim debug ${file}`.trim(),
       while (clock.monotonic() === 2_000);
     };
     const { message } = await errorOf(dice({ onRoll: waitForTwo }), { seedLimitMillis: 500 });
-    expect(message).toContain('dice did not finish with seed no-faults: no result after 0.5 s of processor time');
+    expect(message).toContain('dice did not finish with seed no-faults: no result after 0.5 s of CPU time');
     expect(message).toContain('\n  #2  0.002000s  player  timer roll\n\nReplay: ');
   });
 
   it('fails if two runs of a seed differ', async () => {
     let rolls = 0;
     const leaky = dice({ onRoll: (_roll, host) => void host.after((rolls += 1), { type: 'roll' }) });
-    expect((await errorOf(leaky)).message).toMatch(
-      /^Nondeterminism: two runs of seed no-faults differ from event 1 on/,
-    );
+    expect((await errorOf(leaky)).message).toMatch(/^Nondeterminism: two runs of seed no-faults diverge at event 1/);
   });
 
   it('fails if no seed reached a mustCover entry', async () => {
@@ -164,7 +162,7 @@ dice ran 20 seeds, but none reached these mustCover entries:
       'dice ran 20 seeds without a violation of dice/fair; expected at least one',
     );
     expect((await errorOf(dice(), { bug: 'loaded', violates: 'dice/other' })).message).toMatch(
-      /^dice fails with seed 0\nThe test expects a violation of dice\/other\.\n\nViolation dice\/fair/,
+      /^dice fails with seed 0\nThe test expects a violation of dice\/other\.\n\nViolated: dice\/fair/,
     );
   });
 

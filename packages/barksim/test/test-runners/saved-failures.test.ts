@@ -53,7 +53,7 @@ describe('a saved failure', () => {
   it('fails the test before any seed runs, until the bug is fixed', async () => {
     const file = await findBug();
     const message = await run(diceWithBug());
-    expect(message).toMatch(/^dice still fails when replaying .*\.small\.json\n\nViolation dice\/no-six\n/);
+    expect(message).toMatch(/^dice still fails when replaying .*\.small\.json\n\nViolated: dice\/no-six\n/);
     expect(message).toMatch(/\nReplay: run this test again\nDebug: {2}npx barksim debug .*\.small\.json'?$/);
     expect(message).toContain(file);
     expect(await run(fixedDice)).toBe('');
@@ -77,7 +77,7 @@ describe('a saved failure', () => {
     const failing = dice({
       onRoll: (roll, host) => void (roll === 6 && host.probe.always(false, 'dice/no-six', '', 'a six')),
     });
-    expect(await run(failing, { seeds: 50 })).toContain('Violation dice/no-six');
+    expect(await run(failing, { seeds: 50 })).toContain('Violated: dice/no-six');
     expect(await run(dice())).toBe('');
   });
 

@@ -35,7 +35,7 @@ describe('simTest in a terminal', () => {
 
   it('prints the violation and a command to reproduce it, without a stack trace or code frame', () => {
     const [, report] = /shows a loaded die \(on purpose\)\n(SimulationError: dice fails [^⎯]*)/.exec(output)!;
-    expect(report).toContain('\nViolation dice/fair\n');
+    expect(report).toContain('\nViolated: dice/fair\n');
     expect(report).toContain(
       String.raw`Replay: BARKSIM_SEED=0 npx vitest run dice.spec.ts -t 'shows a loaded die \(on purpose\)'`,
     );

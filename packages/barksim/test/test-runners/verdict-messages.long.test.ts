@@ -49,7 +49,7 @@ it('shows a failed assertion with its line, and then the story', async () => {
   const checks = [eventually('rule', () => assert.fail('wrong total'))];
   const nodes = { server: serve('response.end()'), client };
   expect(await messageOf({ nodes, duration: '10s', checks })).toMatch(
-    /Violation rule seen AssertionError: wrong total \(verdict-messages\.long\.test\.ts:\d+\) .* What happened/,
+    /Violated: rule seen AssertionError: wrong total \(verdict-messages\.long\.test\.ts:\d+\) .* What happened/,
   );
 });
 

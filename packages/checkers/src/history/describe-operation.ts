@@ -47,12 +47,12 @@ export function describeCall(operation: Operation): string {
   return words.join(' ');
 }
 
-/** Formats an operation as `op12 client 3: read -> 7 (called at 40, returned at 44)`. Reports use `#12` for events. */
+/** Formats an operation as `op12 (read -> 7, called by client 3 at 40, returned at 44)`. */
 export function describeOperation(operation: Operation): string {
   const { id, client, invokedOrder, returnedOrder, times = [invokedOrder, returnedOrder] } = operation;
   const end = isPending(operation) ? 'outcome unknown' : `returned at ${times[1]}`;
   const name = typeof client === 'number' ? `client ${client}` : client;
-  return `op${id} ${name}: ${describeCall(operation)} (called at ${times[0]}, ${end})`;
+  return `op${id} (${describeCall(operation)}, called by ${name} at ${times[0]}, ${end})`;
 }
 
 /** Like `describeOperation`, but omits the key. Used when all operations in an explanation share a key. */

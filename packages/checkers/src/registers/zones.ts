@@ -86,8 +86,9 @@ function explainCrossing(first: Cluster, second: Cluster, describeState: (value:
   const one = describeState(first.value);
   const other = describeState(second.value);
   const explanation =
-    `The values ${one} and ${other} must each come before the other. ` +
-    `${one} before ${other}, ${because(forth)}. ${other} before ${one}, ${because(back)}. ` +
+    `The values ${one} and ${other} were seen in contradictory orders. ` +
+    `${one} must come before ${other} ${because(forth)}, ` +
+    `but ${other} must come before ${one} ${because(back)}. ` +
     'Each value was written only once.';
   return contradiction(witness, explanation);
 }
@@ -118,10 +119,11 @@ function findCrossing(clusters: readonly Cluster[]): readonly [Cluster, Cluster]
 function describeStaleRead(older: Cluster, newer: Cluster, forth: Reason, back: Reason): string | undefined {
   const isOverwritten = forth.returned === older.write && (forth.called ?? newer.write) === newer.write;
   if (!isOverwritten || back.called === undefined || back.called === older.write) return undefined;
-  const origin = older.write === undefined ? 'the initial one' : `written only by ${describeWithoutKey(older.write)}`;
+  const origin =
+    older.write === undefined ? 'the initial value' : `the value written by ${describeWithoutKey(older.write)}`;
   const sentences = [
     `${describeWithoutKey(back.called)} is a stale read.`,
-    `Its value was ${origin}, and then overwritten by ${describeWithoutKey(newer.write!)}.`,
+    `It returned ${origin}, which had already been overwritten by ${describeWithoutKey(newer.write!)}.`,
   ];
   if (back.returned !== newer.write)
     sentences.push(`The new value had already been read by ${describeWithoutKey(back.returned!)}.`);

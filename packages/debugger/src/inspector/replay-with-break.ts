@@ -45,7 +45,8 @@ export function replayWithBreak({ target, breakAt, isUserCode, announce }: Break
     findFirstStop(timeline, breakAt, (session) => listPlaces(session, isUserCode)) ??
     // Built-in scenarios have no user code, so fall back to the nodes' handlers.
     findFirstStop(timeline, breakAt, listHandlers);
-  if (stop === undefined) throw new RangeError(`no node runs any code from event ${breakAt} on: choose an earlier one`);
+  if (stop === undefined)
+    throw new RangeError(`no node runs any code at or after event ${breakAt}: choose an earlier one`);
   const { node = 'the simulator', atMicros } = timeline.eventAt(stop.event).header;
 
   // Print only between events. During an event, our output would be attributed to the running process, and would itself

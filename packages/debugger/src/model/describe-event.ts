@@ -83,13 +83,13 @@ function describeHandling(nodes: RunNodes, header: TraceLine): string {
 function describeSystemEvent(nodes: RunNodes, { kind, type, data }: TraceLine): string {
   if (kind === 'start') return 'start: the nodes boot';
   if (kind === 'fault' && type !== (data as Fault).kind)
-    return `Fault ${(data as Fault).kind} is skipped (${type!.replaceAll('-', ' ')})`;
+    return `The ${(data as Fault).kind} fault is skipped (${type!.replaceAll('-', ' ')})`;
   if (kind === 'fault') return faultInWords(data as Fault, nodes.names, nodes.definitionOf(data as Fault));
-  if (kind === 'heal') return `Fault ${type} ends`;
+  if (kind === 'heal') return `The ${type} fault ends`;
   return kind === 'deadline' ? `barksim checks ${type}` : `${kind} ${type}`;
 }
 
-/** Describes a fault, such as `Fault crash: on n1 until 1.500000s`. */
+/** Describes a fault, such as `Fault (crash) on n1 until 1.500000s`. */
 export function faultInWords(
   fault: Fault,
   nodeNames: readonly string[],
@@ -98,8 +98,9 @@ export function faultInWords(
   const namesOf = (targets: readonly Target[]): string =>
     targets.map((target) => (typeof target === 'number' ? nodeNames[target] : target)).join(', ');
   const words = definition?.inWords?.(fault, namesOf);
-  const details = words ?? joinFaultText(describeFault(fault, nodeNames, (value) => describeValue(value)));
-  return `Fault ${fault.kind}: ${details}`;
+  if (words !== undefined) return `Fault (${fault.kind}): ${words}`;
+  const details = joinFaultText(describeFault(fault, nodeNames, (value) => describeValue(value)));
+  return `Fault (${fault.kind}) ${details}`.trimEnd();
 }
 
 /** Describes a fault on a call, such as `Fault: shop is killed right after write orders.json`. */

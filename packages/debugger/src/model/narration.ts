@@ -131,7 +131,7 @@ export class Narration {
         sentences.push(masked({ text: `${node} sends ${lost}`, gist: lostGist, importance: 1, isPlain: true }));
       // Arrival order doesn't matter to a process, because it always reads a stream's segments in order.
       const arrival = nodes.narratorOf(node).piece === undefined ? this.fates.describeArrival(eventIndex) : '';
-      const loss = showsOnlyLoss ? 'lost' : `lost: ${lost}`;
+      const loss = showsOnlyLoss ? 'lost' : `lost in transit: ${lost}`;
       const remarks = [...(arrival === '' ? [] : [arrival]), ...(lost === '' ? [] : [loss])];
       return sentences.map((sentence, place) =>
         Object.assign(sentence, {

@@ -9,10 +9,13 @@ import {
   type DelayShape,
   type Fault,
   type FaultField,
+  type Target,
 } from '@barksim/sim-core';
 
 /** The word that introduces each field's nodes. Fields that aren't listed use their own name. */
-const PREPOSITIONS: Readonly<Record<string, string>> = { nodes: 'on', node: 'on', groups: 'between', pairs: 'between' };
+const PREPOSITIONS: Readonly<Record<string, string>> = { nodes: 'on', node: 'on', bridge: 'with bridge' };
+
+type Groups = readonly (readonly Target[])[];
 
 interface FaultText {
   /** Where and how long, such as `to n2 until 2.000000s`. */
@@ -35,9 +38,12 @@ export function describeFault(
     const field = fields.find((each) => each.name === name);
     const value = values[name];
     if (value === undefined || value === field?.default) continue;
-    if (field === undefined) remarks.push(describeOtherField(name, value, show));
+    if (fault.kind === 'partition' && name === 'othersJoin') {
+      const side = describeTargets(fault.groups[Number(value)] ?? [], nodeNames);
+      remarks.push(`any other nodes are on the same side as ${side}`);
+    } else if (field === undefined) remarks.push(describeOtherField(name, value, show));
     else if (!TARGET_FIELDS.includes(field.type)) remarks.push(explainField(field, value));
-    else scope.push(`${PREPOSITIONS[name] ?? name} ${describeTargets(value, nodeNames, ', ')}`);
+    else scope.push(describeScope(name, value, nodeNames));
   }
   if (until !== undefined) scope.push(`until ${formatMicros(until as number)}`);
   else if (isEndless(fault)) scope.push('permanently');
@@ -62,7 +68,6 @@ function describeOtherField(name: string, value: unknown, show: (value: unknown)
 }
 
 function explainField({ name, type, description: meaning }: FaultField, value: unknown): string {
-  if (name === 'othersJoin') return `any other node is in group ${Number(value) + 1}`;
   if (type === 'flag') return value === true ? meaning : `whether ${meaning}: no`;
   if (type.endsWith('ppm')) return `${meaning}: ${describeShare(Number(value))}`;
   if (type.endsWith('micros')) return `${meaning}: ${describeLength(Number(value))}`;
@@ -90,7 +95,20 @@ function describeLength(micros: number): string {
   return `${Number((micros / size).toPrecision(3))}${unit}`;
 }
 
-function describeTargets(value: unknown, nodeNames: readonly string[], separator = ' '): string {
+/** Lists groups of nodes, such as `{n1, n2} and {n3}`. */
+export function describeGroups(groups: Groups, nodeNames: readonly string[]): string {
+  const names = groups.map((group) => `{${describeTargets(group, nodeNames)}}`);
+  return names.length < 2 ? names.join() : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+}
+
+function describeScope(name: string, value: unknown, nodeNames: readonly string[]): string {
+  if (name === 'groups') return `between ${describeGroups(value as Groups, nodeNames)}`;
+  if (name === 'pairs')
+    return `between ${(value as Groups).map((pair) => describeTargets(pair, nodeNames, ' and ')).join(', ')}`;
+  return `${PREPOSITIONS[name] ?? name} ${describeTargets(value, nodeNames)}`;
+}
+
+function describeTargets(value: unknown, nodeNames: readonly string[], separator = ', '): string {
   if (!Array.isArray(value)) return (typeof value === 'number' ? nodeNames[value] : undefined) ?? String(value);
   if (value.length === 0) return 'all others';
   return value

@@ -44,7 +44,7 @@ export function describeFailure(
   const { style = PLAIN, width = DEFAULT_WIDTH, events = story === undefined ? DEFAULT_EVENTS : 0 } = options;
   const fingerprint = options.showsFingerprint === false ? '' : `, fingerprint ${failure.fingerprint}`;
   const lines = [
-    `${style.bad('Violation')} ${style.strong(violation.property)}`,
+    `${style.bad('Violated:')} ${style.strong(violation.property)}`,
     ...(violation.expected === violation.property ? [] : [labelled('expected', violation.expected, width)]),
     // An assertion's diff spans several lines.
     ...given.violation.seen
@@ -69,7 +69,7 @@ export function describeFailure(
 
 /** Points out a resized cluster, because code that assumes the declared node count can fail for that reason alone. */
 function clusterLines({ plan: { nodeCounts = {} } }: Failure, width: number): string[] {
-  const groups = Object.entries(nodeCounts).map(([group, count]) => `${count} in group ${printable(group)}`);
+  const groups = Object.entries(nodeCounts).map(([group, count]) => counted(count, `${printable(group)} node`));
   return groups.length === 0 ? [] : [labelled('cluster', `resized to ${groups.join(', ')}`, width)];
 }
 

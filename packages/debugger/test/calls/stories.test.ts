@@ -109,7 +109,7 @@ describe("a service's story", () => {
       { ...first, start: at(40) },
     ];
     expect(storyOf({ calls: [call(10, 'PING', { arrival: undefined, place: place(2) })], connections })).toEqual([
-      '#7 Fault dead-connection: a connection from app to db dies without an error. ' +
+      '#7 Fault (dead-connection): a connection from app to db dies without an error. ' +
         'Only a heartbeat or timeout that closes it can fix this',
       '#10 app calls db: PING (app.js:2) -> no reply: still waiting after 9s [not delivered to db]',
       '#100 A connection from app to db was lost, and calls stopped arriving at 1.000000s. ' +

@@ -125,8 +125,8 @@ function differencesOfEvents(left: TrailEvent, right: TrailEvent): EventDifferen
 
 function summarize(seed: string, at: number, left: TrailEvent | undefined, right: TrailEvent | undefined): string {
   if (left === undefined || right === undefined)
-    return `two runs of seed ${seed} differ from event ${at} on: one of them ended before it`;
-  const where = `two runs of seed ${seed} differ from event ${at} on${at === 0 ? ' (the start)' : ''}`;
+    return `two runs of seed ${seed} diverge at event ${at}: one run had already ended`;
+  const where = `two runs of seed ${seed} diverge at event ${at}${at === 0 ? ' (the start)' : ''}`;
   const isSameInput = differencesBetween([left.header, left.before], [right.header, right.before], 1).length === 0;
   if (!isSameInput || left.node === undefined) return where;
   const same = `${left.node} (${left.program}) handled the same ${left.header?.kind} in the same state`;

@@ -65,5 +65,5 @@ function envelopeProblem(content: unknown, { name, version: newest, description 
 
 function contentProblem(content: unknown, schema: s.Schema): string | undefined {
   const problem = s.findProblem(content, schema);
-  return problem === undefined ? undefined : `is broken: ${problem}`;
+  return problem === undefined ? undefined : `is invalid: ${problem}`;
 }

@@ -30,6 +30,6 @@ describe('the Raft narrator', () => {
   });
 
   it('says when a leader counts a follower that lacks the entry', () => {
-    expect(sentencesOf('R46', '0')).toMatch(/^n\d notes that (n\d) holds the log up to entry 1; \1 has an empty log$/m);
+    expect(sentencesOf('R46', '0')).toMatch(/^n\d records that (n\d) has the log up to entry 1; \1 has an empty log$/m);
   });
 });

@@ -150,7 +150,7 @@ function checkMessages(messages: readonly unknown[], writes: readonly OperationR
   const lost = writes.filter(({ outcome, operation }) => outcome === 'ok' && !messages.includes(operation.value));
   if (lost.length > 0)
     return {
-      seen: `lacks the message ${lost[0]!.operation.value}${lost.length > 1 ? ', and later ones' : ''}`,
+      seen: `is missing message ${lost[0]!.operation.value}${lost.length > 1 ? ' and later ones' : ''}`,
       evidence: lost[0]!.returnedEventIndex,
     };
   const invented = messages.find((message) => !writes.some(({ operation }) => operation.value === message));

@@ -297,7 +297,7 @@ function decode(text: string, node: string): SavedRecording {
     // The data isn't compressed JSON, or has the wrong structure.
   }
   throw new ScenarioError(
-    `the recording of ${node} is broken: restore the failure file, or remove its \`serverRecordings\``,
+    `the recording of ${node} is corrupt: restore the failure file, or remove its \`serverRecordings\``,
     undefined,
   );
 }

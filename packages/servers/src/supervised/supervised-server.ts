@@ -287,7 +287,7 @@ function forbidden(what: string): ScenarioError {
 function describeSpin({ value: millis, bytes: place }: SupervisorRecord, lastInput: string | undefined): string {
   const input = lastInput === undefined ? '' : `, with "${summarizeInput(lastInput)}" as its last input`;
   const cause = 'Its threads take turns only at system calls, so a loop that waits without one never ends';
-  return `is still busy after ${Math.round(millis / 1_000)} s of processor time${input}: ${place}. ${cause}`;
+  return `is still busy after ${Math.round(millis / 1_000)} s of CPU time${input}: ${place}. ${cause}`;
 }
 
 /**

@@ -32,7 +32,7 @@ it.each([
   ['echo', 'no-flush', /flush each line/],
   ['lin-kv', 'no-flush', /n0 has not replied to init/],
   ['unique-ids', 'local-ids', /^results are unique/],
-  ['broadcast', 'no-retry', /n\d lacks the message/],
+  ['broadcast', 'no-retry', /n\d is missing message/],
   ['g-counter', 'stale-sum', /but the sum is/],
   ['g-counter', 'lww', /but the sum is/],
   ['lin-kv', 'cached-reads', /^linearizable/],

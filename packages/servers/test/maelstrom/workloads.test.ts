@@ -100,7 +100,7 @@ it.each<[string, RegExp, Script]>([
         : { ...programOf(solution())(request), wakeMicros: SECOND },
   ],
   ['unique-ids', /^results are unique/, programOf(() => ({ id: 1 }))],
-  ['broadcast', /n0 lacks the message 7000\d, and later ones/, programOf(() => ({ messages: null }))],
+  ['broadcast', /n0 is missing message 7000\d and later ones/, programOf(() => ({ messages: null }))],
   ['g-counter', /n0 reads 0, but the sum is \d+$/, programOf(() => ({ value: 0 }))],
   ['g-counter', /n0 has not replied to init/, () => ({})],
   ['g-counter', /no request from c1, a client of n0, succeeds/, programOf(() => undefined)],
@@ -145,7 +145,7 @@ it.each([
   ['g-counter', 3, undefined],
   ['g-counter', 4, 'reads 4, but the sum is between 1 and 3'],
   ['broadcast', [1], undefined],
-  ['broadcast', [2], 'lacks the message 1'],
+  ['broadcast', [2], 'is missing message 1'],
   ['broadcast', [1, 2, 9], 'has 9, which no client has sent'],
 ])('%s checks the final read %j', (workload, result, seen) => {
   const writes = Object.entries({ ok: 1, unknown: 2, failed: 4 }).map(

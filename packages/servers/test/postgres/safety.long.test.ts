@@ -151,6 +151,6 @@ it('throws an error that quotes the query if it hangs', async () => {
   onTestFinished(() => spy.mockRestore());
   await expect(run(scenario)).rejects.toMatchObject({
     name: 'ServerError',
-    message: expect.stringContaining(`is still busy after ${sized(2, 20)} s of processor time, with "Q`),
+    message: expect.stringContaining(`is still busy after ${sized(2, 20)} s of CPU time, with "Q`),
   });
 });

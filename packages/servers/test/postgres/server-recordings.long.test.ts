@@ -43,7 +43,7 @@ it.each<[string, (recording: any) => unknown]>([
   const db = pack(JSON.stringify(change(JSON.parse(unpack(plan.serverRecordings!['db']!)))));
   await expect(run(scenario, '1', { plan: { ...plan, serverRecordings: { db } } })).rejects.toMatchObject({
     name: 'ScenarioError',
-    message: expect.stringContaining('the recording of db is broken'),
+    message: expect.stringContaining('the recording of db is corrupt'),
   });
 });
 

@@ -92,7 +92,7 @@ describe('a stuck command', () => {
     { kind: 'idle-drop', nodes: [1], peers: [0], idleMicros: SECOND, at: 2 * SECOND },
   ])('is shown with its line, and with the $kind among other faults', async (fault) => {
     const story = (await storyOf({ redis, app, other: STAY }, [fault, ...pauses])).join('\n');
-    expect(story).toContain(`Fault ${fault.kind}`);
+    expect(story).toContain(`Fault (${fault.kind})`);
     expect(story).toContain('PING (app.mjs:2) -> no reply');
     expect(story).toMatch(/app is left with a connection to redis \(app.mjs:1\) .*, last used by app.mjs:2/);
     expect(story).toMatch(/calls stopped arriving at 3\.\d+s\. Its last call came after the violation, at 40\./);

@@ -71,7 +71,7 @@ it.each(['null', '{"digest":1,"entries":[]}', '{"digest":"","entries":[["",{"out
   'refuses the recording %s',
   (json) => {
     expect(() => play(appending(), '', zlib.gzipSync(json).toString('base64'))).toThrow(
-      'the recording of db1 is broken',
+      'the recording of db1 is corrupt',
     );
   },
 );

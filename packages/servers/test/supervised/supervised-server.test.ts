@@ -74,7 +74,7 @@ describe.runIf(process.platform === 'linux')('a supervised server', () => {
       ],
       'failed: no memory. barksim does not support its calls to chroot',
     ],
-    [[['spins', 20_000, 'main']], 'is still busy after 20 s of processor time, with "ping" as its last input: main'],
+    [[['spins', 20_000, 'main']], 'is still busy after 20 s of CPU time, with "ping" as its last input: main'],
     [[['crashed', 11], DONE], 'one of its processes crashed with signal 11'],
   ])('is unusable after the records %j', (records, message) => {
     const server = start(records);

@@ -9,9 +9,9 @@ const run = (scenario: Scenario, seed: string) => callFromEventLoop(() => runSee
 
 // docs/reference/faults.md lists which seeds get these faults.
 it.each([
-  ['keeps-connection', '6', scenarios.keepsConnection, /Violation finalCheck.*Fault dead-connection/s],
-  ['hourly-job', '18', scenarios.hourlyJob, /Violation process\/no-crash.*ECONNREFUSED/s],
-  ['wall-clock', '42', scenarios.wallClock, /Violation finalCheck.*set back by (?:1h|60m)/s],
+  ['keeps-connection', '6', scenarios.keepsConnection, /Violated: finalCheck.*Fault \(dead-connection\)/s],
+  ['hourly-job', '18', scenarios.hourlyJob, /Violated: process\/no-crash.*ECONNREFUSED/s],
+  ['wall-clock', '42', scenarios.wallClock, /Violated: finalCheck.*set back by (?:1h|60m)/s],
 ])('the %s bug fails seed %s, which otherwise passes', async (_mistake, seed, scenario, report) => {
   const failure = await callFromEventLoop(() => withStory(scenario, failureOf(scenario, runSeed(scenario, seed))!));
   expect(describeFailure(failure, undefined)).toMatch(report);

@@ -50,7 +50,7 @@ async function verdictOf(given: object, options: Partial<fuzzer.CampaignOptions>
     const defaults = { seeds: fuzzer.firstSeeds(1), bail: true, checksSample: false, returnsBroken: true };
     const result = await fuzzer.runCampaign({ scenario, ...defaults, ...options });
     const findings = [
-      ...result.failures.map(({ property, failure }) => `Violation ${property} seen ${failure!.violation.seen}`),
+      ...result.failures.map(({ property, failure }) => `Violated: ${property} seen ${failure!.violation.seen}`),
       ...result.gaps.map(
         ({ rule, subject, text, output = {} }) => `Gap ${rule} "${rule}:${subject}" ${text} ${JSON.stringify(output)}`,
       ),
@@ -229,7 +229,7 @@ describe('a scenario that tests too little', () => {
   });
 
   it('reports the exit code and last output by default', async () => {
-    expect(await verdictOf(withServer(EXITS))).toMatch(/^Violation process\/no-crash.*DATABASE_URL/);
+    expect(await verdictOf(withServer(EXITS))).toMatch(/^Violated: process\/no-crash.*DATABASE_URL/);
     expect(await verdictOf(withServer('await new Promise(() => {});'))).toContain(
       'its top-level await can never settle',
     );
@@ -341,7 +341,7 @@ describe('a check', () => {
 
   it.each<[unknown, string]>([
     [true, 'pass'],
-    [false, 'Violation rule'],
+    [false, 'Violated: rule'],
     ['it is wrong', 'seen it is wrong'],
     [undefined, 'undefined'],
     [0, "the check 'rule' returned 0"],
@@ -376,7 +376,7 @@ describe('a check', () => {
       asserts();
       return true;
     };
-    const report = /Violation rule seen AssertionError: .* \(empty-passes\.test\.ts:\d+\)/;
+    const report = /Violated: rule seen AssertionError: .* \(empty-passes\.test\.ts:\d+\)/;
     expect(await verdictOf({ duration: '10s', checks: [eventually('rule', rule)] })).toMatch(report);
     expect(await verdictOf({ nodes: { ticks }, checks: [eventually('rule', rule)] })).toContain('seen AssertionError');
   });

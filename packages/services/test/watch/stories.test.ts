@@ -34,7 +34,7 @@ describe('an exit', () => {
   it('is not blamed on the program if a deploy requested it', SLOW, async () => {
     const app = `setInterval(() => {}, 1000); process.on('SIGTERM', () => process.exit(0));`;
     const story = await storyOf({ app, judge: failsAfter(3_000) }, [{ kind: 'deploy', nodes: [0], at: SECOND }]);
-    expect(story.join()).toContain('Fault deploy');
+    expect(story.join()).toContain('Fault (deploy)');
     expect(story.join()).not.toContain('process.exit');
   });
 });
@@ -217,6 +217,6 @@ it('a story shows a lost datagram at its step, and counts repeats for each sende
   const scenario: Scenario = { ...plain, draw: (...args) => ({ ...plain.draw(...args), faults }) };
   const { story } = await callFromEventLoop(() => withStory(scenario, failureOf(scenario, runSeed(scenario, '1'))!));
   const text = story!.lines.map((line) => line.text).join('\n');
-  expect(text).toMatch(/n1 runs a timer.*"item11".*\[lost: udp to n3/);
-  expect(new Set(text.match(/\d+ such events/g))).toEqual(new Set(['3 such events']));
+  expect(text).toMatch(/n1 runs a timer.*"item11".*\[lost in transit: udp to n3/);
+  expect(new Set(text.match(/happened \d+ times/g))).toEqual(new Set(['happened 3 times']));
 });

@@ -42,7 +42,7 @@ function describeRole(step: Step): void {
     step.say(2, `asks for pre-votes for term ${term + 1}${explainElection(step)}`);
   } else if (before.role === 'leader' && role !== 'leader') {
     const reason = explainTerm(step);
-    step.say(reason === '' ? 3 : 2, `steps down, and is ${role} of term ${term}${reason}`);
+    step.say(reason === '' ? 3 : 2, `steps down and becomes ${role} of term ${term}${reason}`);
   }
 }
 
@@ -56,7 +56,7 @@ function countVotes(step: Step, term: number): string | undefined {
 /** Says what is wrong with the last vote that a new leader has received, if anything. */
 function describeOddVote({ received, from, after }: Step): string {
   if (received?.type !== 'vote') return '';
-  if (!received.granted) return `; ${from} has refused its vote`;
+  if (!received.granted) return `; ${from} refused to vote for it`;
   return received.term === after.term ? '' : `; ${from}'s vote is for term ${received.term}`;
 }
 
@@ -91,7 +91,7 @@ function describeVote(step: Step): void {
   if (received.term !== term) step.say(received.term > term ? 2 : 1, `${refusal}; it is in term ${term}`);
   else if (vote === undefined) step.say(2, `${refusal}${compareLogs(step, from)}`);
   else if (vote !== from || step.sent('vote').some(({ granted }) => !granted))
-    step.say(2, `${refusal}; it has voted for ${vote === event.node ? 'itself' : vote}`);
+    step.say(2, `${refusal}; it already voted for ${vote === event.node ? 'itself' : vote}`);
 }
 
 /** Describes the two logs that a voter compares (§5.4.1). A process may vote long after the request arrived. */

@@ -91,7 +91,7 @@ function describeProgress(step: Step): void {
     step.say(3, `lowers its match index for ${from} from ${previous} to ${match}${age}`);
   } else if (match > previous) {
     const doubts = age + compareWithFollower(step, from, match);
-    step.say(doubts === '' ? 1 : 3, `notes that ${from} holds the log up to entry ${match}${doubts}`);
+    step.say(doubts === '' ? 1 : 3, `records that ${from} has the log up to entry ${match}${doubts}`);
   } else if (received.type === 'append-reply' && !received.success && next !== undefined) {
     const reaction = next === before.nextIndex?.[peer] ? 'stays' : 'becomes';
     step.say(1, `gets a rejection from ${from}, whose next index ${reaction} ${next}`);

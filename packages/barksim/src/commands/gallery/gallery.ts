@@ -1,4 +1,4 @@
-/** `barksim gallery`: reproduces package defects and well-known outages, each with a control that passes. */
+/** `barksim gallery`: reproduces package bugs and well-known outages, each with a control that passes. */
 import path from 'node:path';
 import { describeFailure, withStory, wrapped } from '@barksim/debugger';
 import { findUpwards, unknownName, UsageError } from '@barksim/project';
@@ -43,7 +43,7 @@ export const galleryCommand = defineCommand({
     copy: {
       type: 'boolean',
       conflicts: ['check', 'hunt', 'json'],
-      describe: "Copy a defect's scenario to barksim-gallery/ so that you can run and edit it",
+      describe: "Copy a bug's scenario to barksim-gallery/ so that you can run and edit it",
     },
     json: JSON_OPTION,
   },
@@ -80,7 +80,7 @@ function list(terminal: Terminal, defects: readonly Defect[], isJson: boolean): 
     printJson(terminal, { entries: [...defects, ...incidents].map(({ id, title }) => ({ id, title })) });
     return EXIT.pass;
   }
-  const sections = { 'Defects in published packages': defects, 'Well-known outages, as small models': incidents };
+  const sections = { 'Bugs in published packages': defects, 'Well-known outages, as small models': incidents };
   for (const [heading, entries] of Object.entries(sections))
     print(terminal, `${terminal.style.strong(heading)}\n${alignedRows(entries.map(({ id, title }) => [id, title]))}\n`);
   print(terminal, `Show one: ${terminal.commandName} gallery NAME`);
@@ -127,7 +127,7 @@ function show(terminal: Terminal, exhibit: Exhibit, command: string, change: str
 
 function copy(terminal: Terminal, entry: Entry | undefined, workingDirectory: string): ExitStatus {
   if (entry === undefined || !isDefect(entry))
-    throw new UsageError('--copy needs the name of a defect, such as kafkajs; outages run without a copy');
+    throw new UsageError('--copy needs the name of a bug, such as kafkajs; outages run without a copy');
   const directory = quoted(path.relative(workingDirectory, copyDefect(entry, workingDirectory)));
   // npx can run barksim without installing it, but the scenario imports it.
   const hasBarksim = findUpwards(workingDirectory, ['node_modules/barksim']) !== undefined;
@@ -166,6 +166,6 @@ async function runAll(
   if (isJson) printJson(terminal, { entries: results, notInstalled: missing.map(({ id }) => id) });
   else print(terminal, `\n${results.length - failed} ok, ${failed} failed`);
   if (missing.length > 0 && !isJson)
-    print(terminal, `Not run: ${counted(missing.length, 'defect')} whose packages are not installed. See --copy.`);
+    print(terminal, `Not run: ${counted(missing.length, 'bug')} whose packages are not installed. See --copy.`);
   return failed > 0 ? EXIT.violation : EXIT.pass;
 }

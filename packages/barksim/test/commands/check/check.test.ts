@@ -27,7 +27,9 @@ describe('barksim check', () => {
     expect(status).toBe(1);
     expect(stdout).toContain(`${file}: violation`);
     expect(stdout).toContain('3 operations (edn), model register');
-    expect(stdout.replace(/\s+/g, ' ')).toContain('read -> 1 (called at 10, returned at 12) is a stale read.');
+    expect(stdout.replace(/\s+/g, ' ')).toContain(
+      'read -> 1, called by client 1 at 10, returned at 12) is a stale read.',
+    );
   });
 
   it('prints one JSON object', async () => {

@@ -51,7 +51,7 @@ export default defineScenario({
 beforeEach(async () => {
   writeProject(FILES);
   const { stdout } = await barksim(['run', 'orders', '--seed', '1']);
-  expect(stdout).toContain('Violation one order');
+  expect(stdout).toContain('Violated: one order');
 });
 
 const failureFile = (): string => `sim/failures/${filesIn('sim/failures')[0]}`;

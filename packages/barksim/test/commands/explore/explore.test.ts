@@ -41,5 +41,5 @@ it('saves a violation as a failure file that replays', async () => {
   const { violation, file } = parsed(ended);
   expect([ended.status, violation]).toMatchObject([1, { property: 'silent', isConfirmed: true }]);
   expect((await barksim(['replay', file])).status).toBe(1);
-  expect((await barksim(['explore', 'once'])).stdout).toMatch(/^Violation silent\n.*no shorter run has one/s);
+  expect((await barksim(['explore', 'once'])).stdout).toMatch(/^Violated: silent\n.*no shorter run has one/s);
 });

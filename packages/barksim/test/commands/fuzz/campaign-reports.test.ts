@@ -43,7 +43,7 @@ describe('reporters', () => {
     const [campaign, property] = testsuite.testcase;
     expect(campaign).not.toHaveProperty('failure');
     expect(property.failure['#text']).toMatch(
-      /^Violation counts ticks.*Reproduce: .* run ticks --seed 0 --bug skips$/s,
+      /^Violated: counts ticks.*Reproduce: .* run ticks --seed 0 --bug skips$/s,
     );
   });
 

@@ -23,7 +23,7 @@ describe('fuzz after a broken rule', () => {
 
   it('reports the data loss', SLOW, async () => {
     expect((await fuzz('falls')).stdout).toMatch(
-      /^Violation counts ticks[^]*\nThis loses data\.[^]*\nViolation loses nothing/,
+      /^Violated: counts ticks[^]*\nThis loses data\.[^]*\nViolated: loses nothing/,
     );
   });
 

@@ -51,7 +51,7 @@ describe('the commit', () => {
 
     const [checkout, run] = command.split(' && barksim ');
     expect(inShell(`cd teammate && ${checkout} && git rev-parse HEAD`).stdout).toBe(`${hash}\n`);
-    expect((await barksim(splitLikeShell(run!), { directory: 'teammate' })).stdout).toMatch(/^Violation /);
+    expect((await barksim(splitLikeShell(run!), { directory: 'teammate' })).stdout).toMatch(/^Violated: /);
   });
 
   it('is dirty after the code changes, but not after a failure file changes', async () => {

@@ -66,7 +66,7 @@ async function expectToReproduce(commands: readonly string[], property: string):
   expect(commands).not.toEqual([]);
   for (const args of commands) {
     const { stdout } = await barksim(splitLikeShell(args));
-    expect(`${args}\n${stdout}`).toMatch(new RegExp(`^(Violation|VIOLATION of) ${property}`, 'm'));
+    expect(`${args}\n${stdout}`).toMatch(new RegExp(`^(Violated:|VIOLATION of) ${property}`, 'm'));
     if (args.startsWith('replay'))
       expect(`${args}\n${stdout}`).toContain('same violation, same event, same fingerprint');
   }
@@ -103,7 +103,7 @@ describe('every seed and command in a report reproduces its failure', () => {
 
   it('for a failure in the liveness phase', async () => {
     const { stdout } = await barksim(['run', 'raft/swarm', '--bug', 'E3', '--liveness']);
-    const [, property] = /^Violation (\S+)/.exec(stdout)!;
+    const [, property] = /^Violated: (\S+)/.exec(stdout)!;
     expect(seedsIn(stdout)).toEqual(['0 --liveness']);
     await expectToReproduce([...commandsIn(stdout), 'debug raft/swarm --bug E3 --seed 0 --liveness'], property!);
   });

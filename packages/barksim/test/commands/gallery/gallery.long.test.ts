@@ -8,7 +8,7 @@ import { barksim } from '../../support/run-barksim.ts';
 it('shows an incident with its source, its story and the control', async () => {
   const { stdout } = await barksim(['gallery', 'rethinkdb-2016']);
   expect(stdout).toMatch(
-    /^A removed RethinkDB server .*\nhttps:.*Violation an election has one winner\n.*Fault replay/s,
+    /^A removed RethinkDB server .*\nhttps:.*Violated: an election has one winner\n.*Fault \(replay\)/s,
   );
   expect(stdout).toMatch(/Control: without the bug forgets-leaving\. The same run passes\.\n$/);
 });
@@ -20,7 +20,7 @@ it("shows each node's note once when several nodes boot together", async () => {
 
 it.each([
   [['kafka-js'], 'kafkajs'],
-  [['redis-2013', '--copy'], '--copy needs the name of a defect'],
+  [['redis-2013', '--copy'], '--copy needs the name of a bug'],
   [['--check', '--hunt'], 'cannot be used with'],
 ])('explains what is wrong with %j', async (args, hint) => {
   expect(await barksim(['gallery', ...args])).toMatchObject({ status: 2, stderr: expect.stringContaining(hint) });
@@ -45,7 +45,7 @@ describe('in a project with only barksim installed', () => {
   it('checks the outages and reports what it skipped', async () => {
     expect(await gallery('--check')).toMatchObject({
       status: 0,
-      stdout: expect.stringMatching(/12 ok, 0 failed\nNot run: \d+ defects/),
+      stdout: expect.stringMatching(/12 ok, 0 failed\nNot run: \d+ bugs/),
     });
   });
 

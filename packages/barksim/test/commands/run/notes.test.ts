@@ -9,7 +9,7 @@ import { barksim } from '../../support/run-barksim.ts';
 async function notesOf(...args: string[]): Promise<string> {
   const { status, stdout } = await barksim(args);
   expect(status).toBe(1);
-  return stdout.slice(0, stdout.search(/^Violation/m));
+  return stdout.slice(0, stdout.search(/^Violated:/m));
 }
 
 it('prints the same lines for a run and for its replay', async () => {

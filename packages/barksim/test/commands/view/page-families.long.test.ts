@@ -140,7 +140,9 @@ it("a passing run's page shows its faults, its key decisions and each server's c
   expect(await page.getByRole('columnheader', { name: 'chunk 1' }).count()).toBe(1);
   await events.getByText('two primaries').click();
   expect(await page.getByRole('heading', { level: 1 }).innerText()).toBe('No violation barkfs/tour');
-  expect(await events.innerText()).toMatch(/Fault partition.*declares cs\d dead.*two primaries.*Fault crash.*corrupt/s);
+  expect(await events.innerText()).toMatch(
+    /Fault \(partition\).*declares cs\d dead.*two primaries.*Fault \(crash\).*corrupt/s,
+  );
   const leases = page.getByRole('region', { name: 'Versions and leases' }).locator('td .leased > span');
   expect((await leases.allInnerTexts()).sort()).toEqual(['v1 lease', 'v3 lease']);
 });

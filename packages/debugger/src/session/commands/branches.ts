@@ -32,7 +32,7 @@ const branch: Command = {
     'fire               fire the timer as soon as it is set',
     'crash n2           crash the node after the current event, for one second',
     'without partition  remove the most recent fault of this kind, or the next one if none has started',
-    'without drop       deliver all messages that the story lists under "Fault drop"',
+    'without drop       deliver all messages that the story lists under "Fault (drop)"',
     'reseed             use different random numbers after the current event',
   ],
   examples: ['branch drop', 'branch delay 200ms', 'branch crash n2'],

@@ -32,7 +32,7 @@ export function describeInterventions(
       eventIndex: index,
       atMicros,
       ...(last !== first && { remarks: [`the last one is lost at #${last!.index}`] }),
-      text: `Fault ${kind}: ${names.slice(0, MAX_INTERVENTIONS).join('; ')}${more}`,
+      text: `Fault (${kind}): ${names.slice(0, MAX_INTERVENTIONS).join('; ')}${more}`,
       isFault: true,
     };
   });
@@ -42,9 +42,9 @@ export function describeInterventions(
 function targetInWords(on: string): string {
   const [, from, to, type, occurrence] = /^([^\s>]+)(?:>(\S+))? (?:(.+) )?(\S+)$/.exec(on)!;
   const what = occurrence === '*' ? `every ${type ?? 'message'}` : `the ${ordinal(occurrence!.slice(1))} ${type}`;
-  if (to === undefined && type === 'operation') return `all messages for ${what} of ${from}`;
+  if (to === undefined && type === 'operation') return `all messages for ${what} by ${from}`;
   if (to !== undefined) return `${what} from ${from} to ${to}`;
-  return occurrence === '*' ? `${what} from and to ${from}` : `${what} of ${from}`;
+  return occurrence === '*' ? `${what} to or from ${from}` : `${what} on ${from}`;
 }
 
 function ordinal(digits: string): string {

@@ -3,7 +3,7 @@ import { findFaultDefinition, formatMicros, type Fault } from '@barksim/sim-core
 import { callFaultInWords, faultInWords } from '../../model/describe-event.ts';
 import type { CrashedFile } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
-import { describeFault } from '../../rendering/fault-text.ts';
+import { describeFault, describeGroups } from '../../rendering/fault-text.ts';
 import { describeEntryChange, nameOf } from '../../rendering/file-text.ts';
 import { describeLostWrites } from '../../rendering/lost-writes.ts';
 import { describeProgramEnd } from '../../rendering/trace-lines.ts';
@@ -29,7 +29,7 @@ export function faultSentence({ node, fault, targets }: FaultFact, nodeNames: re
   if (fault.type === 'dead-connection') {
     const death = `a connection from ${node} to ${fault.target} dies without an error`;
     const advice = 'Only a heartbeat or timeout that closes it can fix this';
-    return { text: `Fault dead-connection: ${death}. ${advice}`, isFault: true };
+    return { text: `Fault (dead-connection): ${death}. ${advice}`, isFault: true };
   }
   return { text: callFaultInWords(node, fault), isFault: true };
 }
@@ -45,16 +45,21 @@ function describePlanned(
   const { scope, remarks } = describeFault(fault, nodeNames, JSON.stringify, definition?.fields);
   if (fault.kind === 'partition') {
     const groups = fault.groups.map((ids) => listNames(ids.map((id) => nodeNames[+id] ?? `${id}`)) || 'all others');
-    return {
-      text: `Fault: a partition separates ${groups[0]} from ${groups.slice(1).join(', and from ')} until ${end}`,
-      remarks,
-    };
+    const effect =
+      groups.length === 2
+        ? `separates ${groups[0]} from ${groups[1]}`
+        : `splits the network into ${describeGroups(fault.groups, nodeNames)}`;
+    return { text: `Fault: a partition ${effect} until ${end}`, remarks };
+  }
+  if (fault.kind === 'isolation' && targets.length > 0 && !fault.except?.length) {
+    const subject = `${listNames(targets)} ${targets.length === 1 ? 'is' : 'are each'}`;
+    return { text: `Fault: ${subject} cut off from all other nodes until ${end}`, remarks };
   }
   if (verbs !== undefined) {
     return { text: `Fault: ${listNames(targets)} ${verbs[targets.length === 1 ? 0 : 1]} until ${end}` };
   }
   if (definition !== undefined && definition.inWords === undefined)
-    return { text: `Fault ${fault.kind}${scope && ` ${scope}`}: ${definition.summary}`, remarks };
+    return { text: `Fault (${fault.kind})${scope && ` ${scope}`}: ${definition.summary}`, remarks };
   // A deploy is usually over long before its `until`.
   const until = 'until' in fault && fault.kind !== 'deploy' ? fault.until : undefined;
   return {

@@ -22,7 +22,7 @@ export function stepLines(step: StepFact, trails: readonly Trail[], steps: Steps
   const roles = trails.toReversed().flatMap(({ role }) => (role ? `${role.action} ${describeValue(role.value)}` : []));
   const remarks = [
     ...steps.narration.ending.mask([...new Set(roles)]),
-    ...(isLoop ? [`${earlier.length} such events since #${earlier[0]!.at.eventIndex}`] : []),
+    ...(isLoop ? [`happened ${earlier.length} times since event ${earlier[0]!.at.eventIndex}`] : []),
     ...(broken === undefined ? [] : [`breaks the rule ${broken.rule}`]),
   ];
   const sentences = describeStep(step, trails, steps);
@@ -45,7 +45,7 @@ function describeStep(step: StepFact, trails: readonly Trail[], steps: Steps): r
     const lines = messages.map(({ line }) => line);
     return lines.length === 0 ? [] : [`${prefix} ${listMessages(lines, (line) => texts.nameMessage(line))}`];
   };
-  const remarks = ending.mask([fates.describeArrival(index), ...list('lost:', lost)].filter(Boolean));
+  const remarks = ending.mask([fates.describeArrival(index), ...list('lost in transit:', lost)].filter(Boolean));
   const [first, ...rest] = sentences.filter(({ isPlain }) => isPlain !== true);
   if (first !== undefined) {
     // Don't list sent messages if a narrator chose what to mention, or if an operation already implies its request.

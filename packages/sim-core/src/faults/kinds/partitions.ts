@@ -185,7 +185,7 @@ export interface IsolationFault extends PartitionWindow {
 
 const isolation = definePartition<IsolationFault>({
   kind: 'isolation',
-  summary: 'each of the nodes is cut off from all other nodes',
+  summary: 'each affected node is cut off from all other nodes',
   source: 'Jepsen: partition-random-node, isolated primaries',
   fields: [
     { name: 'nodes', type: 'targets', description: 'isolated nodes', details: 'they cannot reach each other either' },
