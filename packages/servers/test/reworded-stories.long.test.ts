@@ -89,7 +89,7 @@ it('shows a lost write, the call that made it, the fault and the restart', async
     if ((await (await fetch('http://app/jobs')).text()) === '') throw new Error('job7 is lost');`;
   const crash: Fault = { kind: 'crash', nodes: [0], at: 2 * SECOND, until: 3 * SECOND };
   const story = await storyInAnyWords(scenarioOf({ app, client }, [crash]));
-  expect(story).toMatch(/app: write jobs.json.*app loses power.*not synced: jobs.json had.*app restarts/s);
+  expect(story).toMatch(/app: write jobs.json.*app loses power.*unsynced writes: jobs.json had.*app restarts/s);
 });
 
 it('shows the call that a fault targets, and an exit', async () => {
