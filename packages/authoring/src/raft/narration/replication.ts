@@ -9,9 +9,17 @@ export function describeReplication(step: Step): void {
   describeAck(step);
   describeProgress(step);
   describeCommit(step);
-  const members = describeMembers(step, step.after);
-  if (members !== describeMembers(step, step.before))
-    step.say(step.after.role === 'leader' ? 3 : 1, `now uses ${members}`);
+  describeMembershipChange(step);
+}
+
+function describeMembershipChange(step: Step): void {
+  const { kit, before, after } = step;
+  const members = describeMembers(step, after);
+  // If appending one entry caused the change, the entry's description already lists the members.
+  const onlyAppendsOne = lastIndexOf(after) === lastIndexOf(before) + 1 && after.commitIndex === before.commitIndex;
+  const isShown = onlyAppendsOne && kit.story?.entry !== undefined;
+  if (!isShown && members !== describeMembers(step, before))
+    step.say(after.role === 'leader' ? 3 : 1, `now uses ${members}`);
 }
 
 function describeLogChange(step: Step): void {
