@@ -76,7 +76,8 @@ function createMachine(folder, interruption, endMillis) {
       clearTimeout(timer);
       // A campaign that is stopped may have saved a failure.
       const hasFailed = status === undefined ? hasFailureFile(out) : status !== 0;
-      const outcome = hasFailed ? 'failed' : status === 0 ? 'passed' : 'stopped';
+      const ending = status === 0 ? 'passed' : 'stopped';
+      const outcome = hasFailed ? 'failed' : ending;
       console.log(`${outcome} after ${formatTime(performance.now() - startMillis)}`);
       if (hasFailed) {
         const lines = fs.readFileSync(logFile, 'utf8').trimEnd().split('\n').slice(-SHOWN_LINES);
@@ -97,7 +98,8 @@ function formatRow({ name, verdict, usedMillis, passed, size, isRepeating, faile
   const remarks = Object.entries({ failed, missing: [...missing], 'out of time': stopped })
     .filter(([, names]) => names.length > 0)
     .map(([label, names]) => `${label}: ${names.join(', ')}`);
-  const steps = size === 0 ? 'not started' : isRepeating ? `${passed}, in rounds of ${size}` : `${passed} of ${size}`;
+  const progress = isRepeating ? `${passed}, in rounds of ${size}` : `${passed} of ${size}`;
+  const steps = size === 0 ? 'not started' : progress;
   return `| ${[name, verdict, steps, formatTime(usedMillis), remarks.join('; ')].join(' | ')} |`;
 }
 

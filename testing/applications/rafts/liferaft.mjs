@@ -15,6 +15,7 @@ const copy = [];
 raft.log.db.on('put', (index, { term, command }) => (copy[index - 1] = { term, command }));
 raft.log.db.on('del', (index) => (copy[index - 1] = undefined));
 expose('raft', () => {
-  const [role, log] = [Raft.states[raft.state].toLowerCase(), copy.slice(0, copy.findLastIndex(Boolean) + 1)];
+  const role = Raft.states[raft.state].toLowerCase();
+  const log = copy.slice(0, copy.findLastIndex(Boolean) + 1);
   return { term: raft.term, role, votedFor: raft.votes.for, log, commitIndex: raft.log.committedIndex };
 });

@@ -64,6 +64,8 @@ function describeSent(event: RaftEvent, message: RaftMessage, to: string, say: S
       const verb = message.granted ? 'grants' : 'refuses';
       return say(message.granted ? 1 : 2, `${verb} ${to} a pre-vote${describePreVoteRequest(event)}`);
     }
+    default:
+      return;
   }
 }
 
@@ -100,7 +102,10 @@ function describeReceived(event: RaftEvent, message: RaftMessage, say: Say): voi
       const elapsedMicros = header.atMicros - (contact?.atMicros ?? -Infinity);
       if (elapsedMicros < before.options.electionTimeoutMinMicros)
         say(1, `heard from leader ${contact.from} ${formatMicros(elapsedMicros)} earlier`);
+      return;
     }
+    default:
+      return;
   }
 }
 
