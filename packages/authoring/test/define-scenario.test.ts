@@ -4,7 +4,7 @@ import { scriptNode } from '@barksim/sim-core/testing';
 import { describe, expect, it } from 'vitest';
 import { sized, SLOW } from '../../../testing/test-kit.ts';
 import type { FaultChoice } from '../src/faults.ts';
-import { defineScenario, eventually, program, progress, type Node } from '../src/index.ts';
+import { defineScenario, eventually, program, progress, storeClients, type Node } from '../src/index.ts';
 import { storeScenario } from './support.ts';
 
 const SEEDS = sized(20, 50);
@@ -200,6 +200,24 @@ describe('a scenario gives a clear message', () => {
     expect(run(() => defineScenario({ name: 'x', nodes: { idle }, faults: ['crsh' as 'crash'] }))).toMatch(
       /unknown fault 'crsh'; did you mean crash/,
     );
+  });
+
+  it.each<[string, object]>([
+    ['returned `value` instead of `result`', { answers: { answer: ({ id }: any) => ({ id, value: 'a' }) } }],
+    ["`answers.answer` didn't return an object", { answers: { answer() {} } }],
+    ["`request` didn't return a pair", { request: (request: unknown) => request }],
+    ["there is a handler for 'anwser'", { answers: { anwser() {} } }],
+  ])('for clients: %s', (message, mistake) => {
+    const reply = (_state: unknown, { id }: any, from: number, node: Node<any>) =>
+      node.send(from, { type: 'answer', id });
+    const store = program({ start: () => ({}), on: { get: reply, put: reply } });
+    const client = storeClients<any>({ request: (request) => [0, request], answers: {}, ...mistake });
+    expect(() => runSeed(defineScenario({ name: 'x', nodes: { store, client }, faults: [] }), '1')).toThrow(message);
+  });
+
+  it('for a short time limit without a unit', () => {
+    expect(() => progress({ within: 5000 })).toThrow("is 5000 microseconds: expected a unit, as in '5000ms'");
+    expect(() => progress({ within: '5ms' })).not.toThrow();
   });
 
   it('for a short delay without a unit', () => {

@@ -14,7 +14,13 @@ import {
 } from '@barksim/project';
 import { findUserErrorLocation } from '@barksim/sim-core/built-in-sources';
 import { withCheckedOutput } from './cli/checked-output.ts';
-import { completeOption, nameOfCommand, type CommandEntry, type ListedCommand } from './cli/command.ts';
+import {
+  checkFlagValues,
+  completeOption,
+  nameOfCommand,
+  type CommandEntry,
+  type ListedCommand,
+} from './cli/command.ts';
 import { explainUsage } from './cli/explain-usage.ts';
 import { EXIT, type ExitStatus } from './exit-status.ts';
 import { print, printError, printHarnessError, printJson, printProblem, type Terminal } from './output/terminal.ts';
@@ -179,6 +185,7 @@ async function chooseCommand(line: CommandLine): Promise<ChosenCommand | undefin
   const parser = createParser(line, commands);
   for (const command of commands) {
     const choose = (parsed: Arguments): never => {
+      checkFlagValues(line.args, command.options);
       throw new ChosenCommand(command, parsed);
     };
     // Pass no description, because the epilogue lists the commands.

@@ -6,7 +6,7 @@ import { isMainThread } from 'node:worker_threads';
 import { describeError, SEED_LIMIT_MILLIS } from '@barksim/fuzzer';
 import { onProjectChange } from '@barksim/processes/current-project';
 import { declareEnvFiles } from '@barksim/processes/env-files';
-import { ScenarioError, trapModules } from '@barksim/sim-core';
+import { ContractError, ScenarioError, trapModules } from '@barksim/sim-core';
 import { rereadEnvironment } from '@barksim/wire';
 import { UsageError } from './usage-error.ts';
 
@@ -79,7 +79,8 @@ async function importFile(file: string, directory: string): Promise<Readonly<Rec
   } catch (error) {
     const line = error instanceof Error ? innermostLine(error.stack ?? '', directory) : undefined;
     const place = line === undefined ? '' : ` (${line})`;
-    const [message] = (error instanceof ScenarioError ? error.problem : describeError(error)).split('\n');
+    const description = error instanceof ContractError ? error.message : describeError(error);
+    const [message] = (error instanceof ScenarioError ? error.problem : description).split('\n');
     throw new UsageError(`cannot load ${path.relative('', file)}: ${message}${place}`);
   }
 }

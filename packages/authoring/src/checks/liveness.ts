@@ -18,7 +18,7 @@ import {
   type WorldView,
 } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
-import { DURATION, toMicros, type Duration } from '../duration.ts';
+import { DURATION, limitToMicros, type Duration } from '../duration.ts';
 import { defineCheck, type Check } from './check.ts';
 import { findWaitingClient } from './history-properties.ts';
 
@@ -127,7 +127,7 @@ export function demandOf(
 }
 
 function boundOf({ within }: LivenessOptions): Micros {
-  return toMicros(within, '`within` of liveness()');
+  return limitToMicros(within, '`within` of liveness()');
 }
 
 /** Picks a majority of each server group, plus all clients. Prefers running servers, so crashed ones stay down. */

@@ -4,6 +4,7 @@
  */
 import type { Specification } from '@barksim/checkers';
 import {
+  ContractError,
   MILLISECOND,
   type ClientMix,
   type Micros,
@@ -109,6 +110,8 @@ const PAUSE_PPM = 20_000;
 /** The maximum normal think time. After a burst, it is multiplied by the mean burst length. */
 const THINK_MILLIS = 20;
 
+const TYPES_WITH_RESULT = new Set(['get', 'read', 'cas', 'dequeue', 'txn']);
+
 const readyMadeStarts = new WeakSet<object>();
 
 /** Whether the program came from `createClient`, or reuses the `start` function of one that did. */
@@ -139,7 +142,9 @@ export function createClient<Request extends ClientRequest, Message extends Type
   const timeoutMicros = toMicros(options.timeout ?? DEFAULT_TIMEOUT, "the clients' `timeout`");
 
   function sendAttempt(state: ClientState, node: Node<Message>): void {
-    node.send(...request(state.current as Request, node, state.attempt));
+    const pair = request(state.current as Request, node, state.attempt);
+    if (pair?.length !== 2) refuseResult('request', "didn't return a pair: expected [node, message]");
+    node.send(...pair);
     state.retryTimer = node.after(timeoutMicros, 'retry');
   }
 
@@ -165,7 +170,10 @@ export function createClient<Request extends ClientRequest, Message extends Type
     return request;
   }
 
-  function receive(state: ClientState, { id, result = null, outcome = 'ok' }: Answer, node: Node<Message>): void {
+  function receive(state: ClientState, type: string, answer: Answer, node: Node<Message>): void {
+    if (typeof answer !== 'object' || answer === null)
+      refuseResult(`answers.${type}`, "didn't return an object: expected { id, result }");
+    const { id, result = null, outcome = 'ok' } = answer;
     if (state.current?.id !== id) return;
     node.cancelTimer(state.retryTimer);
     if (outcome !== 'retry' && state.reading !== null) delete state.unread![state.reading];
@@ -175,6 +183,8 @@ export function createClient<Request extends ClientRequest, Message extends Type
     } else if (outcome === 'refused') {
       end(state, node, () => node.history.fail(state.recordId, 'refused'));
     } else {
+      if (result === null && hasMisnamedResult(answer, state.current))
+        refuseResult(`answers.${type}`, 'returned `value` instead of `result`: expected { id, result }');
       state.last = { request: state.current, result };
       end(state, node, () => node.history.ok(state.recordId, result));
     }
@@ -196,7 +206,7 @@ export function createClient<Request extends ClientRequest, Message extends Type
       Object.entries(answers).map(([type, read]) => [
         type,
         (state: ClientState, message: Typed, _from: NodeId, node: Node) =>
-          receive(state, (read as (message: Typed) => Answer)(message), node),
+          receive(state, type, (read as (message: Typed) => Answer)(message), node),
       ]),
     ),
     timers: {
@@ -212,6 +222,17 @@ export function createClient<Request extends ClientRequest, Message extends Type
       retry,
     },
   }) as Program<ClientState, Message>;
+}
+
+/** A missing `result` alone is valid, because it stands for null. A write's reply may also echo its `value`. */
+function hasMisnamedResult(answer: Answer, { type }: ClientRequest): boolean {
+  return 'value' in answer && Boolean(answer.value) && !('result' in answer) && TYPES_WITH_RESULT.has(type);
+}
+
+function refuseResult(option: string, problem: string): never {
+  const error = new ContractError(`the clients' \`${option}\` ${problem}`);
+  // The user's function has returned, so the stack would point at barksim.
+  throw Object.assign(error, { stack: String(error) });
 }
 
 function haveFaultsEnded(run: ClientRun | null, { clock }: Node): boolean {

@@ -64,6 +64,16 @@ export function completeOption(name: string, option: Options): Options {
   return { type: 'string', requiresArg: true, ...option, coerce };
 }
 
+/** Throws UsageError for a flag such as `--bail=yes`, because yargs reads every value except `true` as false. */
+export function checkFlagValues(args: readonly string[], options: OptionTable = {}): void {
+  for (const word of args) {
+    if (word === '--') return;
+    const [, name = '', value] = /^--([^=]+)=(.*)/.exec(word) ?? [];
+    if (options[name]?.type === 'boolean' && value !== 'true' && value !== 'false')
+      throw new UsageError(`invalid --${name} ${JSON.stringify(value)}: expected true, false or no value`);
+  }
+}
+
 /** Throws UsageError if any of the options was passed. Use it for conflicts with an argument, which yargs can't see. */
 export function refuseOptions<Args>(args: Args, names: readonly (keyof Args & string)[], problem: string): void {
   const given = names.find((name) => args[name] !== undefined);

@@ -19,10 +19,10 @@ function explainArguments(message: string, args: readonly string[], command: Lis
   const help = `see \`barksim ${nameOfCommand(command)} --help\``;
   const [, unknown] = /^Unknown arguments?: ([^,]+)/.exec(message) ?? [];
   if (unknown !== undefined) {
-    const isOption = args.some((word) => /^-+/.test(word) && word.replace(/^-+/, '').split('=')[0] === unknown);
-    if (!isOption) return `unexpected argument ${JSON.stringify(unknown)}; ${usage} [options]`;
+    const option = args.find((word) => /^-+/.test(word) && word.replace(/^-+/, '').split('=')[0] === unknown);
+    if (option === undefined) return `unexpected argument ${JSON.stringify(unknown)}; ${usage} [options]`;
     const near = didYouMean(unknown, Object.keys(command.options ?? {})).replaceAll(/(mean | or )/g, '$1--');
-    return `unknown option --${unknown} for ${nameOfCommand(command)}${near || `; ${help}`}`;
+    return `unknown option ${option.split('=')[0]} for ${nameOfCommand(command)}${near || `; ${help}`}`;
   }
   if (message.startsWith('Not enough non-option arguments'))
     return `missing ${Object.keys(command.positionals ?? {})[0]}; ${usage}`;

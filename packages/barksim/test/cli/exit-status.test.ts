@@ -113,7 +113,9 @@ describe('exit status 2', () => {
     ['Date.now()', '', /Date\.now was called during a run/],
     ["node.send(undefined, { type: 'ping' })", '', /message sent to undefined: expected a node id/],
     ['node.send(0, undefined)', '', /the message is undefined: expected an object/],
-    ["node.send(0, { type: 'pign' })", '', /unknown message type 'pign', .*; did you mean ping\?/],
+    ["node.send(0, { type: 'pign' })", '', /unknown message type 'pign', .*; there is a handler for 'ping'/],
+    ['', 'recoversWithin: 30000', /`recoversWithin` is 30000 microseconds: expected a unit/],
+    ['', "checks: [progress({ timeout: '5s' })]", /mjs: unknown option 'timeout' of progress\(\); expected within/],
     ['', 'invariants: []', /unknown option 'invariants'/],
     ...[
       'observer(() => ({ afterEvent: () => typo, save() {}, load() {} }))',
@@ -123,7 +125,7 @@ describe('exit status 2', () => {
     ].map((check): Mistake => ['', `checks: [${check}]`, /ReferenceError: typo .*mistake\.sim\.mjs:\d+/]),
   ])('for the mistake %s%s', async (handler, options, message) => {
     writeProject({
-      'mistake.sim.mjs': `import { always, defineScenario, eventually, observer, program } from 'barksim';
+      'mistake.sim.mjs': `import { always, defineScenario, eventually, observer, program, progress } from 'barksim';
         const server = program({
           start: (node) => ({ timer: node.after('1ms', 'tick') }),
           timers: { tick(state, node) { ${handler} } },
@@ -205,6 +207,17 @@ describe('exit status 4', () => {
     expect(fuzz.status).toBe(4);
     expect(parsed(fuzz).undecided).toHaveLength(1);
   });
+});
+
+it('a campaign that is cut short before its first event asks for more time, not for a client', async () => {
+  writeProject({
+    'late.sim.mjs': `import { defineScenario, program } from 'barksim';
+      const client = program({ start: (node) => ({ timer: node.after('1s', 'tick') }), timers: { tick() {} } });
+      export default defineScenario({ name: 'late', nodes: { client }, faults: [] });`,
+  });
+  const { status, stdout } = await barksim(['fuzz', 'late', '--seeds', '1', '--until', '1ms']);
+  expect(status).toBe(4);
+  expect(stdout).toMatch(/let\s+it\s+run\s+longer/);
 });
 
 it('a run that is cut short lists the checks it skipped and exits with 4', async () => {

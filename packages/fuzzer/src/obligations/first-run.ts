@@ -3,6 +3,7 @@ import {
   isEmptyRun,
   NO_FAULTS,
   runSeed,
+  usualEndMicros,
   type Gap,
   type Obligation,
   type RunObligations,
@@ -48,7 +49,7 @@ export function findGapsWithoutFaults(scenario: Scenario, report: RunReport, run
   const rules: readonly RunObligations[] = [
     ...(scenario.extension?.obligations?.ofFirstRun ?? []),
     ({ tested }) => [anyOperationSucceeds(tested)],
-    findEmptyRun,
+    () => findEmptyRun(scenario, report),
     () => fieldsOfStates(scenario, report, runAgain),
   ];
   for (const find of rules) {
@@ -58,10 +59,12 @@ export function findGapsWithoutFaults(scenario: Scenario, report: RunReport, run
   return [];
 }
 
-function findEmptyRun({ tested }: RunReport): Obligation[] {
+function findEmptyRun(scenario: Scenario, { tested, untilMicros, plan }: RunReport): Obligation[] {
   if (!isEmptyRun(tested)) return [];
   const nodes = Object.values(tested.nodes).flatMap((members) => Object.keys(members));
-  const missing = 'Nothing happened: no message arrived and no timer fired. Add a client that uses the system.';
+  const isCutShort = untilMicros < usualEndMicros(scenario, plan);
+  const advice = isCutShort ? 'The run was cut short, so let it run longer.' : 'Add a client that uses the system.';
+  const missing = `Nothing happened: no message arrived and no timer fired. ${advice}`;
   return [{ rule: 'run/has-events', nodes, missing }];
 }
 

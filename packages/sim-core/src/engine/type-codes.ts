@@ -5,7 +5,7 @@
 import type { Typed } from '../values/ids.ts';
 import type { AnyProgram } from '../contract/node-contract.ts';
 import { UnknownNameError } from '../validation/contract-error.ts';
-import { didYouMean } from '../validation/did-you-mean.ts';
+import { similarNames } from '../validation/did-you-mean.ts';
 
 export class TypeCodes {
   readonly messageNames: readonly string[];
@@ -60,6 +60,10 @@ function codeOf(table: CodeTable, name: unknown): number | undefined {
 }
 
 function undeclared(what: string, value: Typed, declared: readonly string[]): never {
-  const hint = didYouMean(String(value.type), declared) || `: expected one of ${declared.join(', ')}`;
+  const [similar] = similarNames(String(value.type), declared);
+  const hint =
+    similar === undefined
+      ? `: expected one of ${declared.join(', ')}`
+      : `; there is a handler for '${similar}', so check the spelling of both`;
   throw new UnknownNameError(`unknown ${what} type '${value.type}', which no program accepts${hint}`);
 }

@@ -17,6 +17,8 @@ export interface Schema {
 export type Entries<Shape = Record<string, unknown>> = Readonly<Record<keyof Shape, Schema>>;
 
 const MAX_SHOWN_LENGTH = 40;
+/** A longer list of choices is left out if there is a suggestion. */
+const MAX_LISTED_CHOICES = 10;
 
 function open(schema: Schema): v.GenericSchema<any> {
   return schema as v.GenericSchema<any>;
@@ -49,8 +51,11 @@ export function integer(min = -Infinity, max = Infinity, meaning?: string): Sche
 }
 
 export function oneOf(values: readonly string[]): Schema {
-  const suggest = (input: unknown): string => (typeof input === 'string' ? didYouMean(input, values) : '');
-  return v.picklist(values, ({ input }) => `one of ${values.join(', ')}${suggest(input)}`);
+  return v.picklist(values, ({ input }) => {
+    const suggestion = typeof input === 'string' ? didYouMean(input, values) : '';
+    const isListed = suggestion === '' || values.length <= MAX_LISTED_CHOICES;
+    return (isListed ? `one of ${values.join(', ')}` : 'a known name') + suggestion;
+  });
 }
 
 export const anything: Schema = v.unknown();
@@ -143,7 +148,8 @@ export function object<Shape>(entries: Entries<Shape>, details: ObjectDetails<No
     // If just one required key is missing, the user may know it by another name.
     const missing = required.filter((name) => !(name in input));
     const similar = [...new Set([...(missing.length === 1 ? missing : []), ...suggestKeys(key, entries)])].join(' or ');
-    return similar === '' ? `expected one of ${names.join(', ')}${remark}` : `did you mean ${similar}?`;
+    const known = names.length === 1 ? names[0] : `one of ${names.join(', ')}`;
+    return similar === '' ? `expected ${known}${remark}` : `did you mean ${similar}?`;
   };
   const keys = others ? v.objectWithRest(schemas, open(others), explainKey) : v.strictObject(schemas, explainKey);
   return both(anObject(expected), keys);

@@ -95,6 +95,7 @@ describe('an invalid plan', () => {
   });
 
   it.each([
+    [{ kind: 'crsh', at: 0 }, 'plan.faults[0].kind is "crsh"; expected a known name; did you mean crash?'],
     [{ kind: 'meteor', at: 0 }, 'plan.faults[0].kind is "meteor"; expected one of bridge-partition'],
     [{ kind: 'crash', at: -1, nodes: [0] }, 'plan.faults[0].at is -1; expected microseconds, an integer >= 0'],
     [{ kind: 'crash', at: 0.5, nodes: [0] }, 'plan.faults[0].at is 0.5; expected microseconds, an integer >= 0'],
