@@ -24,7 +24,7 @@ describe('the header', () => {
     const page = await mount(Header, { state, ...controls });
     expect(page.lines).toMatchInlineSnapshot(`
       [
-        "Violation safety",
+        "Violated: safety",
         "Expected",
         "one leader",
         "Seen",

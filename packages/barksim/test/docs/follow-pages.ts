@@ -278,6 +278,8 @@ async function tryFrontPage(text: string): Promise<void> {
   const [search, ...others] = Array.from(found, ([, command]) => command);
   // `.ci/run` runs the demo, which checks what this search finds.
   expect(fs.readFileSync(path.join(ROOT, 'scripts/demo.mjs'), 'utf8')).toContain(`barksim(\`${search} --out `);
+  // These commands are for a clone, which doesn't have the page's scenario.
+  fs.rmSync(path.join(workingDirectory(), 'sim'), { recursive: true });
   const ended = [];
   for (const command of others) ended.push(await run(`npx barksim ${command}`, 'quit\n'));
   expect(ended).toEqual([

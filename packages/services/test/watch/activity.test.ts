@@ -222,7 +222,7 @@ it('a lazy query is attributed to the line that awaits it, even if a helper retu
     }
     await main();`;
   const files = { 'node_modules/orm/index.js': orm, 'node_modules/orm/package.json': '{"type":"module"}' };
-  expect(listCalls(await record({ app }, { files }))).toEqual(['write a -> 1 bytes @a', 'write b -> 1 bytes @b']);
+  expect(listCalls(await record({ app }, { files }))).toEqual(['write a -> 1 byte @a', 'write b -> 1 byte @b']);
 });
 
 /** Returns a run's failure, including its story. */

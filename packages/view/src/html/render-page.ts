@@ -60,7 +60,7 @@ ${notices.replaceAll('-->', '')}
 function renderVerdict(violation: ReportedViolation | undefined): string {
   if (violation === undefined) return '<h1><span class="verdict good">No violation</span></h1>';
   const [property, expected, seen] = [violation.property, violation.expected, violation.seen].map(escapeMarkup);
-  return `<h1><span class="verdict bad">Violation</span> ${property}</h1>
+  return `<h1><span class="verdict bad">Violated:</span> ${property}</h1>
 <dl class="facts"><dt>Expected</dt><dd>${expected}</dd><dt>Seen</dt><dd class="bad">${seen}</dd></dl>`;
 }
 

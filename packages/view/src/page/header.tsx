@@ -69,7 +69,7 @@ function Verdict({ state }: { state: PageState }): JSX.Element {
   return (
     <>
       <h1>
-        <span class="verdict bad">Violation</span> {property}
+        <span class="verdict bad">Violated:</span> {property}
       </h1>
       <dl class="facts">
         {expected !== property && (

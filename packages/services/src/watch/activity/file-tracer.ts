@@ -2,6 +2,7 @@
 import path from 'node:path/posix';
 import { fileKind, keptContent, MAX_KEPT_BYTES, shownBytes, type CallContent } from '@barksim/wire';
 import { WORKING_DIRECTORY, type FileCall, type FileListener } from '@barksim/processes';
+import { counted } from '@barksim/sim-core';
 import type { GuestActivity } from './guest-activity.ts';
 import { currentContext, type Context } from './origins.ts';
 import type { TracedCall } from './traced-call.ts';
@@ -63,13 +64,13 @@ export class FileTracer implements FileListener {
   onRead(bytes: Uint8Array, offset: number): void {
     // Skip the empty read that signals the end of the file.
     if (this.#current === undefined || (bytes.length === 0 && offset > 0)) return;
-    this.#start(this.#current.call).end(`${bytes.length} bytes`, false, contentOf(bytes));
+    this.#start(this.#current.call).end(counted(bytes.length, 'byte'), false, contentOf(bytes));
   }
 
   onWritten(length: number): void {
     const { call, recorded } = this.#current ?? {};
     const isShort = length < (call?.bytes ?? 0);
-    recorded?.end(isShort ? `only ${length} of ${call!.bytes} bytes` : `${length} bytes`, isShort);
+    recorded?.end(isShort ? `only ${length} of ${call!.bytes} bytes` : counted(length, 'byte'), isShort);
   }
 
   /** Keeps the current call open, and returns a callback that ends it. */
