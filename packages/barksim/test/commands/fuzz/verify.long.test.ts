@@ -43,7 +43,7 @@ describe('barksim fuzz --verify', () => {
   it('refuses a scenario that uses a real file', async () => {
     writeProject({ 'writing.sim.mjs': WRITING });
     const ended = await spawnBarksim(['fuzz', 'writing', '--verify', '--workers', '1']);
-    expect(ended).toMatchObject({ status: 2, stderr: expect.stringMatching(/writeFileSync.*expected node\.disk/) });
+    expect(ended).toMatchObject({ status: 2, stderr: expect.stringMatching(/writeFileSync.*use node\.disk/) });
   });
 
   it.each([
