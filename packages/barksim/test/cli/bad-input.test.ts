@@ -166,7 +166,7 @@ describe('replay and debug refuse', () => {
       [{ settings: {}, faults }, /TypeError: /],
       [{ settings, faults: [{ kind: 'crash', at: 1, nodes: [99] }] }, /99.*expected 0 to 3/],
       [{ settings, faults: [{ kind: 'crash', at: 1, nodes: ['boss'] }] }, /'boss'.*expected .*leader, /],
-      [{ settings, faults: [{ kind: 'crash', at: 9, until: 3, nodes: [0] }] }, /until.* 3.*expected 9 /],
+      [{ settings, faults: [{ kind: 'crash', at: 9, until: 3, nodes: [0] }] }, /until.* 3.*expected at least 9 /],
     ];
     for (const [plan, expected] of plans) {
       fs.writeFileSync(path.join(workingDirectory(), 'given.json'), JSON.stringify({ ...failure, plan }));
