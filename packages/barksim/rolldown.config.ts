@@ -320,7 +320,9 @@ const styles: Plugin = {
   buildStart() {
     const sheets = ['page.css', 'service/service.css', 'grids/grids.css', 'handler/handler.css'];
     const source = sheets.map((sheet) => fs.readFileSync(fileAt(`../view/src/page/${sheet}`), 'utf8')).join('\n');
-    this.emitFile({ type: 'asset', fileName: 'page.css', source });
+    // Every page embeds the styles, and should stay small enough to email.
+    const withoutComments = source.replaceAll(/\/\*.*?\*\//gs, '');
+    this.emitFile({ type: 'asset', fileName: 'page.css', source: withoutComments.replaceAll(/^\s+/gm, '') });
   },
 };
 
