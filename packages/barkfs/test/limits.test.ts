@@ -48,7 +48,7 @@ test('a download reads only a few pieces ahead, and fails if the file is replace
   await pieces.next();
   await new Promise(setImmediate);
   expect(reads).toBe(4);
-  await expect(pieces.next()).rejects.toThrow('has changed during the download');
+  await expect(pieces.next()).rejects.toThrow('changed during the download');
 });
 
 test('each entry of a copied tree delays the next copy, even if both were admitted together', async () => {
@@ -92,7 +92,7 @@ test('a listing includes files with no intact replica, without waiting long for 
     if (f === 'list') return { names };
     if (withoutSize === true) return { kind: 'file', size: 0 };
     timeouts.push(timeoutMicros);
-    throw new HttpError(503, 'the cluster does not reply');
+    throw new HttpError(503, 'the cluster is not responding');
   };
   const entries = await new FileSystem(run as RunOperation, 'g1', options).list('/');
   expect(entries).toEqual(names.map((name) => ({ kind: 'file', path: `/${name}`, size: undefined })));

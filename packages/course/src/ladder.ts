@@ -144,8 +144,7 @@ export const LADDER: readonly Exercise[] = [
     title: 'Causal chat',
     file: 'chat.ts',
     hints: [
-      'Hole 1: `state.clock` summarizes the screen, with one number per member. You can send it along with the ' +
-        'post.',
+      'Hole 1: `state.clock` counts the posts shown so far from each member. You can send it along with the ' + 'post.',
       'Hole 2: add the post to `state.waiting`. Then show any waiting post for which `canShow` is true, and ' +
         'repeat, because showing one post may unblock another.',
       'Hole 3: compare the two clocks element by element. The post has to wait if any of its counts is higher ' +

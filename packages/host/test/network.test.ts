@@ -118,7 +118,7 @@ test('nodes from different clusters reject each other, even without TLS', async 
   const { log, has } = collectedLog();
   const receiver = await startTestNode({ cluster: { ...cluster, id: 'ours' }, name: 'n2', program, log });
   const sender = await startTestNode({ cluster: { ...cluster, id: 'theirs' }, name: 'n1', program });
-  await sendUntil(sender, () => has('n1 has the cluster id theirs: expected ours') || receiver.state.length > 0);
+  await sendUntil(sender, () => has('n1 has cluster id theirs: expected ours') || receiver.state.length > 0);
   expect(receiver.state).toEqual([]);
 });
 
@@ -139,9 +139,9 @@ test.each([false, true])(
 
 test('a node without TLS rejects non-loopback addresses', async () => {
   const cluster = { nodes: [{ name: 'n1', address: '192.0.2.1:7000' }] };
-  await expect(startTestNode({ cluster, name: 'n1', program })).rejects.toThrow('expected a loopback address, or TLS');
+  await expect(startTestNode({ cluster, name: 'n1', program })).rejects.toThrow('without TLS, only loopback addresses');
   const local = { cluster: await localCluster(1), name: 'n1', program, listen: '0.0.0.0:7000' };
-  await expect(startTestNode(local)).rejects.toThrow('expected a loopback address, or TLS');
+  await expect(startTestNode(local)).rejects.toThrow('without TLS, only loopback addresses');
 });
 
 test('a node closes a connection that sends garbage', async () => {

@@ -81,10 +81,10 @@ export function addClusterCommands(parser: Argv<{ dir: string }>, programs: Serv
       summary,
       (command) => {
         if (role === 'gateway')
-          command.option('http', { type: 'string', describe: 'host:port for clients, if not the one in cluster.json' });
+          command.option('http', { type: 'string', describe: 'host:port for clients. Overrides cluster.json' });
         return command
           .positional('name', { type: 'string', describe: 'A node in cluster.json' })
-          .option('listen', { type: 'string', describe: 'host:port for other nodes, if not the one in cluster.json' });
+          .option('listen', { type: 'string', describe: 'host:port for other nodes. Overrides cluster.json' });
       },
       (given) => runServer(role, given, programs),
     );

@@ -59,7 +59,7 @@ function addRepairCommands(parser: Argv<{ dir: string }>): void {
     'Permanently remove the deleted files at or below a path',
     (command) =>
       command.positional('path', { type: 'string' }).options({
-        orphans: { type: 'boolean', describe: 'Delete the chunks that belong to no file after a restore' },
+        orphans: { type: 'boolean', describe: 'Delete the orphaned chunks left by a restore' },
         ...GATEWAY_OPTIONS,
       }),
     async ({ path = '', orphans = false, ...given }) => {

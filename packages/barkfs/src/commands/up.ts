@@ -140,7 +140,7 @@ async function untilReady(
       if (status === undefined) continue;
       const retired = status.nodes.filter(({ isRetired }) => isRetired === true).map(({ name }) => name);
       if (retired.length > 0 && !canServeWithout(cluster, [...failed, ...retired]))
-        throw new SetupError(`disk lost on ${retired.join(' and ')}: a majority of the masters need intact disks`);
+        throw new SetupError(`disk lost on ${retired.join(' and ')}: a majority of masters must have intact disks`);
       if (!isComplete(status, failed)) continue;
       for (const name of retired) console.error(`${name} lost its disk and is retired.`);
       return;

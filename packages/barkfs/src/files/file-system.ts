@@ -112,7 +112,7 @@ export class FileSystem {
     return inParallel(rangesOf(from, to, this.#pieceBytes), PARALLEL_PIECES, async ({ offset, length }) => {
       const result = await this.run<ReadResult>({ f: 'read', path, offset, length });
       if (result.fileId === fileId && result.data.length === length) return payloadBytes(result.data);
-      throw new HttpError(503, `${path} has changed during the download. Try again`);
+      throw new HttpError(503, `${path} changed during the download. Try again`);
     });
   }
 

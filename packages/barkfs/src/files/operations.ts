@@ -8,20 +8,20 @@ import { HttpError } from '../http-error.ts';
 export type RunOperation = <Result = unknown>(operation: ClientOperation) => Promise<Result>;
 
 const ERRORS: Readonly<Record<string, readonly [status: number, text: string]>> = {
-  ECANCELED: [412, 'a condition of the request does not hold'],
+  ECANCELED: [412, 'precondition failed'],
   ENOENT: [404, 'no such file or directory'],
   EEXIST: [405, 'it exists'],
   EISDIR: [405, 'it is a directory'],
   ENOTDIR: [409, 'not a directory'],
   ENOTEMPTY: [409, 'the directory is not empty'],
-  EINVAL: [403, 'not possible for this path'],
-  E2BIG: [507, 'its properties are too long'],
+  EINVAL: [403, 'the operation is not allowed on this path'],
+  E2BIG: [507, 'its properties exceed the size limit'],
   EBUSY: [
     409,
     'the server may have chunks that a newer backup needs. Restore that backup, or run `barkfs purge --orphans` first',
   ],
-  ENOSPC: [507, 'the disks of the chunk servers are full'],
-  EIO: [500, 'a part of it is corrupt or missing on all reachable replicas. `barkfs fsck` lists the lost files'],
+  ENOSPC: [507, 'the chunk servers are out of disk space'],
+  EIO: [500, 'part of the file is corrupt or missing on all reachable replicas. `barkfs fsck` lists the lost files'],
 };
 
 interface Waiting {
@@ -40,7 +40,7 @@ export async function startClientNode(options: NodeOptions): Promise<{ node: Rea
   };
   const fail = (id: OperationId, errno: string, doubt = ''): void => {
     const { operation, reject } = take(id);
-    const [status, text] = ERRORS[errno] ?? [503, 'the cluster does not reply'];
+    const [status, text] = ERRORS[errno] ?? [503, 'the cluster is not responding'];
     reject(new HttpError(status, `${'path' in operation ? operation.path : operation.f}: ${text}${doubt}`));
   };
   const node = await startNode({

@@ -59,7 +59,7 @@ export function hashBody(body: AsyncIterable<Buffer>, checksumHeader = ''): Hash
     const digests = new Map(hashes.map(([name, hash]) => [name, hash.digest('hex')]));
     const digest = digests.get(given);
     if (digest === undefined || digest.toUpperCase() === expected) return Object.fromEntries(digests);
-    throw new HttpError(400, `the upload has the checksum ${given}:${digest}: expected ${checksumHeader}`);
+    throw new HttpError(400, `the upload's checksum is ${given}:${digest}: expected ${checksumHeader}`);
   }
   return { parts: parts(), finish };
 }

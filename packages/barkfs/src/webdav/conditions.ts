@@ -53,7 +53,7 @@ export async function checkConditions(exchange: Exchange, ...changed: readonly s
   const entry = needsEntry ? await files.find(path) : undefined;
   const tagsFit = isExpected(exchange, entry) && namesEntry(unwanted, entry) !== true;
   if (!tagsFit || (lists !== undefined && !(await anyListHolds(exchange, lists))))
-    throw new HttpError(412, `${path}: a condition of the request does not hold`);
+    throw new HttpError(412, `${path}: precondition failed`);
   for (const each of changed) locks.check(each, (lock) => holdsLock(exchange, lock));
   const hasTag = wanted !== undefined && wanted !== '*';
   return hasTag && entry?.kind === 'file' ? { onlyIf: { path, fileId: entry.fileId } } : {};

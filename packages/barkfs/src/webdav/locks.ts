@@ -37,7 +37,7 @@ export class Locks {
 
   add(lock: Lock): void {
     if (lock.owner.length > MAX_OWNER_LENGTH)
-      throw new HttpError(413, `the owner is too long: expected at most ${MAX_OWNER_LENGTH} characters`);
+      throw new HttpError(413, `the lock owner is too long: expected at most ${MAX_OWNER_LENGTH} characters`);
     const others = this.on(lock.path, lock.isDeep);
     if (others.length >= MAX_SHARED_LOCKS || others.some((other) => !other.isShared || !lock.isShared))
       throw new HttpError(423, `${lock.path} is locked`);

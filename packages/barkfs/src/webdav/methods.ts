@@ -38,7 +38,7 @@ export async function serveWebdav(exchange: Exchange): Promise<void> {
       .writeHead(200, { allow: ALLOW, dav: '1, 2', 'ms-author-via': 'DAV', 'content-length': 0 })
       .end();
   const method = METHODS[request.method!];
-  if (method === undefined) throw new HttpError(405, `expected one of the methods ${ALLOW}`, { allow: ALLOW });
+  if (method === undefined) throw new HttpError(405, `unsupported method: expected one of ${ALLOW}`, { allow: ALLOW });
   const [permission, serve] = method;
   authorize(grant, permission, path);
   await serve(exchange);

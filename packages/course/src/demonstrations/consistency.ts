@@ -49,7 +49,7 @@ export const cap: Demonstration<number> = {
 };
 
 export const pacelc: Demonstration<number> = {
-  title: 'PACELC: consistency or latency without a partition',
+  title: 'PACELC: on a healthy network, choose consistency or low latency',
   situation: 'The same three sites are 40 ms apart. Nothing fails.',
   choice: 'a site answers',
   variants: VARIANTS,

@@ -80,7 +80,7 @@ export class OutgoingLink {
     });
     this.#socket = socket.setNoDelay();
     let missedHeartbeats = 0;
-    let reason = 'closed by the node';
+    let reason = 'closed by the peer';
     const watch = setInterval(() => {
       missedHeartbeats += 1;
       if (missedHeartbeats > MAX_MISSED_HEARTBEATS) socket.destroy(new Error('the node is not responding'));

@@ -97,7 +97,7 @@ export class Transport {
   #checkAddresses(addresses: readonly string[]): void {
     const remote = addresses.find((address) => !isLoopback(address));
     if (this.#options.credentials === undefined && remote !== undefined)
-      throw new SetupError(`cannot use the address ${remote}: expected a loopback address, or TLS`);
+      throw new SetupError(`cannot use the address ${remote}: without TLS, only loopback addresses are allowed`);
   }
 
   #addLinks(): void {
@@ -159,7 +159,7 @@ export class Transport {
     const { cluster, name } = this.#options;
     if (protocol !== PROTOCOL || to !== name)
       throw new Error(`got ${protocol} for ${to}: expected ${PROTOCOL} for ${name}`);
-    if (clusterId !== cluster.id) throw new Error(`${from} has the cluster id ${clusterId}: expected ${cluster.id}`);
+    if (clusterId !== cluster.id) throw new Error(`${from} has cluster id ${clusterId}: expected ${cluster.id}`);
     const id = nodeIdOf(cluster, from);
     const mismatch = socket instanceof tls.TLSSocket && mismatchOf(socket.getPeerCertificate(), cluster.nodes[id]!);
     if (mismatch instanceof Error) throw mismatch;

@@ -156,7 +156,7 @@ export const barkfsRestore: Scenario = defineScenario({
         name: RESTORE_KEEPS_DATA,
         expected: 'replicas of chunks that are not in the backup are kept until the purge',
       },
-      (_nodes, { view }) => countOrphans(view) >= 2 || `${countOrphans(view)} such replicas are left`,
+      (_nodes, { view }) => countOrphans(view) >= 2 || `${countOrphans(view)} of these replicas remain`,
     ),
     at(
       RUN_MICROS,

@@ -49,7 +49,7 @@ export const barkfsDecommission = underLoad({
   check: (options) =>
     at(
       RUN_MICROS,
-      { name: DRAINED, expected: 'the operator is told that the server is empty, and no chunk is lost with it' },
+      { name: DRAINED, expected: 'the operator is told that the server is empty, and stopping it loses no chunks' },
       (_nodes, { view }) => {
         const { result } = view.history.operations.findLast(({ operation }) => operation.f === 'drain')!;
         return result?.replicasLeft === 0

@@ -108,7 +108,7 @@ export function checkDurability(context: ObserverContext, handle: ChunkHandle): 
     `acknowledged byte ${lost} of chunk ${handle} is on a replica at version ${chunk.settledVersion} or later`,
     current.length === 0
       ? 'no intact replica has that version'
-      : `it is on none of the ${current.length} intact replicas at that version`,
+      : `it is missing from all ${current.length} intact replicas at that version`,
     ledger.members.slice(),
     evidenceOf(ledger, lost),
   );

@@ -17,7 +17,7 @@ interface Cause {
 
 const CAUSES: Readonly<Partial<Record<Errno, Cause>>> = {
   EINVAL: { description: 'its arguments are invalid', holds: hasInvalidArguments },
-  ECANCELED: { description: 'it has a condition', holds: (_, { operation }) => operation.onlyIf !== undefined },
+  ECANCELED: { description: 'it has a precondition', holds: (_, { operation }) => operation.onlyIf !== undefined },
   ENOSPC: {
     description: 'a disk was full',
     holds: ({ view }) => view.startedFaults.some(({ kind }) => kind === 'disk-full'),

@@ -64,7 +64,7 @@ function checkRead(context: ObserverContext, record: OperationRecord, result: Re
       context.report.violation(
         READ_FRESHNESS,
         `cached locations are used for at most ${context.options.cacheTimeoutMicros} microseconds`,
-        `${context.view.nameOf(record.client)} used one that was ${piece.cacheAgeMicros} microseconds old`,
+        `${context.view.nameOf(record.client)} used a location that was ${piece.cacheAgeMicros} microseconds old`,
         [record.client],
       );
     }

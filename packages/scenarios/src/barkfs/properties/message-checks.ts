@@ -180,8 +180,8 @@ function checkGrant(
   } else if (before !== grant) {
     context.report.violation(
       VERSION_MONOTONIC,
-      `there is one lease on chunk ${handle} at version ${version}`,
-      `one for node ${before}, and one for node ${grant}`,
+      `there is only one lease on chunk ${handle} at version ${version}`,
+      `leases were granted to both node ${before} and node ${grant}`,
       [primary],
     );
   }

@@ -100,7 +100,7 @@ export function checkStat(context: ObserverContext, record: OperationRecord, res
   const violation = (expected: string, seen: string): void =>
     report.violation(READ_CONTENTS, expected, `${view.nameOf(record.client)} got ${seen}`, [record.client]);
   if (!hadPath(context, record, result.fileId))
-    violation(`stat returns a file that had the path ${path}`, `file ${result.fileId}`);
+    violation(`stat returns a file that was at ${path}`, `file ${result.fileId}`);
   const times = state.changeTimes.get(result.fileId) ?? [];
   if (!times.includes(result.changedAtWall))
     violation(`${path} was created or gained a chunk at ${times.join(' or ')}`, String(result.changedAtWall));

@@ -273,7 +273,7 @@ function checkCorruption(context: ObserverContext, server: NodeId, handle: Chunk
   const name = context.view.nameOf(server);
   context.report.violation(
     REPLICAS_STAY_INTACT,
-    `replicas stay intact on ${name}, whose disk has no faults`,
+    `replicas stay intact on ${name}, because its disk has no faults`,
     `${name} found its replica of chunk ${handle} corrupt`,
     [server],
   );
@@ -286,8 +286,8 @@ function checkDeletion(context: ObserverContext, server: NodeId, watched: Watche
   if (chunk !== undefined && version >= chunk.version && !watched.corrupt.has(handle)) {
     context.report.violation(
       LIVE_CHUNKS_KEPT,
-      `no good replica of chunk ${handle}, which is at version ${chunk.version}, is deleted while its file exists`,
-      `${context.view.nameOf(server)} deleted one at version ${version}`,
+      `good replicas of chunk ${handle} (version ${chunk.version}) are kept as long as its file exists`,
+      `${context.view.nameOf(server)} deleted a replica at version ${version}`,
       [server],
     );
   }

@@ -100,7 +100,7 @@ export class LivenessChecks {
     }
     this.#report.violation(
       STABLE_LEADER,
-      `the leader of term ${memory.leaderTerm} stays leader, because nothing disturbs it`,
+      `the leader of term ${memory.leaderTerm} stays leader, because no fault affects it`,
       `${this.#view.nameOf(node)} became leader of term ${state.currentTerm}`,
       [node],
     );

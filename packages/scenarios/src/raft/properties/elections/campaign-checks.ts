@@ -183,7 +183,7 @@ export class CampaignChecks {
     if (request.term !== term || isMoreUpToDate) return;
     this.#report.violation(
       VOTES_REFUSED_FOR_CAUSE,
-      `${this.#view.nameOf(voter)} refuses its vote in term ${term} only if it voted for another node or its log ` +
+      `${this.#view.nameOf(voter)} denies a vote in term ${term} only if it voted for another node or its log ` +
         `is more up to date than ${this.#view.nameOf(candidate)}'s`,
       `it has not voted for another node; its log ends at entry ${lastIndex} of term ${lastTerm}, and the ` +
         `candidate's ends at entry ${request.lastLogIndex} of term ${request.lastLogTerm}`,

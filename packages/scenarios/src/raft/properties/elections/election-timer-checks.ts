@@ -24,7 +24,7 @@ export function checkSilenceBeforeElection({ node, state, before, view, report }
   report.violation(
     STANDS_AFTER_SILENCE,
     `${view.nameOf(node)} starts an election only if it has not heard from a leader for ${limit} us`,
-    `it started one in term ${state.currentTerm}, ${silence} us after it heard from a leader`,
+    `it started an election in term ${state.currentTerm}, ${silence} us after it heard from a leader`,
     [node],
   );
 }

@@ -84,7 +84,7 @@ export function checkNoRequestsDuringTransfer({ node, state, before, view, repor
   report.violation(
     TRANSFER_CARRIED_OUT,
     `${view.nameOf(node)} appends no requests during its transfer to ${view.nameOf(state.transferTarget)}`,
-    `it appended one in term ${state.currentTerm}`,
+    `it appended a request in term ${state.currentTerm}`,
     [node],
   );
 }

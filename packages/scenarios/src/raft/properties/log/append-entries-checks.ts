@@ -15,7 +15,7 @@ export function checkCommitsAsTold({ node, state, view, report }: RaftEvent): vo
   report.violation(
     COMMITS_AS_TOLD,
     `${view.nameOf(node)} commits up to ${allowed}, as AppendEntries allows`,
-    `it only committed up to ${state.commitIndex}`,
+    `it only committed up to entry ${state.commitIndex}`,
     [node],
   );
 }

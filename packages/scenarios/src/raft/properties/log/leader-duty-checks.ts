@@ -108,7 +108,7 @@ export class LeaderDutyChecks {
       COMMITS_WHAT_QUORUM_HOLDS,
       `${this.#view.nameOf(leader)}, leader of term ${state.currentTerm}, commits up to entry ${acknowledged}, ` +
         'which a quorum has acknowledged',
-      `it only committed up to ${commitIndex}`,
+      `it only committed up to entry ${commitIndex}`,
       [leader],
     );
   }

@@ -30,7 +30,7 @@ export function checkEntriesAfterSnapshot({ node, state, view, report }: RaftEve
     SNAPSHOT_MODE_ENDS,
     `${view.nameOf(node)} sends entries to ${view.nameOf(follower)}, which has installed a snapshot up to entry ` +
       `${reply.matchIndex}`,
-    `it is still sending snapshots, although its log starts after entry ${state.baseIndex}`,
+    `it is still sending snapshots, although its log has every entry after ${state.baseIndex}`,
     [node, follower],
   );
 }

@@ -271,7 +271,7 @@ export class MembershipChecks {
       NEW_VOTER_CAUGHT_UP,
       `${this.#view.nameOf(voter)} is at most ${state.options.maxInflightEntries} entries behind when entry ` +
         `${index} makes it a voter`,
-      `its durable log ends at ${last}`,
+      `its durable log ends at entry ${last}`,
       [leader, voter],
     );
   }
@@ -291,7 +291,7 @@ export class MembershipChecks {
     if (watched.role === 'leader' || this.mayStartElection(node, state)) return;
     this.#reportNode(
       node,
-      `${this.#view.nameOf(node)} starts an election only as a voter (dissertation 4.2.2)`,
+      `${this.#view.nameOf(node)} starts an election only if it is a voter (dissertation 4.2.2)`,
       `it uses ${this.#name(state.configuration)}`,
     );
   }
@@ -318,7 +318,7 @@ export class MembershipChecks {
       node,
       `${this.#view.nameOf(node)}'s snapshot up to entry ${snapshot.lastIndex} has the configuration from ` +
         `${this.#describe(expected)}`,
-      `it has the one from ${this.#describe(snapshot.configuration)}`,
+      `it has the configuration from ${this.#describe(snapshot.configuration)}`,
     );
   }
 
