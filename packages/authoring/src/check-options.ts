@@ -184,7 +184,7 @@ function checkSimplified(simpler: Plan | undefined, plan: Plan): void {
     isPlan && Object.keys(plan.settings ?? {}).some((name) => name in simpler && !(name in plan));
   if (isPlan && !hasSettingsOnTop) return;
   throw new ContractError(
-    'a simplification does not return a plan: expected (plan) => ({ ...plan, settings }), or simplifySettings([ … ])',
+    'a simplification did not return a plan: expected (plan) => ({ ...plan, settings }), or simplifySettings([ … ])',
   );
 }
 

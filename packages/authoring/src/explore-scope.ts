@@ -31,7 +31,7 @@ export function checkExplorable(
   };
   if (!nodeKinds.every(({ canCheckpoint }) => canCheckpoint)) refuse('all nodes must be state machines');
   if (checkers.some(({ needsEvents }) => needsEvents))
-    refuse('the search visits states, so it has no events for observer(); use always() instead');
+    refuse('observer() needs events, but the search only visits states; use always() instead');
   if (draw !== undefined && explore === undefined)
     refuse('the search ignores `faults.draw`; add `explore: {}` to the scenario to explore it without those faults');
 }

@@ -28,7 +28,7 @@ export class BugList {
       : Object.entries(bugs).map(([id, programs]) => ({ id, programs: () => programs }));
     const ids = this.#bugs.map((bug) => bug.id);
     const repeated = ids.find((id, position) => ids.indexOf(id) < position);
-    if (repeated !== undefined) throw new ContractError(`two bugs have the id '${repeated}': expected different ids`);
+    if (repeated !== undefined) throw new ContractError(`two bugs have the id '${repeated}': give each a unique id`);
   }
 
   /** Returns the bugs with defaults filled in. By default, a bug may violate any of the scenario's properties. */
@@ -65,7 +65,7 @@ export function checkBuggyPrograms(
   findGroups: (wanted: string) => readonly string[],
 ): Programs {
   const replaced = Object.entries(programs ?? {});
-  if (replaced.length === 0) throw new ContractError(`the bug '${id}' has no programs: expected programs by group`);
+  if (replaced.length === 0) throw new ContractError(`the bug '${id}' has no programs: list them by group name`);
   for (const [group, program] of replaced) {
     checkName(group, findGroups(group), `group '${group}' in the bug '${id}'`);
     checkProgram(program, group);

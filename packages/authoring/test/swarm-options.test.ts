@@ -288,7 +288,7 @@ const quiet = { afterEvent() {}, save() {}, load() {} };
 
 it('an exhaustive search rejects observers, because they would not see messages', () => {
   const scenario = defineScenario({ name: 'a', nodes: { idle }, faults: [], checks: [observer(() => quiet)] });
-  expect(() => scenario.exploreScope!()).toThrow('no events for observer()');
+  expect(() => scenario.exploreScope!()).toThrow('observer() needs events');
 });
 
 it.each([
@@ -322,7 +322,7 @@ it.each([
   ],
   ['the time passed to at()', { checks: [at('soon' as never, 'a', () => true)] }],
   [
-    'does not return a plan',
+    'did not return a plan',
     { settings: () => ({ n: 2 }), faults: { simplifications: [(plan: object) => ({ ...plan, n: 1 })] } },
   ],
   ['threw TypeError', { faults: { draw: (streams: any) => streams.int(1, 2) } }],

@@ -85,7 +85,7 @@ describe('repeated values, compare-and-set and append', () => {
     const history = [put(3, 0, 1), put(1, 2, 3), put(1, 4, 5), put(2, 6, 9), get(3, 7, 8)];
     expect(violationOf(checkKeyValueHistory(history)).explanation).toContain(
       'get -> 3, called by client 1 at 7, returned at 8) does not fit into any legal order. ' +
-        'While it ran, the state could only be 1 or 2.',
+        'While it was in progress, the state could only be 1 or 2.',
     );
   });
 

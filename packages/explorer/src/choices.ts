@@ -44,7 +44,7 @@ export class Choices implements RandomStream {
   }
 
   pick<T>(items: readonly T[]): T {
-    if (items.length === 0) throw new RangeError('pick from an empty list');
+    if (items.length === 0) throw new RangeError('cannot pick from an empty list');
     return items[this.#choose(items.length)] as T;
   }
 

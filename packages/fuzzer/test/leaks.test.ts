@@ -61,7 +61,7 @@ const CONTRACT_ERRORS: Record<string, RegExp> = {
   'async handler':
     /^ContractError: a handler of n1 \(leaky\) returned \[object Promise\]: expected nothing.*on 'Tick', event 1/,
   'async helper that nobody waits for': new RegExp(
-    `^ContractError: a handler created a promise: expected it to finish before it returns.*${TICK}.*leaky-catalog`,
+    `^ContractError: a handler created a promise: handlers must be synchronous.*${TICK}.*leaky-catalog`,
   ),
   'a message changed after it was sent': new RegExp(
     String.raw`^TypeError: Cannot add property 1.*\(n1 \(leaky\) changed value of what it handed to its host: ` +

@@ -22,10 +22,10 @@ const only = (gap: string | null): unknown[] => (gap === null ? [] : [expect.str
 it.each<[Partial<DeclaredFaults>, string[], string[], string | null]>([
   [{}, [], [], null],
   [{}, ['crash'], [], 'No fault started (crash)'],
-  [{ isDrawn: true }, [], [], 'No seed had a fault'],
+  [{ isDrawn: true }, [], [], 'No seed injected a fault'],
   [{ isDrawn: true }, ['crash', 'loss'], ['fault/loss'], 'No fault had any effect (crash, loss)'],
   [{ isDrawn: true }, ['crash', 'loss'], ['effect/loss'], null],
-  [{ kinds: ['loss'] }, ['crash'], [], "No seed had the fault 'loss'"],
+  [{ kinds: ['loss'] }, ['crash'], [], "No seed injected a 'loss' fault"],
   [{ kinds: ['loss'] }, ['loss'], [], "No 'loss' fault started"],
   [{ kinds: ['loss'] }, ['loss'], ['fault/loss'], "No 'loss' fault had an effect"],
   [{ kinds: ['loss'] }, ['loss'], ['effect/loss'], null],

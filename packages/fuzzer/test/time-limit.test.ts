@@ -53,7 +53,7 @@ it('gives the usual result on a machine that is twenty times slower', () => {
 
 it('stops a run that stalls without using the CPU', () => {
   expect(runStoppable(() => runTaking({ wall: 100, processor: 0 }), LIMIT_MILLIS)).toMatchObject({
-    message: expect.stringContaining('with the processor idle'),
+    message: expect.stringContaining('with the CPU idle'),
   });
 });
 

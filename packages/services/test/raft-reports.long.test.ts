@@ -38,7 +38,7 @@ it('a vote for id 0 shows that the declared ids start too high', async () => {
 
 it('points out a view that was taken before the storage was read', async () => {
   edit('sim/server.mjs', 'isLoaded ?', 'true ?');
-  expect(await run(CRASH)).toContain('the first view of n1 after its boot has term 0');
+  expect(await run(CRASH)).toContain('the first view of n1 after booting has term 0');
 });
 
 it('shows an invalid `message` result along with its packet', async () => {

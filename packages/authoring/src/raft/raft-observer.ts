@@ -220,7 +220,7 @@ export class RaftObserver implements Observer {
   #checkHasLog(node: number, { log }: RaftView): void {
     const { viewsLag, memory, reader } = this.#run;
     if (!viewsLag || memory.shown.has('log') === (log !== undefined)) return;
-    reader.refuse(`only some views of ${reader.nameOf(node)} have a \`log\`: expected it in all of them, or in none`);
+    reader.refuse(`only some of ${reader.nameOf(node)}'s views have a \`log\`: expected it in all of them, or in none`);
   }
 
   #endChange(known: KnownNode, commitIndex: number | undefined, lastApplied: number | undefined): void {

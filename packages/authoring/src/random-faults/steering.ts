@@ -24,7 +24,7 @@ export interface AllowedFaults {
 
 export type RunTargets = FaultTargets & TargetingOptions;
 
-/** Hints from an extension about which faults suit its nodes. */
+/** Hints from an extension about which faults are worth injecting into its nodes. */
 export interface FaultSteering {
   /** See `TargetingOptions.proxyCodes`. */
   readonly proxyCodes: readonly number[];

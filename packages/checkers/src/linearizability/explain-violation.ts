@@ -67,7 +67,9 @@ class Explainer {
     const label = leading === undefined ? 'Earlier state' : 'Initial state';
     const explanation = [
       `${describeWithoutKey(blocked)} does not fit into any legal order.`,
-      ...(statesMet?.length ? [`While it ran, the state could only be ${this.#describeStates(statesMet)}.`] : []),
+      ...(statesMet?.length
+        ? [`While it was in progress, the state could only be ${this.#describeStates(statesMet)}.`]
+        : []),
       `${label}: ${this.#describeStates(statesBefore)}.`,
       ...describeOthers(witness, blocked),
     ].join(' ');

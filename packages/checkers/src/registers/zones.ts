@@ -60,7 +60,7 @@ export function judgeZones(
     if (write !== undefined && read.returnedOrder < write.invokedOrder) {
       const explanation =
         `${describeWithoutKey(read)} returned a value before it was written. ` +
-        `Its only write was called later: ${describeWithoutKey(write)}.`;
+        `The only write of that value started later: ${describeWithoutKey(write)}.`;
       return contradiction([read, write], explanation);
     }
     if (firstReturned !== undefined && read.returnedOrder < firstReturned.returnedOrder) cluster.firstReturned = read;

@@ -17,7 +17,7 @@ export const INITIAL = 0;
 export interface AccessNode {
   /** The operation that this node represents. Undefined for node 0 (`INITIAL`). */
   readonly operation: Operation | undefined;
-  /** Index of the client. -1 for node 0. */
+  /** Index of the client, or -1 for `INITIAL`, which has no client. */
   readonly client: number;
   readonly key: string;
   readonly isWrite: boolean;

@@ -22,7 +22,7 @@ export interface OutsideRead {
 export interface TransactionNode {
   /** The transaction that this node represents. Undefined for node 0 (`INITIAL`). */
   readonly transaction: Transaction | undefined;
-  /** The session's index and the transaction's position in that session. Both are -1 for node 0. */
+  /** The session's index and the transaction's position in that session. Both are -1 for the initial state. */
   readonly session: number;
   readonly place: number;
   /** The reads, in order. A key appears more than once if its reads saw different transactions. */

@@ -22,7 +22,7 @@ export function fieldsOfStates({ readsStates }: Scenario, { plan }: RunReport, r
       rule: 'checks/fields-exist',
       subject: field,
       missing:
-        `A condition reads the field '${field}', which never exists. Fix the name, or initialize it in start(). ` +
+        `A condition reads the field '${field}', which is never defined. Fix the name, or initialize it in start(). ` +
         "A node has the fields id, name, state, isUp, disk and clockMicros. A process's values are in state.exposed.",
     }));
 }

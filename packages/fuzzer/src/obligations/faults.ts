@@ -24,7 +24,7 @@ export function faultObligations(declared: DeclaredFaults, coverage: Counts, dra
   const { isDrawn, kinds, written, roles } = declared;
   const names = namesOfWritten(written);
   const leavesKinds = kinds.length === 0 && (isDrawn || (written.length === 0 && drawn.length > 0));
-  const anyFault: Obligation = { rule, missing: describeAny(coverage, drawn), pending: 'a fault with an effect' };
+  const anyFault: Obligation = { rule, missing: describeAny(coverage, drawn), pending: 'a fault that takes effect' };
   return [
     ...written.map((fault, position): Obligation => ({
       rule,
@@ -65,11 +65,11 @@ function describeKind(kind: string, coverage: Counts, drawn: readonly string[]):
     return `No '${kind}' fault had an effect. Run more seeds, or choose faults that affect what the nodes do.`;
   if (drawn.includes(kind))
     return `No '${kind}' fault started. Run more seeds, and check its roles and the limits in \`atMost\`.`;
-  return `No seed had the fault '${kind}'. Run more seeds, and check that it applies to a node in \`faults.on\`.`;
+  return `No seed injected a '${kind}' fault. Run more seeds, and check that it applies to a node in \`faults.on\`.`;
 }
 
 function describeAny(coverage: Counts, drawn: readonly string[]): string | undefined {
-  if (drawn.length === 0) return 'No seed had a fault. Run more seeds.';
+  if (drawn.length === 0) return 'No seed injected a fault. Run more seeds.';
   if (drawn.some((kind) => `effect/${kind}` in coverage)) return undefined;
   const kinds = drawn.join(', ');
   if (drawn.some((kind) => `fault/${kind}` in coverage))
@@ -80,7 +80,7 @@ function describeAny(coverage: Counts, drawn: readonly string[]): string | undef
 function obligationOfRole(role: string, coverage: Counts): Obligation {
   const missing =
     UNPLAYED_ROLE + role in coverage
-      ? `No node had the role '${role}' when a fault looked for it. ` +
+      ? `No node had the role '${role}' when a fault targeted it. ` +
         "Run more seeds, and check the role's function in `faults.roles`."
       : `No fault targeted the role '${role}'. Run more seeds.`;
   return {

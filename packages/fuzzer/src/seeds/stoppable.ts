@@ -30,7 +30,7 @@ const MAX_TIMEOUT_MILLIS = 2 ** 32 - 1;
 const WORK = Symbol.for('barksim.work');
 const CALL = new vm.Script("globalThis[Symbol.for('barksim.work')]()");
 const global = globalThis as Record<symbol, unknown>;
-const OUT_OF_WALL_TIME = new Error('the run must start again');
+const OUT_OF_WALL_TIME = new Error('the run must be restarted');
 
 /** Calls `work` with a CPU time limit. On a busy machine, it may be called more than once. Its errors propagate. */
 export function runStoppable<Result>(work: () => Result, limitMillis?: number): Stoppable<Result> {

@@ -42,7 +42,7 @@ export function describeStuckHandler(cause: TimeoutCause, limitMillis: number): 
 
 function describeTimeout(cause: TimeoutCause, limitMillis: number): string {
   const limit = `${limitMillis / 1_000} s`;
-  return cause === 'busy' ? `no result after ${limit} of CPU time` : `no result after ${limit} with the processor idle`;
+  return cause === 'busy' ? `no result after ${limit} of CPU time` : `no result after ${limit} with the CPU idle`;
 }
 
 export function readingIntervalMillis(limitMillis: number): number {

@@ -80,7 +80,7 @@ it('reports a role that no node ever has', async () => {
   const roles = { found: ({ server: node }: { server: unknown }) => node, nobody: () => undefined };
   expect(await judge(withFaults({ kinds: ['crash'], roles }))).toEqual([
     'incomplete',
-    "nobody: No node had the role 'nobody' when a fault looked for it",
+    "nobody: No node had the role 'nobody' when a fault targeted it",
   ]);
 });
 

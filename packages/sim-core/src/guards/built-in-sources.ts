@@ -67,7 +67,7 @@ export function listFrames(exception: unknown): Frame[] {
 export function findUserErrorLocation(exception: unknown): string | undefined {
   if (exception instanceof Error && exception.name === 'OutsideError') return undefined;
   // A thrown string has no stack trace, but it must be the user's, because barksim never throws strings.
-  if (typeof exception === 'string') return 'an unknown line: throw an Error to see it';
+  if (typeof exception === 'string') return 'an unknown line (throw an Error to get a stack trace)';
   const frame = listFrames(exception).find(({ isUserCode, isAwaiting }) => isUserCode && !isAwaiting);
   return frame && `${frame.file.split(/[\\/]/).at(-1)}:${frame.line}`;
 }

@@ -76,7 +76,7 @@ export class SimHistory implements History {
     const at = this.#open.findIndex((open) => open.id === id);
     const record = this.#open[at];
     if (record === undefined || record.client !== client) {
-      throw new RangeError(`operation ${id} is not open for this client; an operation can only be ended once`);
+      throw new RangeError(`operation ${id} is not pending for this client; an operation can only be ended once`);
     }
     // Faster than `splice`, which creates an array.
     for (let next = at + 1; next < this.#open.length; next += 1) this.#open[next - 1] = this.#open[next]!;

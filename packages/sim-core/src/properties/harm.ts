@@ -12,7 +12,7 @@ export const HARMS = {
   'two-leaders': { description: 'two nodes lead at once', verdict: 'This lets two nodes lead at once' },
   'impossible-result': {
     description: 'a client sees an impossible result',
-    verdict: 'This gives a client an impossible result',
+    verdict: 'This lets a client see an impossible result',
   },
 } as const;
 

@@ -108,7 +108,7 @@ export function learnAndDraw(
   if (seed === NO_FAULTS)
     return scenario.drawWithoutFaults?.(streams) ?? { settings: scenario.draw(streams).settings, faults: [] };
   const plan = scenario.draw(streams, { onlyHarm });
-  checkPlainData(plan.settings, `the drawn plan of ${scenario.name} is invalid: settings`, { isJson: true });
+  checkPlainData(plan.settings, `the plan generated for ${scenario.name} is invalid: settings`, { isJson: true });
   if (!liveness || plan.liveness !== undefined) return plan;
   if (scenario.withLiveness === undefined) {
     throw new ContractError(`the scenario ${scenario.name} has no liveness phase; add a liveness() check to it`);

@@ -26,7 +26,7 @@ export class ScriptedRandom implements RandomStream {
   }
 
   pick<T>(items: readonly T[]): T {
-    if (items.length === 0) throw new RangeError('random.pick got an empty array');
+    if (items.length === 0) throw new RangeError('random.pick was called with an empty array');
     return items[this.#draw(`pick of ${items.length} items`, 0, items.length - 1, items.length >> 1)] as T;
   }
 

@@ -60,7 +60,7 @@ describe('a history', () => {
   it('does not let a client end an operation that it does not have open', () => {
     const world = worldOf();
     const id = hostOf(world, 0).history.invoke({ f: 'a' });
-    expect(() => hostOf(world, 1).history.ok(id, 1)).toThrow(`operation ${id} is not open for this client`);
+    expect(() => hostOf(world, 1).history.ok(id, 1)).toThrow(`operation ${id} is not pending for this client`);
     hostOf(world, 0).history.unknown(id, 'timeout');
     for (const end of ['ok', 'fail', 'unknown'] as const) {
       expect(() => hostOf(world, 0).history[end](id, 'late')).toThrow('an operation can only be ended once');
@@ -85,7 +85,7 @@ describe('a history', () => {
     ]);
     expect(world.history.operations[1]?.returnedAtMicros).toBe(500);
     expect(world.history.endedCount).toBe(3);
-    expect(() => history.ok(2, 'too late')).toThrow('operation 2 is not open');
+    expect(() => history.ok(2, 'too late')).toThrow('operation 2 is not pending');
   });
 
   it('can forget ended operations', () => {

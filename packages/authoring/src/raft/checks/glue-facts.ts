@@ -57,7 +57,7 @@ function describeEmptyRestart(run: WatchedRun): string | undefined {
   const { term, terms, lastIndex, commitIndex } = nodes[node]!;
   if (term > 0 && (terms.length > 0 || lastIndex > 0 || commitIndex === undefined)) return undefined;
   const hint = run.viewsLag
-    ? 'it has either lost its data, or printed before reading it'
+    ? 'it either lost its data or printed its state before loading it'
     : '`view` must return undefined until a node has read its storage';
-  return `the first view of ${run.name(node)} after its boot has ${term === 0 ? 'term 0' : 'no entries'} (${hint})`;
+  return `the first view of ${run.name(node)} after booting has ${term === 0 ? 'term 0' : 'no entries'} (${hint})`;
 }

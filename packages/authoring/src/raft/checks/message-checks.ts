@@ -141,7 +141,7 @@ function checkMissingEntry(run: WatchedRun, { property, from, to, term, index, e
   if (reader.isInStoredSnapshot(from, index) || known.term > term || reader.storedState(from).term > term) return;
   if (stored === NO_TERM && run.hadSilentDiskFault(from)) return;
   const problem =
-    stored === NO_TERM ? 'no such entry' : `one of term ${stored}, while the leader's is of term ${entryTerm}`;
+    stored === NO_TERM ? 'no such entry' : `an entry from term ${stored}, while the leader's is from term ${entryTerm}`;
   const ack = `${run.name(from)} acknowledges entry ${index} to ${run.name(to)} in term ${term}`;
   run.violation(property, `${ack}, but its disk has ${problem}`, [from, to], 0, run.entry(index, from));
 }

@@ -38,7 +38,7 @@ export function hasUnreadableTerm(run: WatchedRun, node: number, { term }: RaftV
 export function checkLoss(run: WatchedRun, node: number): void {
   forgive(run, node);
   if (run.hadDiskFault(node)) return;
-  run.violation('raft/losses-have-cause', `${run.name(node)} has lost data, but its disk had no fault`, [node]);
+  run.violation('raft/losses-have-cause', `${run.name(node)} lost data without a disk fault`, [node]);
 }
 
 function forgive(run: WatchedRun, node: number): void {
@@ -53,7 +53,7 @@ function checkTermAndVote(run: WatchedRun, node: number): void {
   const { term, vote, votedFor, sentTerm, sentVote } = run.memory.nodes[node]!;
   const restart = `${run.name(node)} restarts in term ${term}`;
   const hasForgotten = (earlier: number): boolean => votedFor !== undefined && earlier !== NOBODY && earlier !== vote;
-  if (term < sentTerm) run.violation('raft/durable-term', `${restart}, but has sent term ${sentTerm}`, [node]);
+  if (term < sentTerm) run.violation('raft/durable-term', `${restart}, but previously sent term ${sentTerm}`, [node]);
   if (term === sentTerm && hasForgotten(sentVote))
     run.violation('raft/durable-vote', `${restart} without the vote it sent to ${run.name(sentVote)}`, [node]);
   if (!run.reader.hasDisk) return;

@@ -20,7 +20,11 @@ it('does not report a search as complete if it stopped at its limit', async () =
 });
 
 it.each([
-  [['explore', 'raft/steady'], 2, 'cannot explore raft/steady: the search visits states, so it has no events'],
+  [
+    ['explore', 'raft/steady'],
+    2,
+    'cannot explore raft/steady: observer() needs events, but the search only visits states',
+  ],
   [['explore', 'raft/small', '--timers', 'many'], 2, 'invalid --timers "many"'],
 ])('%j is refused', async (args, status, message) => {
   const ended = await barksim(args);

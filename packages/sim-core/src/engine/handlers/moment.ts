@@ -92,11 +92,7 @@ export function refusePromises(world: Execution): void {
   const stack = takePromise();
   if (stack === undefined) return;
   throw new ContractError(
-    withMoment(
-      world,
-      'a handler created a promise: expected it to finish before it returns, without async functions or await',
-      stack,
-    ),
+    withMoment(world, 'a handler created a promise: handlers must be synchronous, so remove async and await', stack),
   );
 }
 

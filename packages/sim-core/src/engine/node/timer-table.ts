@@ -46,7 +46,7 @@ export class TimerTable {
   #addSlot(): number {
     if (this.slots.length === SLOTS)
       throw new RangeError(
-        `a node has ${SLOTS} pending timers: expected it to cancel or reset timers it no longer needs`,
+        `a node has ${SLOTS} pending timers: cancel timers that are no longer needed, or reset existing ones`,
       );
     return this.slots.push({ token: 0, ticket: 0, deadline: 0, queuedFor: 0, code: 0, timer: undefined }) - 1;
   }

@@ -321,7 +321,7 @@ describe('many timers', () => {
     const { host } = oneNode();
     const setOne = (): TimerId => host.after(1_000, alarm('leaked'));
     for (let i = 0; i < 4_096; i += 1) setOne();
-    expect(setOne).toThrow('a node has 4096 pending timers: expected it to cancel or reset timers');
+    expect(setOne).toThrow('a node has 4096 pending timers: cancel timers that are no longer needed');
   });
 
   it('have one queue entry each, even if they are reset often', () => {
