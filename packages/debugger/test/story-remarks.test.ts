@@ -56,7 +56,7 @@ describe('story remarks', () => {
     const events = [event(1, { node: 'b' }, [{ from: 'b', to: 'a', data: second }]), ...requests];
     expect(describeSilence(events, ['a', 'b'], { eventIndex: 9, atMicros: 20_000 })).toMatchObject([
       { eventIndex: 9, text: 'a has sent nothing' },
-      { eventIndex: 4, text: 'From here on, b receives 3 messages such as first from a, and sends none back' },
+      { eventIndex: 4, text: 'From here on, b receives 3 messages such as first from a, and never replies' },
     ]);
   });
 });

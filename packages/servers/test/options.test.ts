@@ -49,7 +49,7 @@ describe('etcdServer', () => {
 describe('linuxServer', () => {
   it.each<[object, string]>([
     [{ port: undefined }, '`port` of linuxServer() is missing; expected a port, an integer from 1 to 65535'],
-    [{ command: ['memcached', '-v'] }, 'Its arguments go into `args`'],
+    [{ command: ['memcached', '-v'] }, 'Put its arguments in `args`'],
     [{ agree: { leader: /term (\d+)/ } }, 'expected a regular expression with a group named key'],
     [{ args: '-v' }, 'expected a list of strings'],
     [

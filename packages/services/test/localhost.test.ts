@@ -113,7 +113,9 @@ describe.each(Object.entries(TRANSPORTS))('%s', (_name, transport) => {
 
 it('a warning suggests the right node for a misassigned port', async () => {
   const { report } = await run(TRANSPORTS.TCP, { localhost: { ...PORTS, 5003: 'n2' } });
-  expect(report.remarks[0]?.seen).toMatch(/^localhost:5003 leads to n2, but n3 is the node listening.*5003: 'n3' }$/);
+  expect(report.remarks[0]?.seen).toMatch(
+    /^localhost:5003 is routed to n2, but n3 is the node listening.*5003: 'n3' }$/,
+  );
 });
 
 it('a port is closed if its node is not in the run', async () => {

@@ -127,7 +127,7 @@ describe('the panes', () => {
   });
 
   it('show the exposed values', async () => {
-    expect((await openPane('Values')).lines).toEqual(['The exposed values at the violation', 'a stock', '{"pens": 2}']);
+    expect((await openPane('Values')).lines).toEqual(['Exposed values at the violation', 'a stock', '{"pens": 2}']);
   });
 });
 

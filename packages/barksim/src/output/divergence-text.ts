@@ -38,7 +38,7 @@ function eventSections(divergence: Divergence, options: TextOptions): string[] {
     lines.length === 0 ? '' : [style.strong(title), ...lines].join('\n');
   const state = node === undefined ? 'The states' : `The state of ${node.name} (${node.program})`;
   return [
-    section('The last common events', formatTraceLines(common, options)),
+    section('Last events before the runs diverge', formatTraceLines(common, options)),
     [
       section(capital(between[0]), eventText(first, divergence.firstLines, divergence.firstCause, eventIndex, options)),
       section(

@@ -49,8 +49,7 @@ function readProcesses(words: readonly string[], env: Readonly<Record<string, st
     for (const name of (typedNames ?? path.parse(file).name).split(',')) {
       if (!/^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/i.test(name))
         throw new UsageError(`invalid name ${JSON.stringify(name)} in ${word}: expected a host name such as n1`);
-      if (processes.has(name))
-        throw new UsageError(`two processes are named ${name}: expected a different name for each`);
+      if (processes.has(name)) throw new UsageError(`two processes are named ${name}: give each a unique name`);
       processes.set(name, nodeProcess(path.resolve(file), { env }));
     }
   }

@@ -78,7 +78,7 @@ it('--details prints the tables in as many columns as fit', () => {
       crash       1,000     20           3  pause   1,000     20           3
       partition   1,000     20           3
 
-    Coverage (total of all runs)
+    Coverage (across all runs)
       a customer pays for an order twice  1,500  retry  7
       ignored/votes                           1
 

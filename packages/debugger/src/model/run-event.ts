@@ -70,7 +70,7 @@ export interface PlacedSentence extends EventSentence, StoryLine {}
 /** A sentence from a node's narrator. */
 export interface NodeSentence extends PlacedSentence, PlainSentence {
   readonly node: string;
-  /** The gist of the `loss` remark. */
+  /** A structured summary of the messages that `loss` reports as lost. */
   readonly lost?: Gist;
   /** The remark about a late or duplicate message. Only used to compare sentences. */
   readonly arrival?: string;

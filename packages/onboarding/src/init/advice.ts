@@ -66,7 +66,7 @@ export function adviseOnOutput({ output, lacksWrites, gaps }: DryRun): string[] 
 function adviseOnDraft(draft: Draft): string[] {
   const todos: string[] = [];
   const needsManualBuild = findManualBuild(draft) !== undefined || (isBuild(draft.start) && draft.build === undefined);
-  if (needsManualBuild) todos.push(`The scenario runs ${draft.start.file}. Build it before each test, also in CI.`);
+  if (needsManualBuild) todos.push(`The scenario runs ${draft.start.file}. Build it before each test, even in CI.`);
   for (const stub of draft.stubs)
     todos.push(`The service calls ${stub.host}:${stub.port}. Fill in its replies in ${stubFileOf(stub)}.`);
   const rowsFile = findRecording(draft.base)?.rows.sql;

@@ -156,7 +156,7 @@ export class OwnChanges {
   #isLoading = false;
   readonly #hasNone: boolean;
 
-  /** barksim's own programs pass `hasNone` to skip the checks before and after each event. */
+  /** `hasNone` skips per-event change tracking. barksim's own programs set it because they never modify built-ins. */
   constructor(hasNone: boolean) {
     this.#hasNone = hasNone;
   }

@@ -35,7 +35,7 @@ const TEXT: FieldType = [(value) => typeof value === 'string', 'a string'];
 const COUNT: FieldType = [(value) => Number.isSafeInteger(value) && value >= 0, 'an integer >= 0'];
 const VALUE: FieldType = [(value) => value !== undefined, 'any value'];
 const LIST: FieldType = [Array.isArray, 'a list'];
-const MESSAGE: FieldType = [(value) => typeof value?.type === 'string', 'an object with a string as its `type`'];
+const MESSAGE: FieldType = [(value) => typeof value?.type === 'string', 'an object with a string `type` field'];
 
 const FIELDS = new Map<Effect['effect'], Readonly<Record<string, FieldType>>>([
   ['send', { to: TEXT, message: MESSAGE }],

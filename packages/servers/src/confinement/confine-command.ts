@@ -74,8 +74,8 @@ function checkMachine(env: NodeJS.ProcessEnv): void {
   const reason = stdout
     ? `${explainLandlock(Number(stdout))}. \`barksim record\` and the \`migrate\` option ` +
       'need Landlock, but the `sql` option does not'
-    : `its library does not load from ${os.tmpdir()}. Set TMPDIR to a folder that allows executables`;
-  throw new ScenarioError(`barksim cannot keep a command away from your files, because ${reason}`, undefined);
+    : `its library cannot be loaded from ${os.tmpdir()}. Set TMPDIR to a folder that allows executables`;
+  throw new ScenarioError(`barksim cannot sandbox the command because ${reason}`, undefined);
 }
 
 function explainLandlock(errno: number): string {

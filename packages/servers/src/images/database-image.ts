@@ -66,7 +66,7 @@ export function describeDatabase(recipe: ImageRecipe, options: DatabaseOptions, 
       const launch = recipe.launchOf(installation);
       const name = (...parts: unknown[]): string => nameOfImage(product.programs[0]!, installation, parts);
       const packed = cached(name(digest, launch.args, digestOnce()), () => {
-        announcePreparation(`building the ${installation.name} image, once for these options`);
+        announcePreparation(`building the ${installation.name} image (only needed once for these options)`);
         const emptyImage = cached(name(), () => packImage(recipe.initialize(installation)));
         const steps = recipe.listSteps(installation, migrate === undefined ? [] : [stepOf(migrate, base)]);
         const job = { launch, emptyImage, directory: base, envDirectories, port, variables, data, steps };

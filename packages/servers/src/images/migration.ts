@@ -80,7 +80,7 @@ const MAX_SERVICE_SECONDS = 300;
 const NOTICE_SECONDS = 20;
 /** The shell's exit status for "command not found". */
 const NOT_FOUND = 127;
-const ONLY_COPY = ' It can write only to $TMPDIR, and to a copy of the project without its installed packages.';
+const ONLY_COPY = ' It can only write to $TMPDIR and to a copy of the project, excluding installed packages.';
 
 /** The image builder's entry point. It reads its job from stdin and writes the result to a pipe. */
 export async function buildImage<Data>(protocol: MigrationProtocol<Data>): Promise<void> {

@@ -61,7 +61,7 @@ class PrintedHistory {
   #read(line: string): string | undefined {
     if (!line.includes('"process"') || !line.includes('"type"')) return undefined;
     const event = parseObject(line);
-    if (event === undefined) return `a line with nothing but JSON, such as ${EXAMPLE}`;
+    if (event === undefined) return `a line containing only JSON, such as ${EXAMPLE}`;
     return event['type'] === 'invoke' ? this.#invoke(event) : this.#complete(event);
   }
 

@@ -28,7 +28,7 @@ const FILES = s.recordOf(
 const LAUNCH = s.fields({ args: ARGUMENTS, env: ENVIRONMENT, files: FILES });
 
 export const PROGRAM_OPTIONS: s.Entries<LinuxProgramOptions> = {
-  command: s.nonBlank("a program, such as 'memcached'. Its arguments go into `args`"),
+  command: s.nonBlank("a program, such as 'memcached'. Put its arguments in `args`"),
   args: s.orFunction(ARGUMENTS),
   env: s.orFunction(ENVIRONMENT),
   files: s.orFunction(FILES),
@@ -109,7 +109,7 @@ function findProgram(command: string, locate: () => string | undefined): Install
       locate(),
     );
   const remedy = command.includes(' ')
-    ? 'Its arguments go into `args`'
+    ? 'Put its arguments in `args`'
     : `Install it, or set \`command\` to its path, such as './${path.basename(command)}'`;
   throw new ScenarioError(`the scenario needs the program '${command}', which is not installed. ${remedy}`, locate());
 }

@@ -107,5 +107,5 @@ function protocolOf({ agree = {}, stagger, raftView }: LinuxServerOptions): Crea
 function warnOfFailedThread(host: DeviceHost, line: string): void {
   const subject = 'has a thread that ends with an error';
   const seen = `${host.name} prints ${line}`;
-  host.report({ rule: 'process/no-crash', subject, expected: 'no error ends a thread', seen, isWarning: true });
+  host.report({ rule: 'process/no-crash', subject, expected: 'no thread exits with an error', seen, isWarning: true });
 }

@@ -154,7 +154,7 @@ function checkMessages(messages: readonly unknown[], writes: readonly OperationR
       evidence: lost[0]!.returnedEventIndex,
     };
   const invented = messages.find((message) => !writes.some(({ operation }) => operation.value === message));
-  return invented === undefined ? undefined : { seen: `has ${JSON.stringify(invented)}, which no client has sent` };
+  return invented === undefined ? undefined : { seen: `has ${JSON.stringify(invented)}, which no client sent` };
 }
 
 function checkSum(value: number, writes: readonly OperationRecord[]): Finding | undefined {

@@ -15,7 +15,7 @@ export const NAMES_EXIST: EndRule = {
     return missing.map(([name]) => ({
       rule: NAMES_EXIST.rule,
       subject: `${group} never has ${name}`,
-      expected: 'the collections and fields that checks read exist at some time',
+      expected: 'the collections and fields used by checks exist at some point',
       seen:
         `a check reads ${name}, which never exists in ${view.nameOf(node)}. ` +
         'If the name is misspelled, the check tests nothing',

@@ -39,7 +39,7 @@ const CHECKS = s.recordOf(
 
 const OPTIONS = s.object<MongoOptions>({
   ...DATABASE_OPTIONS,
-  password: s.nonBlank('a string that is not empty'),
+  password: s.nonBlank('a non-empty string'),
   replicaSet: s.byValue((name) => (name === false ? s.anything : s.nonBlank('a name, or false'))),
   documents: s.orList(s.nonBlank("paths, such as 'sim/documents.json'")),
   settings: s.anObject('values by name, such as { ttlMonitorSleepSecs: 1 }'),

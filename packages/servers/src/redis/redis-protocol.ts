@@ -22,7 +22,7 @@ const scriptForKeys = (isExpiring: boolean): string =>
     end
   end
   return found`.replaceAll('\n', ' ');
-const NO_REPLY = 'no reply: the server is busy, or the command would wait';
+const NO_REPLY = 'no reply: the server is busy, or the command would block';
 
 export function createProtocol(link: ServerLink): Protocol {
   return {

@@ -331,7 +331,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
 
   #refuse(socket: number, name: string): void {
     this.#host.probe.sometimes('effect/too-many-connections');
-    this.#host.probe.note(`refuses a session of ${name}: too many connections`);
+    this.#host.probe.note(`refuses a session from ${name}: too many connections`);
     const { refusal } = this.protocol;
     if (refusal !== undefined) this.#actions.push({ type: 'send', socket, bytes: refusal });
     this.#actions.push({ type: 'close', socket });

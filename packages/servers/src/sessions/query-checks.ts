@@ -105,7 +105,7 @@ export class QueryChecks<Query> {
     switch (answer.type) {
       case 'no-reply':
         this.hasMissedReply = true;
-        return { problem: `${subject} gets no reply, because of a lock or a full server`, isDecided: false };
+        return { problem: `${subject} gets no reply, because of a lock or the connection limit`, isDecided: false };
       case 'no-rows':
         return { problem: undefined, isDecided: true };
       case 'rows':
@@ -124,7 +124,7 @@ export class QueryChecks<Query> {
   }
 
   #refuse(name: string, problem: string): never {
-    const expected = 'a query that returns the rows which violate the property';
+    const expected = 'a query that returns the rows that violate the property';
     throw new ScenarioError(`the check '${name}' ${problem}. Expected ${expected}`, this.#server.locate());
   }
 }

@@ -55,7 +55,7 @@ function inCache<Result>(directory: string, use: () => Result): Result {
 }
 
 function unusableCache(directory: string, reason: string): ScenarioError {
-  const remedy = 'set BARKSIM_CACHE to a folder of your own that you can write to';
+  const remedy = 'set BARKSIM_CACHE to a writable folder that you own';
   return new ScenarioError(`cannot use the cache ${directory} (${reason}): ${remedy}`, undefined);
 }
 

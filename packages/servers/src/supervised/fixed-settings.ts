@@ -8,5 +8,5 @@ export function refuseFixedSettings(settings: object, fixedNames: readonly strin
   const given = Object.keys(settings).map(normalize);
   const name = fixedNames.find((each) => given.includes(normalize(each)));
   if (name !== undefined)
-    throw new ContractError(`the setting ${name} cannot be changed: barksim sets it, or another option does`);
+    throw new ContractError(`the setting ${name} cannot be changed: it is controlled by barksim or by another option`);
 }

@@ -86,7 +86,7 @@ export function findInstallation(product: Product, options: InstallationOptions)
   const but = others.size === 0 ? '' : `, but ${[...others].join(' and ')}`;
   if (given !== undefined) {
     const source = options.binary === undefined ? variable : 'the option `binary`';
-    refuse(`${source} is ${given}, which is not ${wanted}${but}: expected the path of the program ${program}`);
+    refuse(`${source} is ${given}, which is not ${wanted}${but}: expected the path to ${program}`);
   }
   const how = others.size === 0 ? installCommand(packages) : condaCommand(packages.conda, options.version);
   const remedy = `Install it: ${how}. If it is installed elsewhere, set ${variable} to the path of ${program}`;
@@ -129,7 +129,7 @@ export function findAccessProblem(binary: string, reinstall?: string): string | 
     spawnSync('/bin/sh', ['-c', 'test -x "$0"', binary], { ...user, cwd: '/', env: {} }).status === 0;
   if (canRun(SERVER_USER)) return undefined;
   if (!canRun({}))
-    return `${binary} is not executable. Run \`chmod a+x\` on it, and check that its folder allows executables`;
+    return `${binary} is not executable. Run \`chmod a+x\` on it, and check that its file system isn't mounted noexec`;
   const install = reinstall === undefined ? '' : `: ${reinstall}`;
   return (
     `the user nobody cannot run ${binary}, and servers run as that user when barksim runs as root. ` +

@@ -279,14 +279,14 @@ function announceHidden(file: string): void {
 
 function forbidden(what: string): ScenarioError {
   const problem = `real servers need ptrace and seccomp, but this machine forbids ${what}`;
-  const causes = 'Usual causes are a debugger or strace, an emulated processor, and kernel.yama.ptrace_scope above 1';
+  const causes = 'This is usually caused by a debugger, strace, CPU emulation, or kernel.yama.ptrace_scope above 1';
   const remedy = 'A container may need `--cap-add SYS_PTRACE`. Failure files still replay here';
   return new ScenarioError(`${problem}. ${causes}. ${remedy}`, undefined);
 }
 
 function describeSpin({ value: millis, bytes: place }: SupervisorRecord, lastInput: string | undefined): string {
   const input = lastInput === undefined ? '' : `, with "${summarizeInput(lastInput)}" as its last input`;
-  const cause = 'Its threads take turns only at system calls, so a loop that waits without one never ends';
+  const cause = 'barksim only switches threads at system calls, so a spin loop that makes none never ends';
   return `is still busy after ${Math.round(millis / 1_000)} s of CPU time${input}: ${place}. ${cause}`;
 }
 

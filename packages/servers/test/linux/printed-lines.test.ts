@@ -147,7 +147,7 @@ describe('a client', () => {
   });
 
   it.each([
-    [['log: {"process":1,"type":"ok"}'], 'a line with nothing but JSON'],
+    [['log: {"process":1,"type":"ok"}'], 'a line containing only JSON'],
     [[{ type: 'invoke' }], 'the name of the operation'],
     [[READ, READ], 'its previous operation to complete first'],
     [[{ ...CAS, value: 3 }], 'the old and the new value'],

@@ -146,7 +146,7 @@ it.each([
   ['g-counter', 4, 'reads 4, but the sum is between 1 and 3'],
   ['broadcast', [1], undefined],
   ['broadcast', [2], 'is missing message 1'],
-  ['broadcast', [1, 2, 9], 'has 9, which no client has sent'],
+  ['broadcast', [1, 2, 9], 'has 9, which no client sent'],
 ])('%s checks the final read %j', (workload, result, seen) => {
   const writes = Object.entries({ ok: 1, unknown: 2, failed: 4 }).map(
     ([outcome, value]) => ({ outcome, operation: { value, delta: value } }) as OperationRecord,

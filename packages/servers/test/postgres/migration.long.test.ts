@@ -155,5 +155,5 @@ it('reruns a command when any visible file changes, and hides git-ignored files'
   const prepare = () => describePostgres({ migrate: { command: 'node migrate.cjs' } }, base).prepare();
   prepare();
   fs.writeFileSync(path.join(base, 'model.cjs'), "require('./local.cjs');");
-  expect(prepare).toThrow('only if `migrate.inputs` lists them');
+  expect(prepare).toThrow('unless you list them in `migrate.inputs`');
 });

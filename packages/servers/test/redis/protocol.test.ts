@@ -63,7 +63,7 @@ it.each([
   [':1\r\n', ['1']],
   ['$-1\r\n', ['(nil)']],
   [encode(['\xc3\xa4', []]), ['"ä"', '(empty)']],
-  ['', ['no reply: the server is busy, or the command would wait']],
+  ['', ['no reply: the server is busy, or the command would block']],
 ])('shows the reply %j in the debugger', (reply, lines) => {
   expect(query(replying(reply), 'GET a')).toEqual(lines);
 });

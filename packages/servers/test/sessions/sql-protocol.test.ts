@@ -73,7 +73,7 @@ describe('sessions', () => {
   it.each<[string, Result | undefined, object]>([
     ['begin', undefined, { isFailed: false, result: '' }],
     ['commit', undefined, { result: '' }],
-    ['commit', { tag: 'ROLLBACK' }, { result: 'rolled back, because of its error' }],
+    ['commit', { tag: 'ROLLBACK' }, { result: 'rolled back after an error' }],
     ['rollback', undefined, { result: '' }],
     [CHECK, [], { isFailed: false }],
     [CHECK, [{ id: 1 }], { returned: { count: 1 } }],
@@ -213,7 +213,7 @@ describe('a check', () => {
     [[], 1, undefined],
     [errorOf('22012'), 1, "the check's query in db1 fails with error 22012: no"],
     [errorOf('42P01'), 0, "the check's query in db1 fails with error 42P01: no"],
-    ['waits', 0, "the check's query in db1 gets no reply, because of a lock or a full server"],
+    ['waits', 0, "the check's query in db1 gets no reply, because of a lock or the connection limit"],
   ])('with the result %j, is decided %i times', (result, count, problem) => {
     const { protocol, node, results, tickAt } = start({ always, eventually: { paid: CHECK } });
     const { problemsAtTheEnd } = protocol.watch.checks;
@@ -258,7 +258,7 @@ it.each<[Result | 'waits', string[]]>([
   ],
   [{ tag: 'SET' }, ['SET']],
   [errorOf('42601'), ['error 42601: no']],
-  ['waits', ['no reply: the server is starting or full, or the query would wait']],
+  ['waits', ['no reply: the server is starting or out of connections, or the query would block']],
 ])("formats the result %j of a debugger's query", (result, lines) => {
   const { protocol, link, results } = start();
   results[CHECK] = result;
@@ -284,7 +284,7 @@ describe('a snapshot', () => {
   });
 
   it.each([
-    ['waits', 'a table is locked, or the server is starting or full'],
+    ['waits', 'a table is locked, or the server is starting or out of connections'],
     [errorOf('42501'), 'error 42501: no'],
   ])('says why a table is unreadable: %j', (result, reason) => {
     const { protocol, results } = start();

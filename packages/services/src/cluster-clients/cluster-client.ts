@@ -81,7 +81,7 @@ export class ClusterClient {
     if ('error' in response) return silentReply(member, response.error);
     const { status, body, mayBeCutOff } = response;
     const needsBody = !template.hasValue || refusal !== undefined;
-    if (mayBeCutOff && needsBody) return silentReply(member, 'it died during its response');
+    if (mayBeCutOff && needsBody) return silentReply(member, 'it died while responding');
     const matches = (pattern: RegExp | undefined): boolean => pattern !== undefined && body.search(pattern) >= 0;
     const values = [...new Set(body.match(VALUES))];
     const isMissing = status === 404 || (!template.hasValue && values.length === 0 && matches(missing));

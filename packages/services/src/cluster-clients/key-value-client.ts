@@ -126,7 +126,7 @@ export class KeyValueClient {
     for (const [key, reply] of replies)
       if (summary?.outcome === 'ok' && this.#lacks(key, reply))
         throw new Error(
-          `${member} lacks the acknowledged value ${this.#acknowledged.get(key)} of ${key}: ${reply.text}`,
+          `${member} is missing the acknowledged value ${this.#acknowledged.get(key)} of ${key}: ${reply.text}`,
         );
     return summary ?? all[0]!;
   }

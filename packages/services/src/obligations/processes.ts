@@ -120,7 +120,7 @@ export function findUnfinished(
     if (!isViolated && !(hasWorked && hasFinished)) return [];
     const later = isViolated
       ? `At ${formatMicros(violation.atMicros)}, it would violate ${violation.property}: ${violation.seen}`
-      : 'Its last lines never run';
+      : 'The rest of its code never runs';
     const missing =
       `${name} is still running when the run ends at ${formatMicros(report.untilMicros)}. ${later}. ` +
       'Give the scenario a longer `duration`.';

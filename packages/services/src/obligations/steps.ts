@@ -101,7 +101,7 @@ function describeUnwritten(report: RunReport): string | undefined {
     return `No step changes any data in ${Object.keys(databases).join(' or ')}.${shown || ' Add a step that writes.'}`;
   if (shown !== '') return `No write succeeds.${shown}`;
   return recordedNamesIn(report).size > 0
-    ? 'The recording only reads. Record requests that write, or add a step that does.'
+    ? 'The recording contains only reads. Record some writes, or add a step that writes.'
     : undefined;
 }
 

@@ -100,7 +100,7 @@ function findMissingEnd(request: IncomingRequest, waitedMicros: Micros): Process
   if (waitsForClient || body.bytes === length) return undefined;
   const seen =
     `started responding to ${name}${at(place)}, but has written nothing for ${formatMicros(waitedMicros)}. ` +
-    'If its source fails, call response.destroy(). pipeline() does this, but pipe() does not. ' +
+    'If the source stream fails, call response.destroy(). pipeline() does this, but pipe() does not. ' +
     adviseLongLived(request);
   return {
     subject: `does not end its response to ${route}`,

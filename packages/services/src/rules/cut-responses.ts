@@ -52,7 +52,7 @@ export class CutResponses {
     const where = at(locateCaller(currentStack()) ?? place);
     const seen =
       `${this.#watched.hostName} answers ${name} with status ${status}${where}, but the body is truncated: ` +
-      `the response to its call ${cut.kind} broke off after ${cut.body.bytes} bytes. ` +
+      `the response to its call ${cut.kind} was cut off after ${cut.body.bytes} bytes. ` +
       "Check that response's `complete` flag or handle its 'error', and then send an error status or call destroy()";
     this.#watched.report({
       rule: RULE,

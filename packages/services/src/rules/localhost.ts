@@ -25,9 +25,9 @@ export function adviseLocalhost(watched: WatchedProcess, closed: number): void {
   watched.report({
     rule: 'requests/succeed',
     subject: 'calls a closed port on localhost',
-    expected: 'each localhost port leads to the node that listens on it',
+    expected: 'each localhost port is routed to the node that listens on it',
     seen:
-      `localhost:${closed} leads to ${hostName}, but ${hostNames[owner]} is the node listening on that port. ` +
+      `localhost:${closed} is routed to ${hostName}, but ${hostNames[owner]} is the node listening on that port. ` +
       `To reach other nodes at localhost, add this to the scenario: localhost: { ${entries.join(', ')} }`,
     isWarning: true,
   });

@@ -134,8 +134,8 @@ export class StepWatch {
       subject: 'each write is redirected',
       expected: 'a write stores the data that it sends',
       seen:
-        `${writes[0]!.kind} and all other writes get a redirect, and change only ${changed.join(', ')}. ` +
-        'If that is a session or a log, the steps may not be logged in. Otherwise, accept this warning',
+        `${writes[0]!.kind} and all other writes are redirected, and they only change ${changed.join(', ')}. ` +
+        'If that only holds sessions or logs, the steps may be missing a login. Otherwise, accept this warning',
       isWarning: true,
     });
   }

@@ -20,7 +20,7 @@ const BARKSIM = /^@?barksim(?:$|\/(?!(?:processes\/)?inside$))/;
 const TIME = { DAY, formatMicros, HOUR, MICROSECOND, MILLISECOND, MINUTE, SECOND };
 
 /** The prefix for errors about reloading the module. */
-export const RUNS_AGAIN = 'the file runs again inside the simulation, to get `setup`, `workload` and `finalCheck`';
+export const RUNS_AGAIN = 'the file runs again inside the simulation to load `setup`, `workload` and `finalCheck`';
 
 /** Returns the `*.sim.*` module that defined the scenario. Throws ContractError if there is none. */
 export function findTestModule({ callers }: TestDefinition): string {

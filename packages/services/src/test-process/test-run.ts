@@ -57,7 +57,7 @@ const HANGING_CHECK = { problem: 'the final check has not returned', isCheckHang
 
 const MISSING_AWAIT =
   'add `await`, and use `for … of` instead of every() or forEach() with an async function. ' +
-  'If requests race on purpose, abort the losers';
+  'If you race requests on purpose, abort the slower ones';
 
 export class TestRun {
   readonly pendingFetches = new PendingFetches();
@@ -351,7 +351,7 @@ export class TestRun {
     this.#guest.probe.report({
       rule: 'process/recovers',
       subject: `the step ${step} throws after the final check`,
-      expected: 'a step that has failed works again',
+      expected: 'a failed step eventually succeeds again',
       seen: this.#describe(error),
       isWarning: true,
     });

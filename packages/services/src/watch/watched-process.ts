@@ -23,7 +23,7 @@ export interface RuleOptions {
   readonly longLived: readonly RegExp[];
   /** Nodes whose protocol retries failed requests, such as the other members of a Raft cluster. */
   readonly retryingPeers?: readonly NodeId[] | undefined;
-  /** Installed packages whose source lines appear in stories. The rules ignore this. */
+  /** Installed packages whose source lines appear in failure reports. The rules ignore this. */
   readonly ownPackages?: readonly string[] | undefined;
   /** Whether the program is one of barksim's ready-made servers, whose internals are left out of reports. */
   readonly isReadyMade?: boolean;

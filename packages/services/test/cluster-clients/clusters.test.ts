@@ -23,10 +23,10 @@ it.each([
 
 it.each([
   ['a stale read from a follower', scenarios.stale, /^linearizable/],
-  ['an empty follower, with stale reads allowed', scenarios.emptyFollower, /store2 lacks the acknowledged value/],
+  ['an empty follower, with stale reads allowed', scenarios.emptyFollower, /store2 is missing the acknowledged value/],
   ['an invented value, with stale reads allowed', scenarios.inventing, /id999x9.*never written/],
   ['lost keys, even if the response echoes them', scenarios.lostKeys, /^linearizable/],
-  ['a follower that serves only some keys', scenarios.failingKeys, /store2 lacks the acknowledged value/],
+  ['a follower that serves only some keys', scenarios.failingKeys, /store2 is missing the acknowledged value/],
   ['an error that the `missing` pattern matches', scenarios.missingByBody, /^linearizable/],
   ['a follower that never restarts', scenarios.deadFollower, /store2 does not answer \(ECONNREFUSED\)/],
   ['a follower that hangs', scenarios.hanging, /store2 does not answer \(ETIMEDOUT\)/],

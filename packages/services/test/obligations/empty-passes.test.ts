@@ -171,13 +171,13 @@ const EMPTY_PASSES: readonly Case[] = [
     'a client that needs more time',
     withClient(`for (let n = 0; n < 20; n++) { ${ask()} await sleep(1000); }`),
     'process/finishes:client',
-    'Its last lines never run',
+    'The rest of its code never runs',
   ],
   [
     "a client that needs more time and shares the test process's name",
     { nodes: { server, test: run(`for (let n = 0; n < 20; n++) { ${ask()} await sleep(1000); }`) } },
     'process/finishes:test',
-    'Its last lines never run',
+    'The rest of its code never runs',
   ],
   [
     'a client whose main function is never called',

@@ -95,7 +95,7 @@ describe('processes', () => {
     violations: [{ property, nodes: [node], atMicros: MINUTE }],
   });
   it.each([
-    ['works and exits', { actions: 1 }, 'Its last lines never run'],
+    ['works and exits', { actions: 1 }, 'The rest of its code never runs'],
     ['only exits', {}, undefined],
     ['works forever', { actions: 1, processes }, undefined],
     ['crashes', violating('process/no-crash', 'client'), 'it would violate process/no-crash'],

@@ -6,7 +6,7 @@ import { inWords, type OverviewEvent, type RunCall, type RunOverview } from '@ba
 export type Level = 'story' | 'causes' | 'all';
 
 export interface Row {
-  /** Positions in `RunOverview.events`. Both are the same unless the row is a gap. */
+  /** Positions in `RunOverview.events`. They differ only if the row collapses a range of hidden events. */
   readonly first: number;
   readonly last: number;
   readonly isGap: boolean;

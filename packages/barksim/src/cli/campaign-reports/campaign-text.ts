@@ -82,7 +82,7 @@ function whatWasTested(terminal: Terminal, report: CampaignReport): string[] {
 function details({ style, width }: Terminal, { faults, coverage }: CampaignResult): string[] {
   return [
     Object.keys(faults).length === 0 ? '' : `${style.strong('Faults')} (number of runs)\n${faultTable(faults, width)}`,
-    `${style.strong('Coverage')} (total of all runs)\n${coverageTable(withoutFaults(coverage, faults), width)}`,
+    `${style.strong('Coverage')} (across all runs)\n${coverageTable(withoutFaults(coverage, faults), width)}`,
   ];
 }
 

@@ -50,6 +50,6 @@ function describeUnanswered(unanswered: readonly TraceLine[]): StoryLine[] {
     const senders = [...new Set(received.map(({ from }) => from))].join(', ');
     const { type, i: eventIndex, atMicros } = received.toSorted((a, b) => a.i - b.i)[0]!;
     const messages = `${received.length} messages such as ${type} from ${senders}`;
-    return { eventIndex, atMicros, text: `From here on, ${receiver} receives ${messages}, and sends none back` };
+    return { eventIndex, atMicros, text: `From here on, ${receiver} receives ${messages}, and never replies` };
   });
 }

@@ -137,7 +137,7 @@ function resultOf({ statements, results, error }: SqlBatch): string {
   const last = results.at(-1);
   if (last === undefined) return '';
   const isFailedCommit = last.tag === 'ROLLBACK' && statements.at(-1)!.kind.verb === 'COMMIT';
-  return isFailedCommit ? 'rolled back, because of its error' : describeResult(last);
+  return isFailedCommit ? 'rolled back after an error' : describeResult(last);
 }
 
 function sqlOf({ statements }: SqlBatch): string {

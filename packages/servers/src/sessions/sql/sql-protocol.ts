@@ -108,7 +108,7 @@ export class SqlProtocol implements Protocol {
   query(link: ServerLink, text: string): string[] {
     const batch = new Monitor(this.#dialect, link, this.#database).blocking.ask(text);
     return batch === undefined
-      ? ['no reply: the server is starting or full, or the query would wait']
+      ? ['no reply: the server is starting or out of connections, or the query would block']
       : formatBatch(batch);
   }
 

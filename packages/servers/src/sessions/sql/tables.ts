@@ -41,6 +41,6 @@ function markId(
 }
 
 function resultsOf(batch: SqlBatch | undefined): SqlBatch['results'] | string {
-  if (batch === undefined) return 'a table is locked, or the server is starting or full';
+  if (batch === undefined) return 'a table is locked, or the server is starting or out of connections';
   return batch.error === undefined ? batch.results : describeSqlError(batch.error);
 }

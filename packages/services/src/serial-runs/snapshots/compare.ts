@@ -62,7 +62,7 @@ interface NamedRow extends TableRow {
 
 /** How many levels of references to follow when distinguishing rows. */
 const NAMING_ROUNDS = 2;
-/** Timestamps and short values can match by chance, so they aren't references. Short SQL ids are marked with `#`. */
+/** Timestamps and short values can match by chance, so they never link rows. Short SQL ids are marked with `#`. */
 const TIME = /\b\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d|^[12]\d{9}(?:\d{3}){0,2}(?:\.\d+)?$/;
 const SHORT = /^[^#]{0,5}$/;
 /** Limits how many rows are paired up, because pairing takes quadratic time. */

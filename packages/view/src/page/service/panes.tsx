@@ -113,7 +113,7 @@ function ValuesPane({ state }: { state: PageState }): JSX.Element {
   return (
     <div class="values">
       <p class="meta">
-        {'The exposed values at '}
+        {'Exposed values at '}
         {state.run.value.violation === null ? (
           'the end of the run'
         ) : (
