@@ -70,7 +70,7 @@ describe('with program files, barksim', () => {
 
   it.each([
     [['sever.ts', 'client.ts'], 'unknown program file sever.ts: expected a path relative to '],
-    [['n1,n1=server.ts'], 'two processes are named n1: expected a different name for each'],
+    [['n1,n1=server.ts'], 'two processes are named n1: give each a unique name'],
     [['n 1=server.ts'], 'invalid name "n 1" in n 1=server.ts: expected a host name such as n1'],
     [['n1=server.ts', '--stub', 'n2'], 'unknown --stub host "n2"'],
     [['n1=server.ts', '--disable', 'process/answer'], 'unknown rule "process/answer"; did you mean process/answers'],
