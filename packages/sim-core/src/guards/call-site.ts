@@ -9,7 +9,7 @@ import {
 import { withoutGuards } from './guards.ts';
 
 /** Matches stack frames from the engine's guards and from Node.js itself. */
-const PLATFORM = /guards\/(guards|traps|promise-watch)\.[jt]s|[( ]node:|<anonymous>\)?$|at Array\./;
+const PLATFORM = /guards\/(guards|guarded-calls|traps|promise-watch)\.[jt]s|[( ]node:|<anonymous>\)?$|at Array\./;
 
 function framesOf(stack: string | undefined): string[] {
   return (stack ?? '').split('\n').filter((line) => /^\s+at /.test(line) && !PLATFORM.test(line));
