@@ -10,6 +10,7 @@ import path from 'node:path';
 import readline from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
+import { THIS_CHECKOUT } from '../project-copy.ts';
 import { chooseNames, markdown, parseCount, readArguments, refuse } from '../script.ts';
 import { Comparison } from './comparison.ts';
 import type { Job, Message, SeedResult } from './runner.ts';
@@ -22,6 +23,12 @@ const CACHE = fileURLToPath(new URL('../../node_modules/.cache/real-servers', im
 const LIKE_DOCKER = path.join(CACHE, `like-docker-${process.pid}`);
 const NOBODY = 65_534;
 const IS_ROOT = process.getuid?.() === 0;
+/** Lets `nobody` list the checkout's files. Without this, git refuses a repository that another user owns. */
+const GIT_TRUST = {
+  GIT_CONFIG_COUNT: '1',
+  GIT_CONFIG_KEY_0: 'safe.directory',
+  GIT_CONFIG_VALUE_0: path.resolve(THIS_CHECKOUT),
+};
 const SEEDS_PER_LINE = 10;
 const HEAD = ['scenario', 'matching pairs', 'distinct runs', 'boot and setup', 'seed', 'virtual time per seed'];
 
@@ -93,7 +100,7 @@ function addResult(name: string, comparison: Comparison, result: SeedResult): vo
 async function run([program, ...args]: readonly string[], job: Job, onMessage: (message: Message) => void) {
   const child = spawn(program!, [...args, JSON.stringify(job)], {
     ...(IS_ROOT && { uid: NOBODY, gid: NOBODY }),
-    env: { ...process.env, BARKSIM_CACHE: CACHE },
+    env: { ...process.env, ...GIT_TRUST, BARKSIM_CACHE: CACHE },
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   readline.createInterface(child.stdout).on('line', (line) => onMessage(JSON.parse(line) as Message));
