@@ -53,8 +53,9 @@ export function checkElectionAfterTimeout(
 /**
  * Checks that a follower isn't overdue to start an election. Called when it refuses a vote or replies to a pre-vote.
  *
- * A paused or slow node handles its timeout late, so it is allowed an extra quarter of the timeout while running. The
- * check is skipped if CheckQuorum and PreVote are both off, because nodes then don't record leader contact.
+ * On a paused or slow node, the timeout can wait behind any number of other events. So the node must stay overdue for
+ * a quarter of the timeout while it runs at full speed. The check is skipped if CheckQuorum and PreVote are both off,
+ * because nodes then don't record leader contact.
  */
 export function checkElectionNotOverdue(
   { node, state, before, view, report }: RaftEvent,
@@ -66,7 +67,7 @@ export function checkElectionNotOverdue(
   const tolerance = Math.floor(electionTimeoutMaxMicros / 4);
   if (silence <= electionTimeoutMaxMicros + tolerance) {
     before.overdueSinceMicros = 0;
-  } else if (before.overdueSinceMicros === 0 || wasPausedSince(view, node, before.overdueSinceMicros)) {
+  } else if (before.overdueSinceMicros === 0 || wasStalledSince(view, node, before.overdueSinceMicros)) {
     before.overdueSinceMicros = view.nowMicros;
   } else if (view.nowMicros - before.overdueSinceMicros > tolerance) {
     report.violation(
@@ -79,8 +80,10 @@ export function checkElectionNotOverdue(
   }
 }
 
-function wasPausedSince({ startedFaults }: WorldView, node: NodeId, sinceMicros: Micros): boolean {
-  return startedFaults.some(
-    (fault) => fault.kind === 'pause' && fault.at >= sinceMicros && targetsOf(fault).includes(node),
-  );
+function wasStalledSince({ startedFaults }: WorldView, node: NodeId, sinceMicros: Micros): boolean {
+  return startedFaults.some((fault) => {
+    const wasPaused = fault.kind === 'pause' && fault.at >= sinceMicros;
+    const wasSlow = fault.kind === 'slow-node' && (fault.until ?? Infinity) > sinceMicros;
+    return (wasPaused || wasSlow) && targetsOf(fault).includes(node);
+  });
 }
