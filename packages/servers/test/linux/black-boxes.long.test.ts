@@ -46,7 +46,7 @@ it('finds a reply sent before its sync with the default faults, and shows the ca
     if (failure === undefined) continue;
     const { story } = await callFromEventLoop(() => withStory(scenario, failure));
     const text = story!.lines.map((line) => line.text).join('\n');
-    expect(text).toMatch(/server loses power.*not synced: 4 bytes of value.*server: recovers.*client: read/s);
+    expect(text).toMatch(/server loses power.*unsynced writes: 4 bytes of value.*server: recovers.*client: read/s);
     expect(text).not.toContain('serves a request');
     return expect((await run(scenarioOf('server', 'none'), seed)).verdict).toBe('pass');
   }
