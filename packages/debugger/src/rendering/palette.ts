@@ -7,7 +7,7 @@ export interface Style {
   readonly bad: (text: string) => string;
   /** Headings. */
   readonly strong: (text: string) => string;
-  /** Details. */
+  /** Secondary text. */
   readonly faint: (text: string) => string;
 }
 

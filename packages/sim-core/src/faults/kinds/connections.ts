@@ -15,7 +15,7 @@ export interface ConnectionResetFault {
 const connectionReset: FaultDefinition<ConnectionResetFault> = {
   kind: 'connection-reset',
   family: 'links',
-  summary: "each node's next transmission is cut short, and the connection is reset or closed",
+  summary: "the node's next transmission is cut short, and the connection is reset or closed",
   source: 'proxies, load balancers and firewalls that restart or time out, leaving clients with a partial response',
   fields: [NODES_FIELD, flag('closes', 'the connection is closed normally instead of reset')],
   needs: 'connections',
