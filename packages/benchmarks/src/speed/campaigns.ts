@@ -21,7 +21,7 @@ export interface Campaign {
 
 export const CAMPAIGNS: readonly Campaign[] = [
   { scenario: 'raft/bench', seeds: 1_000, baseline: '2b6ed5ae' },
-  { scenario: 'raft/swarm', seeds: 300, baseline: '2b6ed5ae' },
+  { scenario: 'raft/swarm', seeds: 300, baseline: '391bdcb1' },
   { scenario: 'barkfs/swarm', seeds: 100, baseline: 'e82ed654' },
   { scenario: 'counter', seeds: 20, project: 'examples/counter', baseline: 'e82ed654' },
   { scenario: 'chain', seeds: 200, project: 'examples/protocols', baseline: '2c9bd466' },
