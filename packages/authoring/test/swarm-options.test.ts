@@ -337,7 +337,7 @@ it.each([
     { faults: { roles: { leader: 'idle' } } },
   ],
   ['`ppm` of liveness() is 0.5', { checks: [liveness({ within: '1s', ppm: 0.5 })] }],
-  ['`within` of liveness()', { checks: [liveness({} as never)] }],
+  ["liveness()'s `within` option", { checks: [liveness({} as never)] }],
   ["unknown option 'network.loss' of defineScenario(); did you mean lossPpm?", { network: () => ({ loss: 1 }) }],
   ['`faults.until` is 20', { duration: '10s', faults: { until: '20s' } }],
 ])('an invalid option is rejected: %s', (text, options) => {

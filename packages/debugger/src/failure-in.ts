@@ -1,7 +1,7 @@
 /** Converts a timeline's violation to a `Failure`, which can be saved or turned into a story. */
 import { failureOf, LAST_EVENTS_KEPT, runSeed, type Failure, type Timeline } from '@barksim/sim-core';
 
-/** Returns undefined if the run has no violation. */
+/** Reruns the timeline and returns its failure, or undefined if the run has no violation. */
 export function failureIn({ scenario, seed, plan, bug, untilMicros }: Timeline): Failure | undefined {
   const options = { plan, untilMicros, lastEvents: LAST_EVENTS_KEPT, ...(bug !== undefined && { bug }) };
   return failureOf(scenario, runSeed(scenario, seed, options));

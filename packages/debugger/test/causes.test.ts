@@ -12,7 +12,7 @@ describe('why', () => {
         "#357  1.950535s  n1 <- n2  rumor  { text: 'n2-20' }",
         'the event that sent it',
         '  #356  1.949883s  n2  timer tell',
-        'the events that last changed what its handler read',
+        'the events that last wrote the state it read',
         "  #343  1.899880s  n1 <- n3  rumor  { text: 'n3-18' }",
         '       rumors.length',
         "  #336  1.850532s  n1 <- n2  rumor  { text: 'n2-19' }",

@@ -9,7 +9,7 @@ export class Choices implements RandomStream {
   #taken: number[] = [];
   #counts: number[] = [];
   #drawn = 0;
-  /** Number of combinations tried so far, including the current one. */
+  /** How many combinations of random choices have been tried, including the current one. */
   combinations = 1;
 
   next(): number {
@@ -22,7 +22,7 @@ export class Choices implements RandomStream {
     return this;
   }
 
-  /** Moves to the next combination. Returns false if there are none left. */
+  /** Moves to the next combination of random choices. Returns false if there are none left. */
   advance(): boolean {
     this.#drawn = 0;
     this.combinations += 1;

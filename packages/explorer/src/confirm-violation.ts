@@ -1,4 +1,4 @@
-/** Turns a search path into an ordinary run by scheduling each message and timer at a distinct time. */
+/** Reproduces a counterexample from the search as an ordinary run, by pinning each message and timer to a time. */
 import {
   MILLISECOND,
   runSeed,
@@ -13,12 +13,12 @@ import {
 import { timerEvent, type Effect } from './node-states.ts';
 import type { FoundViolation } from './search.ts';
 
-/** Time between consecutive events on the path. It is long enough for a sync to finish. */
+/** Virtual time between a counterexample's events. It is long enough for a disk sync to finish. */
 const STEP_MICROS: Micros = 10 * MILLISECOND;
 const CRASH_MICROS: Micros = MILLISECOND;
-/** Programs may draw random numbers, so not every seed follows the path. */
+/** How many seeds to try. Programs may use random numbers, so not every seed reproduces the counterexample. */
 const MAX_SEEDS = 20_000;
-/** Fewer seeds are tried for a stuck state, because each run has to last the scenario's full duration. */
+/** How many seeds to try for a liveness violation. It's lower because each run lasts the scenario's full duration. */
 const MAX_STUCK_SEEDS = 300;
 
 /** Returns an ordinary run that violates the same property, or undefined if there is none. */
@@ -46,9 +46,9 @@ function timeOf(step: number): Micros {
   return (step + 1) * STEP_MICROS;
 }
 
-/** A message or timer that the path has not handled yet. */
+/** A message or timer that has been sent or set, but not yet handled. */
 interface Pending {
-  /** The name that interventions use to refer to it, such as `n1>n2 vote #2`. */
+  /** Identifies the message or timer in a plan, such as `n1>n2 vote #2` for the second vote from n1 to n2. */
   readonly on: string;
   /** Identifies the node and the event (see `keyOf`). */
   readonly key: string;

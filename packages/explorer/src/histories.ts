@@ -6,7 +6,7 @@ import { encode } from './plain-data.ts';
 export class Histories {
   readonly #histories: (readonly OperationRecord[])[] = [[]];
   readonly #numbers = new Map<string, number>([['[]', 0]]);
-  /** Caches `continue`, by history and then by step list. Each outcome has its own list, so identity works as a key. */
+  /** Memoizes `continue`, by history number and then by the identity of its `steps` array. */
   readonly #continued: Map<readonly HistoryStep[], number>[] = [new Map()];
   /** All operations end at this virtual time, because the search has no clock. */
   readonly #atMicros: number;

@@ -41,7 +41,7 @@ export type HistoryStep =
       readonly result: unknown;
     };
 
-/** A violation that the node reports, or an exception. */
+/** A failed check or an exception, raised while a node handled an event. */
 export interface StepViolation {
   readonly property: string;
   readonly seen: string;

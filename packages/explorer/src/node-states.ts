@@ -32,7 +32,7 @@ function timerOf(event: number): TimerId {
   return -10 - event;
 }
 
-/** A node's effect on the network or its own timers. Interventions number these effects in the same order. */
+/** A message that a node sent or a timer that it set. Order matters, because plans refer to them as `#1`, `#2`, etc. */
 export type Effect =
   | { readonly kind: 'send'; readonly message: number }
   /** A timer was set or reset. */
@@ -49,7 +49,7 @@ export interface StepOutcome {
   /** Whether the node crashed, either in a crash event or while the event's writes were still unsynced. */
   readonly hasCrashed: boolean;
   readonly effects: readonly Effect[];
-  /** Number of effects before the crash. */
+  /** How many entries in `effects` happened before the crash. The rest come from the restart. */
   readonly effectsBeforeCrash: number;
 }
 
@@ -70,7 +70,7 @@ export interface NodeEvent {
 /** Called once for each combination of node state and event, after the handler has run. */
 type OnHandled = (handled: NodeEvent, outcomes: readonly StepOutcome[]) => void;
 
-/** A handler that reads a clock is rerun at this time. The value isn't round, in case the program uses a modulus. */
+/** Handlers that read a clock are rerun at this time to see if it matters. It isn't round, in case they use `%`. */
 const LATER_MICROS: Micros = 100_003 * SECOND + 7_919;
 /** Maximum number of combinations of random choices in one handler. */
 const MAX_COMBINATIONS = 4_096;
@@ -80,7 +80,7 @@ const MAX_BYTES = 1e9;
 const BYTES_PER_OBJECT = 500;
 const BYTES_PER_CHARACTER = 4;
 
-/** Outcomes share their empty lists, which saves memory and cache misses. */
+/** A shared empty array, which saves memory and avoids cache misses. */
 const NONE: readonly never[] = [];
 
 export class NodeStates {

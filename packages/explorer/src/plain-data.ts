@@ -11,7 +11,7 @@ export function encode(value: unknown): string {
   return JSON.stringify(toTaggedJson(value));
 }
 
-/** Whether the value can be serialized without tags. Most values can, and checking is faster than copying. */
+/** Whether plain JSON can represent the value exactly. It usually can, and checking is faster than converting. */
 function isJson(value: unknown): boolean {
   if (typeof value === 'number') return Number.isFinite(value) && !Object.is(value, -0);
   if (typeof value !== 'object' || value === null)

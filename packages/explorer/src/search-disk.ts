@@ -72,7 +72,9 @@ export class SearchDisk implements Disk {
   }
 
   file(name: string): File {
-    throw new ContractError(`a node uses the file ${name}, but exhaustive search only supports logs and cells`);
+    throw new ContractError(
+      `a node uses the file ${name}, but exhaustive search only supports disk.log() and disk.cell()`,
+    );
   }
 
   fileNames(): readonly string[] {

@@ -14,7 +14,7 @@ import { Symmetry, type Permutation } from './symmetry.ts';
 
 export const DEFAULT_BOUNDS: ExploreBounds = { messages: 10, timers: 3, crashes: 0, duplicates: 0, operations: 3 };
 
-/** One event on a path, along with its outcome. */
+/** One event in a counterexample, along with its outcome. */
 export interface PathStep {
   readonly node: NodeId;
   /** The event, encoded as described in `node-states.ts`. */
@@ -29,7 +29,7 @@ export interface FoundViolation extends StepViolation {
   readonly path: readonly PathStep[];
   /** All known messages, indexed by message number. */
   readonly messages: readonly KnownMessage[];
-  /** Whether the property must hold at the end, and no continuation of the path can satisfy it. */
+  /** Whether this is a liveness violation: after `path`, no sequence of events can satisfy the property. */
   readonly isStuck: boolean;
 }
 

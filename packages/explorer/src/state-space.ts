@@ -13,7 +13,7 @@ const ONE_DUPLICATE = 1 << 8;
 const ONE_TIMER = 1 << 16;
 const MAX_COUNT = 0xff;
 
-/** Size of the ignored-message cache, chosen to fit in the CPU cache. */
+/** Size of the cache that records which messages a node state ignores. It is small enough for the CPU cache. */
 const IGNORED_SIZE = 1 << 16;
 
 /** Called for each event. The resulting state is in `StateSpace.next`. */
@@ -44,8 +44,8 @@ export class StateSpace {
   readonly #messagesAt: number;
   readonly #isFifo: boolean;
   /**
-   * Whether a message stays in flight if its receiver would ignore it. On lossless links, this could hide a stuck
-   * state.
+   * Whether to postpone delivering a message for as long as its receiver would ignore it. This is disabled when
+   * checking liveness on lossless links, where it could hide a deadlock.
    */
   readonly #keepsIgnored: boolean;
   /** Caches pairs of a node state and a message it ignores. This pays off because most in-flight messages are stale. */
@@ -55,7 +55,7 @@ export class StateSpace {
   /** The half-open range of messages that the current event removes from the network. */
   #takenFrom = 0;
   #takenUntil = 0;
-  /** The position at which the padding in `next` starts. */
+  /** The index in `next` where the in-flight messages end and the -1 padding starts. */
   #nextEnd = 0;
 
   constructor({ spec, scope, bounds, nodes, histories }: StateSpaceOptions) {
@@ -151,7 +151,7 @@ export class StateSpace {
     return from * this.#nodeCount + to;
   }
 
-  /** Visits each outcome of an event. `added` is the event's increment to the packed counts. */
+  /** Visits each outcome of an event. `added` is `ONE_TIMER` or `ONE_DUPLICATE` if the event uses one up, or 0. */
   #handle(node: NodeId, event: number, added: number, visit: Visit): void {
     const { current, next } = this;
     const { crashes, operations, messages } = this.#bounds;

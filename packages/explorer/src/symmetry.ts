@@ -9,7 +9,7 @@ import { ContractError, type NodeId } from '@barksim/sim-core';
 import { UNBOOTED, type NodeEvent, type NodeStates, type StepOutcome } from './node-states.ts';
 import { encode } from './plain-data.ts';
 
-/** A permutation of the nodes. Each array maps an original's number to the number of its mirror image. */
+/** A permutation of the nodes. The arrays map each node, state and message number to its permuted counterpart. */
 export interface Permutation {
   readonly nodes: readonly NodeId[];
   readonly states: number[];
@@ -31,7 +31,7 @@ export class Symmetry {
       .map((order) => ({ nodes: order, states: [UNBOOTED], messages: [] }));
   }
 
-  /** Records the mirror image of each of an event's outcomes. Throws ContractError if they don't match up. */
+  /** Runs an event under each node permutation and pairs up the outcomes. Throws ContractError if they differ. */
   mirror(handled: NodeEvent, outcomes: readonly StepOutcome[]): void {
     const { node, state, event } = handled;
     for (const permutation of this.permutations) {
@@ -51,7 +51,7 @@ export class Symmetry {
     }
   }
 
-  /** Returns a signature that must be the same for an outcome and its mirror image. */
+  /** Returns a signature that must be the same for an outcome and its counterpart with the nodes swapped. */
   #shapeOf(outcome: StepOutcome, nodes?: readonly NodeId[]): string {
     const { next, historySteps, finding, hasCrashed } = outcome;
     const sent = this.#byReceiver(outcome, nodes).map(({ to, type }) => [to, type]);
@@ -67,7 +67,7 @@ export class Symmetry {
       .sort((left, right) => left.to - right.to);
   }
 
-  /** Records that two outcomes correspond. Returns false if a state or message already has a different image. */
+  /** Records that two outcomes correspond. Returns false if a state or message is already paired with another. */
   #match({ nodes, states, messages }: Permutation, outcome: StepOutcome, image: StepOutcome): boolean {
     const images = this.#byReceiver(image).map(({ number }) => number);
     return (

@@ -22,7 +22,7 @@ function strictRun(leak: string, handlers: 'direct' | 'immer' = 'direct'): strin
   }
 }
 
-const TICK = String.raw`in onTimer of n1 \(leaky\), on 'Tick', event \d+ at 0\.\d+s`;
+const TICK = String.raw`in n1's onTimer, handling 'Tick', event \d+ at 0\.\d+s`;
 const HANDED = "handed it to its host in event 1, in 'Value'";
 
 /** Forbidden calls, and the replacement that the error suggests. */

@@ -209,7 +209,7 @@ export function uniqueResults(f?: string): Check {
 export function progress(options: { readonly within?: Duration } = {}): Check {
   s.checkOptions(options, s.object({ within: DURATION }), 'progress()');
   const { within = '2s' } = options;
-  const withinMicros = limitToMicros(within, '`within` of progress()');
+  const withinMicros = limitToMicros(within, "progress()'s `within` option");
   return checkOf({
     name: 'clients make progress',
     isReadyMade: true,

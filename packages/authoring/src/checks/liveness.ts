@@ -127,7 +127,7 @@ export function demandOf(
 }
 
 function boundOf({ within }: LivenessOptions): Micros {
-  return limitToMicros(within, '`within` of liveness()');
+  return limitToMicros(within, "liveness()'s `within` option");
 }
 
 /** Picks a majority of each server group, plus all clients. Prefers running servers, so crashed ones stay down. */

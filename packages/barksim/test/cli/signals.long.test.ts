@@ -67,7 +67,7 @@ describe.skipIf(process.platform === 'win32').each(['SIGINT', 'SIGTERM'] as cons
       interrupt(['shrink', 'failure.json'], signal),
     ]);
     expect([fuzz, shrink]).toMatchObject([stillBusy, stillBusy]);
-    expect(fuzz.stderr).toMatch(/: 1 finding in 1 seed \(interrupted\)\nSeed \S+ fails: /);
+    expect(fuzz.stderr).toMatch(/: 1 finding in 1 seed \(interrupted\)\n(Seed \S+|The fault-free run) fails: /);
     expect(filesIn('.')).toEqual(['blocking.seed-0.bug-skips.json', ...FILES]);
   });
 

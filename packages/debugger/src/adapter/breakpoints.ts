@@ -18,7 +18,7 @@ export class Breakpoints {
   criteria: readonly EventCriterion[] = [];
   places: readonly StatePlace[] = [];
 
-  /** Returns the nearest stop in the given direction, or undefined if there is none. */
+  /** Returns the nearest event to pause at in the given direction, or undefined if there is none. */
   find(cursor: DebugCursor, isForward: boolean): Stop | undefined {
     const { position, timeline } = cursor;
     if (!isForward && position === 0) return undefined;

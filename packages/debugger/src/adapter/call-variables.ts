@@ -11,7 +11,7 @@ const MAX_ITEMS = 100;
 
 const leaf = (name: string, value: string): DebugProtocol.Variable => ({ name, value, variablesReference: 0 });
 
-/** Adds a call's details, request and reply, and returns their variables reference. */
+/** Adds a call's details to the editor's variable tree, and returns their `variablesReference`. */
 export function addCall(variables: Variables, call: RunCall): number {
   const { title, node, target, end, fault, parent, request, partialReply } = call;
   const text = (name: string, lines: readonly string[]): DebugProtocol.Variable => ({
@@ -37,7 +37,7 @@ export function addCall(variables: Variables, call: RunCall): number {
   );
 }
 
-/** Adds the calls started up to `event`, newest first. Returns their variables reference, or 0 if there are none. */
+/** Lists the calls made up to `event`, newest first. Returns the list's `variablesReference`, or 0 if it's empty. */
 export function addCalls(variables: Variables, { calls }: RunActivity, event: number): number {
   const started = calls.filter(({ start }) => start.eventIndex <= event).slice(-MAX_ITEMS);
   const describe = (call: RunCall): DebugProtocol.Variable => ({
@@ -48,7 +48,7 @@ export function addCalls(variables: Variables, { calls }: RunActivity, event: nu
   return started.length === 0 ? 0 : variables.add(() => started.toReversed().map(describe));
 }
 
-/** Adds a node's output up to `event`, newest first. Returns its variables reference, or 0 if there is none. */
+/** Lists a node's output up to `event`, newest first. Returns the list's `variablesReference`, or 0 if it's empty. */
 export function addConsole(variables: Variables, { output }: RunActivity, event: number, node?: string): number {
   const printed = output.filter((line) => line.node === node && line.eventIndex <= event).slice(-MAX_ITEMS);
   if (printed.length === 0) return 0;

@@ -36,11 +36,11 @@ interface Arrival {
   readonly hitBreakpointIds?: readonly number[];
   /** Explains why the debugger opened at this position. */
   readonly text?: string;
-  /** Whether the run stopped at the story's key event (its focus) rather than at the violation. */
+  /** Whether the run stopped at the report's `look at` location rather than at the violation. */
   readonly isFocus?: boolean;
 }
 
-/** Takes a request's arguments and moves the cursor. */
+/** Handles a request that changes the debugger's position, such as a step or `continue`. */
 type Move = (request: any) => Promise<Arrival>;
 
 /** Arguments of the custom `barksimStep` request, which adds step kinds that the protocol doesn't define. */
@@ -66,10 +66,10 @@ export class DebuggedRun {
   /** Whether the run has user code to step through. Undefined until the line debugger has checked. */
   #isByLine: boolean | undefined;
   #isAtViolation = false;
-  /** The `Arrival.text` from the last time the run stopped. */
+  /** Explains why the debugger stopped here. The editor shows it along with the violation. */
   #explanation: string | undefined;
   #requestsInProgress = 0;
-  /** Resolves when all queued moves have finished. */
+  /** Resolves when all queued navigation requests have finished. */
   #moved: Promise<void> = Promise.resolve();
 
   constructor(target: DebugTarget, stream: ProtocolStream) {
@@ -137,7 +137,7 @@ export class DebuggedRun {
 
   readonly #handlers: Readonly<Record<string, Handler>> = {
     pause: () => this.#lines.cancel(),
-    // Editors also cancel individual requests, such as hovers. That must not interrupt a move.
+    // Editors also cancel individual requests, such as hovers. That must not interrupt a step or `continue`.
     cancel: ({ progressId }: DebugProtocol.CancelArguments) => {
       if (progressId !== undefined) this.#lines.cancel();
     },

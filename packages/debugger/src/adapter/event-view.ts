@@ -14,7 +14,7 @@ import type { Variables } from './variables.ts';
 
 /** Maximum number of event frames in the call stack. */
 const MAX_FRAMES = 20;
-/** The `sourceReference` of the `RunDocument`. */
+/** The id that the editor uses to request the generated event listing (see `RunDocument`). */
 export const DOCUMENT = 1;
 
 export class EventView {
@@ -72,7 +72,7 @@ export class EventView {
     ];
   }
 
-  /** Adds each node's status and state after an event. */
+  /** Adds each node's status and state after `event` to the variable tree, and returns their reference. */
   addNodes(event: number): number {
     return this.#variables.add(() => {
       const world = this.#cursor.timeline.worldAt(event);
@@ -86,7 +86,7 @@ export class EventView {
     });
   }
 
-  /** Adds one node's state after an event. */
+  /** Adds one node's state after `event` to the variable tree, and returns its reference. */
   #addState(event: number, name: string | undefined): number {
     if (name === undefined) return 0;
     const world = this.#cursor.timeline.worldAt(event);

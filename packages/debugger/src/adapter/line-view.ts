@@ -26,7 +26,7 @@ export class LineView {
     return id === undefined ? undefined : this.#frames.get(id);
   }
 
-  /** Forgets the frames of earlier stops. */
+  /** Invalidates all stack frame ids. Call this whenever the debugger's position changes. */
   clear(): void {
     this.#frames.clear();
   }

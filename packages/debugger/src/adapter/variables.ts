@@ -20,17 +20,17 @@ interface Container {
 export class Variables {
   #containers: Container[] = [];
 
-  /** Invalidates all references. Call this after a move, when the editor requests everything again. */
+  /** Invalidates all references. Call this when the position changes, since the editor then refetches everything. */
   clear(): void {
     this.#containers = [];
   }
 
-  /** Registers a container and returns the reference that the editor uses to request its children. */
+  /** Registers an expandable variable, and returns the reference that the editor uses to request its children. */
   add(children: () => DebugProtocol.Variable[], place?: StatePlace): number {
     return this.#containers.push({ children, place });
   }
 
-  /** Adds a value's fields. If the value is part of a node's state, `place` is its location there. */
+  /** Registers an object as an expandable variable. If it is part of a node's state, `place` is its location there. */
   addValue(value: object, place?: StatePlace): number {
     return this.add(
       () =>

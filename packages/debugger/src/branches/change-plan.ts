@@ -81,7 +81,7 @@ function quietFrom({ scenario, plan, bug }: Timeline): Micros {
 
 type EventChange = Exclude<BranchChange, { readonly action: 'without' | 'crash' | 'reseed' }>;
 
-/** Maps each change to the matching intervention action for a message and for a timer. */
+/** Maps each `branch` action to the plan action that implements it, depending on the kind of event. */
 const ACTIONS: Readonly<Record<EventChange['action'], Readonly<Record<string, Intervention['action']>>>> = {
   drop: { message: 'drop', timer: 'never' },
   delay: { message: 'delay', timer: 'delay' },
@@ -89,7 +89,7 @@ const ACTIONS: Readonly<Record<EventChange['action'], Readonly<Record<string, In
   fire: { timer: 'now' },
 };
 
-/** Adds an intervention on the message or timer that an event handled. */
+/** Changes the plan to drop, delay or otherwise alter the message or timer that an event handled. */
 function intervene(timeline: Timeline, change: EventChange): ChangedPlan {
   const { header } = timeline.eventAt(change.event);
   const actions = ACTIONS[change.action];

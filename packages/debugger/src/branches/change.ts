@@ -1,6 +1,6 @@
 /**
- * The change that creates a branch. `event` is an event index in the original run. The branch's plan stores an
- * intervention or a time instead of that index, so the plan stays valid when the program changes.
+ * Describes the single change that turns a run into a what-if branch. `event` is an event index in the original run.
+ * The branch's plan refers to a message, timer or time instead, so it stays valid when the program changes.
  */
 import type { Intervention, Micros, NodeId } from '@barksim/sim-core';
 
@@ -15,7 +15,7 @@ export type BranchChange =
   | { readonly action: 'fire'; readonly event: number }
   /** Crashes the node after the event. By default, it restarts one second later. */
   | { readonly action: 'crash'; readonly event: number; readonly node: NodeId; readonly durationMicros?: Micros }
-  /** Removes the fault at this index in the plan, or all interventions of this kind (see `faultKindOf`). */
+  /** Removes the fault at this index in the plan. A string such as `drop` removes all such per-message faults. */
   | { readonly action: 'without'; readonly fault: number | string }
   /** Draws all random numbers after the event from a different seed. */
   | { readonly action: 'reseed'; readonly event: number; readonly seed: string };

@@ -62,7 +62,7 @@ function describeVerdict(before: ReportedViolation | undefined, after: ReportedV
   return isSame ? `the same violation, at event ${eventIndex}` : `violation of ${property} at event ${eventIndex}`;
 }
 
-/** How many events after the first difference to search for a turning point. */
+/** How many events to search, once the runs diverge, for a notable event to mention in the branch's summary. */
 const MAX_EVENTS = 500;
 
 /** Returns the most important sentence that describes the branch but not the original run. The earliest wins ties. */

@@ -62,8 +62,8 @@ export class DebugCursor {
   }
 
   /**
-   * The story's key event. Set by `moveToFocus` and cleared by the next move. `stop` stays unset in the meantime,
-   * because finding it would require a replay.
+   * The report's `look at` location, while the debugger is positioned there. `stop` is undefined during that time,
+   * because finding the exact statement requires a replay.
    */
   get focus(): Focus | undefined {
     return this.#focus;
@@ -79,7 +79,7 @@ export class DebugCursor {
     return this.timeline.eventAt(this.#position);
   }
 
-  /** The world after the event. Callers must not change it. */
+  /** The simulation's state after the current event. Callers must not change it. */
   get world(): World {
     const { eventCount } = this.#world;
     if (eventCount < this.#position && eventCount >= this.timeline.checkpointBefore(this.#position)) {

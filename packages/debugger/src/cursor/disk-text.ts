@@ -73,7 +73,7 @@ function describeCells(saved: DiskSave, style: DiskStyle): string[] {
   });
 }
 
-/** Formats a stored value, masking it if the cell or log `name` suggests a credential. */
+/** Formats a value stored on disk, redacting it if its `name` suggests a credential. */
 function describeStored(name: string, value: unknown, { mask, width }: DiskStyle): string {
   return inOneLine(maskAt(mask, [name], value), width - 24);
 }

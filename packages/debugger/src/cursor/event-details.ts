@@ -16,7 +16,7 @@ export interface EventDetails {
   readonly changes: readonly ChangeLine[];
   /** Earlier events that this one depends on. */
   readonly reasons: readonly EarlierEvent[];
-  /** The message or timer. */
+  /** The contents of the message or timer that the event handled. */
   readonly payload?: unknown;
   /** The node's state after the event. */
   readonly state?: unknown;
@@ -45,10 +45,10 @@ const MAX_WRITES = 8;
 const MAX_PATHS = 4;
 const DISK_WIDTH = 100;
 
-/** The details that must be read from the world immediately after the event. */
+/** The details that are only available while the simulation is paused right after the event. */
 export type NodeDetails = Pick<EventDetails, 'index' | 'nodes' | 'disk' | 'state'>;
 
-/** Describes the event at the cursor. */
+/** Describes the debugger's current event. */
 export function describeDetails({ model, event, world }: DebugCursor, ids?: NodeIds): EventDetails {
   return detailsOf(model, describeNodes(model, world, event.header.node), world.secrets.mask, { ids });
 }
@@ -83,7 +83,7 @@ export function describeNodes({ nodes }: RunModel, world: World, nodeName: strin
   };
 }
 
-/** Returns the values that the running nodes expose at the cursor. */
+/** Returns the values that running nodes have passed to `expose`, as of the current event. */
 export function listExposed({ world, timeline }: Pick<DebugCursor, 'world' | 'timeline'>): ExposedValue[] {
   const tester = timeline.scenario.extension?.work?.node;
   return world.nodes.flatMap((node) => {

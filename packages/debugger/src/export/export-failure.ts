@@ -21,7 +21,7 @@ export type ExportFormat = keyof typeof FORMATS;
 
 export const EXPORT_FORMATS = Object.keys(FORMATS) as readonly ExportFormat[];
 
-/** Describing 20,000 events takes about 5 s of CPU time. */
+/** Limits how long a full export takes. Every 20,000 events cost about 5 s of CPU time. */
 export const MAX_EXPORTED_EVENTS = 100_000;
 
 export interface ExportOptions {

@@ -5,7 +5,7 @@
 import { summaryOf } from '../model/run-event.ts';
 import type { ExportedRun } from './exported-run.ts';
 
-/** ShiViz adds `^` and `$`. */
+/** The regular expression that parses each log line. ShiViz anchors it with `^` and `$` itself. */
 const EXPRESSION = String.raw`(?<host>\S+) (?<clock>\{.*?\}) (?<event>.*)`;
 
 /** The host name for events that don't belong to a node, such as faults and deadlines. */

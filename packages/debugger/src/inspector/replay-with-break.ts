@@ -81,7 +81,7 @@ function describeNote({ atMicros, node, data }: TraceLine): string {
   return `${formatMicros(atMicros)}  ${node}: ${String(data)}`;
 }
 
-/** The inspector can reach a value only through a global. */
+/** An expression that evaluates to the value last passed to `share`. The inspector can only reach globals. */
 const SHARED = "globalThis[Symbol.for('barksim.break')]";
 
 function share(value: unknown): void {

@@ -15,7 +15,7 @@ const STRING = /"((?:[^"\\]|\\.)*)"/g;
 /** Maximum number of statements and reads recorded per event. */
 const MAX_STEPS = 50_000;
 
-/** All calls of one function in an event. */
+/** The lines executed and values read by one function, merged across all its calls in an event. */
 interface Visit {
   readonly call: TrackedCall;
   readonly lines: Set<number>;

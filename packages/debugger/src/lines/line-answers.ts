@@ -1,4 +1,4 @@
-/** Handles `LineDebugger` requests. Each handler is a generator that yields the stops where it needs the run paused. */
+/** Handles `LineDebugger` requests. Each handler is a generator that yields wherever it needs the run paused. */
 import type { Focus } from '@barksim/sim-core';
 import { maskAt } from '../rendering/paths.ts';
 import type { Arrival, LineRequests, Position } from './line-protocol.ts';
@@ -19,7 +19,7 @@ import type { StopTracker } from './stop-tracker.ts';
 import { detailsOf, hasParts, partsOf, textOf, typeOf, type MaskText } from './values.ts';
 import { lastNameIn, learnSecretsOfFrame, maskFor } from './variable-masks.ts';
 
-/** A request in progress. It yields a stop index and is resumed with the `Pause` at that stop. */
+/** A request in progress. It yields the index of an executed statement, and resumes once the run is paused there. */
 export type Answer<Result> = Generator<number, Result, any>;
 
 type Answers = {
@@ -40,7 +40,7 @@ interface ForwardStep {
   readonly to: number;
 }
 
-/** The result of evaluating the breakpoints at a stop. */
+/** The breakpoints that were hit, and the logpoint messages produced, at one executed statement. */
 interface Outcome {
   readonly stop: number;
   readonly breakpoints: number[];

@@ -43,7 +43,7 @@ export class LineBreakpoints {
     return breakpoints;
   }
 
-  /** Returns the breakpoints at a stop, without evaluating their conditions. */
+  /** Returns the breakpoints that apply to an executed statement, without evaluating their conditions. */
   at(stop: number): LineBreakpoint[] | undefined {
     const candidates = this.#byLine.get(this.#stopLog.lines.at(stop));
     if (candidates === undefined) return undefined;

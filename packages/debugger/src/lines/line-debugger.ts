@@ -70,7 +70,7 @@ export class LineDebugger {
   readonly #signals = new Int32Array(new SharedArrayBuffer(8));
   readonly #pending = new Map<number, Pending>();
   readonly #breakpoints = new Map<string, readonly LineBreakpoint[]>();
-  /** Resolves when all queued moves have finished. */
+  /** Resolves when all queued navigation requests have finished. */
   #moves: Promise<unknown> = Promise.resolve();
   readonly #openedAtMillis = Date.now();
   #cancelCount = 0;
@@ -88,7 +88,7 @@ export class LineDebugger {
     return this.#target.lineSource !== undefined;
   }
 
-  /** Whether the cursor is at the story's key event, but the thread has yet to find the source line. */
+  /** Whether the debugger is at the report's `look at` event, but has yet to find the source line to show. */
   get needsFocusLine(): boolean {
     const { focus, model } = this.#cursor;
     if (focus === undefined || focus.place !== undefined) return false;
@@ -149,12 +149,12 @@ export class LineDebugger {
     });
   }
 
-  /** Moves to the stop with this index, for example a stack frame's. */
+  /** Moves to an executed statement, identified by its `LineStop.index`. */
   goToStop(index: number): Promise<MoveResult> {
     return this.#move(() => this.#request('goToStop', index));
   }
 
-  /** Moves to the source line of `cursor.focus`, or to the first line of its handler if no line is known. */
+  /** Moves to the report's `look at` line, or to the first line of that event's handler if no line is known. */
   goToFocus(): Promise<MoveResult> {
     return this.#move(async () => {
       await this.#enterFocus();
@@ -232,7 +232,7 @@ export class LineDebugger {
     return violation > position || (violation === position && stop !== undefined) ? violation : end;
   }
 
-  /** Queues a move, so that it starts where the previous move ended. */
+  /** Queues a navigation request, so that it starts from wherever the previous one ended. */
   #move(request: () => Promise<Arrival>): Promise<MoveResult> {
     const cancelCount = this.#cancelCount;
     const moved = this.#moves.then(async () => {

@@ -16,7 +16,7 @@ import type {
   StepKind,
 } from './line-types.ts';
 
-/** The cursor's position. If `stop` is undefined, it is at the end of the event. */
+/** The debugger's position in the run. If `stop` is undefined, it is at the end of the event. */
 export interface Position {
   readonly event: number;
   readonly stop: number | undefined;
@@ -73,7 +73,7 @@ export interface ThreadRun {
 
 export interface TracingData extends ThreadRun {
   readonly violation: ReportedViolation;
-  /** Passed on as `shortOvertime.laterEvents`. */
+  /** How many events to keep running after a missed deadline. */
   readonly laterEvents: number;
   readonly tracedEvents: ReadonlySet<number>;
 }

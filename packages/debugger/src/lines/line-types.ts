@@ -18,7 +18,7 @@ export type Direction = 'forward' | 'back';
  */
 export type StepKind = 'over' | 'into' | 'out' | 'message';
 
-/** The result of a move. Read the new position from the cursor. */
+/** The result of a step or jump. The new position is stored in the `DebugCursor`. */
 export interface MoveResult {
   /**
    * - `step`: the move reached its target line.
@@ -62,15 +62,15 @@ export interface LineBreakpoint extends BreakpointRequest {
   readonly problem?: string;
 }
 
-/** Identifies a stack frame. It stays valid after a move, because the run can be replayed to the same point. */
+/** Identifies a stack frame. It stays valid after stepping, because the run can be replayed to the same point. */
 export interface FrameId {
-  /** The index of a stop at which the frame is on the real stack. */
+  /** The index of a statement that executed while this frame was on the JavaScript call stack. */
   readonly stop: number;
-  /** The number of user code frames above it at that stop. */
+  /** The number of user code frames above this one while that statement executed. */
   readonly depth: number;
 }
 
-/** One of the lines that led to a stop. */
+/** A frame in a backtrace, which can span `await`s, callbacks and messages between nodes. */
 export interface LineFrame extends LineStop {
   readonly id: FrameId;
   /**
@@ -97,7 +97,7 @@ export interface LineValue {
   readonly text: string;
   /** The type name, such as `number` or `Map`. */
   readonly type: string;
-  /** Pass this to `LineDebugger.variables` to list the children. 0 if there are none. Stays valid after a move. */
+  /** Pass this to `LineDebugger.variables` at any later time to list the children. 0 if there are none. */
   readonly reference: number;
 }
 

@@ -7,7 +7,7 @@ import type { CompiledNames } from './stop-tracker.ts';
 
 /** A global `const` for passing values between the inspector and this code. It isn't visible on `globalThis`. */
 const SLOT = '__barksim_slot__';
-/** The variables that barksim and its compiler add. */
+/** Matches the names of variables injected by barksim or Vite, which are hidden from the user. */
 const ADDED = /^__(?:barksim_|vite_ssr_)/;
 const CALL = '__barksim_call__';
 /** The evaluation timeout, in case an expression loops forever. */

@@ -1,6 +1,6 @@
 /**
- * Replays a run up to a stop and pauses it there in the V8 inspector. Moving to a later stop continues the same replay.
- * Moving to an earlier stop starts a new replay, from a checkpoint if there is one.
+ * Replays a run up to a given statement and pauses it there in the V8 inspector. Moving forward continues the same
+ * replay. Moving backward starts a new replay, from a checkpoint if there is one.
  */
 import type { Timeline } from '@barksim/sim-core';
 import type { World } from '@barksim/sim-core/internal';
@@ -11,7 +11,7 @@ import type { StopLog } from './stop-log.ts';
 import type { StopTracker } from './stop-tracker.ts';
 
 export interface ReplayClient {
-  /** Called while paused. Returns the next stop to pause at, or undefined to end the replay. */
+  /** Called while paused. Returns the index of the next statement to pause at, or undefined to end the replay. */
   onPause(pause: Pause): number | undefined;
   /** Reports progress. Throw from it to cancel the replay. */
   onEvent(event: number, lastEvent: number): void;
@@ -29,9 +29,7 @@ export class Replayer {
     this.#tracker = tracker;
   }
 
-  /**
-   * Replays to the stop `first`, then pauses wherever `client` asks, until it requests a stop that needs a new replay.
-   */
+  /** Pauses at statement `first`, then wherever `client` asks. Returns once a request needs a fresh replay. */
   execute(first: number, client: ReplayClient): void {
     const timeline = this.#timeline;
     const stopLog = this.#stopLog;

@@ -52,7 +52,7 @@ class LineServer implements ReplayClient {
   #answers!: LineAnswers;
   #request: LineRequest | undefined;
   #answer: Answer<unknown> | undefined;
-  /** The stop that the current request is waiting for. */
+  /** The index of the statement at which the current request needs the run paused. */
   #wanted: number | undefined;
   #lastId = 0;
   #reportedAtMillis = 0;
@@ -99,7 +99,7 @@ class LineServer implements ReplayClient {
     this.#post({ progress });
   }
 
-  /** Handles requests until one needs a different stop. Returns that stop, or undefined after `close`. */
+  /** Handles requests until one needs the run paused elsewhere. Returns that position, or undefined after `close`. */
   #work(pause?: Pause): number | undefined {
     for (;;) {
       const request = (this.#request ??= this.#receive());

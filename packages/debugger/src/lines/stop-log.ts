@@ -8,7 +8,7 @@ import type { Micros } from '@barksim/sim-core';
 import type { LineStop } from '../cursor/debug-cursor.ts';
 import type { Direction, LineFrame, StepKind } from './line-types.ts';
 
-/** A growable list of 32-bit integers. It has to be compact, because a run can have millions of stops. */
+/** A growable list of 32-bit integers. It has to be compact, because a run can execute millions of statements. */
 export class Column {
   length = 0;
   #values = new Int32Array(1_024);
@@ -47,7 +47,7 @@ export class StopLog {
   // Indexed by stop.
   readonly lines = new Column();
   readonly stretches = new Column();
-  /** The previous and next stops in the same function call. */
+  /** The previous and next statements executed in the same function call. */
   readonly previous = new Column();
   readonly next = new Column();
 
@@ -55,19 +55,19 @@ export class StopLog {
   /** Indexes into `functions`. */
   readonly functionIds = new Column();
   readonly firstStretches = new Column();
-  /** The caller's current stop, or -1 if there is no caller on the stack. */
+  /** The statement that the caller was executing, or -1 if there is no caller on the stack. */
   readonly callers = new Column();
 
   readonly functions: LoggedFunction[] = [];
-  /** The stretches whose caller awaited earlier in the same statement, as in `format(await query())`. */
+  /** The function calls whose caller awaited earlier in the same statement, like `format` in `format(await f())`. */
   readonly afterAwaits = new Set<number>();
-  /** For stretches without a caller: the stop that set the timer or passed the callback. */
+  /** For code with no caller on the stack, the statement that set its timer or passed it as a callback. */
   readonly schedulers = new Map<number, number>();
-  /** For stretches without a caller: the stop that sent the message being handled. */
+  /** For code with no caller on the stack, the statement that sent the message being handled. */
   readonly senders = new Map<number, number>();
-  /** Maps each stop that sends messages to the first stop that handles one of them, or to -1. */
+  /** Maps each statement that sent messages to the first statement that handled one of them, or to -1. */
   readonly receivers = new Map<number, number>();
-  /** The stops that send a protocol-level request, such as an HTTP request. */
+  /** The statements that sent a protocol-level request, such as an HTTP request. */
   readonly requests = new Set<number>();
 
   // Indexed by event.
@@ -78,7 +78,7 @@ export class StopLog {
     return this.lines.length;
   }
 
-  /** Returns the first stop in or after an event, or `length` if there is none. */
+  /** Returns the first statement executed in or after an event, or `length` if there is none. */
   startOf(event: number): number {
     return event < this.firstStops.length ? this.firstStops.at(event) : this.length;
   }
@@ -103,23 +103,21 @@ export class StopLog {
     return { index, event, atMicros: this.times[event]!, line: this.lines.at(index), ...this.functionOf(index) };
   }
 
-  /**
-   * Returns the last stop on a line in or before `event`, or -1. A connection pool can defer a call to a later event.
-   */
+  /** Returns a line's last execution up to `event`, or -1. It can be in an earlier event if a pool queued its call. */
   findLine(event: number, place: Pick<LineStop, 'node' | 'file' | 'line'>): number {
     let stop = this.startOf(event + 1) - 1;
     while (stop >= 0 && !(this.lines.at(stop) === place.line && isSameLine(this.describe(stop), place))) stop -= 1;
     return stop;
   }
 
-  /** Returns a node's first stop in an event, or -1. Several nodes may boot in one event. */
+  /** Returns the first statement that `node` executed in an event, or -1. Several nodes may boot in one event. */
   findFirstOf(event: number, node: string): number {
     for (let stop = this.startOf(event); stop < this.startOf(event + 1); stop += 1)
       if (this.functionOf(stop).node === node) return stop;
     return -1;
   }
 
-  /** Returns the stop at which a step ends, or -1. */
+  /** Returns the statement that a debugger step from `stop` lands on, or -1. */
   step(stop: number, kind: StepKind, direction: Direction): number {
     if (direction === 'forward') {
       if (kind === 'message') return this.#receiverOf(stop);
@@ -137,7 +135,7 @@ export class StopLog {
     return sender !== undefined && sender > previous ? sender : previous;
   }
 
-  /** Returns the stop and the lines that led to it. */
+  /** Returns the backtrace at statement `top`, following `await`s, callbacks and messages. */
   stack(top: number): LineFrame[] {
     const frames: LineFrame[] = [{ ...this.describe(top), id: { stop: top, depth: 0 } }];
     for (let indirect = 0; indirect < MAX_INDIRECT_LINKS && frames.length < MAX_FRAMES;) {
@@ -162,7 +160,7 @@ export class StopLog {
     return this.callers.at(this.stretches.at(stop));
   }
 
-  /** Returns the stop that caused this stop's function to be called. */
+  /** Returns the statement that called, scheduled or sent a message to the function containing `stop`. */
   #originOf(stop: number): { readonly stop: number; readonly link: NonNullable<LineFrame['link']> } | undefined {
     if (this.#callerOf(stop) >= 0) return { stop: this.#callerOf(stop), link: 'call' };
     const first = this.firstStretches.at(this.stretches.at(stop));
@@ -207,7 +205,7 @@ export class StopLog {
     return next < this.length ? next : -1;
   }
 
-  /** Returns the next stop in this function, or else in the nearest caller or sender that continues later, or -1. */
+  /** Returns the next statement in this function or, failing that, in its nearest caller or sender. -1 if none. */
   #nextOfCallers(stop: number): number {
     for (let at: number | undefined = stop; at !== undefined;) {
       let next = this.next.at(at);
@@ -239,7 +237,7 @@ export class StopLog {
     return after;
   }
 
-  /** Returns the stop that handles a message sent by this line or by any function it calls, or -1. */
+  /** Returns the statement that handles a message sent by this line or by any function it calls, or -1. */
   #receiverOf(stop: number): number {
     for (let at = stop; at === stop || (at < this.length && this.#isWithin(at, stop)); at += 1) {
       const receiver = this.receivers.get(at) ?? -1;
@@ -248,10 +246,7 @@ export class StopLog {
     return -1;
   }
 
-  /**
-   * Returns the stop that sent the current message. Prefers the request being handled to any reply that the handler
-   * awaited.
-   */
+  /** Returns the statement that sent the message being handled, preferring the original request to later replies. */
   #senderOf(stop: number): number {
     const { event } = this.describe(stop);
     const frames = this.stack(stop);

@@ -6,7 +6,7 @@ import { LineError } from './line-types.ts';
 import { StopLog } from './stop-log.ts';
 import type { StopTracker, TrackedCall } from './stop-tracker.ts';
 
-/** Limits memory use. Each stop takes about 20 bytes. */
+/** Maximum number of executed statements to record. Each takes about 20 bytes of memory. */
 const MAX_STOPS = 50_000_000;
 /** Number of events between progress reports. */
 export const EVENTS_AT_ONCE = 256;
@@ -20,7 +20,7 @@ interface Origin {
   readonly link: 'callback' | 'message' | 'relay' | 'request';
 }
 
-/** Builds the stop log. `onEvent` is called to report progress, and can throw to cancel. */
+/** Records every statement that the run executes. `onEvent` reports progress, and can throw to cancel. */
 export function logStops(timeline: Timeline, tracker: StopTracker, onEvent: (event: number) => void): StopLog {
   return new StopLogger(tracker).run(timeline, onEvent);
 }
@@ -29,13 +29,13 @@ class StopLogger {
   readonly #stopLog = new StopLog();
   readonly #tracker: StopTracker;
   readonly #functionIds = new Map<string, number>();
-  /** The origin of each message or timer, keyed by payload and then by receiving node. */
+  /** The line that sent each message or set each timer, keyed by payload and then by receiving node. */
   readonly #payloads = new WeakMap<object, Map<number, Origin | undefined>>();
   readonly #resources = new WeakMap<object, Origin | undefined>();
-  /** The stop that started each call, such as an HTTP request, keyed by call id. */
+  /** The statement that started each call, such as an HTTP request, keyed by call id. */
   readonly #calls = new Map<string, number>();
   #world!: World;
-  /** The current event's origin. */
+  /** The line that sent the current event's message or set its timer. */
   #origin: Origin | undefined;
   #node: string | undefined;
 

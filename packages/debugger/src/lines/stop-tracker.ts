@@ -11,7 +11,7 @@ export interface TrackedCall {
   below: TrackedCall | undefined;
   /** Whether the call is off the stack, because it is suspended or has returned. */
   isWaiting: boolean;
-  /** The current stretch (see `StopLog`), or -1 if no statement has run since the call started or resumed. */
+  /** Identifies the part of the call since it started or last resumed. -1 until that part runs a statement. */
   stretch: number;
   firstStretch: number;
   lastStop: number;
@@ -35,7 +35,7 @@ export interface ReadSite {
   readonly isCondition: boolean;
 }
 
-/** Receives the stops during one replay. */
+/** Observes each statement that user code executes during a replay. */
 export interface StopListener {
   /** Used to ignore code that runs outside handlers, such as the scenario's checks, views, roles and narrators. */
   readonly world: { readonly isInHandler: boolean };
@@ -51,7 +51,7 @@ export class StopTracker {
   current: TrackedCall | undefined;
   /** For each file, maps every statement's first line to its last. */
   readonly statements = new Map<string, Map<number, number>>();
-  /** Each file's compiled names, keyed by path. */
+  /** The identifiers that the compiler renamed in each file, keyed by path. */
   readonly compiledNames = new Map<string, CompiledNames>();
   readonly #isHidden: () => boolean;
 

@@ -21,13 +21,13 @@ import type {
 } from './run-activity.ts';
 import { factOf } from './trace-facts.ts';
 
-/** Activity lines advance `position` by only this much, so that tracing them doesn't shift the other lines. */
+/** The `position` increment for `ACTIVITY_KINDS` lines. It's tiny so that these optional lines don't shift others. */
 const ACTIVITY_STEP = 2 ** -14;
 
 export class ActivityCollector implements ActivityListener {
   /** How many stack traces the processes could have captured, whether or not they did. */
   originCount = 0;
-  /** The activity and `originCount` at the time of the violation. Undefined until the run has passed that time. */
+  /** A snapshot taken at the violation. Undefined until the run has passed the violation's time. */
   atViolation: { readonly activity: RunActivity; readonly originCount: number } | undefined;
   readonly #wantsOrigin: ActivityListener['wantsOrigin'];
   readonly #violation: ReportedViolation | undefined;

@@ -15,7 +15,7 @@ import type { EventSentence, RunEvent, RunMessage } from './run-event.ts';
 import type { RunNodes } from './run-nodes.ts';
 import { factOf } from './trace-facts.ts';
 
-/** Event 0, without the trace lines from booting the nodes. */
+/** A placeholder for event 0, in which the nodes boot. It has no trace lines. */
 export const START: TimelineEvent = {
   index: 0,
   atMicros: 0,

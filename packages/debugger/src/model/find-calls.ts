@@ -1,7 +1,7 @@
 /** Finds calls in a run's activity. */
 import type { RunActivity, RunCall } from './run-activity.ts';
 
-/** What happens to a call in an event. */
+/** A call that starts, reaches its target or ends during a given event. */
 export interface CallStep {
   readonly call: RunCall;
   /** `whole` means that the call starts and ends in the same event, as most file operations do. */

@@ -1,4 +1,4 @@
-/** Compares sentences by their gist, a structured summary. Only text from the scenario's author is split into words. */
+/** Builds gists: structured summaries (kind, nodes, quoted text) that let us compare sentences without parsing them. */
 import type { CallFaultFact, Gist, TraceLine } from '@barksim/sim-core';
 import type { NodeSentence } from './run-event.ts';
 import type { RunNodes } from './run-nodes.ts';
@@ -12,7 +12,7 @@ export function predicateOf({ node, text }: Pick<NodeSentence, 'node' | 'text'>)
   return text.startsWith(node) ? text.slice(node.length) : text;
 }
 
-/** Returns the gist of a sentence that quotes a narrator, a note or an operation. */
+/** Summarizes free-form text for comparison. Its kind is `source` followed by the text's first two words. */
 export function gistOfText(source: string, text: string, ...others: readonly string[]): Gist {
   return { kind: [source, ...text.trim().split(' ', WORDS_OF_KIND)].join(' '), texts: [text, ...others] };
 }
@@ -21,7 +21,7 @@ export function gistOfCallFault(node: string, { action, kind, awaits, durationMi
   return { kind: `call-fault ${action} ${durationMicros}`, nodes: [node], texts: [kind, awaits] };
 }
 
-/** Returns the gist of the messages that a node sent, matching the text from `RunNodes.listSent`. */
+/** Summarizes the names and receivers of the messages that `node` sent in `lines`. */
 export function gistOfSent(
   nodes: RunNodes,
   node: string | undefined,

@@ -7,8 +7,8 @@ type Result = readonly [expected: string, isValid: (result: any) => boolean];
 
 const TEXT: Result = ['a string', (result) => typeof result === 'string'];
 /**
- * The required return type of each narrator method, except `replica` and `holdings`, which can fail on a node that is
- * down.
+ * The required return type of each narrator method. `replica` and `holdings` aren't checked, because they are allowed
+ * to throw while their node is down.
  */
 const RESULTS = {
   event: ['an array of { text, importance }', (result) => Array.isArray(result) && result.every(isSentence)],

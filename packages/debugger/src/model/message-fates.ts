@@ -1,14 +1,14 @@
 /** Tracks each message from the handler that sent it until it is delivered or lost. */
 import type { EventLines, TimelineEvent, TraceLine } from '@barksim/sim-core';
 
-/** A message from one node to another. A program can send the same object several times. */
+/** One transmission of a message. Sending the same object twice creates two of these. */
 export interface SentMessage {
   readonly line: TraceLine;
   /** The event whose handler sent it. Earlier than `line.i` if the message had to wait for a sync. */
   readonly senderIndex: number;
-  /** The events in which it arrived. */
+  /** The indexes of the events that delivered the message. A duplicated message has several. */
   readonly arrivals: readonly number[];
-  /** Its `drop` line, if it was lost. */
+  /** The `drop` trace line, if the message was lost. */
   readonly drop: TraceLine | undefined;
 }
 

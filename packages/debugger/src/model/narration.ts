@@ -33,8 +33,8 @@ export class Narration {
   /** The nodes that get generic descriptions of their handlers and state, because the scenario has no narrator. */
   readonly #unnarrated: ReadonlySet<string>;
   /**
-   * The latest values exposed by each process that no kit narrates. They are kept across restarts, so that the story
-   * can show what a process lost.
+   * The latest values exposed by each process whose narrator has no `replica` method. They are kept across restarts, so
+   * that the story can show which values a process lost.
    */
   readonly #exposed = new Map<string, object>();
   #fields: StateFields | undefined = undefined;
@@ -64,7 +64,7 @@ export class Narration {
     this.#byEvent = groupByEvent(this.sentences);
   }
 
-  /** How the nodes' state fields behave. Computed from all events on first access. */
+  /** Classifies each state field as a log, a constant and so on. Computed on first access. */
   get fields(): StateFields {
     return (this.#fields ??= new StateFields(this.#nodes.names, {
       events: this.events,
@@ -103,7 +103,7 @@ export class Narration {
       const { node } = change;
       this.#states.set(node, change.after);
       const narrated = { ...event, ...change, nodeNames: nodes.names, stateOf, clockMicrosOf, memory: this.#memory };
-      // If a kit reads protocol state from a Linux program's log, hide the raw log lines.
+      // Hide a Linux program's raw log lines if its narrator already parses them into protocol state.
       const hidesLog = nodes.printsState(node);
       const lines = hidesLog ? event.lines.filter((line) => factOf(line, 'placed-note') === undefined) : event.lines;
       const sentences: PlainSentence[] = [

@@ -25,7 +25,7 @@ interface Context {
   /** The nodes involved in the event, by role. */
   readonly roles: Readonly<Record<string, readonly (string | undefined)[]>>;
   readonly type: string | undefined;
-  /** The message's values, except for fields whose name matches `NODE_WORD`. */
+  /** The message's field values, except for fields that are named like a node id, such as `leader`. */
   readonly carried: readonly unknown[];
   readonly message: unknown;
   /** The value being overwritten. */

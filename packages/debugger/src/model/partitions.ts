@@ -2,7 +2,7 @@
 import { faultStatuses, type World } from '@barksim/sim-core/internal';
 import type { RunNodes } from './run-nodes.ts';
 
-/** The state of the network from event `since` until the next split. */
+/** How the network is partitioned, starting at event `since`. */
 export interface NetworkSplit {
   readonly since: number;
   /** Groups of nodes that are cut off from the same peers. Fully connected nodes don't belong to any side. */

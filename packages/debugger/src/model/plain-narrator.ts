@@ -23,7 +23,7 @@ export interface PlainSentence extends SentenceWithGist {
   readonly isNote?: boolean;
   /** Whether the sentence just lists a handler's state changes and sent messages. */
   readonly isPlain?: boolean;
-  /** The operation that the sentence is about. */
+  /** The id of the client operation whose start this sentence reports. */
   readonly startOf?: OperationId;
 }
 
@@ -32,7 +32,7 @@ export class PlainNarrator implements Narrator {
   readonly #describeResult: (result: any) => string;
   /** The operations in progress, oldest first. */
   readonly #open = new Map<OperationId, OpenOperation>();
-  /** The requests that were sent during the newest operation. */
+  /** The messages sent since the newest operation started, as JSON. Used to detect retries. */
   readonly #requests = new Set<string>();
 
   constructor({ operation, result }: Narrator, nodeNames: readonly string[] = []) {
@@ -111,7 +111,7 @@ interface EndedOperation {
   readonly result: unknown;
 }
 
-/** Returns a gist that groups operations by their function name, such as `get`. */
+/** Summarizes an operation so that all calls to one function, such as `get`, count as the same kind. */
 function gistOfStep(step: 'start' | 'repeat', operation: string): Gist {
   return { kind: `${step} ${operation.split(' ', 1)}`, texts: [operation] };
 }

@@ -24,7 +24,7 @@ export interface ReplayedRun {
   readonly ending: Ending;
 }
 
-/** The world after the last event. */
+/** The state of the nodes and faults after the last replayed event. */
 export interface Ending {
   readonly states: ReadonlyMap<string, unknown>;
   /** Indexed by node id. */

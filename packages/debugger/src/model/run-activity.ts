@@ -1,4 +1,4 @@
-/** What a run's services did at the application level: calls, output and files. All of it is plain JSON. */
+/** Plain JSON records of a run's application-level activity: calls, console output and crash damage to files. */
 import type { CallPlaces, EntryChange, Holding, Micros, OwnExit, SourcePlace } from '@barksim/sim-core';
 import type { CallContent, CallEnd, CallStart } from '@barksim/wire';
 
@@ -19,7 +19,7 @@ export interface RunActivity {
 export interface EventMoment {
   readonly eventIndex: number;
   readonly atMicros: Micros;
-  /** Orders moments within an event. It counts the trace lines so far, with activity lines adding only a fraction. */
+  /** A sort key within the event: roughly the number of trace lines that the event had produced by then. */
   readonly position?: number;
 }
 
@@ -31,11 +31,11 @@ export interface RunCall extends CallStart, CallPlaces {
   readonly arrival?: EventMoment;
   /** When and how the call ended. Missing if it was still pending when the run ended or the caller exited. */
   readonly end?: EventMoment & Omit<CallEnd, 'id'>;
-  /** What has arrived so far of an unfinished reply, such as an event stream. */
+  /** The part of an unfinished reply, such as an event stream, that has arrived so far. */
   readonly partialReply?: CallContent;
   /** The id of the request that the caller was handling, if that is known. */
   readonly parent?: string;
-  /** The number of the statement's explicit transaction. For a real server, the story uses the same number. */
+  /** For a SQL statement inside `BEGIN` … `COMMIT`, the number that identifies its transaction. */
   readonly transaction?: number;
   /** A description of the fault that hit this call, if any. */
   readonly fault?: string;

@@ -27,7 +27,7 @@ export interface RunEvent {
   readonly routineLosses: readonly RunMessage[];
   /** The kinds of calls that a `call-fault` hits in this event. */
   readonly faultedCalls?: readonly string[];
-  /** Text that nodes printed or noted. */
+  /** The console output and trace notes that nodes produced in this event. */
   readonly output?: string;
 }
 
@@ -46,7 +46,7 @@ export interface EventSentence {
   readonly node?: string;
   /** Starts with the node's name, if `node` is set. */
   readonly text: string;
-  /** Extra notes, which `inWords` appends in brackets. */
+  /** Extra details, such as `after 2s`, that are shown in brackets after the text. */
   readonly remarks?: readonly string[];
   /** The entry in `remarks` that lists lost messages. */
   readonly loss?: string;
@@ -54,7 +54,7 @@ export interface EventSentence {
   readonly isFault?: boolean;
   /** Whether the sentence describes writes that a protocol node lost in a crash. */
   readonly isLostWrite?: boolean;
-  /** The explicit transaction that this step belongs to. `waits` is true if the step blocks on a lock. */
+  /** The SQL transaction that the sentence is about. `waits` is true if it is blocked on a lock. */
   readonly transaction?: { readonly name: string; readonly number: number; readonly waits: boolean };
   /** The id of the call that the sentence describes. */
   readonly call?: string | undefined;
@@ -72,7 +72,7 @@ export interface NodeSentence extends PlacedSentence, PlainSentence {
   readonly node: string;
   /** A structured summary of the messages that `loss` reports as lost. */
   readonly lost?: Gist;
-  /** The remark about a late or duplicate message. Only used to compare sentences. */
+  /** Text such as `late, sent at #12` for a reordered or duplicated message. Also included in `remarks`. */
   readonly arrival?: string;
 }
 

@@ -1,4 +1,4 @@
-/** Builds plain JSON tables of the nodes' state fields, for protocols whose narrators don't provide a grid. */
+/** Builds plain JSON tables of the nodes' state fields, for protocols with no specialized view such as a Raft log. */
 import type { StatePath, World } from '@barksim/sim-core/internal';
 import { formatPath } from '../rendering/paths.ts';
 import { cutAtBorders, describeKey, describeValue, isObject, partsOf } from '../rendering/short-values.ts';
@@ -63,7 +63,7 @@ const MAX_ROWS = 12;
 const MAX_FIELDS = 24;
 const MAX_ITEMS = 8;
 const MAX_DEPTH = 3;
-/** Maximum text lengths. Entries get much more room, because they are compared by their text. */
+/** Maximum text lengths. Collection entries get more room, because truncation could make different ones look equal. */
 const WIDTHS = { value: 120, entry: 1_000 };
 
 export class RunFields {
@@ -108,8 +108,8 @@ export class RunFields {
   }
 
   /**
-   * Returns the tables for the world's last event. Replays the run only for a boot, because replays are slow in a large
-   * cluster.
+   * Returns the tables as of the event that just ran. Replays are slow in a large cluster, so this only replays the run
+   * if a node booted in that event.
    */
   tablesAt({ eventCount, nodes }: World): FieldTable[] {
     const { index, header, lines, change } = this.#model.timeline.eventAt(eventCount);

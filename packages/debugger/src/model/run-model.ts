@@ -39,7 +39,7 @@ export interface EventReasons {
   readonly cause?: Cause | undefined;
   /** The events that last modified the state that the handler read. */
   readonly writes: readonly StateWrite[];
-  /** The chain of causes, minus routine events such as acks. Replaces `cause` and `writes` if the reads are unknown. */
+  /** Earlier events that led to this one, minus acks and the like. Only filled if `cause` and `writes` can't be. */
   readonly origins: readonly number[];
 }
 
@@ -56,7 +56,7 @@ interface Link {
 /** One complete replay of a run. */
 interface Recording {
   readonly run: ReplayedRun;
-  /** The world at the violation and at the end, by event. */
+  /** Node and fault state at the violation and at the end of the run, keyed by event index. */
   readonly endings: ReadonlyMap<number, Ending>;
   readonly collector: ActivityCollector;
 }
@@ -102,7 +102,7 @@ export class RunModel {
   readonly timeline: Timeline;
   readonly nodes: RunNodes;
   readonly violation: ReportedViolation | undefined;
-  /** The time at which the activity ends. */
+  /** The virtual time up to which `activity` was collected. */
   endMicros: Micros;
   #recording: Recording | undefined = undefined;
   /** Cached batches of events, keyed by their first index. */
@@ -115,7 +115,7 @@ export class RunModel {
   /** `wantsOrigin` selects the events for which calls are traced back to their source lines. */
   constructor(timeline: Timeline, violation = timeline.violation, wantsOrigin?: ActivityListener['wantsOrigin']) {
     this.#wantsOrigin = wantsOrigin;
-    // State machines have no activity.
+    // Only state machines support checkpoints, and they make no calls, so there is nothing to collect.
     if (timeline.hasCheckpoints) this.#activity = new ActivityCollector().finish();
     this.timeline = timeline;
     this.nodes = new RunNodes(timeline.scenario, timeline.plan, timeline.bug);

@@ -22,11 +22,11 @@ const READABLE = /^[\t\n\r -~]+$|\{[ -~]+\}|[ -~]{4,}/g;
 const MAX_PARTS = 4;
 
 export class RunNodes {
-  /** Indexed by node. */
+  /** Indexed by node id. */
   readonly names: readonly string[];
-  /** See `NodeKind.isBlackBox`. */
+  /** The names of the nodes whose code barksim can't inspect, such as Linux servers. See `NodeKind.isBlackBox`. */
   readonly blackBoxes: readonly string[];
-  /** Whether black boxes also print this kind of line in normal runs. False if the scenario has no profiling run. */
+  /** Whether Linux servers also print this kind of log line without faults. Returns false if that is unknown. */
   readonly isUsualLine: (kind: string) => boolean;
   /** The first error from each node's narrator. */
   readonly narratorProblems = new Map<string, string>();
@@ -50,7 +50,7 @@ export class RunNodes {
     return this.#narrators.get(node) ?? {};
   }
 
-  /** Whether the node is a black box that reports its state to a kit by printing it. */
+  /** Whether the node is a native program whose protocol state, such as its Raft term, is parsed from its output. */
   printsState(node: string): boolean {
     return this.blackBoxes.includes(node) && this.narratorOf(node).replica !== undefined;
   }

@@ -33,13 +33,13 @@ import { isTurningPoint } from './turning-points.ts';
 export interface RunOverview {
   readonly nodeNames: readonly string[];
   /**
-   * The nodes to show in a large cluster: first the marked event's nodes, then those involved in the violation, and
-   * then any others in the story.
+   * The nodes to show in a large cluster, most relevant first: the nodes in the event that likely contains the bug,
+   * then the nodes involved in the violation, and then any others in the story.
    */
   readonly storyNodes: readonly string[];
   /** Consecutive events. The first one is the start of the run, unless the run is very long. */
   readonly events: readonly OverviewEvent[];
-  /** Each node's phases, indexed by node id. */
+  /** When each node was up, down, paused, a leader or a candidate. Indexed by node id. */
   readonly phases: readonly (readonly NodePhase[])[];
   /** Changes to each node's term, role and log, indexed by node id. Empty unless the narrator defines `replica`. */
   readonly replicas: readonly (readonly ReplicaChange[])[];
@@ -71,12 +71,12 @@ export interface ReplicaChange {
 export interface HoldingsChange {
   /** Index of the event that made the change. */
   readonly since: number;
-  /** Null while the narrator reports no holdings for the node. */
+  /** The versioned items that the node stores, or null if its narrator can't list them. */
   readonly holdings: readonly HeldItem[] | null;
 }
 
 export interface NodePhase {
-  /** Index of the first event. The phase lasts until the next one. */
+  /** Index of the event that starts this phase. It lasts until the node's next phase. */
   readonly since: number;
   /** `leader` and `candidate` come from the node's narrator. */
   readonly kind: 'up' | 'down' | 'paused' | 'leader' | 'candidate';
@@ -102,7 +102,7 @@ const MAX_EVENTS = 200_000;
  * because any event might then matter.
  */
 const MAX_NARRATED = { withStory: 5_000, withoutStory: 50_000 };
-/** If a run has fewer turning points than this, less important sentences are shown too. */
+/** If a run has fewer major events (such as elections) than this, the overview highlights lesser events too. */
 const MIN_TURNING_POINTS = 5;
 
 /**

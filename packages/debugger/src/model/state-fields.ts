@@ -8,7 +8,7 @@ import type { NodeChange, ReplayedEvent, ReplayedRun } from './replayed-events.t
 import { changesBetween, isWorthShowing, type ValueDifference } from '../rendering/short-texts.ts';
 
 export interface StateField {
-  /** Relative to `ownState`. Each property of a record with fixed keys is its own field, such as `metadata.epoch`. */
+  /** The path within `ownState`. Records with fixed keys are split into one field per key, like `metadata.epoch`. */
   readonly path: StatePath;
   /** A `log` is an array, or a record or Map with numeric keys. A `tick` field only measures time. */
   readonly kind: 'constant' | 'rare' | 'frequent' | 'log' | 'tick';
@@ -22,7 +22,7 @@ interface Step {
   readonly differences: readonly ValueDifference[];
 }
 
-/** The nodes of one kind. */
+/** The states and state changes seen on all nodes in a group, such as `broker1` to `broker3`. */
 interface Group {
   readonly states: Set<unknown>;
   readonly steps: Step[];
@@ -32,7 +32,7 @@ interface Group {
 const MAX_FIELD_DEPTH = 3;
 /** A field is rare if it changes at most `count` times, or in at most `share` of the events. */
 const RARE = { count: 12, share: 0.05 };
-/** A tick field must be changed by at least `count` timer events, and by at least `share` of all timer events. */
+/** To count as a tick counter, a field must change in at least `count` timer events, and in `share` of them all. */
 const TICK = { count: 4, share: 0.1 };
 
 /** Returns the values that a process exposes, or the whole state of a state machine. */

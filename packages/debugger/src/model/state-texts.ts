@@ -33,9 +33,9 @@ export interface Handling {
   /** Whether `header` is an earlier event whose handler has now resumed after disk I/O. */
   readonly isResumed?: boolean;
   readonly sent?: readonly TraceLine[];
-  /** What the handler wrote to disk, in the format of `Accesses.diskWrites`. */
+  /** The handler's disk writes, in the format of `Accesses.diskWrites`. */
   readonly diskWrites?: ReadonlySet<string> | undefined;
-  /** The values that the story is about. Their changes are preferred, even if they happen on every tick. */
+  /** State paths that are relevant to the violation. Changes to them take priority, even if they are frequent. */
   readonly followed?: readonly StatePath[];
 }
 
@@ -136,7 +136,7 @@ export class StateTexts {
     return [...wholes.values()].sort((a, b) => rankOf(a) - rankOf(b));
   }
 
-  /** Widens a difference to the enclosing list or small record, if that reads better. */
+  /** Replaces a change to one item with a change to its whole list or record, if that is easier to read. */
   #widen(change: NodeChange, difference: ValueDifference, all: readonly ValueDifference[]): ValueDifference {
     const field = this.#fields.at(change.node, difference.path);
     const changeAt = (path: StatePath): ValueDifference => ({
@@ -236,7 +236,7 @@ export class StateTexts {
   }
 }
 
-/** Whether `path` overlaps a followed path. For a process, followed paths include the `exposed` prefix. */
+/** Whether `path` overlaps any path in `followed`, with or without the `exposed` prefix that processes use. */
 function isAmong(path: StatePath, followed: readonly StatePath[]): boolean {
   return followed.some((other) => overlaps(path, other) || overlaps(['exposed', ...path], other));
 }

@@ -1,9 +1,9 @@
-/** Reads the structured facts attached to trace lines and violations, so that nothing has to parse their text. */
+/** Reads facts, the structured data attached to trace lines and violations, so that nothing has to parse text. */
 import type { EngineFact, EventLines, Micros, ReportedViolation, TraceFact } from '@barksim/sim-core';
 import type { CallSubject, QuerySubject, SessionFact, SessionSubject, SqlSession } from '@barksim/wire';
 import type { RunCall } from './run-activity.ts';
 
-/** The fact types that the debugger understands. It ignores all others. */
+/** The kinds of structured trace data that the debugger understands. It ignores all others. */
 export type KnownFact = EngineFact | CallSubject | SessionFact | SessionSubject | QuerySubject;
 
 interface WithFact {
@@ -12,7 +12,7 @@ interface WithFact {
 
 type FactOfType<Type> = Extract<KnownFact, { readonly type: Type }>;
 
-/** Returns a line's fact if it is of one of the given types. */
+/** Returns the structured data attached to a trace line, if it has one of the given types. */
 export function factOf<Type extends KnownFact['type']>(
   { fact }: WithFact,
   ...types: readonly Type[]
@@ -64,7 +64,7 @@ export function sessionFactOf(line: WithFact): SessionFact | undefined {
 /** Identifies an explicit transaction. */
 export type TransactionKey = `${number} ${string}`;
 
-/** Returns the fact's own transaction, followed by any transactions that it is waiting for. */
+/** Returns a SQL session's current transaction, followed by any transactions whose locks it is waiting for. */
 export function transactionsOf(fact: SessionFact | undefined): TransactionKey[] {
   return fact === undefined ? [] : keysOf([fact.session, ...(fact.type === 'lock-wait' ? fact.holders : [])]);
 }
@@ -85,7 +85,7 @@ function keysOf(sessions: readonly SqlSession[]): TransactionKey[] {
   );
 }
 
-/** Whether a `PlacedNote`'s `problem` is what the violation reports in `seen`. */
+/** Whether the violation message `seen` starts with the first line of the logged error `problem`. */
 export function isProblemOf(seen: string, problem: string | undefined): boolean {
   return problem !== undefined && seen.startsWith(firstLineOf(problem));
 }

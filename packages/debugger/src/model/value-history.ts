@@ -1,4 +1,4 @@
-/** Finds the event that last changed a value in a node's state, or a log, cell or file on its disk. */
+/** Finds the event that last changed a value in a node's memory or on its disk. */
 import { groupByWriter, lookUp, type StatePath, type StateWrite } from '@barksim/sim-core/internal';
 import { listIn } from './message-fates.ts';
 import type { NodeChange, ReplayedEvent } from './replayed-events.ts';

@@ -18,9 +18,9 @@ const PREPOSITIONS: Readonly<Record<string, string>> = { nodes: 'on', node: 'on'
 type Groups = readonly (readonly Target[])[];
 
 interface FaultText {
-  /** Where and how long, such as `to n2 until 2.000000s`. */
+  /** The fault's targets and end time, such as `to n2 until 2.000000s`. */
   readonly scope: string;
-  /** The other fields, such as `extra delay of each message: 126ms`. */
+  /** The fault's remaining parameters, such as `extra delay of each message: 126ms`. */
   readonly remarks: string[];
 }
 
@@ -50,7 +50,7 @@ export function describeFault(
   return { scope: scope.join(' '), remarks };
 }
 
-/** Puts the remarks in parentheses after the scope. */
+/** Joins the parts into one string, such as `to n2 until 2.000000s (probability 5%)`. */
 export function joinFaultText({ scope, remarks }: FaultText): string {
   const details = remarks.join('; ');
   return scope === '' || details === '' ? scope + details : `${scope} (${details})`;

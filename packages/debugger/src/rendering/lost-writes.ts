@@ -7,7 +7,7 @@ import { describeValue } from './short-values.ts';
 
 const MAX_PARTS = 3;
 
-/** Returns the text that follows the node's name. Lists every file, combining repeated writes to the same file. */
+/** Returns text such as `loses unsynced writes: 12 bytes of wal`. Repeated writes to a file are combined. */
 export function describeLostWrites(writes: readonly LostWrite[]): string {
   const folded = new Map<string, LostWrite[]>();
   for (const write of writes) {

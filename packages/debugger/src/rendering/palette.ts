@@ -3,11 +3,11 @@ import pc from 'picocolors';
 
 /** The functions that color a report's text. */
 export interface Style {
-  /** Violations, losses and differences. */
+  /** Highlights violations, lost data and other problems. */
   readonly bad: (text: string) => string;
-  /** Headings. */
+  /** Emphasizes headings. */
   readonly strong: (text: string) => string;
-  /** Secondary text. */
+  /** Dims secondary text. */
   readonly faint: (text: string) => string;
 }
 

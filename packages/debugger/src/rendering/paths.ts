@@ -45,7 +45,7 @@ export function parsePath(text: string): PathStep[] | undefined {
   return steps;
 }
 
-/** Returns the possible next steps of a path, for completion and error messages. */
+/** Returns the keys that a path can use to descend into `value`, for tab completion and error messages. */
 export function stepsFrom(value: unknown): string[] {
   if (typeof value !== 'object' || value === null) return [];
   if (value instanceof Map) return [...value.keys()].map(String);
@@ -55,7 +55,7 @@ export function stepsFrom(value: unknown): string[] {
 
 export type Mask = <Value>(value: Value) => Value;
 
-/** Masks the value at a path. The last field name might be the only sign that the value is a credential. */
+/** Redacts credentials in `value`. The path is needed because a field name like `password` may be the only clue. */
 export function maskAt(mask: Mask, path: readonly unknown[], value: unknown): unknown {
   const name = path.findLast((step) => typeof step === 'string') ?? '';
   return mask({ [name]: value })[name];

@@ -7,9 +7,9 @@ export interface ValueOptions {
   /** Where the value is in its state or message. */
   readonly path?: StatePath;
   readonly ids?: Record<'nameOfValue' | 'nameOfKey', (path: StatePath, id: unknown) => string | undefined>;
-  /** The sentence so far. A long object that already appears in it isn't repeated, unless it is a whole message. */
+  /** The text that precedes the value. A long nested object that already appears there is shortened to `{…}`. */
   readonly said?: string;
-  /** The field or item that contains one of these words is kept. */
+  /** Words that must stay visible. The first field or item that contains one is never omitted. */
   readonly wanted?: readonly string[];
   /** Transforms each string before it is truncated. */
   readonly adapt?: ((text: string) => string) | undefined;
@@ -90,7 +90,7 @@ function listParts(parts: readonly Part[], hidesKeys: boolean, options: ValueOpt
   return [...more(start), ...shown, ...more(parts.length - start - shown.length)].join(', ');
 }
 
-/** Returns the part that contains one of the words, preferring earlier words. */
+/** Returns the first key-value pair that contains one of `words`, trying the words in order. */
 export function findWanted(parts: readonly Part[], words: readonly string[], hidesKeys = false): Part | undefined {
   const matches = words.map((word) => parts.find((part) => hasWord(hidesKeys ? part[1] : part, word)));
   return matches.find((part) => part !== undefined);

@@ -19,7 +19,7 @@ export interface LineStyle {
   readonly palette: Palette;
   /** Maximum number of characters in a line. */
   readonly width: number;
-  /** Indexed by node. Faults refer to nodes by index. */
+  /** Node names, indexed by the node ids that faults use. */
   readonly nodeNames: readonly string[];
   /** Returns a node-specific description of a message or timer, or undefined to show its raw fields. */
   readonly describe?: ((payload: unknown, node: string) => string | undefined) | undefined;
@@ -166,6 +166,6 @@ function wordLine(line: TraceLine, style: LineStyle): Wording {
 /** Describes how a program exited. The result follows the node's name in a sentence. */
 export function describeProgramEnd(end: ProgramEndFact | undefined): string {
   if (end?.type === 'disk-error') return `stops after a disk error: ${end.message}`;
-  // The fact can be missing if someone edited the failure file.
+  // The exit details can be missing if someone edited the failure file.
   return end === undefined ? 'exits' : `exits with code ${end.code}`;
 }

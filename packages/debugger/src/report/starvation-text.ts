@@ -1,11 +1,11 @@
 /** Describes possible reasons why the nodes didn't converge after their faults were healed. */
 import { formatMicros, type NodeCycle, type Starvation, type UndeliveredMessages } from '@barksim/sim-core';
 
-/** Maximum number of findings per kind. */
+/** Maximum number of lines for each kind of problem: undelivered messages, unfired timers and loops. */
 const MAX_LINES = 6;
 const MAX_STEPS = 8;
 
-/** Returns one line per finding. */
+/** Returns one line for each undelivered message type, timer that never fired, and node stuck in a loop. */
 export function describeStarvation({ undelivered, unfired, cycles }: Starvation): string[] {
   const lines = [
     ...undelivered.slice(0, MAX_LINES).map(undeliveredText),

@@ -4,14 +4,14 @@ import type { Style } from '../rendering/palette.ts';
 import { printable } from '../rendering/printable.ts';
 import { wrapped } from '../rendering/wrapped.ts';
 
-/** Describes where to look, such as `event 22 on shop, in its handler for POST /pay, at src/shop.ts:41`. */
+/** Formats a suspected bug location, such as `event 22 on shop, in its handler for POST /pay, at src/shop.ts:41`. */
 export function nameFocus({ eventIndex, node, handler, place }: Focus): string {
   const inHandler = handler === undefined ? '' : `, in its handler for ${handler}`;
   const atLine = place === undefined ? '' : `, at ${place.file}:${place.line}`;
   return printable(`event ${eventIndex} on ${node}${inHandler}${atLine}`);
 }
 
-/** Describes where to look and, for a race, the competing read. The story must have a focus. */
+/** Returns the text of a report's `look at` line, with both locations for a race. `focus` must be set. */
 export function describeFocus({ focus, rival }: Story): string {
   return nameFocus(focus!) + (rival === undefined ? '' : `; it races with ${nameFocus(rival)}`);
 }

@@ -6,7 +6,7 @@ const MIN_LANE_WIDTH = 3;
 /** The default lane width. Lanes are widened only to fit long node names. */
 const USUAL_LANE_WIDTH = 7;
 const MAX_LANE_WIDTH = 10;
-/** Minimum number of columns that the sentences need. */
+/** Minimum number of terminal columns to leave for the event descriptions. */
 const MIN_TEXT_WIDTH = 30;
 
 type Paint = (text: string) => string;
@@ -17,7 +17,7 @@ export class Lanes {
   /** The width of each lane, or 0 if there is no room for lanes. */
   readonly #laneWidth: number;
 
-  /** `width` is the number of columns for lanes and sentences. */
+  /** `width` is the number of terminal columns that the diagram and the event descriptions share. */
   constructor(nodes: readonly string[], palette: Palette, width: number) {
     const room = Math.floor(Math.min(width / 2, width - MIN_TEXT_WIDTH) / nodes.length);
     this.#nodes = nodes;

@@ -41,10 +41,10 @@ interface EventRows {
 
 /** The lines above the events: run name, violation and node names. */
 const HEADER_HEIGHT = 3;
-/** The separator line and the footer. */
+/** The number of rows taken up by the separator line and the footer. */
 const OTHER_HEIGHT = 2;
 const MIN_DETAILS_HEIGHT = 4;
-/** Past this event, `why` runs only when the user presses `w`, because it replays too much to run on every key. */
+/** Past this event index, causes are only shown when the user presses `w`, because finding them is too slow. */
 const LAST_EVENT_WITH_WHY = 1_000;
 
 const KEYS = [
@@ -75,7 +75,7 @@ const LINE_COMMANDS_BY_KEY = new Map(
 );
 
 export class RunView {
-  /** Called when a line command makes progress or finishes. An `error` indicates a bug in barksim. */
+  /** Called when an async command, such as a line step, progresses or ends. An `error` means a bug in barksim. */
   onChange: ((error?: Error) => void) | undefined;
   readonly #cursor: DebugCursor;
   readonly #lines: LineDebugger;
@@ -84,7 +84,7 @@ export class RunView {
   readonly #prompt: CommandPrompt;
   readonly #description: string;
   readonly #all: EventRows;
-  /** Undefined if the run has no violation. */
+  /** The rows for the failure's story. Undefined if the run has no violation. */
   readonly #story: EventRows | undefined;
   readonly #storyNodes: readonly string[] = [];
   /** Explains why the view opened at this position. Cleared after the first move. */
@@ -98,7 +98,7 @@ export class RunView {
   #details: { readonly event: number; readonly lines: readonly string[] } | undefined;
   /** The lower pane's scroll offset, in lines. */
   #scrolled = 0;
-  /** The progress message, while a line command is running. */
+  /** The progress message, while an async command such as a line step is running. */
   #progress: string | undefined;
 
   /** `description` is the title shown on the first line. */
@@ -264,7 +264,7 @@ export class RunView {
     );
   }
 
-  /** Shows a line command's output, followed by the local variables if it moved to a new line. */
+  /** Shows an async command's output, followed by the local variables if it moved to a new source line. */
   async #showLater(later: Promise<CommandAnswer>): Promise<void> {
     const before = this.#cursor.stop;
     const { lines } = await later;

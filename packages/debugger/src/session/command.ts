@@ -16,7 +16,7 @@ export interface CommandContext {
 export interface Command {
   /** The name and its short forms. */
   readonly names: readonly [string, ...string[]];
-  /** For example `step [n]`. */
+  /** The syntax shown in help, such as `step [n]`. */
   readonly usage: string;
   /** Maximum number of words after the name. Default: no limit. */
   readonly maxWords?: number;

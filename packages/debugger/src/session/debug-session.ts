@@ -41,7 +41,7 @@ export class DebugSession {
     return [
       `${printable(nameTarget(target))}: ${totalEvents} events.`,
       ...(violation === undefined ? ['No property was violated in this run.'] : []),
-      // Without a focus, `showPosition` already prints the violation.
+      // If the debugger opens at the violation, `showPosition` already prints it.
       ...(violation !== undefined && cursor.focus !== undefined ? describeViolation(violation, this.#context) : []),
       ...this.describeChanges(target),
       ...explanation,
@@ -49,7 +49,7 @@ export class DebugSession {
     ];
   }
 
-  /** Moves to the marked handler's first line and shows it. Returns undefined if there is no line to look up. */
+  /** Moves to the first line of the report's `look at` handler and shows it. Returns undefined if there's no need. */
   enterHandler(): Promise<CommandAnswer> | undefined {
     const { cursor, lines, style } = this.#context;
     if (!lines.needsFocusLine) return undefined;

@@ -1,4 +1,4 @@
-/** Opens a failure at its focus, the place that the report says to look at. All front ends use this. */
+/** Positions the debugger at the location on the report's `look at` line. All front ends use this. */
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import { nameFocus } from '../report/story-text.ts';
 import { storyModelOf } from '../story/origin-budget.ts';
@@ -11,7 +11,7 @@ export interface OpeningOptions {
 }
 
 /**
- * Moves the cursor to the focus, or to the violation if the story has none. Returns sentences that explain the
+ * Moves to the report's `look at` location, or to the violation if there isn't one. Returns sentences that explain the
  * position. A run without a violation stays at its start.
  */
 export function openAtFocus(cursor: DebugCursor, target: DebugTarget, { toViolation }: OpeningOptions): string[] {

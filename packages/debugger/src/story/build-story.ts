@@ -14,12 +14,12 @@ import { findHealthyCalls } from './remarks/first-difference.ts';
 import { describeHealing, describeInterventions } from './sentences/describe-faults.ts';
 
 /**
- * The event limit for clusters of real servers. Their heartbeats would use up `MAX_EVENTS` in 30 s, leaving the faults
- * out of the story.
+ * How many events a story covers in a cluster of Linux servers. Heartbeats alone would use up `MAX_EVENTS` in 30 s,
+ * leaving earlier faults out of the story.
  */
 const MAX_EVENTS_OF_CLUSTER = 20 * MAX_EVENTS;
 
-/** A story whose lines link to the calls and faults they describe. Remarks are already included in the text. */
+/** A story whose lines also identify the calls, faults and source lines that they describe. */
 export interface LinkedStory extends Story {
   readonly lines: readonly PlacedSentence[];
 }
@@ -78,7 +78,7 @@ export type StoryOptions = Pick<Failure, 'foundIn'>;
 
 export interface BuiltStory {
   readonly story: LinkedStory;
-  /** All events that the story covers. */
+  /** Descriptions of all the events considered for the story, including the ones it leaves out. */
   readonly narration: Narration;
   /** Returns the story's events, with their sentences attached. */
   chosenEvents(): TracedEvent[];
@@ -120,7 +120,7 @@ export function buildStory(model: RunModel, { foundIn }: StoryOptions = {}): Bui
   return { story, narration, chosenEvents: () => narration.describeEvents(all).filter(({ isMinor }) => !isMinor) };
 }
 
-/** Returns how many events to cover, so as to include the last fault and any conflicting event, like a lost write. */
+/** Returns how many events the story looks back, aiming to include the last fault and the violation's `evidence`. */
 function countCoveredEvents({ violation, nodes, timeline }: RunModel): number {
   const { eventIndex, atMicros, evidence = eventIndex } = violation!;
   if (nodes.blackBoxes.length > 0) return MAX_EVENTS_OF_CLUSTER;
@@ -153,10 +153,7 @@ function gatherFacts(steps: Steps, isShrunk: boolean): FailedRun {
   };
 }
 
-/**
- * Whether a fact adds anything to `steps`, which already cover protocol datagrams, state machine notes and client
- * operations.
- */
+/** Returns false for datagrams, state machine notes and client operations that `steps` already describes. */
 function addsInformation(fact: Fact, steps: Steps): boolean {
   if (callOf(fact)?.isDatagram) return !steps.showsState(fact.node);
   if (fact.kind !== 'note' && fact.kind !== 'output') return true;

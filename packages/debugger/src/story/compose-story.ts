@@ -1,4 +1,4 @@
-/** The story engine for all kinds of nodes. It walks back from a violation and describes the facts that led to it. */
+/** Composes a story for any kind of node, by walking back from the violation and describing what led to it. */
 import { formatMicros, type Story } from '@barksim/sim-core';
 import type { RunCall } from '../model/run-activity.ts';
 import type { EventSentence, PlacedSentence } from '../model/run-event.ts';
@@ -29,7 +29,7 @@ import type { OrderedLine } from './sentences/call-lines.ts';
 import { stepLines } from './sentences/step-lines.ts';
 import { StoryWriter } from './sentences/story-writer.ts';
 
-/** The walk stops at this many lines. Each step counts as one line, even if its narrator writes several. */
+/** Stop adding causes once the story has this many lines. A handler call counts as one, however long its text is. */
 const MAX_LINES = 19;
 /**
  * A shrunk run's story includes all its faults if there are at most `shown`. Only the first `counted` faults count
@@ -47,7 +47,7 @@ export interface FailedRun extends FactsOfRun {
 
 export interface ComposedStory extends Pick<Story, 'overlap' | 'focus' | 'rival'> {
   readonly lines: readonly PlacedSentence[];
-  /** The values that the violation reports. */
+  /** The ids or numbers in the violation's message, such as `id24`. */
   readonly values: readonly string[];
 }
 
@@ -57,7 +57,7 @@ export function composeStory(run: FailedRun): ComposedStory {
   const endMicros = steps?.model.endMicros ?? atMicros;
   const causes = new Causes(run, steps);
   const { values } = causes;
-  // A protocol violation or a black box crash isn't triggered by a reply.
+  // Replies don't explain a violation on a protocol node or a Linux server.
   const ending = violation.nodes.every((node) => causes.isExplainedByCalls(node)) ? findEnding(facts, violation) : [];
   const losses = findLastLosses(activity, endMicros);
   const difference = healthyCalls && findFirstDifference(facts, healthyCalls, values);
@@ -122,7 +122,7 @@ export function composeStory(run: FailedRun): ComposedStory {
   };
 }
 
-/** Returns the faults to show regardless of the chain. In a shrunk run that is all of them, unless there are many. */
+/** Returns the faults to show even without a known link to the violation. After shrinking, that's usually all. */
 function findNeededFaults({ facts, isShrunk }: FailedRun, losses: readonly Loss[]): Fact[] {
   const faults = facts.filter(isFault);
   // A single planned fault can hit a large number of calls.
@@ -132,7 +132,7 @@ function findNeededFaults({ facts, isShrunk }: FailedRun, losses: readonly Loss[
   return faults.filter(({ broken }) => losses.some(({ connection }) => broken?.includes(connection)));
 }
 
-/** Returns the faults and any later output if they fit in a few lines. They can explain what the chain misses. */
+/** Returns the faults and any later output if they fit in a few lines, in case the search missed a cause. */
 function findFewNotes({ facts, steps, blackBoxes }: Causes): Fact[] {
   const faults = facts.filter(isFault);
   const printed = facts.filter((fact) => fact.kind === 'output' && isRemark(fact) && !blackBoxes.includes(fact.node));
@@ -142,7 +142,7 @@ function findFewNotes({ facts, steps, blackBoxes }: Causes): Fact[] {
   return notes.length > 0 && notes.length + faults.length <= MAX_NOTES ? [...faults, ...notes] : [];
 }
 
-/** Returns a line if the first difference is a call that this run never made. */
+/** Returns a story line if this run first differs from the fault-free run by skipping a call. */
 function missingCallLines(difference: Difference | undefined, facts: readonly Fact[]): OrderedLine[] {
   if (difference?.omittedBy === undefined) return [];
   const { atMicros, mentions = [] } = difference;
@@ -153,8 +153,8 @@ function missingCallLines(difference: Difference | undefined, facts: readonly Fa
 }
 
 /**
- * Points out a reported value that is missing from a reply. Skips values that don't appear in any call, because they
- * may be encoded.
+ * Points out a value that the violation mentions and that is missing from a reply. Skips values that don't appear in
+ * any call, because they may be encoded.
  */
 function describeMissingValue(fact: CallFact, { values, facts }: Causes): EventSentence | undefined {
   const body = (fact.end && fact.call.end!.reply?.body) ?? '';

@@ -13,7 +13,7 @@ import { composeStory } from './compose-story.ts';
 import { FREE_ORIGINS, listFacts, MAX_EVENTS } from './facts/facts.ts';
 import { listLastCalls } from './remarks/lost-connections.ts';
 
-/** How many events before a call to start capturing, because the caller might first wait for a connection. */
+/** Start capturing stack traces this many events before a call, since the caller may first wait for a connection. */
 const LEAD_EVENTS = 50;
 
 /**

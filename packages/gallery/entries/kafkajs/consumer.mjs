@@ -11,7 +11,7 @@ for (let i = 0; i < 20; i += 1) await producer.send({ topic: 'orders', messages:
 await producer.disconnect();
 
 const watchdog = setTimeout(() => {
-  console.log('is still waiting, although Kafka is healthy and has more messages');
+  console.log('still waiting, although Kafka is healthy and has more messages');
   always(false, 'the consumer recovers', 'no message for 60 seconds');
 }, 60_000);
 

@@ -3,7 +3,7 @@ import { always } from 'barksim/inside';
 import zookeeper from 'node-zookeeper-client';
 
 const watchdog = setTimeout(() => {
-  console.log('is still waiting, although the server is healthy');
+  console.log('still waiting, although the server is healthy');
   always(false, 'the client recovers', 'no read has succeeded for 30 seconds');
 }, 30_000);
 

@@ -3,7 +3,7 @@ import { always } from 'barksim/inside';
 import rhea from 'rhea';
 
 const watchdog = setTimeout(() => {
-  console.log('is still waiting, although the broker is healthy');
+  console.log('still waiting, although the broker is healthy');
   always(false, 'the client recovers', 'no message for 20 seconds');
 }, 20_000);
 

@@ -27,7 +27,7 @@ export function createInside(guest: Guest): Inside {
       guest.probe.countAction();
       guest.use(({ probe }) => {
         const wrong = readAlways(condition, name, seen, locate);
-        probe.always(wrong === undefined, name, name, `${wrong} on ${guest.hostName}`);
+        probe.always(wrong === undefined, name, name, wrong ?? '');
       });
     },
     async attempt<Result>(call: () => Result): Promise<Awaited<Result>> {

@@ -327,7 +327,7 @@ describe('a failure', () => {
       'loses the rename of a.tmp to a, because the directory was not synced: a had `new` and now has `old`',
     ],
     [`fs.closeSync(fs.openSync('b', 'wx'))`, 'loses the creation of b, because the directory was not synced: b had no'],
-    [`fs.rmSync('a')`, 'loses the deletion of a, because the directory was not synced: a is back, with `old`'],
+    [`fs.rmSync('a')`, 'loses the deletion of a, because the directory was not synced: a reappears with `old`'],
     [`fs.writeFileSync('a.tmp', 'new'); fs.renameSync('a.tmp', 'a')`, 'loses unsynced writes: a had `new`'],
   ])('caused by a power loss after %s shows what was lost', async (code, loss) => {
     const app = `import fs from 'node:fs';

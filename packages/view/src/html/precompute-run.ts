@@ -87,8 +87,8 @@ export function precomputeRun(
 }
 
 /**
- * Whether the timeline reproduces the saved run. Fingerprints cover whole runs, but a timeline may stop early, either
- * during overtime or when a built-in rule is violated. In that case, the violations are compared instead.
+ * Whether the timeline reproduces the saved run. Fingerprints cover whole runs, but a timeline may stop early after a
+ * missed deadline or a built-in rule's violation. In that case, the violations are compared instead.
  */
 function isSameRun(saved: SavedRun, timeline: Timeline): boolean {
   const isShorter = saved.violation?.title !== undefined || endsInOvertime(timeline, saved);
@@ -102,7 +102,7 @@ function endsInOvertime({ totalEvents }: Timeline, { violation, events }: SavedR
   return violation !== undefined && totalEvents > violation.eventIndex && totalEvents < events;
 }
 
-/** Returns a story line explaining that the page stops partway through the saved run's overtime, if it does. */
+/** Returns a story line saying that the saved run kept waiting after the page's last event, if it did. */
 function describeOmission(timeline: Timeline, saved: SavedRun): StoryLine[] {
   if (!endsInOvertime(timeline, saved)) return [];
   const { eventIndex, atMicros } = saved.violation!;

@@ -39,7 +39,7 @@ export function listPlaces({ activity, events, violation }: RunOverview): EventP
   ].sort((left, right) => left.eventIndex - right.eventIndex);
 }
 
-/** Returns the files that the story points to. Stories are untrusted, so only project and built-in files qualify. */
+/** Returns the files on the report's `look at` line. Failure files are untrusted, so outside paths are dropped. */
 export function filesOfFocus(story: Story | undefined): string[] {
   const files = [story?.focus, story?.rival].flatMap((focus) => focus?.place?.file ?? []);
   return files.filter((file) => isBuiltIn(file) || !(path.isAbsolute(file) || path.normalize(file).startsWith('..')));

@@ -3,7 +3,7 @@
 /** Sizes are in rem, so that they scale with the user's font size. */
 const TIME_WIDTH = 8;
 const LANE_STEP = { onPhones: 1.3, min: 1.9, max: 7.5 };
-/** Lanes narrower than this show only the node's name. */
+/** The minimum lane width, in rem, for showing a node's status below its name. */
 const MIN_DESCRIBED_STEP = 5;
 const NAME_GAP = 0.9;
 const HEADS = { compact: 1.9, usual: 2.8, maxUpright: 7 };

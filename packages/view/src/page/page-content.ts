@@ -21,16 +21,16 @@ export interface ShownRun {
   readonly sources: readonly SourceFile[];
   /** The code that ran in the story's events. */
   readonly handlers?: readonly HandlerTrace[];
-  /** The run itself, if the page cannot execute it. */
+  /** The run's recorded events, if the browser can't execute the run itself. */
   readonly precomputed?: PrecomputedRun;
   /** Set instead of `precomputed` if the seed failed to reproduce the run. */
   readonly different?: DifferentRun;
 }
 
 export interface PrecomputedRun extends Omit<OpenRun, 'id'> {
-  /** Details of the last events. */
+  /** State changes, causes and payloads for the run's last events. Earlier events are omitted to save space. */
   readonly details: readonly EventDetails[];
-  /** The field tables, which cover the events from index `first` onward. */
+  /** Tables of the nodes' state fields, covering the events from index `first` onward. */
   readonly fields?: { readonly first: number; readonly tables: readonly FieldTable[] };
   /** Source locations, sorted by event. */
   readonly places: readonly EventPlace[];

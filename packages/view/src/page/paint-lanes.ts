@@ -10,9 +10,9 @@ import type { TransactionLane } from './transaction-lanes.ts';
 export interface LaneScene {
   readonly run: RunOverview;
   readonly rows: readonly Row[];
-  /** Position of the selected event. */
+  /** The selected event's position in `run.events`. */
   readonly selected: number;
-  /** Indexes of the events that the story points at. */
+  /** Indexes of the events that are highlighted as the likely location of the bug. */
   readonly marked: readonly number[];
   readonly transactions: readonly TransactionLane[];
   /** Horizontal position of each lane. Node lanes come first, followed by transaction lanes. */
@@ -27,7 +27,7 @@ export interface LaneScene {
   readonly font: string;
   /** Whether to hide routine packet losses, and labels that show nothing but the packet type. */
   readonly hidesPackets: boolean;
-  /** Whether the rows already describe the calls, in which case labels longer than their arrows are omitted. */
+  /** Whether the run is shown as requests and replies. If so, labels that are longer than their arrows are omitted. */
   readonly isAboutCalls: boolean;
 }
 
@@ -170,7 +170,7 @@ class LanePainter {
     this.#g.fill();
   }
 
-  /** Draws a node's lane. Phases differ in width and pattern as well as color, for accessibility. */
+  /** Draws a node's lane. States such as leader or down differ in line style as well as color, for accessibility. */
   paintPhases(node: number): void {
     const { run, lanes, height } = this.#scene;
     const phases = run.phases[node]!;

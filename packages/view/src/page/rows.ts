@@ -21,13 +21,13 @@ export interface Choice {
   readonly query: string;
   /** Indexes of additional events whose calls, output or files match the query. */
   readonly found?: ReadonlySet<number>;
-  /** Positions of events to show regardless of the level or query. */
+  /** Positions of hidden events that the user has revealed. They are shown regardless of `level` and `query`. */
   readonly opened: ReadonlySet<number>;
-  /** Indexes of the events that the story points at, even if they have no story line. */
+  /** Indexes of the events highlighted as the likely location of the bug. They are shown at every `level`. */
   readonly marked?: readonly number[];
 }
 
-/** The fraction of spare height that goes above the key events when the page opens. */
+/** When the page opens, this fraction of the unused viewport height goes above the highlighted events. */
 const LEAD_FRACTION = 0.75;
 
 /** Returns one flag per event, indicating whether the event is visible. */
@@ -82,7 +82,7 @@ export function containsAll(text: string, words: readonly string[]): boolean {
   return words.every((word) => content.includes(word));
 }
 
-/** Stacks events and gaps into rows. The initial state at position 0 is never counted as part of a gap. */
+/** Lays out one row per visible event, and one per range of hidden events. Position 0 gets no row if it's hidden. */
 export function arrangeRows(
   isShown: readonly boolean[],
   heightOf: (position: number) => number,
@@ -149,7 +149,7 @@ export function findLastAtMost<T>(items: readonly T[], wanted: number, keyOf: (i
 
 const MAX_KINDS = 3;
 
-/** Summarizes a gap in a service's run, as in `11 events, 2 requests`. Packet and timer counts would just be noise. */
+/** Summarizes a service's hidden events, as in `11 events, 2 requests`. Packet and timer counts would be noise. */
 export function describeServiceGap(
   events: readonly OverviewEvent[],
   { first, last }: Row,
@@ -161,7 +161,7 @@ export function describeServiceGap(
   return counted(to - from + 1, 'event') + (requests === 0 ? '' : `, ${counted(requests, 'request')}`);
 }
 
-/** Summarizes a gap by event type, as in `2 sync` or `11 events: 5 heartbeat, 3 sync, 2 vote, …`. */
+/** Summarizes hidden events by type, as in `2 sync` or `11 events: 5 heartbeat, 3 sync, 2 vote, …`. */
 export function describeGap(events: readonly OverviewEvent[], { first, last }: Row): string {
   const counts = new Map<string, number>();
   for (let position = first; position <= last; position += 1) {

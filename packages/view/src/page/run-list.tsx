@@ -59,7 +59,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
   const shownText = (event: OverviewEvent): string => {
     const level = state.level.value;
     const words = state.words.value;
-    // The focus may be the start of a call that the story only describes on arrival. If so, show just the marker.
+    // "Look here" may point at the start of a call that the story only describes on arrival. Show just the marker.
     const isOnlyMarked = level === 'story' && words.length === 0 && !event.story && marksOf(event).length > 0;
     return isOnlyMarked ? '' : rowTextOf(event, level, words);
   };

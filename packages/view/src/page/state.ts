@@ -26,7 +26,7 @@ export interface Tab {
   readonly sentence?: string;
 }
 
-/** An event that the story points at. */
+/** An event that is highlighted as the likely location of the bug, or as the other side of a race. */
 export interface Mark extends Focus {
   readonly kind: 'focus' | 'rival';
   readonly title: string;
@@ -37,9 +37,9 @@ export class PageState {
   readonly activeTab = signal(0);
   readonly level = signal<Level>('story');
   readonly query = signal('');
-  /** Positions of events that are visible even though the current level would hide them. */
+  /** Positions of events that the user has revealed, even though the current filter would hide them. */
   readonly opened = signal<ReadonlySet<number>>(new Set());
-  /** Position of the selected event. */
+  /** The selected event's position in `run.events`. */
   readonly selected = signal(0);
   readonly details = signal<EventDetails | undefined>(undefined);
   readonly problem = signal('');
@@ -56,7 +56,7 @@ export class PageState {
   });
   /** Whether any node, either a state machine or a process, has a Raft-style term and log. */
   readonly hasLogs = computed(() => hasReplicas(this.run.value));
-  /** The events that the story points at. Prefers the saved story, since a browser can't resolve source lines. */
+  /** The events to highlight. Prefers the saved story's locations, since a browser can't resolve source lines. */
   readonly marks = computed((): Mark[] => {
     const { source, open, isBranch } = this.tab.value;
     const saved = isBranch ? undefined : source.saved.story;
@@ -106,7 +106,7 @@ export class PageState {
     if (this.event.peek() === event) this.details.value = details;
   }
 
-  /** Opens a run at event `index`, which defaults to the focus, the violation, or the first row with grid data. */
+  /** Opens a run at event `index`. Defaults to the "Look here" event, then the violation, then an early event. */
   async openTab(position: number, index?: number): Promise<void> {
     const tab = this.tabs.value[position]!;
     const result = tab.open ?? tab.different ?? (await this.#wait(this.#simulator.open(tab.source.saved)));

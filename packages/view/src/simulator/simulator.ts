@@ -19,7 +19,7 @@ export interface Simulator {
   save(run: number): FailureFile;
 }
 
-/** A run that is ready to display, along with the events that its story points at. */
+/** A run that is ready to display, along with the likely location of its bug. */
 export interface OpenRun extends Pick<Story, 'focus' | 'rival'> {
   readonly id: number;
   readonly run: RunOverview;

@@ -1,7 +1,7 @@
 /** Announces violations and their files as soon as they're found, because the final report may take minutes. */
 import { printable, wrapped } from '@barksim/debugger';
 import type { CampaignProgress, SeedOptions, ViolatingSeed } from '@barksim/fuzzer';
-import { counted } from '@barksim/sim-core';
+import { counted, NO_FAULTS } from '@barksim/sim-core';
 import { failingSeedLine, replayLine, shrinkLine } from '../../output/command-lines.ts';
 import type { Terminal } from '../../output/terminal.ts';
 
@@ -25,8 +25,9 @@ export class EarlyReport {
     if (this.#violations.has(title)) return undefined;
     const terminal = this.#terminal;
     const options = isStrict ? { ...this.#options, strict: true } : this.#options;
+    const run = seed === NO_FAULTS ? 'The fault-free run' : `Seed ${seed}`;
     const text = [
-      `${terminal.errorStyle.bad(`Seed ${seed} fails:`)} ${printable(title)}`,
+      `${terminal.errorStyle.bad(`${run} fails:`)} ${printable(title)}`,
       wrapped(printable(seen.split('\n', 1)[0]!), terminal.width, '  ', '  '),
       `  ${failingSeedLine(terminal, this.#scenario, seed, options)}`,
     ].join('\n');

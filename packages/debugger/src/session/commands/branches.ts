@@ -92,7 +92,7 @@ function faultKindsIn({ faults, interventions = [] }: Plan): string[] {
 
 /**
  * Returns the plan index of the most recently started fault of a kind, or else of the next one. Returns the kind itself
- * if it occurs only in interventions.
+ * for faults that target individual messages or timers, such as `drop`.
  */
 function findFault({ cursor }: CommandContext, kind: string | undefined): number | string {
   const { faults } = cursor.timeline.plan;

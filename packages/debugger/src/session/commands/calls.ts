@@ -15,7 +15,7 @@ const calls: Command = {
   details: [
     'Add words to search nodes, titles, outcomes and bodies.',
     'You can also filter by `failed`, `fault`, `http`, `sql`, `redis` or `file`.',
-    '> marks the most recent call, and ! marks a call hit by a fault. Outcomes are shown even for pending calls.',
+    '> marks the most recent call, and ! marks a call hit by a fault. Pending calls show their eventual outcome.',
     'Calls after the violation, such as retries of a final check, are hidden until you move past it.',
   ],
   examples: ['calls', 'calls job1', 'calls shop failed'],

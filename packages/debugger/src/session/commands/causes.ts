@@ -35,7 +35,7 @@ const why: Command = {
     const shown = [describeAt(context, event)];
     if (origins.length > 0) shown.push(strong('the events that led to it'), ...origins.map(earlier));
     if (cause !== undefined) shown.push(strong(`the event that ${cause.how}`), earlier(cause.index));
-    if (writes.length > 0) shown.push(strong('the events that last changed what its handler read'));
+    if (writes.length > 0) shown.push(strong('the events that last wrote the state it read'));
     for (const { index, paths } of writes.slice(0, WRITES_SHOWN))
       shown.push(earlier(index), `       ${faint(listPaths(paths, PATHS_SHOWN))}`);
     if (writes.length > WRITES_SHOWN) shown.push(`  and ${writes.length - WRITES_SHOWN} earlier events`);

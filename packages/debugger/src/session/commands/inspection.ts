@@ -107,7 +107,7 @@ const state: Command = {
   complete: completePath,
 };
 
-/** Returns the masked value at `path` in a node's state. Throws CommandError if the path doesn't exist. */
+/** Returns the value at `path` in a node's state, with credentials redacted. Throws CommandError if it's missing. */
 export function findValue(
   { cursor }: CommandContext,
   node: DebugNode,
@@ -131,7 +131,7 @@ function describeMissing(root: unknown, steps: readonly (string | number)[], at:
   return `${place} has no ${JSON.stringify(steps[at])}${meant || `: ${known}`}`;
 }
 
-/** Completes a node, then a field of its state. */
+/** Returns tab completions: node names for the first argument, and that node's state fields for the second. */
 export function completePath({ cursor }: CommandContext, words: readonly string[]): readonly string[] {
   if (words.length <= 1) return cursor.vocabulary.nodes;
   const node = cursor.findNode(words[0] ?? '');
@@ -260,7 +260,7 @@ const faults: Command = {
   group: 'inspection',
   summary: "show the run's faults and their status",
   details: [
-    'A role such as leader is replaced by a node when the fault starts.',
+    'If a fault targets a role such as leader, the node is chosen when the fault starts.',
     'Faults without a time target individual messages, timers or operations: #3 means the third, and * means all.',
   ],
   examples: ['faults'],
@@ -298,7 +298,7 @@ export const disk: Command = {
   usage: 'disk [node] [n]',
   maxWords: 2,
   group: 'inspection',
-  summary: "show a node's logs, cells and files, and whether they are durable or damaged",
+  summary: "show what is on a node's disk, and which parts are unsynced or damaged",
   details: [
     'Shows the last n records of each log (default 5). Anything marked "not durable" can be lost in a power failure.',
   ],

@@ -16,14 +16,14 @@ import { shortened } from '../../rendering/values.ts';
 import { CommandError, parseCount, type Command, type CommandContext } from '../command.ts';
 import { listSource, nameOfFile, showPosition } from './show-position.ts';
 
-/** The steps that `back` reverses. */
+/** The line-stepping commands. Each can be reversed with `back`, as in `back over`. */
 export const LINE_STEPS = ['over', 'into', 'out'] as const;
 /** How many source lines to show before and after the current line. */
 const CONTEXT_LINES = { move: 1, frame: 7 };
 
 const SUMMARIES = {
   over: 'go to the next line of this function, even across an await',
-  into: 'go into the function that this line calls, or to the handler of its message',
+  into: 'step into the function that this line calls, or follow the message it sends',
   out: 'go to the next line of the caller',
 };
 

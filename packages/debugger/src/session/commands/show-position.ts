@@ -13,7 +13,7 @@ import { shortened } from '../../rendering/values.ts';
 import type { CommandContext } from '../command.ts';
 
 const DETAIL_LINES = 12;
-/** How many source lines to show before and after the focus line. */
+/** How many source lines to show before and after the highlighted line. */
 const AROUND_FOCUS = 2;
 
 /** Describes the current event, its effects and the fields that it changed. */
@@ -43,7 +43,7 @@ export function showPosition(context: CommandContext): string[] {
   return shown;
 }
 
-/** Shows the source around the cursor's current line, or around its focus. */
+/** Shows the source around the current line, or around the report's `look at` line if the debugger just opened. */
 export function showFocusedLine({ focus, stop }: DebugCursor, style: CallStyle): string[] {
   const node = (stop ?? focus)?.node;
   const place = stop ? { file: nameOfFile(stop.file), line: stop.line } : focus?.place;

@@ -39,13 +39,13 @@ const output: Command = {
   usage: 'output [node] [n]',
   maxWords: 2,
   group: 'inspection',
-  summary: "show a node's last n notes or console messages (default 20)",
+  summary: "show a node's last n log messages (default 20)",
   details: ["Defaults to the current event's node."],
   examples: ['output n2', 'o n2 100'],
   run(context, words) {
     const { cursor, style } = context;
     const node = parseNode(context, words[0]);
-    const count = parseCount(words[1], 20, 1, 'number of notes');
+    const count = parseCount(words[1], 20, 1, 'number of messages');
     const { palette } = style;
     const printed = cursor.model.activity.output.filter(
       (line) => line.node === node.name && line.eventIndex <= cursor.position,

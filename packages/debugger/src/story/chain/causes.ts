@@ -1,4 +1,4 @@
-/** The causal graph behind a story. For each fact, it finds the facts that led to it. */
+/** The causal graph behind a story. It links each fact (a call, fault, log line or state change) to its causes. */
 import type { RunCall } from '../../model/run-activity.ts';
 import { queriedNamesOf, startOfRace, transactionsNamedBy, transactionsOf } from '../../model/trace-facts.ts';
 import { nameOf } from '../../rendering/file-text.ts';
@@ -31,17 +31,17 @@ import { familyOf, FaultEffects, untilOf } from '../facts/fault-effects.ts';
 import type { Steps } from '../facts/steps.ts';
 import { carries, findReportedValues } from '../facts/values.ts';
 
-/** Transactions with up to this many statements are followed in full. Longer ones are filtered for relevance. */
+/** In a transaction with up to this many statements, all of them count as causes. Longer ones are filtered. */
 const SHORT_TRANSACTION = 12;
 const MAX_RESTARTS = 3;
 
 export class Causes {
-  /** The facts that the story can show, in order. */
+  /** The calls, faults, exits and log lines that the story can choose from, in chronological order. */
   readonly facts: readonly Fact[];
-  /** The values that the violation reports. */
+  /** The ids or numbers in the violation's message, such as `id24`. */
   readonly values: readonly string[];
   readonly effects: FaultEffects;
-  /** Undefined for a draft story, because drafts don't record node state. */
+  /** The nodes' state changes. Undefined in the preliminary pass that only decides which stack traces to capture. */
   readonly steps: Steps | undefined;
   readonly blackBoxes: readonly string[];
   readonly #calls: ReadonlyMap<string, CallFact>;
@@ -71,14 +71,14 @@ export class Causes {
   }
 
   /**
-   * Whether to explain a node's behavior through its calls. False for black boxes, and for nodes that `steps` already
-   * describes.
+   * Whether to explain a node's behavior through its calls. False if barksim can't inspect its code, or if its state
+   * changes already describe it fully.
    */
   isExplainedByCalls(node: string): boolean {
     return !this.blackBoxes.includes(node) && this.steps?.hasAllSteps(node) !== true;
   }
 
-  /** Returns the fact that represents a call, if any. For a SQL call, this can be the server's statement. */
+  /** Returns the entry in `facts` for a call, if any. For a SQL call, this can be the statement that the server ran. */
   factFor(call: RunCall | undefined): Fact[] {
     return call === undefined ? [] : this.facts.filter((fact) => callOf(fact) === call).slice(-1);
   }
@@ -88,20 +88,20 @@ export class Causes {
     return this.#parents.get(callOf(fact)?.id ?? '');
   }
 
-  /** Returns all statements in the explicit transaction that a fact belongs to. */
+  /** If `fact` is a statement in an explicit transaction, returns all of that transaction's statements. */
   transactionWith(fact: Fact): readonly StatementFact[] {
     return this.#transactions.get(transactionOf(fact)) ?? [];
   }
 
-  /** Returns the facts to show alongside this one: related faults and outages, and its transaction's start and end. */
+  /** Returns the context to show with `fact`: related faults and outages, and its transaction's start and end. */
   partsOf(fact: Fact): Fact[] {
     const parts = fact.kind === 'step' ? this.#partsOfStep(fact) : this.#partsOfOther(fact);
     return [...parts, ...[fact, ...parts].filter(isLife).flatMap((life) => this.#lastOutputOf(life))];
   }
 
   /**
-   * Whether to hide a fact. Exits and restarts are only shown for services, because on other nodes the fault's line
-   * implies them.
+   * Whether to leave `fact` out of the story's text. For example, restarts are only shown for services, because for
+   * other nodes the fault's description implies them.
    */
   isSilent(fact: Fact): boolean {
     const showsState = this.steps?.showsState(fact.node) === true;
@@ -137,7 +137,7 @@ export class Causes {
     ];
   }
 
-  /** Returns the first and last lines of a failed program's final output. Uncaught errors are separate facts. */
+  /** If a program chose to exit with an error code, returns the first and last lines of its final output. */
   #lastOutputOf({ node, at, change }: LifeFact): Fact[] {
     if (change.type !== 'own-exit' || change.code === 0 || change.isUncaught) return [];
     const output = this.lifeOf(node, at.order).filter((fact) => fact.node === node && isRemark(fact));
@@ -192,9 +192,7 @@ export class Causes {
     }
   }
 
-  /**
-   * Returns the facts that affected a node's in-memory state: steps, output, calls, requests, restarts, clock faults.
-   */
+  /** Returns possible causes of a node's in-memory state, such as its earlier calls, restarts and clock faults. */
   memoryOf(node: string, order = Infinity): Series[] {
     if (!this.isExplainedByCalls(node)) return this.#pastOf(node, order);
     const requests = this.lifeOf(node, order).filter((fact) => isNetworkCall(fact) && fact.call.target === node);
@@ -209,14 +207,14 @@ export class Causes {
     ];
   }
 
-  /** Returns a node's latest steps. For a black box without steps, returns its faults and unusual log lines. */
+  /** Returns a node's latest state changes or, if its state isn't visible, its faults and unusual log lines. */
   #pastOf(node: string, order: number): Series[] {
     if (this.steps?.hasAllSteps(node)) return this.steps.memoryOf(node, order);
     const earlier = this.#before(order);
     return [earlier.filter((fact) => isDisruptionOf(node, fact)), listUnusualLines(node, earlier)];
   }
 
-  /** Returns what happened to every black box after a write, because any of them could have stored or missed it. */
+  /** Returns each Linux server's faults and unusual log lines after a write, since any server could have lost it. */
   #fateOf({ at }: Fact): Series[] {
     const later = this.facts.filter((fact) => (isFault(fact) ? untilOf(fact) > at.atMicros : fact.at.order > at.order));
     return this.blackBoxes.flatMap((node) => [
@@ -225,7 +223,7 @@ export class Causes {
     ]);
   }
 
-  /** Returns the facts on all nodes since `node` last restarted, newest first. */
+  /** Returns everything that happened on any node since `node` last restarted, newest first. */
   lifeOf(node: string, order = Infinity): Fact[] {
     const earlier = this.#before(order);
     const restart = earlier.findIndex((fact) => fact.node === node && isRestart(fact));
@@ -355,7 +353,7 @@ export class Causes {
     return [errors, request ? [request] : [], this.#triggersOf(fact)];
   }
 
-  /** Returns the calls that arrived or completed in a fact's event. Falls back to the node's last failed call. */
+  /** Returns the requests and replies that the node received in the same event, or else its last failed call. */
   #triggersOf(fact: Fact): Fact[] {
     const triggers = this.#callsIn(fact);
     if (triggers.length > 0) return triggers;
@@ -363,7 +361,7 @@ export class Causes {
     return earlier.filter((each) => isNetworkCall(each) && each.node === fact.node && hasFailed(each)).slice(0, 1);
   }
 
-  /** Returns everything that a black box logged in a fact's event, such as what it loaded after a restart. */
+  /** Returns everything that a Linux server logged in the same event, such as what it loaded after a restart. */
   #linesIn({ node, at }: Fact): Series {
     if (this.steps?.hasAllSteps(node)) return [];
     return this.facts.filter((fact) => 'pattern' in fact && fact.node === node && fact.at.eventIndex === at.eventIndex);
@@ -382,13 +380,13 @@ export class Causes {
     return this.values.some((value) => carries(fact, value));
   }
 
-  /** Returns the facts before the given position, newest first. */
+  /** Returns the entries in `facts` that precede `order`, newest first. */
   #before(order: number): Fact[] {
     return this.facts.filter(({ at }) => at.order < order).reverse();
   }
 }
 
-/** Drops client calls that duplicate a database's own statement facts, unless the client never saw the result. */
+/** Drops SQL calls that the database also reported as statements, unless the client never saw the result. */
 function withoutExecuted(facts: readonly Fact[]): Fact[] {
   const statements = facts.filter((fact) => fact.kind === 'statement');
   const databases = new Set(statements.map(({ node }) => node));
@@ -400,7 +398,7 @@ function withoutExecuted(facts: readonly Fact[]): Fact[] {
   });
 }
 
-/** Whether a fact is a barksim note or program output, excluding routine log records. */
+/** Whether this is a barksim note or program output, other than a routine log record. */
 export function isRemark(fact: Fact): boolean {
   return (fact.kind === 'output' || fact.kind === 'note') && fact.isRoutine !== true;
 }

@@ -3,48 +3,45 @@ import { callOf, type Fact, type StepFact, type Trail } from '../facts/facts.ts'
 import { groupRepeats } from '../facts/repeats.ts';
 import type { Causes } from './causes.ts';
 
-/** The walk ends at this distance from the violation. */
+/** How far back to search from the violation. Going from an effect to its cause typically adds 1 to the distance. */
 const MAX_DISTANCE = 4;
 const MAX_VISITS = 3_000;
 /** Distances are rounded to multiples of `1 / RESOLUTION`. */
 const RESOLUTION = 12;
 /**
- * A step's distance grows by 1 each time the number of similar steps is multiplied by `count`, and each time the number
- * of events between the step and the path's origin is multiplied by `gap`.
+ * Logarithm bases for ranking events. An event's distance from the violation grows by 1 if its kind is `count` times as
+ * common, or if it is `gap` times as many events away from `Position.origin`.
  */
 const FACTOR = { count: 16, gap: 4 };
-/** Steps within this many events of the origin count as roughly equally close. */
+/** Gaps of fewer than this many events have little effect on how a cause is ranked. */
 const MIN_GAP = 50;
-/** The extra distance for a fault that merely overlaps a step in time. */
+/** The ranking penalty for a fault that was active during an event but isn't known to have affected it. */
 const OVERLAP_DISTANCE = 3;
 
 /** A point on a path that leads back from the violation. */
 interface Position {
   readonly distance: number;
-  /** The event where the path starts: the violation, or a step that affected the reported value. */
+  /** Index of the event where the path starts: the violation, or a change to a value that the violation mentions. */
   readonly origin: number;
 }
 
-/** How the walk reached a fact. */
+/** Records how the backward search reached a cause, and how far that cause is from the violation. */
 interface Visit {
   readonly distance: number;
-  /** The trails that led to the fact, shortest first. */
+  /** Every list of causes through which the search got here, nearest to the violation first. */
   readonly trails: Trail[];
 }
 
 export class Chain {
-  /** The facts selected for the story, nearest first. */
+  /** The causes selected for the story, nearest to the violation first. */
   readonly facts = new Set<Fact>();
-  /** Every fact that the walk reached, whether or not it was selected, nearest first. */
+  /** Every cause that the search reached, whether or not it was selected, nearest to the violation first. */
   readonly visits = new Map<Fact, Visit>();
   readonly #causes: Causes;
   readonly #repeats: ReadonlyMap<Fact, readonly Fact[]>;
   /** Pending tasks, bucketed by distance. */
   readonly #queue: (() => void)[][] = [];
-  /**
-   * How many similar steps have been queued so far. Each one adds 1 to the distance of the next, unless the steps are
-   * turning points.
-   */
+  /** How many events of each routine kind have been queued. Each one ranks the next lower, to keep the story varied. */
   readonly #offerCounts = new Map<StepFact['alike'], number>();
 
   constructor(causes: Causes) {
@@ -52,7 +49,7 @@ export class Chain {
     this.#repeats = groupRepeats(causes.facts.filter(mayBePolling));
   }
 
-  /** Adds a fact and its related facts, such as faults. Returns the related facts that are new. */
+  /** Selects `fact` along with its context, such as related faults. Returns the context that wasn't yet selected. */
   add(fact: Fact): Fact[] {
     const parts = this.#causes.partsOf(fact).filter((part) => !this.facts.has(part));
     for (const each of [fact, ...parts]) if (!this.#causes.isSilent(each)) this.facts.add(each);
@@ -104,15 +101,15 @@ export class Chain {
     else if (known === undefined && !fact.isSilent) this.#offer(fact, position);
   }
 
-  /** Whether a fact is unvisited. Three or more identical facts count as one, because they indicate polling. */
+  /** Whether `fact` is unvisited. If it occurs three or more times, as in polling, visiting one copy covers all. */
   #isNew(fact: Fact): boolean {
     const equal = this.#repeats.get(fact) ?? [];
     return !(equal.length > 2 ? equal : [fact]).some((each) => this.visits.has(each));
   }
 
   /**
-   * Queues a step. Nearly every step is a cause in some way, so routine steps and steps that are far from the origin
-   * are given a greater distance.
+   * Queues a handler call as a candidate for the story. Nearly every one is a cause in some way, so routine calls and
+   * calls that are many events away from `position.origin` rank lower.
    */
   #offer(step: StepFact, position: Position): void {
     const gap = Math.abs(position.origin - step.at.eventIndex);
@@ -133,8 +130,8 @@ export class Chain {
 }
 
 /**
- * Whether repeats of a fact can count as polling. This excludes faults and black box log lines, whose patterns ignore
- * numbers.
+ * Whether repeats of `fact` can be treated as polling. Faults can't. Neither can a Linux server's log lines, because
+ * they are compared without their numbers and so may not be true repeats.
  */
 function mayBePolling(fact: Fact): boolean {
   return fact.kind !== 'fault' && !('pattern' in fact) && callOf(fact)?.fault === undefined;

@@ -1,4 +1,4 @@
-/** Picks the place in a causal chain to look at first: the racing reads, or the nearest suspicious call or step. */
+/** Picks the most likely location of the bug from a violation's causes. Reports show it on their `look at` line. */
 import { NO_EXCEPTION, type Focus } from '@barksim/sim-core';
 import type { StatePath } from '@barksim/sim-core/internal';
 import { valueAt } from '../../model/value-history.ts';
@@ -21,7 +21,7 @@ import type { Steps } from '../facts/steps.ts';
 import type { Causes } from './causes.ts';
 import type { Chain } from './chain.ts';
 
-/** A fact in the chain, and the location of the code behind it. */
+/** A cause that the story marks with `>`, and the location of the code behind it. */
 export interface Mark {
   readonly fact: Fact;
   readonly focus: Focus;
@@ -111,7 +111,7 @@ export function findFocus(
   return candidates[0];
 }
 
-/** Marks a black box's exit, data loss or reply. These are the only actions that we can attribute to it. */
+/** Picks out a Linux server's exit, data loss or reply. These are the only actions we can attribute to it. */
 function markInBlackBox(fact: Fact): Mark[] {
   if (isLife(fact)) return [markOf(fact)];
   if (!isCall(fact) || fact.arrival === undefined || isFailedOrHit(fact)) return [];
@@ -175,7 +175,7 @@ export function markOf(fact: Fact): Mark {
   return { fact, focus: focusOf(fact)! };
 }
 
-/** Returns the event, node and source line where a fact's code ran. */
+/** Returns the event, node and source line that produced `fact`, or undefined if no program code did. */
 function focusOf(fact: Fact): Focus | undefined {
   const call = callOf(fact);
   if (call === undefined && (fact.kind === 'fault' || fact.kind === 'statement')) return undefined;

@@ -1,4 +1,4 @@
-/** Finds where the causal chain starts: the facts that triggered the violation, or that it refers to. */
+/** Finds where to start searching for causes: the calls and events that triggered the violation or appear in it. */
 import { SECOND, type ReportedViolation } from '@barksim/sim-core';
 import { hasSubject, isAwaitedIn, isNamedBy, queriedNamesOf, transactionsNamedBy } from '../../model/trace-facts.ts';
 import { isWrite, tablesOf } from '../facts/accesses.ts';
@@ -52,7 +52,7 @@ export function findEnding(facts: readonly Fact[], violation: ReportedViolation)
 }
 
 export interface Roots extends Life {
-  /** The steps that the story always shows. */
+  /** The handler calls that the story always shows, such as the one that caused the violation. */
   readonly shown: readonly StepFact[];
 }
 

@@ -1,6 +1,6 @@
 /**
  * Follows a value through a run to find where it was stored, confirmed, lost or overwritten. Walking back from the
- * violation wouldn't find these facts, because a missing value has no last writer.
+ * violation wouldn't find these events, because a missing value has no last writer.
  */
 import type { StatePath } from '@barksim/sim-core/internal';
 import { groupOf } from '../../model/state-fields.ts';
@@ -25,7 +25,7 @@ import {
 import type { Steps } from '../facts/steps.ts';
 import { carries, isIdentifier, sends, valuesBegunBy, wordsIn } from '../facts/values.ts';
 
-/** The smallest number worth following. Smaller ones, such as indexes and terms, appear throughout a node's state. */
+/** The smallest number to search for in node state. Smaller ones would match unrelated indexes and terms. */
 const MIN_NUMBER = 1_000;
 /** Maximum number of nodes whose copies of a value are shown. */
 const MAX_COPIES = 3;
@@ -123,7 +123,7 @@ export function followWrites(steps: Steps): Life | undefined {
   };
 }
 
-/** Follows the violation's identifiers through node state. If one contains a node name, adds that node's restart. */
+/** Tracks the ids in a violation through node state. If an id contains a node name, adds that node's last restart. */
 export function followIdentifiers(steps: Steps, reported: readonly string[], [suspect]: readonly string[]): Life {
   // In a long list, most identifiers have nothing to do with the bug.
   const named = reported.length > MAX_VALUES ? [] : reported.filter(isIdentifier);
@@ -155,7 +155,10 @@ function lastLossesIn(moves: readonly Move[]): Move[] {
   return onePerNode(moves.toReversed()).filter(isLoss);
 }
 
-/** Collects all written values. `valuesAt` returns the uniquely written values of the operation ending in an event. */
+/**
+ * Collects the values that clients wrote. `valuesAt` returns the values that the operation ending in a given event read
+ * or wrote, keeping only those written exactly once.
+ */
 function readOperations({ narration }: Steps) {
   const lines = narration.events.flatMap((event) => event.lines);
   const started: any[] = lines.filter(({ kind }) => kind === 'invoke').map(({ data }) => data);
@@ -204,13 +207,12 @@ function findMoves(steps: Steps, wanted: unknown): Move[] {
   });
 }
 
-/** Returns a trail with a move's step, followed by earlier changes to the same path. */
+/** Returns the event that stored or lost a value, followed by earlier changes to the same state path. */
 function trailOf(steps: Steps, { step, path, ...role }: Move): Trail {
   const earlier = steps.changesOf(step.node, path, step.at.eventIndex).facts;
   return { ...essential(step), facts: [step, ...earlier], path, role };
 }
 
-/** Keeps only each node's first move. */
 function onePerNode(moves: readonly Move[]): Move[] {
   const firsts = new Map(moves.toReversed().map((move) => [move.step.node, move]));
   return moves.filter((move) => firsts.get(move.step.node) === move);
@@ -233,8 +235,8 @@ function findRival({ all, narration }: Steps, { path: whole, step: store, value 
 }
 
 /**
- * Finds the steps on the reader's node that correspond to a write's confirmation: the last change to the value's path,
- * and the steps in which counters such as the commit index caught up with the confirming node's.
+ * Shows how the node that served a bad read kept up with the node that confirmed the write. Returns its last change to
+ * the written path, and the events in which counters such as its commit index caught up.
  */
 function findCounterparts(steps: Steps, confirmation: StepFact, { node, at }: StepFact, written: unknown): Trail[] {
   const own = steps.all.filter((step) => step.node === node && step !== confirmation);
@@ -264,9 +266,9 @@ function withOverwrite(loss: Move, written: readonly unknown[]): Move {
 }
 
 /**
- * Follows a value to the nodes whose state doesn't show it. Returns the value's first arrival at each of those nodes,
- * their next restarts, and the first lost message on each link. An arrival at a black box is represented by the
- * sender's step, because a black box's story lines only show what it sends.
+ * Tracks a value through messages to the nodes whose state doesn't show it. Returns its first arrival at each such
+ * node, each Linux server's next restart, and the first lost message on each link. An arrival at a Linux server is
+ * represented by the sender's event, because stories only show what such a server sends.
  */
 function findRoute(steps: Steps, value: unknown, moves: readonly Move[]): Trail[] {
   const { blackBoxes } = steps.model.nodes;

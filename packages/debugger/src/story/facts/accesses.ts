@@ -24,7 +24,7 @@ export function isWrite(fact: Fact): boolean {
   return fact.arrival !== undefined && !onlyReads && !isPushed && !isHandshake;
 }
 
-/** Whether two facts, at least one of them a write, appear to touch the same data. A path includes its subpaths. */
+/** Whether a write and another call or statement appear to touch the same data. `/a` also overlaps `/a/b`. */
 export function touchSameData(one: Fact, other: Fact): boolean {
   if (!isCall(one) || !isCall(other))
     return (

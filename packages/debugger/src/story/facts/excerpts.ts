@@ -3,7 +3,7 @@ import type { CrashedFile, RunCall } from '../../model/run-activity.ts';
 import { cutAtBorders, indexOfWord, shortenUuids } from '../../rendering/short-values.ts';
 
 const FILE_WIDTH = 90;
-/** How many characters of context to keep before the relevant part. */
+/** How many characters an excerpt keeps before the word or difference that it is meant to show. */
 const LEAD = 12;
 /** The replacement character, which decoders substitute for invalid bytes. */
 const BROKEN_CHARACTER = '\uFFFD';

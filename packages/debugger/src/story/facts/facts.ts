@@ -1,6 +1,6 @@
 /**
- * Lists the facts that a story can show: calls, output, faults, crashes and restarts. `Steps` adds the events of nodes
- * with visible state. Facts are plain data until `StoryWriter` turns the selected ones into sentences.
+ * Collects facts, the raw material for a story. A fact is one thing that happened: a call, log line, fault, crash or
+ * restart. `Steps` adds handler calls, and `StoryWriter` turns the selected facts into sentences.
  */
 import {
   kindOfLine,
@@ -50,7 +50,7 @@ export interface Moment extends EventMoment {
 
 interface FactBase {
   readonly at: Moment;
-  /** The node's name, or an empty string for a planned fault. */
+  /** The node's name. Empty for a scheduled fault, which lists its nodes in `targets` instead. */
   readonly node: string;
 }
 
@@ -64,7 +64,7 @@ export interface CallFact extends FactBase {
   readonly orphaned: Moment | undefined;
   /** Whether the call is legitimately blocking: it arrived, its target is still running, and it hasn't timed out. */
   readonly isIdle: boolean;
-  /** Remarks about a request or a reply that arrives in pieces. */
+  /** Describes how the request or reply was split across TCP segments, if that might matter. */
   readonly cuts: readonly string[];
 }
 
@@ -80,7 +80,7 @@ export interface FaultFact extends FactBase {
   readonly broken?: readonly RunConnection[];
 }
 
-/** What a crash did to a node's files. */
+/** The effect of a crash on a node's files. */
 export interface CrashEffect {
   /** Whether file data was lost, a directory change was lost, or the files survived unchanged. */
   readonly type: 'lost-write' | 'lost-entry' | 'kept-files';
@@ -107,45 +107,45 @@ export interface TextFact extends FactBase {
   /** The text, without the node name or source location. */
   readonly text: string;
   readonly place?: SourcePlace | undefined;
-  /** See `PlacedNote.problem`. */
+  /** The error message, if this text reports an uncaught error or a failed workload step. */
   readonly problem?: string | undefined;
-  /** The text with numbers and ids removed. Only set for a black box's log lines. */
+  /** The text with numbers and ids removed, for grouping similar lines. Only set for a Linux server's logs. */
   readonly pattern?: string;
-  /** Whether this is a log record below warning level, or a line that a black box also prints in normal runs. */
+  /** Whether this is a log record below warning level, or a line that a Linux server also prints without faults. */
   readonly isRoutine?: boolean;
 }
 
-/** A node handling one event, or booting. */
+/** One handler call or boot on a node. The story code calls this a step. */
 export interface StepFact extends FactBase {
   readonly kind: 'step';
   readonly event: ReplayedEvent;
   readonly change: NodeChange;
   readonly sentences: readonly NodeSentence[];
-  /** All steps, on any node, with the same behavior as this one, in order. */
+  /** All handler calls, on any node, that handled the same type of event with the same kinds of effects. */
   readonly alike: readonly StepFact[];
-  /** Whether the chain passes through this step without showing it, as it does for a TCP segment. */
+  /** Whether to follow this event's causes without showing the event itself, as for a TCP segment. */
   readonly isSilent: boolean;
 }
 
 export type Fact = CallFact | FaultFact | LifeFact | StatementFact | StepFact | TextFact;
 
-/** Related facts, nearest first, such as the writes to a row before it was read. */
+/** Related causes, most relevant first, such as the writes to a row before it was read. */
 export type Series = readonly Fact[];
 
-/** A series of causes for a fact or for the violation. The distance grows by 1 with each fact in the series. */
+/** A list of causes to explore. Each entry counts as 1 further from the violation than the one before it. */
 export interface Trail {
   readonly facts: Series;
-  /** The distance to the first fact. Defaults to 0 from the violation, and to 1 from another fact. */
+  /** The distance from the effect to `facts[0]`. Defaults to 0 if the effect is the violation, and to 1 otherwise. */
   readonly distance?: number;
-  /** The event to search around for further causes. By default, it is inherited from the fact being explained. */
+  /** Further causes rank higher the closer they are to this event index. Inherited from the effect by default. */
   readonly origin?: number;
-  /** Whether the first step belongs in the story even if it's routine. */
+  /** Whether `facts[0]` belongs in the story even if it's routine. */
   readonly isEssential?: boolean;
-  /** The path in the node's state that these steps changed. */
+  /** The path in the node's state that every entry in `facts` changed. */
   readonly path?: StatePath;
-  /** What the first step did to the value being followed. */
+  /** How `facts[0]` affected a value involved in the violation, for example by storing or losing it. */
   readonly role?: { readonly action: Action; readonly value: unknown } | undefined;
-  /** The message that makes the step relevant. */
+  /** The message that links `facts[0]` to the violation, such as one that was lost. */
   readonly message?: SentMessage;
 }
 
@@ -154,14 +154,13 @@ type Action = 'stores' | 'confirms' | 'loses' | 'overwrites' | 'puts another ent
 export const essential = (step: StepFact): Trail => ({ facts: [step], origin: step.at.eventIndex, isEssential: true });
 export const toTrail = (facts: Series): Trail => ({ facts });
 
-/** Returns the state paths that these trails follow. */
 export function followedBy(trails: readonly Trail[]): StatePath[] {
   return trails.flatMap(({ path }) => (path === undefined ? [] : [path]));
 }
 
 /** Everything known about a run at the time of its violation. */
 export interface FactsOfRun {
-  /** The facts, in chronological order. */
+  /** The calls, output, faults, crashes and restarts, in chronological order. */
   readonly facts: readonly Fact[];
   readonly violation: ReportedViolation;
   readonly nodeNames: readonly string[];
@@ -191,7 +190,7 @@ const TIMESTAMP = /\[?(?:\d{4}[-/]\d\d[-/]\d\d[T ])?\d\d:\d\d:\d\d(?:[.,]\d+)?(?
 /** Matches a line that continues the previous one, as in a stack trace. */
 const CONTINUATION = /^(?:\t| {2}|at )/;
 
-/** Returns the facts in the given events, in order. */
+/** Returns the calls, output, faults, crashes and restarts in the given events, in chronological order. */
 export function listFacts(events: readonly Traced[], activity: RunActivity, nodes: RunNodes): Fact[] {
   const lastIndex = events.at(-1)?.index ?? 0;
   const crashes = activity.crashes.filter(({ eventIndex }) => eventIndex <= lastIndex);
@@ -258,7 +257,7 @@ function listCrashFacts(events: readonly Traced[], crashes: readonly RunCrash[])
   });
 }
 
-/** Returns the calls that started by the last event. `facts` are all the other facts. */
+/** Returns the calls that had started by the last event. `facts` supplies the faults and exits that affect them. */
 function listCallFacts(events: readonly Traced[], activity: RunActivity, nodes: RunNodes, facts: Series): CallFact[] {
   const { index: lastIndex = 0, atMicros: lastMicros = 0 } = events.at(-1) ?? {};
   const pieces = events.flatMap(({ index, header: { kind, from, node, data } }) => {
@@ -395,7 +394,7 @@ function linkStatements(facts: readonly Fact[]): Fact[] {
   });
 }
 
-/** Returns where a fact appears in the story. A call appears when it arrives, or when it was sent if it is delayed. */
+/** Returns the time to show in the story. For a call, that's when it arrived, or when it was sent if it was slow. */
 export function momentOf({ at, arrival }: FactBase & Partial<Pick<CallFact, 'arrival'>>): Moment {
   return arrival !== undefined && arrival.atMicros - at.atMicros < SLOW_MICROS ? arrival : at;
 }
@@ -422,18 +421,18 @@ export function isFailedOrHit(fact: Fact): boolean {
   return hasFailed(fact) || callOf(fact)?.fault !== undefined;
 }
 
-/** Whether a fact reports an uncaught error, or an error that failed a workload step. */
+/** Whether this is the report of an uncaught error, or of an error that failed a workload step. */
 export function isUncaught(fact: Fact): boolean {
   return 'problem' in fact && fact.problem !== undefined;
 }
 
-/** Returns a fact's call. For a statement, that is the client call that sent it. */
+/** Returns the underlying call, if any. For a SQL statement, that is the client call that sent it. */
 export function callOf(fact: Fact): RunCall | undefined {
   if (isCall(fact)) return fact.call;
   return fact.kind === 'statement' ? fact.sentAs : undefined;
 }
 
-/** Returns the explicit transaction that a fact belongs to. */
+/** Returns a SQL statement's explicit transaction, or undefined for anything else. */
 export function transactionOf(fact: Fact): TransactionKey | undefined {
   const isInOne = fact.kind === 'statement' && fact.step.session.transaction !== undefined;
   return isInOne ? transactionsOf(fact.step)[0] : undefined;
@@ -452,10 +451,10 @@ export function lostFilesOf({ change }: LifeFact): readonly CrashedFile[] {
   return change.type === 'lost-write' || change.type === 'lost-entry' ? change.files : [];
 }
 
-/** A shorter violation message could appear in output by coincidence. */
+/** Violation messages shorter than this aren't searched for in output, because they could match by coincidence. */
 const MIN_ECHO_LENGTH = 11;
 
-/** Whether a fact repeats the violation's message, either as the error that caused it or as program output. */
+/** Whether a logged error or line of output just repeats the violation message `seen`. */
 export function isEchoOf(seen: string, { kind, text, problem }: TextFact): boolean {
   if (problem !== undefined) return isProblemOf(seen, problem);
   const message = firstLineOf(seen);

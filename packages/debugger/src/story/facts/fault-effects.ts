@@ -37,7 +37,7 @@ export class FaultEffects {
   readonly #faults: readonly FaultFact[];
   readonly #run: FactsOfRun;
 
-  /** `stops` lists state machine crashes, which aren't recorded in the activity. */
+  /** `stops` lists state machine crashes, because `run.activity` only records process crashes. */
   constructor(run: FactsOfRun, stops: readonly Stop[] = []) {
     const { facts, activity } = run;
     this.#run = run;

@@ -1,16 +1,16 @@
-/** Detects repeated facts, such as the requests from a polling loop. */
+/** Detects repeated calls, faults and log lines, such as the requests from a polling loop. */
 import type { Fault } from '@barksim/sim-core';
 import type { Fact } from './facts.ts';
 
 const patterns = new WeakMap<Fact, string>();
 
-/** Returns a key that is the same for facts that differ only in when they happened. */
+/** Returns a key that is equal for repeats of the same call, fault or log line. */
 export function patternOf(fact: Fact): string {
   if (!patterns.has(fact)) patterns.set(fact, JSON.stringify(contentOf(fact)));
   return patterns.get(fact)!;
 }
 
-/** Maps each fact to the ordered list of facts with the same pattern. */
+/** Maps each item to the ordered list of all its occurrences, including itself. */
 export function groupRepeats(facts: readonly Fact[]): Map<Fact, readonly Fact[]> {
   const groups = new Map<string, Fact[]>(facts.map((fact) => [patternOf(fact), []]));
   for (const fact of facts) groups.get(patternOf(fact))!.push(fact);

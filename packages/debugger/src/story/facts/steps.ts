@@ -1,4 +1,4 @@
-/** Builds the facts for nodes with visible state: one step per handled event, linked to the steps it depends on. */
+/** Builds a dependency graph of steps. A step is one handler call or boot on a node. */
 import { kindOfLine } from '@barksim/sim-core';
 import { findCheckedValues, type StatePath } from '@barksim/sim-core/internal';
 import { listIn, type SentMessage } from '../../model/message-fates.ts';
@@ -12,19 +12,19 @@ import { isSameValue, isWorthShowing } from '../../rendering/short-texts.ts';
 import { partsOf } from '../../rendering/short-values.ts';
 import { END_OF_EVENT, toTrail, type Fact, type StepFact, type Trail } from './facts.ts';
 
-/** The distance to a message's sender. It is small, because an event has many causes but only one sender. */
+/** How much further from the violation a send ranks than its delivery. It's small, as the send is the direct cause. */
 const SENDER_DISTANCE = 1 / 4;
-/** Maximum number of changes to a single value that the chain follows. */
+/** Maximum number of earlier changes to a single value that count as causes. */
 const MAX_CHANGES = 4;
 
 export class Steps {
   readonly model: RunModel;
   readonly narration: Narration;
-  /** All steps, in order. */
+  /** Every handler call and boot, in chronological order. */
   readonly all: readonly StepFact[];
   /** Whether the violation is that something didn't happen by a deadline or by the end of the run. */
   readonly isStandstill: boolean;
-  /** The events in which the violation's operations return. */
+  /** The indexes of the events that complete the client operations mentioned in the violation. */
   readonly returns: readonly number[];
   readonly #byEvent = new Map<number, readonly StepFact[]>();
   readonly #byBehavior = new Map<string, StepFact[]>();
@@ -102,12 +102,12 @@ export class Steps {
     return [header.type ?? header.kind, changedFields(event), [...operations].sort(), [...sent], kinds].join(';');
   }
 
-  /** Returns an event's steps, optionally for a single node. */
+  /** Returns the handler calls and boots in an event, optionally for a single node. */
   in(eventIndex: number | undefined, node?: string): StepFact[] {
     return (this.#byEvent.get(eventIndex!) ?? []).filter((step) => step.node === (node ?? step.node));
   }
 
-  /** Whether steps fully describe a node's behavior. If not, its calls and output are needed too. */
+  /** Whether a node is fully described by its handler calls, so that its requests and output aren't needed. */
   hasAllSteps(node: string): boolean {
     return this.#narrated.has(node) || !this.isProcess(node);
   }
@@ -163,7 +163,7 @@ export class Steps {
     return last === undefined ? [] : [{ facts: [last], origin: last.at.eventIndex, distance: 1 / 2 }];
   }
 
-  /** Replaces each client step with the step that sent the reply it received. */
+  /** Replaces each event on a client with the server event that sent the reply. Other events are kept. */
   answersTo(steps: readonly StepFact[]): StepFact[] {
     return steps.flatMap((step) => {
       const message = this.narration.fates.arrivingIn(step.at.eventIndex);
@@ -171,7 +171,7 @@ export class Steps {
     });
   }
 
-  /** Returns what the nodes keep doing: their last step for each timer type, and for each message type and sender. */
+  /** Returns each node's last handler call for each timer type, and for each message type and sender. */
   lastOfEachType(nodes: readonly string[]): StepFact[] {
     const names = new Set(nodes);
     const typeOf = ({ node, event: { header } }: StepFact): string => `${node} ${header.type} ${header.from}`;
@@ -194,7 +194,7 @@ export class Steps {
     return { facts: changes.flatMap((index) => this.in(index, node)), path };
   }
 
-  /** Returns a node's latest steps of each kind, such as votes and commits. Used when its reads are unknown. */
+  /** Returns a node's latest events of each kind, such as votes. They stand in for causes when reads aren't tracked. */
   memoryOf(node: string, end: number): StepFact[][] {
     const series = Array.from(this.#byTopic.get(node)?.values() ?? [], (steps) => {
       const count = steps.findLastIndex(({ at }) => at.eventIndex < end) + 1;
@@ -219,7 +219,7 @@ export class Steps {
       .filter(({ facts }) => facts.length > 0);
   }
 
-  /** If a fact reports lost writes, returns the last step that wrote each affected log, cell or file. */
+  /** If `fact` reports writes lost in a crash, returns the last handler call that wrote each affected item. */
   writersOf(fact: Fact): StepFact[] {
     if (fact.kind !== 'life' || fact.change.type !== 'lost-writes') return [];
     const { node, at } = fact;
@@ -229,7 +229,7 @@ export class Steps {
     return names.flatMap((name) => this.in(this.#values.lastDiskWrite(name, at.eventIndex + 1), node));
   }
 
-  /** Returns the last step before the violation that violated one of the rules that this run ignores, if any. */
+  /** With `--only-harm`, takes the first protocol rule that was broken and returns the last event that broke it. */
   lastRuleBreak(): StepFact[] {
     const { timeline, violation } = this.model;
     return this.in(timeline.firstRuleBreaks.findLast((each) => each.eventIndex < violation!.eventIndex)?.eventIndex);

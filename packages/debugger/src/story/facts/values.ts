@@ -1,4 +1,4 @@
-/** Finds the facts that contain a value, such as the id `job1`, so that a story can follow the violation's values. */
+/** Extracts ids such as `job1` from a violation's message, and finds the calls and log lines that contain them. */
 import type { ReportedViolation } from '@barksim/sim-core';
 import { hasSubject } from '../../model/trace-facts.ts';
 import { nameOf } from '../../rendering/file-text.ts';
@@ -10,7 +10,7 @@ const WORD = /[\p{L}\p{N}](?:[\p{L}\p{N}_-]|\.(?=[\p{L}\p{N}]))*/gu;
 const NO_VALUE =
   /(?<![^()\s])[^()\s]+\.[cm]?[jt]sx?(?::\d+)+|\b\d+(?:\.\d+)?(?:m?s|m)\b|"[^"\s]*[a-z]":|\bstatus \d{3}\b/g;
 
-/** Whether a word has at least three characters, including a digit. Other words would match by coincidence. */
+/** Whether a word looks like an id, meaning that it has at least three characters and includes a digit. */
 export const isIdentifier = (word: string): boolean => word.length >= 3 && /\d/.test(word);
 
 export function wordsIn(text: string): string[] {
@@ -21,7 +21,7 @@ export function valuesIn(text: string): string[] {
   return [...new Set(wordsIn(text).filter(isIdentifier))];
 }
 
-/** Returns the identifiers in a violation. If it has neither identifiers nor a subject, returns its numbers. */
+/** Returns the ids in a violation's message. Falls back to its numbers, unless it's about a specific call or query. */
 export function findReportedValues(violation: ReportedViolation, nodeNames: readonly string[]): string[] {
   const { seen } = violation;
   const identifiers = valuesIn(seen).filter((value) => !nodeNames.includes(value));

@@ -33,7 +33,8 @@ export interface Difference {
 /** Reruns a seed without faults and returns its calls, or undefined if that needs a server that isn't installed. */
 export function findHealthyCalls(timeline: Timeline, untilMicros: Micros): readonly RunCall[] | undefined {
   const { interventions: _interventions, ...plan } = timeline.plan;
-  // Trials are compared with serial runs instead, because their requests can overlap even without the fault.
+  // Skip runs that test a pair of concurrent requests. Those can overlap even without a fault, so they are compared
+  // with serial runs instead.
   if (plan.sharedSeed !== undefined) return undefined;
   const collector = new ActivityCollector(undefined, (): boolean => collector.originCount <= FREE_ORIGINS);
   try {
@@ -98,7 +99,7 @@ function compare(
   };
 }
 
-/** Describes the first call that contains a reported value and is only made in the run without faults. */
+/** Describes the first call that only the fault-free run makes and whose title contains one of `values`. */
 export function describeOmission(
   facts: readonly Fact[],
   healthy: readonly RunCall[],

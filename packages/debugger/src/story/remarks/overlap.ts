@@ -23,7 +23,7 @@ interface Turn {
   readonly calls: CallFact[];
 }
 
-/** Returns undefined unless the violation is about a race. */
+/** Describes how two racing requests interleaved. Returns undefined if the violation isn't about a race. */
 export function findOverlap({ facts, violation, tester }: FactsOfRun, causes: Causes): Overlap | undefined {
   const startMicros = startOfRace(violation);
   if (startMicros === undefined) return undefined;
@@ -64,7 +64,7 @@ function listTurns(calls: readonly CallFact[], requests: readonly CallFact[], ca
   return turns;
 }
 
-/** Returns the call that competes with the delayed call, the read before it, and the last write to its target. */
+/** Picks up to three calls to show: one of the same kind as `held`, the read before it, and the last write. */
 function chooseCalls(calls: readonly CallFact[], held: CallFact | undefined): CallFact[] {
   const competing = calls.find(({ call }) => call.kind === held?.call.kind);
   const target = competing?.call.isRead === true ? undefined : competing?.call.target;

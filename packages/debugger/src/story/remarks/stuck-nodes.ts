@@ -89,7 +89,7 @@ function describeHolding(
   };
 }
 
-/** Describes where the oldest unfinished workload step is waiting, if the violation is a deadline with no node. */
+/** Describes where the oldest unfinished workload step is waiting, unless the violation blames specific nodes. */
 export function describeOpenStep({ nodes }: ReportedViolation, { holdings = {} }: RunActivity): EventSentence[] {
   if (nodes.length > 0) return [];
   return Object.entries(holdings).flatMap(([node, held]) =>

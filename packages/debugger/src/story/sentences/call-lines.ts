@@ -14,9 +14,9 @@ const TITLE_WIDTH = 110;
 const BODY_WIDTH = 100;
 
 export interface CallContext {
-  /** The moment of the call's first line. */
+  /** When the call first appears in the story. */
   readonly at: Moment;
-  /** The words that a shortened body should show. */
+  /** The words to keep when a request or reply body is truncated. */
   readonly wanted: readonly string[];
   readonly remarks: readonly string[];
   readonly resultRemarks: readonly string[];

@@ -1,4 +1,4 @@
-/** Describes what faults did outside the causal chain: interventions, the end of all faults, and omitted faults. */
+/** Writes a story's extra lines about faults: single-message faults, when all faults ended, and which were omitted. */
 import type { Intervention, TimelineEvent } from '@barksim/sim-core';
 import { faultKindOf } from '../../branches/change.ts';
 import type { EventSentence, PlacedSentence } from '../../model/run-event.ts';
@@ -60,7 +60,7 @@ export function describeHealing(events: readonly TimelineEvent[]): PlacedSentenc
   return [{ eventIndex: healing.index, atMicros: healing.atMicros, text, isFault: true }];
 }
 
-/** Lists the kinds of faults that the story omits, because a fault can matter without appearing in the chain. */
+/** Lists the kinds of faults that the story omits, because a fault can matter even if no causal link was found. */
 export function describeOtherFaults(facts: Series, chain: ReadonlySet<Fact>, isShrunk: boolean): EventSentence[] {
   const shown = new Set([...chain].map(patternOf));
   const others = facts.filter(isFault).filter((fact) => !shown.has(patternOf(fact)));

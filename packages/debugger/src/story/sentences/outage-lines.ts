@@ -111,7 +111,7 @@ function listChanges(effect: CrashEffect): string {
 
 function describeChange(file: CrashedFile): string {
   const [before, after] = excerptChange(file);
-  if (before === null) return `${nameOf(file.path)} is back, with ${quote(after!)}`;
+  if (before === null) return `${nameOf(file.path)} reappears with ${quote(after!)}`;
   return `${nameOf(file.path)} had ${quote(before)} and ${after === null ? 'is gone' : `now has ${quote(after)}`}`;
 }
 

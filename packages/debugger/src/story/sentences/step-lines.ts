@@ -1,4 +1,4 @@
-/** Describes a step: what the node did, which messages it sent, and what happened to them. */
+/** Describes a handler call: what the node did, which messages it sent, and what happened to them. */
 import type { SentMessage } from '../../model/message-fates.ts';
 import { withRemark, type EventSentence } from '../../model/run-event.ts';
 import { listMessages } from '../../model/run-nodes.ts';
@@ -10,7 +10,7 @@ import type { OrderedLine } from './call-lines.ts';
 
 type StepSentence = EventSentence & { readonly importance?: number };
 
-/** Returns a step's story lines. The `trails` that led to it determine which values and messages are shown. */
+/** Returns a handler call's story lines. `trails` says which of its values and messages matter to the violation. */
 export function stepLines(step: StepFact, trails: readonly Trail[], steps: Steps): OrderedLine[] {
   const { at, node, alike } = step;
   const repeats = alike.filter((other) => other.node === node && other.event.header.from === step.event.header.from);

@@ -1,4 +1,4 @@
-/** Turns the chosen facts into the lines of a story. */
+/** Turns the calls, faults and events selected for a story into lines of text. */
 import { describeCallFault, formatDuration, formatMicros, MILLISECOND, textAt } from '@barksim/sim-core';
 import { describeSessionFact, nameSession } from '@barksim/wire';
 import { type EventSentence } from '../../model/run-event.ts';
@@ -33,9 +33,9 @@ const BRIEF_MICROS = 20 * MILLISECOND;
 
 export class StoryWriter {
   readonly #run: FactsOfRun;
-  /** The words that a shortened body should show. */
+  /** The words to keep when a request or reply body is truncated. */
   readonly #wanted: readonly string[];
-  /** Maps each fact to the ordered list of its repeats. */
+  /** Maps each call, fault or log line to the ordered list of all its occurrences. */
   readonly #repeats: ReadonlyMap<Fact, readonly Fact[]>;
   readonly #marks = new Map<Fact, Moment>();
   readonly #remarks = new Map<Fact, EventSentence[]>();
@@ -51,7 +51,7 @@ export class StoryWriter {
     if (remark !== undefined) this.#remarks.set(fact, [...(this.#remarks.get(fact) ?? []), remark]);
   }
 
-  /** Marks a fact and places it at the event that the report points to, which can be the start of its call. */
+  /** Marks `fact` with `>`. A call is also moved to `eventIndex`, so that it matches the report's `look at` line. */
   mark(fact: Fact, eventIndex: number): void {
     const { start, arrival } = callOf(fact) ?? {};
     const moment = [start, arrival].find((each) => each?.eventIndex === eventIndex);
@@ -62,7 +62,7 @@ export class StoryWriter {
     return this.#marks.get(fact) ?? momentOf(fact);
   }
 
-  /** Returns the lines for the chosen facts, using `stepLines` for steps. */
+  /** Returns the story lines for `chosen`. Handler calls are formatted by the `stepLines` callback. */
   write(chosen: Iterable<Fact>, stepLines: (step: StepFact) => OrderedLine[]): OrderedLine[] {
     const sorted = [...chosen].sort((a, b) => this.#whenOf(a).order - this.#whenOf(b).order);
     // Merge identical adjacent facts, and identical faults that are separated only by other faults.
@@ -143,7 +143,7 @@ export class StoryWriter {
     };
   }
 
-  /** Summarizes a fact's hidden repeats, up to the next one that is shown. */
+  /** Summarizes the repeats of `fact` that the story omits, as in `3 more times, last at 2.000000s`. */
   #describeRepeats(fact: Fact, shown: readonly Fact[]): string[] {
     if (fact.kind === 'statement' || ('pattern' in fact && fact.isRoutine)) return [];
     const equal = this.#repeats.get(fact)!;

@@ -308,8 +308,8 @@ export function describeCallFault(fact: CallFaultFact): string {
     case 'delay-reply':
       return `sends ${kind} and gets the reply ${duration} late`;
     case 'hold': {
-      const competitor = awaits === fact.kind ? 'another one' : awaits && describeCallKind(awaits);
-      return `sends ${kind}, which is held for up to ${duration} until ${competitor} is sent`;
+      const competitor = awaits === fact.kind ? 'another such call' : awaits && describeCallKind(awaits);
+      return `sends ${kind}, which is held back until ${competitor} is sent (timeout: ${duration})`;
     }
     case 'pause':
       return `pauses for ${duration} ${after}`;

@@ -32,7 +32,7 @@ export function runningNode({ nodes, bootingNode, queue }: Execution): SimNode |
 }
 
 /**
- * Returns text such as `in onMessage of n2 (raft), on 'vote' from n1, event 14 at 0.000212s`. Returns undefined if no
+ * Returns text such as `in n2's onMessage, handling 'vote' from n1, event 14 at 0.000212s`. Returns undefined if no
  * handler is running.
  */
 function describeMoment(world: Execution): string | undefined {
@@ -40,14 +40,13 @@ function describeMoment(world: Execution): string | undefined {
   const at = `event ${world.eventCount} at ${formatMicros(world.nowMicros)}`;
   const node = runningNode(world);
   if (node === undefined) return undefined;
-  const whose = `of ${node.name} (${node.program.kind})`;
-  if (world.bootingNode >= 0) return `in the start handler ${whose}, ${at}`;
+  if (world.bootingNode >= 0) return `in ${node.name}'s start handler, ${at}`;
   // Use the queued type code, because the handler may have mutated its message.
   const type =
     queue.kind === MESSAGE ? world.codes.messageNames[queue.code] : (world.handled as Typed | undefined)?.type;
   if (queue.kind === MESSAGE)
-    return `in onMessage ${whose}, on '${type}' from ${(world.nodes[queue.source] as SimNode).name}, ${at}`;
-  return `in onTimer ${whose}${queue.kind === TIMER ? `, on '${type}'` : ''}, ${at}`;
+    return `in ${node.name}'s onMessage, handling '${type}' from ${(world.nodes[queue.source] as SimNode).name}, ${at}`;
+  return `in ${node.name}'s onTimer${queue.kind === TIMER ? `, handling '${type}'` : ''}, ${at}`;
 }
 
 /** Describes what a slow run is doing, including any check that it is waiting for in overtime. */

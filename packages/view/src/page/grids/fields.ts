@@ -21,7 +21,7 @@ export interface EntryColumn {
 
 const MAX_LABEL_PARTS = 3;
 const MAX_PART_LENGTH = 24;
-/** Entries are collapsed if they would need more than this many columns. */
+/** Maximum number of table columns for one field before ranges of its entries are collapsed. */
 const ROOM = 4;
 const ORDER = new Intl.Collator('en', { numeric: true });
 
@@ -73,7 +73,7 @@ function labelOf(entry: FieldValue, column: readonly (FieldValue | undefined)[])
   return part === undefined ? words : `${part.name} ${part.text}: ${words}`;
 }
 
-/** Summarizes a value, as in `put x a`. Prefers short parts, especially strings, which make sense without a name. */
+/** Summarizes an entry as a few of its values, as in `put x a`. Prefers short strings, which are self-explanatory. */
 function wordsOf({ parts = [] }: FieldValue): string {
   const short = parts.filter(({ text }) => text.length <= MAX_PART_LENGTH);
   const informative = short.filter(({ isString }) => isString || short.length <= MAX_LABEL_PARTS);

@@ -18,7 +18,7 @@ export interface GridColumn {
 }
 
 export type GridCell =
-  /** An `unknown` entry precedes the part of the log that the node exposes. A `hole` is missing from that part. */
+  /** `unknown` is an index before the first entry that the node exposes. `hole` is a missing entry after that. */
   | { readonly kind: 'none' | 'snapshot' | 'unknown' | 'hole' }
   | { readonly kind: 'entry'; readonly term: number; readonly isCommitted: boolean; readonly isStored: boolean };
 

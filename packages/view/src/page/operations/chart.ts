@@ -1,4 +1,4 @@
-/** Picks the operations to show below the event list: all conflicting ones, plus those near the selected event. */
+/** Picks the client operations to chart: those involved in the violation, plus those near the selected event. */
 import { groupBy } from '@barksim/checkers/internal';
 import type { RunOperation, RunOverview } from '@barksim/debugger';
 import { inRows, layOutAxis, type Span, type TimeAxis } from '../../bar-layout.ts';
@@ -29,7 +29,7 @@ export function listBars({ operations, phases, nodeNames }: RunOverview): Operat
   });
 }
 
-/** Builds the chart around the given event. It fits in `room` pixels, unless the conflicting operations need more. */
+/** Builds the chart around an event. It fits in `room` pixels, unless the violation's operations need more. */
 export function chartAt(
   bars: readonly OperationBar[],
   index: number,

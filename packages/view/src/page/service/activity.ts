@@ -15,7 +15,7 @@ import type { SourcePlace } from '@barksim/sim-core';
 import type { ShownRun } from '../page-content.ts';
 import { containsAll } from '../rows.ts';
 
-/** The items that the panes list. */
+/** The contents of the Requests, Console, Source, Files and Values tabs. */
 export interface PaneItems {
   readonly calls: readonly RunCall[];
   readonly output: readonly OutputLine[];
@@ -116,12 +116,12 @@ function callerEndOf({ node, start }: RunCall, { nodeNames, phases, activity }: 
   return ends.length === 0 ? undefined : Math.min(...ends);
 }
 
-/** Whether a fault occurs in this event. Targeted faults have no event of their own, so this also checks the story. */
+/** Whether a fault occurs in this event. A fault on a call has no event of its own, so this also checks the story. */
 export function isFault({ kind, story = [] }: OverviewEvent): boolean {
   return kind === 'fault' || story.some((line) => line.isFault === true);
 }
 
-/** Whether a targeted fault hits this call in the given event. */
+/** Whether a fault is injected into this call in the given event. */
 export function isHitIn({ node, faultedCalls = [] }: OverviewEvent, call: RunCall): boolean {
   return call.fault !== undefined && call.node === node && faultedCalls.includes(call.kind);
 }

@@ -1,4 +1,4 @@
-/** The state of the service panes. Each pane's selection follows the selected event. */
+/** The state of the tabs below a service's event list. Each tab's selection follows the selected event. */
 import { batch, computed, signal } from '@preact/signals';
 import type { RunCall } from '@barksim/debugger';
 import type { SourcePlace } from '@barksim/sim-core';

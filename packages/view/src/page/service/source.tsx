@@ -89,7 +89,12 @@ function Lines({ state, lines }: { state: PageState; lines: readonly SourceLine[
       {lines.map((line) => (
         <div key={nameOf(line)} class={nameOf(line) === current ? 'current' : undefined}>
           {visited.has(nameOf(line)) ? (
-            <button type="button" class="link" title="Next event here" onClick={() => service.selectPlace(line)}>
+            <button
+              type="button"
+              class="link"
+              title="Go to the next event at this line"
+              onClick={() => service.selectPlace(line)}
+            >
               {line.line}
             </button>
           ) : (
