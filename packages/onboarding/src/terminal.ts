@@ -10,15 +10,15 @@ export interface Terminal {
   readonly canAsk: boolean;
   /** The standard streams to give a recorded command. */
   readonly stdio: StdioOptions;
-  /** Prints a result. */
+  /** Prints to standard output. */
   print(text: string): void;
-  /** Prints a result in aligned columns. */
+  /** Prints aligned columns to standard output. */
   printRows(rows: readonly (readonly string[])[]): void;
   /** Prints to standard error. */
   printProgress(text: string): void;
   /** Returns the line that the user types. */
   ask(question: string): Promise<string>;
-  /** Returns whether the answer is yes. */
+  /** Asks a yes/no question and returns true for yes. */
   confirm(question: string): Promise<boolean>;
 }
 

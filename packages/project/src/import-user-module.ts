@@ -35,7 +35,7 @@ async function register(manifestUrl: string): Promise<void> {
   registerHooks({ load, resolve });
 }
 
-/** Node.js never unloads an ES module, so later commands in this process import the user's files under new URLs. */
+/** Appended to import URLs to bypass the ES module cache when one process runs several commands. */
 let reloadCount = 0;
 
 onProjectChange(() => {
@@ -56,7 +56,7 @@ export async function importUserModule(file: string, directory: string): Promise
   return isMainThread ? withinLimit(loading, file) : loading;
 }
 
-/** How long to wait for the error to be printed before exiting. */
+/** After an import times out, how long to wait before exiting, so that the error can be printed. */
 const EXIT_DELAY_MILLIS = 1_000;
 
 /** Rejects with UsageError if loading times out, then forces an exit in case the module keeps the process alive. */

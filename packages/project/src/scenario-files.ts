@@ -9,7 +9,7 @@ import type { ProjectLayout } from './layout.ts';
 
 /** A file and the scenarios it exports. */
 export interface ScenarioFile {
-  /** Absolute path. */
+  /** The absolute path of the scenario file. */
   readonly file: string;
   readonly scenarios: readonly Scenario[];
 }

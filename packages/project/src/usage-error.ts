@@ -5,7 +5,7 @@ export class UsageError extends Error {
   override readonly name = 'UsageError';
 }
 
-/** Thrown if a saved failure's check is inconclusive. The command then exits with `EXIT.inconclusive`. */
+/** Thrown if replaying a saved failure neither passes nor fails. The command exits with `EXIT.inconclusive`. */
 export class UndecidedFailureError extends UsageError {}
 
 /** Creates the error for a name that isn't in `known`. Suggests a similar name if possible, and `remedy` otherwise. */

@@ -1,4 +1,4 @@
-/** The main entry point, plus what barksim's servers need. It can change in any version. */
+/** The public API, plus internals that other barksim packages need. The internals can change in any version. */
 export * from './index.ts';
 export { hasWritten } from './obligations/steps.ts';
 export { listPlaces, type DeviceHost, type ServerPlace } from './process/device-host.ts';

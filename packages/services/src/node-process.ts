@@ -80,7 +80,7 @@ export interface NodeProcess {
   readonly narrator: Narrator;
   /** Set for servers from `barksim/servers`, which aren't redeployed by default. */
   readonly isReadyMade?: boolean;
-  /** Set by `stub`. */
+  /** Whether the program was created with `stub`, so that faults never crash, pause or redeploy it. */
   readonly isStub?: boolean;
   /** The parsed `ready` option. */
   readonly ready?: Ready | undefined;
@@ -102,7 +102,7 @@ const OPTIONS = s.object<ProcessOptions>({
   onError: s.oneOf(['report-exits', 'report', 'restart']),
   ownPackages: s.listOf(s.matching(/^(?:@[\w.-]+\/)?\w[\w.-]*$/, PACKAGES), PACKAGES),
 });
-/** Rules that don't apply to ready-made servers, which users can't change, or to stubs, which aren't under test. */
+/** Rules that apply only to the user's own programs, and not to stubs or servers from `barksim/servers`. */
 const RULES_FOR_OWN_CODE: readonly Rule[] = [
   'process/answers',
   'process/recovers',
@@ -154,7 +154,7 @@ export function stub(given: string | URL | NodeProcess, options?: ProcessOptions
   return { ...(isProcess ? given : describeFile(stub, given, options ?? {})), isStub: true };
 }
 
-/** `file` is relative to the package of the code that calls `callee`. */
+/** Implements `nodeProcess` and `stub`. `file` is relative to the package of the code that called `callee`. */
 function describeFile(callee: Function, file: string | URL, options: ProcessOptions): NodeProcess {
   const locate = rememberCaller(callee);
   const base = baseDirectoryOf(callee);
@@ -184,7 +184,7 @@ function readReady(ready: ProcessOptions['ready']): NodeProcess['ready'] {
   return { port: Number(port || 80), path: pathname + search };
 }
 
-/** Returns a built-in process whose program calls a device, such as a real server. It can't be a sidecar. */
+/** Returns a process that fronts a `Device`: code that runs outside the simulated process, such as a real server. */
 export function deviceProcess(
   file: URL,
   given: Pick<ProcessOptions, 'env' | 'onError'>,

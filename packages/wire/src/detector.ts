@@ -24,8 +24,8 @@ export const PROTOCOLS: readonly Protocol[] = [
 ];
 
 /**
- * Detects the protocol from one side's first write. Returns undefined for an unrecognized server greeting. The client's
- * first write always yields a protocol, because a fault may need to target that write.
+ * Detects the protocol from one side's first write. Returns undefined for an unrecognized server greeting. An
+ * unrecognized client write falls back to `TEXT`, so that faults can still target it.
  */
 export function detectInWrite(bytes: string, from: Side, protocols: readonly Protocol[]): Protocol | undefined {
   if (from === 'server') return protocols.find((protocol) => protocol.isGreeting?.(bytes));

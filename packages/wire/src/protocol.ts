@@ -57,7 +57,7 @@ export interface ProtocolReader {
 }
 
 export interface ReadOptions {
-  /** The server name to use in call kinds. */
+  /** The server's name, as it appears in labels such as `UPDATE account to db`. */
   readonly server: string;
   /** Whether to keep message bodies. Set this if the calls will be displayed. */
   readonly keepsBodies?: boolean;

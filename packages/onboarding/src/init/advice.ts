@@ -1,4 +1,4 @@
-/** Turns a dry run into a to-do list for the user. This advice never affects the verdict. */
+/** Turns the problems found in a dry run into a to-do list. The list never affects the exit code of `init`. */
 import { HIDDEN_FILE } from '@barksim/processes';
 import type { Gap } from '@barksim/sim-core';
 import { findManualBuild, findUnsupported, type Draft } from './draft.ts';

@@ -38,9 +38,9 @@ export interface Draft {
   readonly servers: readonly Server[];
   readonly prisma: Prisma | undefined;
   readonly build?: CodeBuild;
-  /** How to set up the main database server. */
+  /** How to create the main database server's tables and seed data. */
   readonly schema: Schema;
-  /** How to set up the SQLite database. Paths are relative to its own `base`. */
+  /** How to create the SQLite database's tables and seed data. Its paths are relative to `sqlite.base`. */
   readonly sqlite?: Schema & { readonly base: string };
   readonly stubs: readonly Address[];
 }
@@ -87,7 +87,7 @@ function frameworkDefaults({ packages }: Package, env: Variables): Variables {
   return { ...(port !== undefined && { PORT: port }), ...(hasAuthJs && { AUTH_TRUST_HOST: 'true' }) };
 }
 
-/** Fills in Prisma's database URL up front. The engine reads it, so a dry run wouldn't notice that it is missing. */
+/** Sets Prisma's database URL up front, because a dry run can't detect that Prisma's engine read an unset variable. */
 function withPrismaUrl(env: Variables, prisma: Prisma | undefined, main: DatabaseKind | undefined): Variables {
   if (prisma?.variable === undefined || env[prisma.variable]) return env;
   return {

@@ -40,7 +40,7 @@ interface Observations {
   readonly ports: number[];
   /** Routes found in Express, Fastify or a file-based router, such as `GET /orders/:id`. */
   readonly routes: string[];
-  /** Routes that the observer sent a request to. */
+  /** Routes that the dry run probed with a request. */
   readonly requests: string[];
   readonly responses: { readonly route: string; readonly port: number; readonly status: number }[];
 }

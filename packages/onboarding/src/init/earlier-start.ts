@@ -1,4 +1,4 @@
-/** Caches dry run results, so that running `init` again after a recording only has to try the workload. */
+/** Caches what `init` learned from starting the service, so that the next `init` only has to try the workload. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { digestOf, findCache, storeInCache } from '@barksim/processes';
@@ -18,7 +18,7 @@ export class EarlierStart {
     this.#digest = digestOf(first.base, sources, first.givenEnv, answer);
   }
 
-  /** Caches an attempt if the service booted. `scenario` is the source that `init` generated from it. */
+  /** Caches a draft and its dry run if the service booted. The generated source, `scenario`, is part of the key. */
   save(scenario: string, { draft, dryRun }: Attempt): void {
     const servers = draft.servers.map((server) => ({ ...server, kind: server.kind.create }));
     const saved = {
@@ -29,7 +29,7 @@ export class EarlierStart {
     if (dryRun.hasBooted) storeInCache(this.#pathFor(scenario), JSON.stringify(saved));
   }
 
-  /** Returns the cached attempt, if any. It has no report or output, so it can't be used for a verdict. */
+  /** Returns the draft and dry run cached for this scenario source, if any. The run's report and output are omitted. */
   recall(scenario: string): Attempt | undefined {
     if (!fs.existsSync(this.#pathFor(scenario))) return undefined;
     const { draft, servers, dryRun } = JSON.parse(fs.readFileSync(this.#pathFor(scenario), 'utf8'));

@@ -1,4 +1,4 @@
-/** Generates a scenario for a service, tries it, and reports how far it got. */
+/** Generates a scenario for a service, runs it without faults, and reports what the user still has to fix. */
 import path from 'node:path';
 import { ProjectCopy } from '@barksim/servers/internal';
 import type { Gap } from '@barksim/sim-core';
@@ -22,7 +22,6 @@ import type { Schema } from './starting-data.ts';
 import { complete, describeSchema, tryService, type Attempt } from './try-service.ts';
 
 export interface Assessment {
-  /** The name of the scenario. */
   readonly name: string;
   /**
    * - `invalid`: a usage error stops the scenario from running.
@@ -37,7 +36,7 @@ export interface Assessment {
   readonly facts: readonly string[];
   /** Sentences that tell the user what is left to do. */
   readonly todos: readonly string[];
-  /** The service's output, if it helps explain the state. */
+  /** The lines that the service printed. Empty if there is no problem to diagnose. */
   readonly output: readonly string[];
   readonly systemPackages: readonly SystemPackage[];
 }
@@ -56,7 +55,6 @@ export interface Examination {
   readonly earlierText: string;
   readonly schema: Schema;
   readonly consent: Consent;
-  /** Receives progress messages. */
   readonly onProgress: (text: string) => void;
 }
 
@@ -120,9 +118,9 @@ async function tryWorkload(
 }
 
 /**
- * Returns the coverage gaps to accept. Recorded routes that never succeed are accepted unless most routes fail, which
- * suggests a fixable common cause. Unknown hosts are accepted if writes succeed, since the service evidently works
- * without them.
+ * Returns the coverage gaps that the generated scenario lists in `rules.disable`. These are recorded routes that never
+ * succeed (unless most routes fail, which suggests a fixable common cause) and failed calls to unknown hosts (if writes
+ * succeed without those hosts).
  */
 function findWaivers(dryRun: DryRun): Gap[] {
   const { gaps, report, lacksWrites } = dryRun;
@@ -133,7 +131,7 @@ function findWaivers(dryRun: DryRun): Gap[] {
   return [...(failsMostly(dryRun) ? [] : listUnreplayed(dryRun)), ...(lacksWrites ? [] : gaps.filter(isUnknownHost))];
 }
 
-/** Tries a scenario that the user has edited. */
+/** Runs a user-edited scenario without faults and reports any problems. Never changes the file. */
 export async function examineScenario({ project, service, file, earlierText }: Examination): Promise<Assessment> {
   const dryRun = await tryFile(project.directory, file);
   const state = stateOf(dryRun);

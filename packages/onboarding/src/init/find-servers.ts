@@ -34,9 +34,9 @@ export interface Server<Kind = ServerKind> extends Address {
   readonly isCalled?: boolean;
 }
 
-/** Matches values that can't identify a database, as in `RESET_DATABASE=0`. */
+/** Matches empty and boolean values, so that a variable like `RESET_DATABASE=0` isn't mistaken for a database name. */
 const EMPTY_OR_FLAG = /^(?:0|1|true|false|yes|no)?$/i;
-/** Matches the names of variables that select a database. */
+/** Matches the names of variables that select a database engine, such as `DB_DIALECT`. */
 export const DIALECT = /(?:DIALECT|TYPE|CLIENT|(?<!MAX_|MIN_)CONNECTION|DRIVER)$/;
 const SUBSTITUTE = 'Use the `substitutes` option to replace its client with your own module';
 const OTHER_DIALECT = 'If your ORM also supports PostgreSQL, MySQL or SQLite, select one of those in `env`';
@@ -75,7 +75,7 @@ export function serverKindsOf(service: Package): ServerKind[] {
   return SERVER_KINDS.filter(({ clients }) => clients.some((name) => names.includes(name)));
 }
 
-/** Guesses which servers a service uses. Keeps only the databases that its settings mention, or the first if none. */
+/** Guesses a service's servers from its dependencies. If it has several database drivers, `env` decides among them. */
 export function expectKinds(service: Package, env: Variables): ServerKind[] {
   const kinds = serverKindsOf(service);
   const databases = kinds.filter(isDatabase).filter(({ rowsOption }) => rowsOption !== 'sql' || !selectsSqlite(env));

@@ -1,6 +1,6 @@
 /**
- * `barksim init` writes a scenario for the project's service. Once the scenario tests something, it also writes a test
- * and a CI workflow.
+ * `barksim init` writes a scenario for the project's service. If the scenario passes a fault-free run, `init` also
+ * writes a test and a CI workflow.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -40,12 +40,12 @@ const OUTPUT_LINES = 8;
 const MAX_LINE_LENGTH = 1_500;
 /** Matches a stack trace and captures its first two frames. */
 const OUTER_FRAMES = /((?: at [^:]+:\d+\)?){2})(?: at [^:]+:\d+\)?)+/g;
-/** Relative to the repository root, the only place where GitHub looks for workflows. */
+/** The CI workflow's path, relative to the repository root. GitHub ignores workflows anywhere else. */
 const WORKFLOW = '.github/workflows/barksim.yml';
 const LOCK_FILES = ['package-lock.json', 'pnpm-lock.yaml', 'yarn.lock', 'bun.lock'];
 const FOR_SCHEMA = 'set up the database from a temporary copy of your project';
 const VERDICTS = {
-  invalid: 'Not tested: the scenario cannot run until you fix that error.',
+  invalid: 'Not tested: the scenario cannot run until you fix the error above.',
   broken: 'Not tested: the scenario cannot run.',
   stopped: 'Not tested: the service does not start.',
   failing: 'The service fails even without faults.',
@@ -268,7 +268,7 @@ function printAssessment(terminal: Terminal, { facts, todos, output }: Assessmen
   for (const todo of todos) printParagraph(terminal, `To do: ${todo}`);
 }
 
-/** Prints the commands that were refused since the last call. */
+/** Prints the project commands that `init` wasn't allowed to run, unless they were already printed. */
 function printRefusals({ terminal, project, consent }: Context): void {
   const lines = consent.takeRefused().map((line) => `\`${line}\``);
   if (lines.length === 0) return;
@@ -278,7 +278,7 @@ function printRefusals({ terminal, project, consent }: Context): void {
   printParagraph(terminal, `\`init\` did not run ${lines.join(', ')}${advice}`);
 }
 
-/** Writes the scenario and prints the next steps. Skips the test and workflow, which would fail or test nothing. */
+/** Ends `init` when the scenario doesn't pass yet. Writes it without a test or CI workflow, and prints next steps. */
 function stopUntested(
   terminal: Terminal,
   project: UserProject,
@@ -412,7 +412,7 @@ function warnAboutInstallation(terminal: Terminal, project: UserProject): void {
   warnIfNoDependency(terminal, project);
 }
 
-/** Suggests installing the tarball, because barksim isn't on npm and someone else could own the name there. */
+/** Warns if barksim isn't a dependency. Suggests the tarball, since the name on npm could belong to someone else. */
 function warnIfNoDependency(terminal: Terminal, project: UserProject): void {
   if (!('barksim' in project.packages)) {
     const line = commandLine(project, 'add', '-D', 'path/to/barksim.tgz');

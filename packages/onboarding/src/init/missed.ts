@@ -38,8 +38,8 @@ export function describeMissedVariables({ env, servers, service }: Draft, dryRun
 }
 
 /**
- * Reports variables that an edited scenario omits. Such a scenario doesn't preload `observer.cjs`, so this searches the
- * source code instead.
+ * Reports environment variables that the service uses but a user-edited scenario doesn't set. Variable reads aren't
+ * tracked in such a scenario, so this searches the service's source code and output.
  */
 export function describeOmittedVariables(dryRun: DryRun, directory: string, scenario: string): string[] {
   const names = new Set([...listNamedVariables(dryRun, directory, []), ...listVariablesInCode(directory)]);
@@ -57,7 +57,7 @@ function listNamedVariables({ output, report }: DryRun, directory: string, known
   return [...wordsIn(printed.map(stripVTControlCharacters))].filter(isVariable);
 }
 
-/** Returns a to-do for each missing file. Skips files that exist but are hidden, since the run already reports them. */
+/** Returns a to-do for each file that the service tried to open and that doesn't exist in the project. */
 export function describeMissedFiles({ output, missingFiles }: DryRun, directory: string): string[] {
   const named = Array.from(output.join('\n').matchAll(/ENOENT: [\w ]+, \w+ '([^']+)'/g), ([, file]) => file!);
   const files = new Set([...named, ...missingFiles].map((file) => file.replace(PACKAGE_FOLDER, '')));

@@ -14,7 +14,7 @@ export interface Recording {
   readonly hasMails: boolean;
   /** The path of each request. */
   readonly paths: readonly string[];
-  /** The row files that exist in the project. */
+  /** The files of recorded database rows that exist in the project. */
   readonly rows: Partial<typeof RECORDED_ROWS>;
 }
 

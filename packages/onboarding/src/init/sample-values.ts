@@ -1,4 +1,4 @@
-/** Generates sample values for variables that the env template doesn't fill in. They are visible in the scenario. */
+/** Generates sample values for the environment variables that a template such as `.env.example` leaves unset. */
 import { createHash, generateKeyPairSync, type KeyPairKeyObjectResult } from 'node:crypto';
 import type { Variables } from '../repository/settings.ts';
 import { DIALECT, expectServer } from './find-servers.ts';
@@ -82,8 +82,8 @@ export function sampleValue(name: string, env: Variables, main: DatabaseKind = P
 }
 
 /**
- * Whether the service will probably fail without this variable. Other variables stay unset, because they could enable
- * optional features.
+ * Whether the service will probably fail without this variable. `init` generates values only for such variables,
+ * because setting others could enable optional features.
  */
 export function isEssential(name: string, needed: DatabaseKind | undefined): boolean {
   // A sample value would point the service at a file that doesn't exist.
@@ -116,7 +116,7 @@ function schemeOf(value: string): string | undefined {
   return SERVER_KINDS.some(({ pattern }) => pattern.test(scheme)) ? scheme : undefined;
 }
 
-/** Maps private hosts to `localhost` and relaxes TLS. Only PostgreSQL offers TLS, with an untrusted certificate. */
+/** Adapts a host or URL to the simulation: private IPs become `localhost`, and TLS requirements are relaxed. */
 function simulatedAddress(value: string): string {
   const local = value.replace(/host\.docker\.internal|(?<=^|[@/])(?:10|172|192)(?:\.\d+){3}(?=$|:)/, 'localhost');
   if (POSTGRES.pattern.test(schemeOf(value) ?? '')) return local.replace(/sslmode=verify-\w+/, 'sslmode=require');

@@ -6,7 +6,7 @@ export interface ServerKind {
   /** The name of the `barksim/servers` function that creates the server. */
   readonly create: string;
   readonly clients: readonly string[];
-  /** The server's well-known ports. `create` defaults to the first. */
+  /** The server's well-known ports, starting with its default port. */
   readonly ports: readonly number[];
   /** Matches the server's URL schemes and variable names. */
   readonly pattern: RegExp;

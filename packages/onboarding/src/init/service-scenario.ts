@@ -29,7 +29,7 @@ export interface Workload {
   readonly needsRecording: boolean;
   /** The path prefix to add to recorded requests, such as `/api`. */
   readonly prefix: string;
-  /** The recorded routes that never succeed, and the hosts that the service can do without. */
+  /** The coverage gaps to list in `rules.disable`, such as recorded routes that never succeed. */
   readonly waivers: readonly Gap[];
 }
 

@@ -26,7 +26,7 @@ export interface StartCommand {
   readonly framework?: Framework;
 }
 
-/** Development scripts come first, because they match the env templates and don't need a build. */
+/** The scripts that may start a service. Development scripts are tried first, because they don't need a build. */
 const START_SCRIPTS = ['start:dev', 'dev', 'start', 'serve', 'server', 'dev:server', 'start:server', 'start:prod'];
 const PROGRAM_FILE = /\.[cm]?[jt]s$/;
 const RUNS_PROGRAMS = /^(?:node|node-dev|tsx|ts-node(?:-dev|-esm)?|tsnd|(?:babel|sucrase)-node|vite-node|esno|bun)$/;
@@ -185,7 +185,7 @@ export function findIgnoredBuild(directory: string, file: string): string | unde
   return file.startsWith('node_modules/') ? undefined : findIgnoredPart(path.join(directory, file), directory);
 }
 
-/** Maps workspace imports whose build is missing from a fresh checkout to their source files, relative to `base`. */
+/** Maps the import name of each unbuilt or git-ignored workspace module to its source file, relative to `base`. */
 export function findUnbuiltSiblings(service: Package, base: string): Variables {
   const entries = withSiblings(service)
     .slice(1)

@@ -12,7 +12,7 @@ import { generateCommand, joinCommands, quoted } from './find-build.ts';
 
 /** How to set up a database. `migrate` and `sql` become server options, or a build step in the case of SQLite. */
 export interface Schema {
-  /** The user's answer, or undefined if they weren't asked. */
+  /** The value of `--data`, or the user's answer to the equivalent prompt. Undefined if there was neither. */
   readonly answer?: string;
   readonly migrate?: Migration;
   readonly sql?: readonly string[];
@@ -41,14 +41,14 @@ export function recallAnswer(scenario: string): string | undefined {
   return scenario.split(`\n${ANSWER_MARK}`)[1]?.split(/\r?\n/)[0];
 }
 
-/** Prints the question and returns the answer, or an empty string if there is no terminal. */
+/** Asks what creates the tables and seed data. Returns an empty string if there is no terminal to answer from. */
 export async function askForData(terminal: Terminal, service: Package, project: Package): Promise<string> {
   const candidates = listCandidates(service, project).map((line) => `  ${printable(line)}`);
   terminal.printProgress([QUESTION, ...(candidates.length > 0 ? ['Your project has:'] : []), ...candidates].join('\n'));
   return terminal.canAsk ? terminal.ask('Answer:') : '';
 }
 
-/** Suggests likely answers. `init` shows them to the user but never picks one. */
+/** Lists the scripts and SQL files that look as if they set up the database, as suggestions for the user. */
 function listCandidates(service: Package, project: Package): string[] {
   const pathOf = ({ directory }: Package, file = ''): string =>
     relativePath(project.directory, path.join(directory, file));

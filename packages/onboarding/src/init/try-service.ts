@@ -24,7 +24,7 @@ export interface Attempt {
 /** The limit is generous because each dry run may reveal just one more missing server or secret. */
 const MAX_DRY_RUNS = 20;
 const OBSERVER = 'observer.cjs';
-/** The preload folder in the project copy. Outside its own package, a process can only see `node_modules` folders. */
+/** The folder for preloaded scripts. A simulated process can only read its own package and `node_modules` folders. */
 const PRELOADS = '.barksim-dry-run/node_modules';
 const FOR_BUILD = 'build the service in a temporary copy of your project';
 /** Gives each dry run a unique file name, because Node.js caches modules by path. */
@@ -132,7 +132,7 @@ export function describeSchema(draft: Draft): string | undefined {
   return `${migrate.sql}, and their rows from \`${commands!.at(-1)!.line}\``;
 }
 
-/** Repeats dry runs until they reveal nothing new. Without a workload, each dry run probes the service's routes. */
+/** Repeats dry runs, adding missing servers and variables to the draft each time, until it stops changing. */
 export async function complete(first: Draft, workload?: Workload): Promise<Attempt> {
   let draft = first;
   let booted: Attempt | undefined;

@@ -40,7 +40,7 @@ export async function workflowOf(project: UserProject, options: WorkflowOptions)
     .replace('[counter]', () => `[${names.map((name) => JSON.stringify(name)).join(', ')}]`);
 }
 
-/** Returns the steps that install the servers. GitHub's runners include conda, and barksim searches `~/.barksim`. */
+/** Returns the CI steps that install the servers. Conda packages go in `~/.barksim`, where barksim looks for them. */
 function installationSteps(packages: readonly SystemPackage[]): string[] {
   const namesFrom = (wanted: SystemPackage['source']): string[] =>
     packages.filter(({ source }) => source === wanted).map(({ name }) => name);

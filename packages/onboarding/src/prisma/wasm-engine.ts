@@ -64,7 +64,7 @@ function poolSetting(url: URL, name: keyof typeof POOL): number {
   return Number(url.searchParams.get(name) ?? POOL[name]);
 }
 
-/** Since version 6.6, adapters are factories that accept settings. Older adapters wrap an existing client. */
+/** Whether a driver adapter is a factory that accepts settings (Prisma 6.6 and later) rather than a client wrapper. */
 function isFactory(Adapter: any): boolean {
   return 'connect' in Adapter.prototype;
 }

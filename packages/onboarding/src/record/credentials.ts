@@ -19,7 +19,7 @@ export interface CredentialSources {
   /** The variables that `.env.test` overrode during the recording. */
   readonly testEnv?: Variables;
   readonly exchanges: readonly Exchange[];
-  /** The saved rows, which a client may have read a token from. */
+  /** The database rows saved with the recording. A client may have read a token from one of them. */
   readonly rows: string;
   /** The captured emails, which may also contain tokens. */
   readonly mails: string;
@@ -27,10 +27,7 @@ export interface CredentialSources {
 
 const JWT = /(eyJ[\w-]{8,2000})\.([\w-]+)\.([\w-]+)/g;
 const BASIC = /^Basic ([\w+/]+=*)$/;
-/**
- * The minimum length for masking a password on its own, as for other header credentials. Shorter passwords are only
- * masked together with the user name.
- */
+/** Basic auth passwords shorter than this could match unrelated text, so the whole encoded login is masked instead. */
 const MIN_PASSWORD_LENGTH = 8;
 
 /** Masks credentials, always using the same placeholder for the same value. */
@@ -159,9 +156,7 @@ function findPrivateKey(token: string, sources: CredentialSources): Secret | und
   return [...privateValues().secrets, ...listTestKeys(sources)].find(({ value }) => isSignedWith(token, value));
 }
 
-/**
- * Lists the keys that `.env.test` overrides. They need placeholders because the simulated service uses different keys.
- */
+/** Lists the secrets that `.env.test` overrides. They need placeholders, since the scenario uses different values. */
 function listTestKeys({ settings, testEnv = {} }: CredentialSources): Secret[] {
   return Object.entries(testEnv).flatMap(([variable, value]) =>
     variable in settings && /SECRET|KEY$|TOKEN$/.test(variable) ? [{ variable, value }] : [],

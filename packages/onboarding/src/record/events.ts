@@ -16,9 +16,9 @@ export interface RequestStart {
   readonly kind: 'request';
   readonly id: string;
   readonly pid: number;
-  /** Identifies the handler. supertest starts a new server with the same handler for each request. */
+  /** Identifies the server's request listener. Ports can't, because supertest starts a new server for each request. */
   readonly handler: string;
-  /** Both ports are undefined if the request didn't arrive over TCP. */
+  /** The server's port. Like `clientPort`, it is undefined if the request didn't arrive over TCP. */
   readonly port: number | undefined;
   readonly clientPort: number | undefined;
   readonly method: string;

@@ -22,8 +22,8 @@ export interface Traffic {
 type OpenExchange = Omit<Exchange, 'response'> & { response?: Exchange['response'] };
 
 /**
- * Reads the recorded requests and separates the service's from the rest. The service is the handler on `servicePort`,
- * if it received any requests. Otherwise, every handler counts unless another handler called it.
+ * Reads the recorded requests and separates those sent to the service from those sent to mocks. The service is the
+ * server on `servicePort`. If that port received no requests, it is every server that no other server called.
  */
 export function readTraffic(eventsFile: string, servicePort: number | undefined): Traffic {
   const { all, callers } = joinEvents(readEvents(eventsFile));

@@ -54,7 +54,7 @@ export function withActionName(exchange: Exchange, actions: ServerActions): Exch
   return value ? { ...exchange, headers: [...exchange.headers, { name: ACTION_HEADER, value }] } : exchange;
 }
 
-/** SvelteKit puts the action name in the query. Next.js puts an id in a header, or in the body of a plain form post. */
+/** Finds a server action's name, either in the query (SvelteKit) or from its id in a header or the body (Next.js). */
 function nameAction(exchange: Exchange, actions: ServerActions): string | undefined {
   if (actions.size === 0) return /[?&]\/(\w+)/.exec(exchange.url)?.[1];
   const text = headerOf(exchange, 'next-action') || requestOf(exchange).body.toString();

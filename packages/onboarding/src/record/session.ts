@@ -23,7 +23,7 @@ import type { SentMail } from './har.ts';
 import { runCommand } from './run-command.ts';
 import type { CommandEnvironment } from './environment.ts';
 
-/** The bundle substitutes a CommonJS build of the recorder, because the recorded command may use an older Node.js. */
+/** The script to preload into recorded processes. In the bundle it is CommonJS, so that older Node.js can load it. */
 const RECORDER = '../../dist/record/recorder.js';
 
 export interface SessionOptions extends CommandEnvironment {
@@ -84,7 +84,9 @@ export async function recordSession(options: SessionOptions, interruption: Abort
   }
 }
 
-/** Lists the requests that changed data. If there is a database, other files are ignored because they may be logs. */
+/**
+ * Lists the requests that changed data. Changes to ordinary files, which may be logs, count only without a database.
+ */
 async function listChanging(exchanges: Exchange[], servers: TemporaryServer[], copy: ProjectCopy) {
   const changeMillis = await Promise.all(servers.flatMap((server) => server.listChangeMillis?.() ?? []));
   const hasDatabase = changeMillis.length > 0 || [...stampFiles(copy.directory).keys()].some(isSqliteFile);

@@ -1,4 +1,4 @@
-/** Applies `.env.test` to test commands. Their own env loaders wouldn't override the variables that barksim sets. */
+/** Applies `.env.test` when recording tests, because loaders like dotenv won't override variables that barksim set. */
 import { expectServer } from '../init/find-servers.ts';
 import { isDatabase, SERVER_KINDS } from '../init/server-kinds.ts';
 import { readPackage } from '../repository/packages.ts';

@@ -125,7 +125,7 @@ export function selectChangeMillis(writes: readonly RowWrite[]): string {
     where pg_xact_status((item->>'transaction')::xid8) = 'committed'))`;
 }
 
-/** Exports the rows that a migrated database accepts. `run` executes SQL there and returns the final value. */
+/** Exports the written rows as SQL, omitting any that a freshly migrated database rejects. */
 export function exportFixtures(writes: readonly RowWrite[], run: (sql: string) => string): Fixtures {
   const { rows, omitted: otherUpdates } = applyUpdates(writes);
   const { inserts, sequences, omitted } = JSON.parse(

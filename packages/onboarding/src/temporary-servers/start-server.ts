@@ -14,7 +14,7 @@ import { TemporaryMysql } from './temporary-mysql.ts';
 import { TemporaryPostgres } from './temporary-postgres.ts';
 import type { TemporaryServer } from './temporary-server.ts';
 
-/** The type of a node's `live` field. */
+/** Describes how to start one of a scenario's servers outside the simulation. */
 export type TemporarySetup = LiveSetup | LiveSmtpSetup;
 
 export interface TemporaryOptions {

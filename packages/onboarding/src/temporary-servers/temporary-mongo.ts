@@ -12,7 +12,7 @@ import type { Fixtures, IsDirect, WriteOrigin } from './fixtures.ts';
 import { exportFixtures, hasChangedData, writesOf } from './mongo-fixtures.ts';
 import { runLive, startLive, type TemporaryServer } from './temporary-server.ts';
 
-/** Includes the empty string because a connection's first command may not specify a database. */
+/** Databases that are never created on demand. The empty name covers commands that don't specify a database. */
 const SYSTEM_DATABASES = ['', 'admin', 'config', 'local'];
 
 export class TemporaryMongo implements TemporaryServer {

@@ -11,16 +11,16 @@ import type { KeyValueClient } from './key-value-client.ts';
 
 /** How often to check whether a fault has started or ended. Well below typical election timeouts. */
 const POLL_MICROS: Micros = 50 * MILLISECOND;
-/** The pause before a burst is repeated. It doubles each time. */
+/** The backoff between repeated bursts of requests while no member accepts a write. It doubles each time. */
 const RETRY = { firstMicros: 200 * MILLISECOND, maxMicros: 800 * MILLISECOND };
 /** The minimum pause between bursts grows by this much per burst, which keeps runs with many faults cheap. */
 const SLOWDOWN_MICROS: Micros = 15 * MILLISECOND;
-/** How long before a planned fault its burst is sent, so that the write is in flight or was just acknowledged. */
+/** How long before a planned fault to send writes, so that they are in flight or just acknowledged when it starts. */
 const LEAD_MICROS: Micros = 20 * MILLISECOND;
-/** Planned faults that are closer together than this share one burst. */
+/** Planned faults that start closer together than this are preceded by a single burst of requests. */
 const MIN_GAP_MICROS: Micros = 300 * MILLISECOND;
 
-/** Schedules a burst before each fault during the workload, except call faults, which have no fixed start time. */
+/** Schedules a burst of requests just before each fault. Skips call faults, which have no fixed start time. */
 export function planBursts(faults: readonly Fault[], startMicros: Micros, endMicros: Micros): WorkItem[] {
   const timed = faults.filter(({ kind, at }) => kind !== 'call-fault' && at > startMicros && at <= endMicros);
   const bursts: WorkItem[] = [];
@@ -35,7 +35,7 @@ export class Bursts {
   readonly #client: KeyValueClient;
   /** The writes in progress, by member. */
   readonly #writes = new Map<string, Promise<unknown>>();
-  /** The value of `countFaultChanges()` when the last successful burst was sent. */
+  /** How many fault starts and ends had occurred when the last burst with an accepted write was sent. */
   #servedChanges = 0;
 
   constructor(client: KeyValueClient) {

@@ -1,4 +1,4 @@
-/** Connects a ready-made client to the test process's clock and network. */
+/** Connects a built-in client, such as `httpKeyValue`, to the test process's clock and network. */
 import { findMachine, NODE_PROCESS, type Guest, type ProcessState } from '@barksim/processes';
 import { describePorts } from '../watch/service-status.ts';
 import { watchedOf } from '../watch/watched-process.ts';
@@ -8,7 +8,7 @@ import { HttpPool, type HttpResult } from './http-pool.ts';
 
 type ClusterAccess = Pick<ClientHost, 'nowMicros' | 'countFaultChanges' | 'send' | 'sleep' | 'membersOf' | 'describe'>;
 
-/** `track` wraps each request, so that the test can notice a missing `await`. */
+/** Returns a client's clock and network functions. `track` wraps each request to detect a missing `await`. */
 export function clusterAccessOf(
   guest: Guest,
   track: (result: Promise<HttpResult>) => Promise<HttpResult>,

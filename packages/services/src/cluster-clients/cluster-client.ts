@@ -7,14 +7,14 @@ import type { RequestTemplate } from './request-template.ts';
 
 export const CLIENT_HOST = Symbol('client host');
 
-/** What a built-in cluster client, such as `httpKeyValue`, needs from the test process. */
+/** The test process API that built-in cluster clients, such as `httpKeyValue`, use. */
 export interface ClientHost {
   readonly history: HistoryWriter;
-  /** The `recoversWithin` limit. */
+  /** How long the cluster may take to recover after the last fault, from the `recoversWithin` option. */
   readonly recoveryLimitMicros: Micros;
   /** Whether the `reads/fresh` rule is on. */
   readonly expectsFreshReads: boolean;
-  /** Returns the `httpKeyValue` store that the scenario's history check and bursts belong to. */
+  /** Returns the object that identifies the scenario's `httpKeyValue` call, or undefined if there is none. */
   findStore(): object | undefined;
   nowMicros(): Micros;
   countFaultChanges(): number;
@@ -43,7 +43,7 @@ export interface Reply {
   readonly outcome: 'ok' | 'missing' | 'refused' | 'silent';
   /** Why there was no reply. */
   readonly error?: HttpError;
-  /** The distinct test values found in the response body. */
+  /** The distinct values in the response body that look like ones this client writes, such as `id3x1`. */
   readonly values: readonly string[];
   /** A description for reports, such as `kv2 answers 503 "not the leader"`. */
   readonly text: string;
@@ -52,7 +52,7 @@ export interface Reply {
 /** One attempt at an operation. Each attempt uses a new value, because an earlier one may still take effect. */
 export type Try = (member: string, value: string) => Promise<Reply>;
 
-/** A value consists of a step id and an attempt number, so it can be found in a body without parsing it. */
+/** Matches the values that this client writes, such as `id3x1` for step 3, attempt 1, in a body of any format. */
 const VALUES = /id\d+x\d+/g;
 /** The step id for writes outside the workload. Real step ids start at 1. */
 const OWN_ID = 'id0';
@@ -65,7 +65,7 @@ export class ClusterClient {
   readonly host: ClientHost;
   readonly members: readonly string[];
   readonly #settings: ClientSettings;
-  /** The number of values generated with `OWN_ID`. */
+  /** The number of values generated for writes that aren't part of a workload step. */
   #ownCount = 0;
 
   constructor(host: ClientHost, group: string, settings: ClientSettings) {
@@ -124,7 +124,7 @@ export class ClusterClient {
     });
   }
 
-  /** Returns when to stop retrying. Once `recoversWithin` has passed, the run would only report a hanging test. */
+  /** Returns when to stop retrying. This is well within `recoversWithin`, so the test isn't reported as hanging. */
   #deadlineMicros(): Micros {
     return this.host.nowMicros() + Math.min(START.limitMicros, this.host.recoveryLimitMicros / 2);
   }

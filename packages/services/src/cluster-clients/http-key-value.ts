@@ -1,4 +1,4 @@
-/** A ready-made test of a replicated key-value store with an HTTP API. */
+/** A built-in workload and checks for a replicated key-value store with an HTTP API. */
 import { types } from 'node:util';
 import { linearizable, type Check, type Duration } from '@barksim/authoring';
 import { DURATION, toMicros, type Cluster } from '@barksim/authoring/internal';
@@ -36,8 +36,8 @@ interface Store {
 }
 
 /**
- * The load is high because faults only reveal bugs under traffic, and requests are cheaper to simulate than a cluster's
- * idle time.
+ * The default number of clients and steps. It is high because faults only reveal bugs under traffic, and extra requests
+ * cost little compared with simulating the cluster itself.
  */
 const LOAD = { clients: 5, steps: 60 };
 /** Keys that all clients write to. There are only two, so that writes race. */
@@ -45,7 +45,7 @@ const SHARED_KEYS = ['key1', 'key2'];
 /** Probability that a read asks for the most recent write, which a stale member is most likely to be missing. */
 const NEWEST_PPM = 600_000;
 
-/** Maps each test function to its store. Unlike a `checks` option, this can't be overwritten by the scenario. */
+/** Tags the functions that `httpKeyValue` returns, so that a scenario using any of them gets the history check. */
 const storesOfFunctions = new WeakMap<object, Store>();
 
 /**
@@ -109,7 +109,7 @@ export function checksOf(functions: TestFunctions): Check[] {
   return findStore(functions) === undefined ? [] : [linearizable(register())];
 }
 
-/** Throws ContractError if a ready-made function calls a group that isn't in the scenario. */
+/** Throws ContractError if the `httpKeyValue` requests are addressed to a node group that isn't in the scenario. */
 export function bindGroup(functions: TestFunctions, { roster }: Cluster): void {
   const group = findStore(functions)?.group;
   if (group !== undefined) checkName(group, Object.keys(roster.groups), `group '${group}' in \`write\``);

@@ -1,4 +1,4 @@
-/** Sends the ready-made client's requests with the test process's `node:http`, which is cheaper than its `fetch`. */
+/** Sends `httpKeyValue` requests with the test process's `node:http`, which is cheaper to simulate than `fetch`. */
 import type http from 'node:http';
 import { findMachine, type Guest, type ProcessState } from '@barksim/processes';
 import { MILLISECOND, type Micros } from '@barksim/sim-core';

@@ -9,7 +9,7 @@ type Replies = ReadonlyMap<string, Reply>;
 
 /** Maximum concurrent reads per member in the final check. More could time out in a slow leader's queue. */
 const BATCH_SIZE = 2;
-/** How many reads a member must refuse to count as a follower: one for the newest key and one for the oldest. */
+/** A member is assumed to be a follower after it refuses this many reads, those for the newest and oldest keys. */
 const FOLLOWER_REFUSALS = 2;
 
 export class KeyValueClient {
@@ -53,8 +53,8 @@ export class KeyValueClient {
   }
 
   /**
-   * Reads a key. A missing key counts as a success. If stale reads are allowed, the history only records a result if
-   * that value was never written to the key.
+   * Reads a key and logs the read in the history. A missing key counts as a success. If stale reads are allowed, the
+   * read is logged as failed so that the checker ignores it, unless it returns a value never written to that key.
    */
   async read(member: string, key: string): Promise<Reply> {
     const { history, expectsFreshReads } = this.cluster.host;
@@ -69,7 +69,7 @@ export class KeyValueClient {
     return reply;
   }
 
-  /** Waits until a value can be written and read back. With mismatched templates, every value would seem lost. */
+  /** Waits until a value can be written and read back, which shows that the `write` and `read` options are correct. */
   async waitUntilServed(): Promise<void> {
     await this.cluster.waitFor('a write', (member, value) => this.write(member, value));
     await this.cluster.waitFor('a read of the written value', async (member) => {

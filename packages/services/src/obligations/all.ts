@@ -1,4 +1,4 @@
-/** The obligations that services add to a scenario: what must have been tested for a campaign to pass. */
+/** Lists what a campaign must have exercised, such as a successful write, before a service scenario can pass. */
 import type { Obligations } from '@barksim/sim-core';
 import { finalCheckReads } from './final-check.ts';
 import {

@@ -25,7 +25,7 @@ export function finalCheckReads({ checks, finalCheckReads: reads = 0 }: Tested):
   return [{ rule: 'checks/read', missing: reads > 0 ? undefined : missing, pending: 'a read by the final check' }];
 }
 
-/** How long the wiped nodes get to restart. A check that hasn't passed by then is assumed to have noticed the loss. */
+/** How long the final check has to pass after all nodes are wiped. Otherwise, it counts as detecting the data loss. */
 const RESTART_MICROS: Micros = 15 * SECOND;
 /** The event limit for the run that wipes all nodes, as a multiple of the event count without faults. */
 const EVENT_FACTOR = 10;
@@ -56,7 +56,7 @@ export function findBlindChecks(
   ];
 }
 
-/** Guesses whether the steps only read, so there is no data to lose. A wrong guess only affects the warning. */
+/** Guesses whether the workload is read-only, in which case the final check can't be expected to detect data loss. */
 function onlyReads(report: RunReport): boolean {
   const routesOfSteps = Object.values(report.tested.steps ?? {}).map(({ responses = {} }) => Object.keys(responses));
   const isReading = (routes: readonly string[]): boolean => routes.length > 0 && !routes.some(isWriteRoute);

@@ -15,7 +15,7 @@ declare global {
   }
 }
 
-/** Returns a callback that records who sent data to this node. Only real servers can have peers in other groups. */
+/** Returns a callback that records which potential cluster peers have sent data to this node. */
 export function watchJoining(guest: Guest): (sender: NodeId) => void {
   const { groups = {}, hostNames, createDevice } = guest.options;
   const peerGroups = Object.values(groups).filter((ids) => createDevice !== undefined || ids.includes(guest.nodeId));
@@ -26,8 +26,8 @@ export function watchJoining(guest: Guest): (sender: NodeId) => void {
 }
 
 /**
- * Returns the groups under test, each with the groups that count as its peers. A group is under test if a ready-made
- * client calls it, or if it's a server and all servers are black boxes.
+ * Returns the node groups that are expected to form a cluster, each with its possible peer groups. These are the group
+ * that `httpKeyValue` calls and, if all servers are Linux programs, every server group.
  */
 export function findClusterGroups(cluster: Cluster, calledGroup: string | undefined): [string, string[]][] {
   const servers = cluster.serversByGroup(undefined).flat();
@@ -36,7 +36,7 @@ export function findClusterGroups(cluster: Cluster, calledGroup: string | undefi
   return groups.map((group) => [group, [...new Set([group, ...blackBoxes])]]);
 }
 
-/** Adds the `process/joins` obligation. It spans the whole campaign, since members may not talk until a fault. */
+/** Adds the `process/joins` requirement. Any run can satisfy it, since members may not talk until a fault occurs. */
 export function withMembers(others: Obligations, groups: ReadonlyMap<string, readonly string[]>): Obligations {
   return {
     ...others,

@@ -26,9 +26,9 @@ import { SERVICE_RULES } from '../rules/rule-names.ts';
 
 /** Request outcomes that show that the server is working. */
 const SUCCESSES = ['2xx', '3xx', 'connections'];
-/** The factor by which a longer run multiplies the original run's duration and event count. */
+/** When a run is repeated to see what would happen later, its duration and event count are multiplied by this. */
 const LONGER = 6;
-/** Extra events allowed in a longer run, in case the original run had none. */
+/** Added to the event limit of an extended run, so that the limit isn't zero if the original run had no events. */
 const SPARE_EVENTS = 10_000;
 
 /** Finds groups that did nothing during the entire campaign. */
@@ -91,7 +91,7 @@ export function findMissingPorts(report: RunReport): Obligation[] {
   });
 }
 
-/** Finds clients that are cut off by the end of the run, often before their checks. Ignores endless loops. */
+/** Finds client programs that are still working when the run ends, but would finish or fail if given more time. */
 export function findUnfinished(
   report: RunReport,
   runAgain: (options: RunOptions) => RunReport,
@@ -128,10 +128,10 @@ export function findUnfinished(
   });
 }
 
-/** What the processes do when a run is extended. Plain JSON, so that it can be cached. */
+/** The result of repeating a run with a longer duration. It is plain JSON so that it can be cached. */
 interface LongerRun {
   readonly violation: ReportedViolation | undefined;
-  /** The number of actions, keyed by node name. */
+  /** How often each node exchanged data, changed a file or ran a check, keyed by node name. */
   readonly actions: Readonly<Record<string, NodeActivity['actions']>>;
   /** The nodes whose processes still haven't exited. */
   readonly running: readonly string[];
@@ -162,9 +162,8 @@ function longerThan({ untilMicros, events }: RunReport): RunOptions {
 }
 
 /**
- * Finds routes that work at first, but then return only server errors, even in a longer run. Runs with faults can't
- * report them, because `process/recovers` only checks routes that work without faults. Routes that steps call are
- * skipped, since the step obligations cover them.
+ * Finds routes that work at first in a fault-free run, but then return only server errors, even if the run is extended.
+ * Routes that the workload calls are skipped, because `steps/succeed` covers them.
  */
 export function findBrokenRoutes(report: RunReport, runAgain: (options: RunOptions) => RunReport): Obligation[] {
   const ofSteps = Object.values(report.tested.steps ?? {}).flatMap(({ responses = {} }) =>

@@ -1,4 +1,4 @@
-/** The obligations for `serialRuns`: every trial must run or be deferred, and every write route must be compared. */
+/** Keeps a `serialRuns` campaign from passing until all trials are run or deferred and all write routes are tested. */
 import type { Counts, Obligation, Obligations, Tested } from '@barksim/sim-core';
 import type { SerialRunCounts } from '../serial-runs/script.ts';
 

@@ -1,4 +1,4 @@
-/** The interface through which a device, such as a real server, accesses its node. */
+/** The interface through which a real server, or any other `Device`, accesses its simulated node. */
 import {
   addressOfNode,
   HostNames,
@@ -21,7 +21,7 @@ export interface ServerPlace extends ProcessContext {
 export interface DeviceHost {
   readonly name: string;
   readonly place: ServerPlace;
-  /** Whether a kit, such as `raftKit`, checks the node's group. */
+  /** Whether a set of protocol checks, such as `raftKit`, applies to this node's group. */
   readonly hasKit: boolean;
   readonly random: RandomStream;
   readonly probe: RuntimeProbe;
@@ -49,7 +49,7 @@ export function listPlaces(group: string, { names, groups }: ProcessCluster): Se
   return hosts[group]!.map((name, index, peers) => ({ name, index, peers, hosts, addresses }));
 }
 
-/** Creates the host for a node's device. `places` lists every node in its group. */
+/** Creates the `DeviceHost` for a node. `places` lists every node in its group. */
 export function hostOf(guest: Guest, places: readonly ServerPlace[], hasKit: boolean): DeviceHost {
   const { clock, random, history } = guest.machine.host;
   return {

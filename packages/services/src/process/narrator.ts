@@ -1,4 +1,4 @@
-/** Labels the messages that processes send. Stories get calls and output from the trace instead. */
+/** Labels TCP segments and UDP datagrams for reports. Calls and console output are described from the trace instead. */
 import type { Datagram, ProcessState, Segment } from '@barksim/processes';
 import { STREAM_PIECES, type Narrator, type SentenceWithGist } from '@barksim/sim-core';
 import { namePacket } from '@barksim/wire';

@@ -21,9 +21,9 @@ export interface ServiceOptions {
   readonly rules: RuleOptions;
   /** Other programs on the same machine. */
   readonly sidecars: readonly ServiceOptions[];
-  /** Returns the data that determines how the device behaves, if the process has one. */
+  /** Returns the configuration of the real server behind this process, if any, for use in cache keys. */
   readonly describeDevice?: () => unknown;
-  /** Listens to events that neither the rules nor the tracers need. */
+  /** Returns extra event handlers for the process, in addition to those used for rules and tracing. */
   readonly listen?: (
     guest: Guest,
   ) => Pick<GuestListener, 'onLoaded' | 'onAttemptFailed' | 'onFetchSent' | 'onFetchError'>;

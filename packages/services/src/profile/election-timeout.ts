@@ -1,6 +1,6 @@
 /**
- * Measures the election timeout of a black-box cluster, whose timers a profiling run can't see. Assumes that the
- * busiest member is the leader, cuts its power, and measures how long it takes for traffic among the others to rise.
+ * Measures the election timeout of a cluster of Linux programs, whose timers barksim can't see. Assumes that the
+ * busiest member is the leader, crashes it, and measures how long it takes for traffic among the others to rise.
  */
 import type { Cluster } from '@barksim/authoring/internal';
 import { MILLISECOND, SECOND, type Micros, type NodeId } from '@barksim/sim-core';
@@ -9,18 +9,18 @@ import { findReplicated, type GroupPath } from './traffic.ts';
 
 const SAMPLE_MICROS: Micros = 2 * SECOND;
 const LONGEST_MICROS: Micros = 10 * SECOND;
-/** The lower bound for the result. Faults shorter than this would end before TCP retransmits. */
+/** The shortest election timeout to report. Faults scaled to a shorter one would end before TCP retransmits. */
 const SHORTEST_MICROS: Micros = 200 * MILLISECOND;
 /** How many extra messages, beyond twice the usual rate, indicate an election. Periodic health checks send fewer. */
 const SURPLUS_MESSAGES = 20;
 
-/** Returns the sets of servers that talk to each other, over TCP or UDP. Empty unless all are black boxes. */
+/** Returns the sets of servers that talk to each other, or an empty list unless all servers are Linux programs. */
 export function findBlackBoxClusters(contacts: readonly GroupPath[], cluster: Cluster): NodeId[][] {
   const paths = contacts.filter((path) => path.every((group) => cluster.serverGroups?.includes(group)));
   return cluster.hasOnlyBlackBoxes ? findReplicated({ paths }, cluster) : [];
 }
 
-/** Crashes the leader, so call this last in a profiling run. Returns undefined if the other members don't react. */
+/** Crashes the leader and returns how long the others take to react, if they do. Call this last in a profiling run. */
 export function measureElectionTimeout(run: OpenRun, members: readonly NodeId[]): Micros | undefined {
   if (members.length < 3) return undefined;
   const usual: NodeId[][] = [];

@@ -1,7 +1,7 @@
 /**
  * Learns how the services normally behave from one run without faults, called the profiling run.
  *
- *     servers open their ports → setup → steps → final check → idle time → in a cluster of black boxes, one crash
+ *     servers open their ports → setup → steps → final check → idle time → in a Linux cluster, a leader crash
  *
  * The test process starts as soon as the servers seem to have opened all their ports. If that guess turns out to be
  * wrong, the servers are run on their own to find their ports, and the profiling run is repeated.
@@ -32,14 +32,14 @@ import { UsualBehavior, type UsualFields } from './usual-behavior.ts';
  * setup, and calls after the last step are left out.
  */
 export interface ServiceProfile extends ActivityProfile {
-  /** Absent if the scenario has no test. */
+  /** The workload's timing. Absent if the scenario has no `setup`, `workload` or `finalCheck`. */
   readonly pace?: Pace;
-  /** Absent if the scenario has no test, because its runs then have a fixed length. */
+  /** When the programs' long timers fire. Absent if the scenario has no test functions, as run length is then fixed. */
   readonly longTimers?: LongTimers;
-  /** The election timeout of a black-box cluster. If set, it's the only entry in `timeouts` and `timers`. */
+  /** The measured election timeout of a cluster of Linux programs. If set, `timeouts` and `timers` hold only this. */
   readonly electionMicros?: Micros;
   readonly usual: UsualFields;
-  /** See `LineKinds.rare`. */
+  /** Patterns for the log lines that Linux programs rarely print, such as `* election won: term=*`. */
   readonly rareLines: readonly string[];
   readonly traffic: Traffic;
 }
@@ -52,7 +52,7 @@ export interface Pace extends Pick<Workload, 'ports' | 'unreplayed'> {
   readonly stepMicros: Readonly<Record<string, Micros>>;
 }
 
-/** The input to a profiling run. If there's a test, it's the last node, and the plan's workload has no ports yet. */
+/** The input to a profiling run. The test process, if there is one, is the last node in the cluster. */
 export interface ServiceSetup extends ProfilingSetup {
   readonly localhost: Readonly<Record<number, string>>;
   readonly findsIdlePaths: boolean;
@@ -64,7 +64,7 @@ const SPARE_MICROS: Micros = 20 * MINUTE;
 /** How long the profiling run continues after the final check starts. */
 const CHECK_MICROS: Micros = 4 * SECOND;
 
-/** Returns the scenario's profile, which must already have been learned. */
+/** Returns the results of the scenario's profiling run, which must already have finished. */
 export function profileOf(scenario: ExtendedScenario): ServiceProfile {
   return scenario.profile() as ServiceProfile;
 }
@@ -124,10 +124,7 @@ interface FinishedTest {
   /** When the steps started and ended in the profiling run. */
   readonly fromMicros: Micros;
   readonly untilMicros: Micros;
-  /**
-   * When the random steps start. They follow the in-order replay of recorded requests, which faults don't target
-   * because other runs skip it.
-   */
+  /** When the profiling run finished replaying the recorded requests in order, and began its random steps. */
   readonly replayedMicros: Micros;
 }
 

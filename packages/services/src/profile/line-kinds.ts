@@ -1,6 +1,4 @@
-/**
- * Learns which kinds of log lines black boxes normally print. Triggers target rare lines, and stories omit the rest.
- */
+/** Sorts the log lines of Linux programs into rare ones, which can trigger faults, and routine ones to hide. */
 import type { Cluster } from '@barksim/authoring/internal';
 import { kindOfLine, shortHash, type Plan } from '@barksim/sim-core';
 import type { ProfilingProbe } from '../watch/service-status.ts';
@@ -49,7 +47,7 @@ export class LineKinds {
   }
 }
 
-/** A line that every member prints is part of normal startup. A line that only some print indicates a role. */
+/** Whether a log line is infrequent and printed by only some members, which suggests a role such as leader. */
 function isRare({ count, printers, groupSize }: Uses): boolean {
   return count <= MAX_RARE_COUNT && printers.size < groupSize;
 }

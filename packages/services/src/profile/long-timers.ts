@@ -7,12 +7,12 @@ import type { Timeout } from '@barksim/processes';
 import { HOUR, SECOND, type Micros } from '@barksim/sim-core';
 import type { OpenRun } from '@barksim/sim-core/internal';
 
-/** The shortest delay that counts as long. In most runs, shorter timers fire while faults are active anyway. */
+/** Timers shorter than this aren't tracked, because they usually fire during a run's faults anyway. */
 const SHORTEST_MICROS: Micros = 5 * SECOND;
-/** The maximum wait, chosen to include hourly timers. */
+/** The longest that a run waits for a timer to fire. It is long enough for hourly timers. */
 const LONGEST_MICROS: Micros = 2 * HOUR;
 const AFFORDABLE_EVENTS = 10_000;
-/** The idle event rate is sampled until either limit is reached. */
+/** Limits the time and events spent measuring how many events the system generates while idle. */
 const SAMPLE = { micros: 20 * SECOND, events: 300 };
 
 export class LongTimerWatch {

@@ -9,16 +9,16 @@ import { readyOf } from '../workload/test-options.ts';
 
 type Ports = Workload['ports'];
 
-/** How long servers get to start. If no port is open by then, the longer limit applies. */
+/** How long servers get to open a port. If none is open by then, barksim waits until `LONG_START_MICROS`. */
 const START_MICROS: Micros = 10 * SECOND;
 const LONG_START_MICROS: Micros = 2 * MINUTE;
 const POLL_MICROS: Micros = 10 * MILLISECOND;
-/** Ports count as settled after twice the time that the last one took to open, plus this margin. */
+/** Startup is assumed to be over at twice the time when the latest port opened, plus this margin. */
 const SETTLE_MICROS: Micros = 100 * MILLISECOND;
 
 /** Advances a run while watching for open ports. */
 export class PortWatch {
-  /** When `waitUntilSettled` last saw a change. */
+  /** When the set of open ports last changed. */
   lastOpenedMicros: Micros = 0;
   readonly #run: OpenRun;
   readonly #cluster: Cluster;

@@ -1,5 +1,5 @@
 /**
- * Caches the results of runs that every campaign repeats, such as profiles and surveys. Each cache file is named after
+ * Caches the results of runs that every campaign repeats, such as the profiling run. Each cache file is named after
  * a hash of everything that those runs get from the scenario. It also lists what the processes read from the real
  * machine, and is only valid while those inputs are unchanged.
  */
@@ -22,13 +22,13 @@ import { learnProfile, type ServiceProfile, type ServiceSetup } from './learn-pr
 /** A digest of barksim's own code, which the bundler inserts. Without it, nothing is cached. */
 declare const BARKSIM_BUILD: string | undefined;
 
-/** A program that is completely described by data and by the files that it reads. State machines are not. */
+/** A program whose runs can be cached, because its options and the files it reads fully determine its behavior. */
 export interface DescribedProgram {
   /** Returns the program's cache key: JSON that can also contain `Map` and `RegExp`. Functions are ignored. */
   describeForCache(): unknown;
 }
 
-/** The cache key. Every field affects the file name. */
+/** The inputs that are hashed to form a cache file's name. */
 type Setup = Pick<ServiceSetup, 'scenario' | 'plan'> & Partial<Pick<ServiceSetup, 'cluster'>>;
 
 type Kind = 'profile' | 'survey' | 'longer-run';
@@ -39,7 +39,7 @@ interface Cached<Value> {
   readonly value: Value;
 }
 
-/** Returns the cached profile, or learns it. */
+/** Returns the cached result of the profiling run, or performs that run on a cache miss. */
 export function findProfile(setup: ServiceSetup): ServiceProfile {
   return findCached(
     'profile',
@@ -72,7 +72,7 @@ function hasNoWorkingStep({ plan }: ServiceSetup, { pace }: ServiceProfile): boo
   return (plan.workload?.steps.length ?? 0) > 0 && Object.keys(pace?.stepMicros ?? {}).length === 0;
 }
 
-/** Learns the profile again. If the cached profile differs, deletes it so that it can't fail later campaigns. */
+/** Repeats the profiling run. If the result differs from the cached one, deletes the stale cache entry. */
 export function relearnProfile(setup: ServiceSetup, known: ServiceProfile): ServiceProfile {
   const profile = learnProfile(setup);
   const file =

@@ -1,4 +1,4 @@
-/** Learns which groups connect to which, and which of them read the date. */
+/** Learns which node groups connect to each other, and which of them read the wall clock. */
 import type { Cluster } from '@barksim/authoring/internal';
 import { IDLE_LIMITS, SECOND, type Micros, type NodeFeature, type NodeId } from '@barksim/sim-core';
 import type { OpenRun } from '@barksim/sim-core/internal';
@@ -14,7 +14,7 @@ export interface Traffic {
   readonly timeZones: Readonly<Record<string, readonly string[]>>;
 }
 
-/** How far to extend the run to find idle connections. The first step is cheap, and outlasts HTTP keep-alive. */
+/** How long to watch for idle connections. The short first wait rules out those that close after HTTP keep-alive. */
 const EXTENSIONS: readonly Micros[] = [15 * SECOND, IDLE_LIMITS.real + 15 * SECOND];
 /** The search for idle connections gives up after this many extra events. */
 const SPARE_EVENTS = 20_000;
@@ -38,15 +38,12 @@ export function learnTraffic(run: OpenRun, cluster: Cluster, findsIdlePaths: boo
   return { paths, idlePaths, timeZones: Object.fromEntries(zones) };
 }
 
-/** Drops paths that involve ready-made servers such as Redis, which in production ping or close idle connections. */
+/** Drops paths to or from built-in servers such as Redis, which in production ping or close idle connections. */
 export function withoutReadyMade(paths: readonly GroupPath[], { readyMadeGroups }: Cluster): GroupPath[] {
   return paths.filter((path) => !path.some((group) => readyMadeGroups.includes(group)));
 }
 
-/**
- * Returns the sets of ready-made servers that connect to each other, such as a primary, its replicas and their
- * watchers.
- */
+/** Returns the sets of built-in servers that connect to each other, such as a Redis primary and its replicas. */
 export function findReplicated({ paths }: Pick<Traffic, 'paths'>, { readyMadeGroups, roster }: Cluster): NodeId[][] {
   let sets: string[][] = [];
   for (const path of paths.filter((each) => each.every((group) => readyMadeGroups.includes(group)))) {
@@ -56,7 +53,7 @@ export function findReplicated({ paths }: Pick<Traffic, 'paths'>, { readyMadeGro
   return sets.map((groups) => groups.flatMap((group) => roster.groups[group]!)).filter((nodes) => nodes.length > 1);
 }
 
-/** Finds paths without a heartbeat. This extends the run, because a heartbeat interval can be longer than the run. */
+/** Finds the group pairs whose connections stay idle. Advances the run by minutes to rule out slow heartbeats. */
 function findIdlePaths(run: OpenRun, candidates: readonly GroupPath[], cluster: Cluster): GroupPath[] {
   const endMicros = run.nowMicros;
   const maxEvents = run.events + SPARE_EVENTS;

@@ -9,7 +9,7 @@ declare global {
     interface PlanFields {
       /** The routes that each group serves without errors in a run without faults. */
       readonly usualRoutes?: Readonly<Record<string, readonly string[]>>;
-      /** Space-separated hashes of the kinds of log lines that black boxes routinely print. */
+      /** Space-separated hashes of the log line patterns that Linux programs routinely print. Stories omit them. */
       readonly usualLines?: string;
     }
   }
@@ -18,17 +18,14 @@ declare global {
 export type UsualFields = Pick<Plan, 'usualRoutes' | 'usualLines'>;
 type RunEnd = Pick<RunReport, 'tested' | 'processes'>;
 
-/** Validates these fields when a plan is read from a file. */
+/** Validators for `usualRoutes` and `usualLines`, used when a plan is read from a file. */
 export const USUAL_FIELDS = { usualRoutes: recordOf(listOf(text)), usualLines: text };
 
 /** Records which routes work during the profiling run. */
 export class UsualBehavior {
-  /**
-   * One map per node, keyed by group. Each map holds the routes that have worked, with the value false for any that
-   * failed later.
-   */
+  /** For each group, one map per node. A route is set to true when it first succeeds, and false if it later fails. */
   readonly #routes = new Map<string, Map<string, boolean>[]>();
-  /** The run's mask. It's applied last, once it knows all of the run's credentials. */
+  /** Redacts credentials in route names. It is applied at the end of the run, when all credentials are known. */
   #mask = (text: string): string => text;
 
   /** Returns the probe method that records one node's responses. */

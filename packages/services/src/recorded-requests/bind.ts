@@ -4,17 +4,17 @@ import { chosenPlaceOf, keyOf, type Link, type LinkedExchange } from './link.ts'
 import { cookiesOf, extractFromReply, type ExtractedValue } from './extracted-values.ts';
 import { mapSlots } from './slots.ts';
 
-/** Values from successfully replayed requests, keyed by request number and then by place (see `ExtractedValue`). */
+/** Values from replayed responses, keyed by request number and then by location, such as `body.user.id`. */
 export type LiveValues = ReadonlyMap<number, ReadonlyMap<string, string>>;
 
 export interface Changes {
   /** Replacements for values that the client made up, such as a new user name. */
   readonly fresh?: ReadonlyMap<string, string>;
-  /** Whether to ignore links that may be coincidental. */
+  /** Whether to keep a recorded value if its match with an earlier response may be a coincidence. */
   readonly ignoresDoubtful?: boolean;
 }
 
-/** Returns the request with live values filled in. If there's no live value, the recorded one is kept. */
+/** Replaces the tokens and ids in a recorded request with their values from this run, wherever those are known. */
 export function bind({ request, links }: LinkedExchange, live: LiveValues, changes: Changes = {}): HttpRequest {
   const bound = mapSlots(request, (slot) => {
     const link = links.get(keyOf(slot));
@@ -66,7 +66,7 @@ function cookieNamesOf({ headers }: HttpReply): string[] {
   return cookiesOf(headers).map(([name]) => name);
 }
 
-/** Returns a link's live value. Any response can renew a cookie or ETag, so these fall back to the latest one. */
+/** Returns this run's version of a value from an earlier response. Cookies and ETags fall back to the latest seen. */
 function valueOf({ from, place }: Link, live: LiveValues): string | undefined {
   const isRenewable = /^cookie\.|^header\.(?!location)/.test(place);
   return live.get(from)?.get(place) ?? (isRenewable ? latestAt(place, live) : undefined);

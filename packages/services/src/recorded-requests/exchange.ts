@@ -57,7 +57,7 @@ export function parseJson(text: string): object | undefined {
   return /^\s*[[{]/.test(text) ? tryParseJson(text) : undefined;
 }
 
-/** Whether two responses have the same outcome. For a form, the redirect may be the only sign of failure. */
+/** Whether a replayed response has the recorded outcome. Redirects are compared, since HTML forms fail that way. */
 export function isSameOutcome(recorded: HttpReply, live: HttpReply): boolean {
   if (!mayBeSuccess(recorded)) return live.status === recorded.status;
   return mayBeSuccess(live) && redirectOf(live) === redirectOf(recorded);

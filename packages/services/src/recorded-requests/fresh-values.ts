@@ -1,4 +1,4 @@
-/** Guesses which values in a write must be unique, and generates similar ones. A wrong guess costs one request. */
+/** Guesses which values in a write must be unique, such as an email address, and generates replacements for replay. */
 import type { RandomStream } from '@barksim/sim-core';
 import type { Slot } from './slots.ts';
 

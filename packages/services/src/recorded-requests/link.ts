@@ -7,9 +7,9 @@ import { routeOf } from './routes.ts';
 import { slotsOf, type Slot } from './slots.ts';
 
 export interface Link {
-  /** The number of the earlier request. */
+  /** The HAR entry number of the earlier request that the value came from. */
   readonly from: number;
-  /** Where the value came from: the place in an `ExtractedValue`, or the result of `chosenPlaceOf`. */
+  /** Where that request supplied the value, such as `body.user.id`, or `chosen.VALUE` if its client made it up. */
   readonly place: string;
   /**
    * Set if the match may be a coincidence, as with a small number in an unrelated field, or an account name that a
@@ -26,13 +26,13 @@ export interface LinkedExchange extends Exchange {
   readonly links: ReadonlyMap<string, Link>;
   /** The values that the client made up for this write, such as a new account's email address. */
   readonly chosen: readonly Slot[];
-  /** Accounts in this write that also appeared earlier. The write might still be the one that creates them. */
+  /** User names and email addresses in this write that also appeared in an earlier request or response. */
   readonly linkedAccounts: readonly Slot[];
 }
 
 interface Source extends Link {
   readonly route: string;
-  /** For a small number, words that describe what it identifies, such as `order`. */
+  /** If the value is a small number, the kind of thing that it identifies, such as `order`. Otherwise empty. */
   readonly subject: string;
 }
 

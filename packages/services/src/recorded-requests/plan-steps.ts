@@ -6,7 +6,7 @@ import type { RecordedStep } from './recorded-requests.ts';
 
 type RecordedSteps = ReadonlyMap<string, RecordedStep>;
 
-/** Short pauses are kept so that background work can finish. Longer ones are usually just a person thinking. */
+/** Caps the replayed pause between recorded requests. Longer pauses are usually just a person thinking. */
 const MAX_PAUSE_MICROS: Micros = 2 * SECOND;
 
 /** Returns one step per recorded request, in the original order, followed by the random steps. */

@@ -9,7 +9,7 @@ import { extractFromMail, type ExtractedValue } from './extracted-values.ts';
 import type { Recording } from './recording.ts';
 import { restoreRequest, restoreText, type FindVariable } from './stand-ins.ts';
 
-/** What the player needs from the current step. */
+/** The network, timer and random functions of the workload step that is replaying a request. */
 export interface Client {
   readonly fetch: typeof fetch;
   readonly sleep: (micros: Micros) => Promise<void>;
@@ -50,9 +50,9 @@ const MAIL_PAUSES: readonly Micros[] = [0, 100 * MILLISECOND, SECOND, 4 * SECOND
 
 export class Player {
   readonly #recording: Recording;
-  /** The live values are shared by all steps, so that they work on the same rows and rarely need to log in. */
+  /** The tokens and ids received in this run. All steps share them, so they use the same rows and rarely log in. */
   #live: Values = new Map();
-  /** The variant that last worked for each route. */
+  /** For each route, which kinds of values had to be regenerated the last time that a request succeeded. */
   readonly #variants = new Map<string, Variant>();
   readonly #sent = new Set<LinkedExchange>();
 
@@ -64,7 +64,7 @@ export class Player {
     return this.#live;
   }
 
-  /** Sends a request without its prerequisites, which an in-order replay has already sent. */
+  /** Sends just this request, assuming that all earlier requests in the recording were already replayed. */
   playInOrder(exchange: LinkedExchange, client: Client): Promise<HttpReply> {
     return this.#play(exchange, this.#live, client);
   }
@@ -165,8 +165,8 @@ export class Player {
   }
 
   /**
-   * Waits for a request's emails. The last attempt also accepts older emails, because a recording attributes a delayed
-   * email to a later request than the one that sent it.
+   * Waits for the emails that a request sends, and extracts their tokens. The last attempt also accepts older emails,
+   * because the recording may have attributed a delayed email to the wrong request.
    */
   async #awaitMails(
     { mails }: LinkedExchange,

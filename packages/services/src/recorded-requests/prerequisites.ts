@@ -1,7 +1,7 @@
 /** Finds the earlier requests that a request needs, so that it can run without the rest of its recording. */
 import { isFromMail, type LinkedExchange } from './link.ts';
 
-/** Long chains are trimmed to this many requests at each end, which keeps the login and the latest changes. */
+/** Only this many requests are kept from each end of a long dependency chain: the login and the latest changes. */
 const CHAIN_END = 8;
 const RELATED_END = 3;
 
@@ -28,8 +28,8 @@ export class Prerequisites {
   }
 
   /**
-   * Like `linkedTo`, but adds earlier writes that share a source with the target. For example, a checkout needs the
-   * request that filled the cart, even though it doesn't use any value from it.
+   * Like `linkedTo`, but adds earlier writes that depend on the same requests as the target. For example, a checkout
+   * needs the request that filled the cart, even though it doesn't use any value from it.
    */
   relatedTo(target: LinkedExchange): LinkedExchange[] {
     const sources = this.#ancestors.get(target.number)!;

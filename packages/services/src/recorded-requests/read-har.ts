@@ -43,7 +43,7 @@ const ASSET_TYPE = /^(image|font|audio|video)\/|css|javascript|wasm/;
 const ASSET_PATH = /\.(m?js|css|map|ico|png|jpe?g|gif|svg|webp|woff2?)$/;
 const LOOPBACK = /^(localhost|127\.[\d.]+|0\.0\.0\.0|\[::1?\])$/;
 
-/** `service` is the service's URL in the simulation. Throws ContractError if the file is invalid or empty. */
+/** Parses a HAR file for replay against the URL `service`. Throws ContractError if the file is invalid or empty. */
 export function readHar(text: string, file: string, service: URL): Exchange[] {
   const { log } = (parseJson(text.trimStart()) ?? {}) as { log?: { entries?: Entry[]; pages?: unknown } };
   const invalid = (problem: string): Error =>

@@ -1,4 +1,4 @@
-/** Turns a recording into steps. They hand their requests to the test process, which sends them. */
+/** Turns a HAR recording into workload steps, one per route. The test process sends the actual requests. */
 import { baseDirectoryOf, noteInput } from '@barksim/processes';
 import { projectMap } from '@barksim/processes/current-project';
 import { checkArguments, rememberCaller } from '@barksim/sim-core';

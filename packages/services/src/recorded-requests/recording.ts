@@ -28,7 +28,7 @@ export interface RecordingOptions {
 }
 
 export interface Recording {
-  /** The absolute path. */
+  /** The absolute path of the HAR file. */
   readonly file: string;
   readonly options: RecordingOptions;
   readonly origin: string;
@@ -53,8 +53,8 @@ const OPTIONS = s.object<RecordingOptions>(
 );
 
 /**
- * Files are relative to `base`. Returns undefined if the recording is missing. Throws ContractError if an argument or a
- * file is invalid.
+ * Loads a HAR file relative to `base`. Returns undefined if it doesn't exist. Throws ContractError if the file or an
+ * option is invalid.
  */
 export function loadRecording(name: string, options: RecordingOptions, base: string): Recording | undefined {
   s.checkOptions(options ?? {}, OPTIONS, 'recordedRequests()');

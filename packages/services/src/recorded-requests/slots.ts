@@ -17,7 +17,7 @@ const JSON_TOKEN = /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|-?\d[\d.eE+-]*/g;
 const GRAPHQL_ARGUMENT = /(\w+)(\s*:\s*)("[^"\\\n]*"|\d+\b|\[[^\]{\\]*\])/g;
 const MULTIPART_FIELD = /(; name="([^"]*)"\r\n\r\n)(.*)(?=\r\n--)/g;
 
-/** Returns the request with the result of `change` in each slot. */
+/** Returns a copy of the request with each path segment, query, header and body value passed through `change`. */
 export function mapSlots(request: HttpRequest, change: (slot: Slot) => string): HttpRequest {
   const within =
     (part: Slot['part']): Change =>

@@ -18,7 +18,7 @@ export function numberedStandIn(number: number): string {
   return `masked-credential-${String(number).padStart(4, '0')}`;
 }
 
-/** Returns a placeholder for digits in a saved row, where the column might only accept numbers. */
+/** Returns an all-digit placeholder for a numeric secret in a database row, whose column may only accept numbers. */
 export function numericStandIn(number: number): string {
   return String(99_990_000 + number);
 }
@@ -32,7 +32,7 @@ export function standInForSignature(variable: string): string {
   return `masked-${variable}-signature`;
 }
 
-/** Keeps JSON valid: a stand-in for a number or an object becomes a string such as `"json:masked-PIN-value"`. */
+/** Keeps masked JSON valid by quoting placeholders for numbers and objects, as in `"json:masked-PIN-value"`. */
 export function quoteStandIns(original: string, masked: string): string {
   if (masked === original || parseJson(original) === undefined) return masked;
   return masked.replaceAll(STRING_OR_STAND_IN, (token) =>
@@ -57,7 +57,7 @@ export function restoreText(text: string, find: FindVariable): string {
     });
 }
 
-/** Restores a request's placeholders. Values are escaped to suit their slot, and left unescaped elsewhere. */
+/** Replaces a request's credential placeholders with real values, URL-encoded or JSON-escaped where needed. */
 export function restoreRequest(request: HttpRequest, find: FindVariable): HttpRequest {
   const restore = (text: string): string => restoreText(text, find);
   const unquoted = request.body.replaceAll(QUOTED, (token, standIn: string) => {

@@ -86,8 +86,8 @@ function describeSilence(request: IncomingRequest, waitedMicros: Micros, watched
 }
 
 /**
- * Returns advice about connection pools if any connections are open. Waiting for a pool isn't a call, so open
- * connections are the only sign of it.
+ * Returns a hint about pool exhaustion if the process has open connections. barksim can't see a request waiting for a
+ * pool, so this is a guess.
  */
 function advisePool({ resources }: WatchedProcess): string {
   if (resources.list('socket').length === 0) return '';

@@ -64,7 +64,7 @@ export class CutResponses {
     });
   }
 
-  /** Whether the response contains the complete body. A repetitive body can end just like a truncated copy. */
+  /** Whether the response contains a complete upstream body. With repetitive data, that can look like a cut one. */
   #carriesWhole(sent: BodyOutline, kind: string): boolean {
     const whole = this.#complete.get(kind);
     return whole !== undefined && carries(sent, whole);

@@ -34,7 +34,7 @@ export const END_RULES: readonly EndRule[] = [
   namingLoss(recoveryRule()),
 ];
 
-/** Creates the `process/recovers` rule. It also checks nodes, because a node that is down has no process. */
+/** Creates the `process/recovers` rule, which reports failing routes and nodes that are down or not listening. */
 function recoveryRule(): EndRule {
   const rule = 'process/recovers';
   const expected = 'when all faults are over, each route works again';

@@ -10,12 +10,12 @@ import { at, inFile } from '../watch/places.ts';
 import type { Resource } from '../watch/resources.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
 
-/** No client should have to wait this long, unless the route is long-lived. */
+/** The longest that a client should wait for a response, unless the route is listed in `longLived`. */
 export const LONG_WAIT_MICROS: Micros = MINUTE;
 
-/** Limits on failures within `LONG_WAIT_MICROS`, in total and per request. Any backoff would stay below them. */
+/** How many failed calls per minute, in total and per incoming request, indicate retries without backoff. */
 const MAX_FAILURES = { inAll: 600, perRequest: 100 };
-/** A request that waits through this many failures is assumed to be stuck on them. This only affects the advice. */
+/** If this many outgoing calls fail while a request is waiting, the report blames the wait on a retry loop. */
 const LOOP_FAILURES = 10;
 /** A retry loop counts as finished after this long without a failure. */
 const LOOP_PAUSE_MICROS: Micros = 10 * SECOND;
@@ -28,7 +28,7 @@ export class EndlessRetries {
     this.#watched = watched;
   }
 
-  /** Call this when an attempt fails. */
+  /** Call this when an outgoing call or connection attempt fails. */
   noteFailure({ target, site }: Resource): void {
     const { clock, callHistory, requests, hostName } = this.#watched;
     const failures = callHistory.failuresInARow.get(target)!;

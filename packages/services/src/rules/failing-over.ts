@@ -45,7 +45,7 @@ export function withoutLostMember(deadline: Deadline): Deadline {
   };
 }
 
-/** Whether a stuck process has had enough time. A timer, such as a health check, might still make it fail over. */
+/** Whether a process that keeps calling a lost member has had time to fail over, allowing for its slowest timer. */
 function hasWaitedLongEnough(view: WorldView, waitedMicros: Micros): boolean {
   return listStuck(view, waitedMicros, MIN_WAIT.connections).some(
     ({ longestTimerMicros }) => waitedMicros >= Math.max(MIN_WAIT.micros, 2 * longestTimerMicros),

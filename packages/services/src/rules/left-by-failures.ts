@@ -24,7 +24,7 @@ export const ADVICE = {
   interval: "Call clearInterval() in a `finally`, or on the connection's 'close' event",
 } as const;
 
-/** A resource that nothing has used since a failed request. */
+/** A file, socket or interval that is still open, and that a failed request was the last to use. */
 export interface Leftover {
   readonly resource: Resource;
   readonly request: IncomingRequest;
@@ -32,7 +32,7 @@ export interface Leftover {
   readonly endMicros: Micros;
 }
 
-/** Only `lost` is reported. `suspect` means that the code has since opened a replacement, so probing continues. */
+/** Whether a resource was leaked (`lost`), needs more test requests to decide (`suspect`), or is `kept` for reuse. */
 export type LeftoverVerdict = 'lost' | 'suspect' | 'kept';
 
 export function findLeftByFailures(watched: WatchedProcess, { isProbing }: Surroundings): ProcessSuspicion[] {
@@ -50,7 +50,7 @@ export function findLeftByFailures(watched: WatchedProcess, { isProbing }: Surro
   });
 }
 
-/** Returns a call site's idle resources that no current client owns, most recently used first, as in the story. */
+/** Returns a call site's idle resources that no connected client could own, most recently used first. */
 function listUnclaimed(watched: WatchedProcess, site: Site): Resource[] {
   site.requireStack();
   const arrivals = listClientArrivals(watched);
@@ -89,7 +89,7 @@ export function describeResource({ site, target }: Resource): string {
   return `${site.kind === 'interval' ? 'an interval of' : names[site.kind]} ${target}${at(site.place)}`;
 }
 
-/** Returns undefined unless a failed request may have been the last one to use the resource. */
+/** Finds the failed request that may have been the last to use a resource, if there is one. */
 export function findLeftover({ requests }: WatchedProcess, resource: Resource): Leftover | undefined {
   const { site, openedMicros, usedMicros, answeredMicros, awaitsReply, connection } = resource;
   if (awaitsReply === true || answeredMicros === usedMicros) return undefined;
@@ -118,7 +118,7 @@ export function judgeLeftover(watched: WatchedProcess, leftover: Leftover): Left
   return successors.some(({ openedMicros }) => openedMicros > endMicros + IDLE) ? 'suspect' : 'kept';
 }
 
-/** Returns resources with the same purpose. SQL connections match by server, since any query can grow the pool. */
+/** Returns the resources opened by the same code. For SQL, any connection to the same server may qualify. */
 function findAlike(
   { resources }: WatchedProcess,
   { site, calls }: Resource,
@@ -135,7 +135,7 @@ function findAlike(
   };
 }
 
-/** Whether the way `other` was closed shows that the code didn't intend to keep the leftover open. */
+/** Whether the way that a similar resource, `other`, was closed shows that `leftover` should have been closed too. */
 function provesLoss({ requests }: WatchedProcess, other: ClosedResource, leftover: Leftover): boolean {
   const { resource, request, endMicros } = leftover;
   const { site, openedMicros } = resource;

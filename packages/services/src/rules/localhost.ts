@@ -3,7 +3,7 @@ import { findMachine, FIRST_EPHEMERAL_PORT, type Guest, type ProcessState } from
 import type { NodeId } from '@barksim/sim-core';
 import type { WatchedProcess } from '../watch/watched-process.ts';
 
-/** An ephemeral port counts as a fixed port if it is this close to the closed port, as 50052 is to 50051. */
+/** Ports in the ephemeral range are only suggested for `localhost` if they are this close to the requested port. */
 const NEARBY_PORTS = 100;
 
 /** Call this when a packet is sent to a closed port on `localhost`. */

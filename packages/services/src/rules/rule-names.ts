@@ -36,7 +36,7 @@ export const SERVICE_RULES = [
   'writes/succeed',
 ] as const;
 
-/** This rule can't be turned off, because a test that hangs has no result. */
+/** The rule that every workload step must finish. It can't be disabled, because a test that hangs has no result. */
 export const STEPS_END = 'steps/end';
 
 /** The severity of each rule that can be violated, including those that only fail with `failOnWarnings`. */

@@ -25,7 +25,7 @@ export function findWaitingCalls({ resources }: WatchedProcess): WaitingCall[] {
   });
 }
 
-/** Describes a call. Its source line is only known here if it opened the connection; otherwise the story finds it. */
+/** Describes a call, including its source location if it was the call that opened the connection. */
 export function describeCall({ call, socket }: WaitingCall): string {
   return call.hasOpenedConnection ? `${call.kind}${at(socket.site.place)}` : call.kind;
 }
@@ -39,7 +39,7 @@ export function adviseTimeout({ call: { protocol } }: WaitingCall): string {
   return protocol.timeoutAdvice ?? 'Give the call a timeout that closes the connection, and then reconnect';
 }
 
-/** Finds calls on dead connections. A live server may hold a call on purpose; `process/answers` covers HTTP. */
+/** Finds calls waiting on dead connections. Live connections are skipped, since a server may delay on purpose. */
 export function findStuckCalls(watched: WatchedProcess, { isLost }: Surroundings): ProcessSuspicion[] {
   return findWaitingCalls(watched).flatMap((waiting) => {
     const connection = waiting.socket.connection!;
@@ -55,10 +55,7 @@ export function findStuckCalls(watched: WatchedProcess, { isLost }: Surroundings
   });
 }
 
-/**
- * Call this when TCP times out a connection, which takes 15 minutes. Without this, the same stuck call would fail a
- * short run but pass a longer one.
- */
+/** Reports a call that was still waiting when TCP timed out after 15 minutes. The end-of-run check would miss it. */
 export function reportGivenUp(watched: WatchedProcess, socket: Resource): void {
   const [call] = socket.calls!.open;
   const found = call && describeWait(watched, { call, socket }, 'The wait only ended because TCP timed out');
@@ -92,7 +89,7 @@ function describeWait(
   };
 }
 
-/** Returns the finding's title. A database client has one timeout for all calls, but each HTTP call has its own. */
+/** Returns a stuck call's finding title. Database calls share one title, since one client timeout fixes them all. */
 export function subjectOfWait({ call: { protocol, kind } }: WaitingCall, isCertain = true): string {
   const awaited = protocol.replies === 'each' ? `its ${protocol.name} server` : kind;
   return `${isCertain ? 'waits' : 'may wait'} forever for ${awaited}`;

@@ -20,7 +20,7 @@ interface Declared {
   findGroups(wanted: string): readonly string[];
 }
 
-/** Returns undefined if only a run can show whether the subject exists, as for a route. */
+/** Returns the valid names for the subject in `RULE:SUBJECT`, or undefined if they aren't known before a run. */
 export function readSubject(rule: Rule, subject: string, { steps, findGroups }: Declared): NamedSubject | undefined {
   const asGroup = (name: string): NamedSubject => ({ sort: 'group', name, known: findGroups(name) });
   if (/^(?:process|database)\//.test(rule)) return asGroup(subject);

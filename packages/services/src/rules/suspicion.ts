@@ -13,7 +13,7 @@ export interface ProcessSuspicion {
   /** The part of the message after the node name: what the node is doing, where, and how to fix it. */
   readonly seen: string;
   readonly about?: readonly TraceFact[];
-  /** See `Suspicion.cause`. The group name is prepended to its subject. */
+  /** The finding that probably caused this one, such as a stuck call. The group name is prepended to its subject. */
   readonly cause?: Suspicion['cause'];
   /** When the problem began, on the node's clock. */
   readonly sinceMicros: Micros;
@@ -23,7 +23,7 @@ export interface ProcessSuspicion {
   readonly isUndecided?: boolean;
 }
 
-/** Facts about the run outside of the process. */
+/** Information about the rest of the run that a rule needs when it checks one process. */
 export interface Surroundings {
   /** When the faults ended, on the node's clock. */
   readonly faultsEndMicros: Micros;

@@ -7,9 +7,9 @@ import type { WatchedProcess } from '../watch/watched-process.ts';
 const RULE = 'process/retries-subside';
 const EXPECTED = 'a process waits before it repeats a call that keeps failing';
 
-/** Shorter delays don't count as a pause, because they give the server no relief. */
+/** A retry that waits less than this counts as immediate. */
 const SHORTEST_DELAY: Micros = 5 * MILLISECOND;
-/** Higher than any reasonable retry limit. */
+/** The number of consecutive immediate retries that violates the rule. No reasonable retry limit is this high. */
 const MAX_ATTEMPTS = 200;
 
 /** A series of attempts on one server, each made immediately after the previous one finished. */

@@ -7,7 +7,7 @@ import type { WatchedProcess } from '../watch/watched-process.ts';
 import type { ProcessSuspicion } from './suspicion.ts';
 
 const MEBIBYTE = 2 ** 20;
-/** Programs that limit a queue usually allow this much, or a few times as much. */
+/** A write queue that keeps growing past this size gets a warning. Programs often cap their queues near this size. */
 const USUAL_LIMIT_BYTES = MEBIBYTE;
 const HIGHEST_LIMIT_BYTES = 32 * MEBIBYTE;
 

@@ -1,4 +1,4 @@
-/** Chooses the pairs of requests and the faults to try, and ranks them. */
+/** Chooses which requests to race against each other and which to inject faults into, and in what order. */
 import { groupBy } from '@barksim/checkers/internal';
 import { stopsCaller } from '@barksim/sim-core';
 import {
@@ -12,26 +12,26 @@ import {
 import type { Example } from './script.ts';
 import type { Candidate, Survey } from './survey.ts';
 
-/** How many calls of the same kind to target. Any beyond that usually come from a loop. */
+/** How many of a request's calls of the same kind get a fault. Further calls usually come from a loop. */
 const MAX_OCCURRENCE = 2;
-/** A request with many writes is only paused at this many of its first and last writes. */
+/** To provoke a race, a request is paused at each of its first N and last N writes, where N is this number. */
 const HOLDS_PER_END = 3;
-/** The maximum number of pairs per run. If one looks suspicious, each is rerun separately. */
+/** The maximum number of request pairs to race in one run. If that run looks wrong, each pair is rerun alone. */
 const MAX_SHARING = 4;
-/** The number of faults that a campaign without a time budget tries. Each takes seconds in a real application. */
+/** How many fault trials a campaign runs if it has no time budget. Each takes seconds for a real application. */
 export const SAMPLED_FAULTS = 8;
 
 export interface Trial {
-  /** The requests, in step order. A single request without a fault races against itself. */
+  /** The requests under test. If there is only one and no fault, two copies of it are sent concurrently. */
   readonly examples: readonly Example[];
-  /** The last equivalent requests in the survey (see `Survey`), used as a fallback if `examples` give no result. */
+  /** Equivalent requests from elsewhere in the workload, to use if those in `examples` can't be compared. */
   readonly spare: readonly Example[];
   readonly fault?: TrialFault;
   /** Trials with a lower rank are more likely to find bugs, so they run first. */
   readonly rank: number;
 }
 
-/** Sorts pairs by rank, and groups those that have the same first request and touch different data. */
+/** Groups request pairs that can be raced in one run: they have the same first request and touch different data. */
 export function groupPairs(survey: Survey, pairs: readonly Trial[]): Trial[][] {
   const groups: Trial[][] = [];
   for (const pair of byRank(pairs)) {
@@ -46,7 +46,7 @@ export function groupPairs(survey: Survey, pairs: readonly Trial[]): Trial[][] {
   return groups;
 }
 
-/** Whether a pair's requests are independent of each other, and of everything that the other pair adds to a run. */
+/** Whether two pairs of requests touch sufficiently different data to be raced in the same run. */
 function mayShare(survey: Survey, { examples }: Trial, { examples: others }: Trial): boolean {
   const [first, second] = examples as [Example, Example?];
   if (survey.usesReads || second === undefined || first !== others[0] || others.length < 2) return false;
@@ -56,7 +56,7 @@ function mayShare(survey: Survey, { examples }: Trial, { examples: others }: Tri
   return added.every((step) => examples.every((each) => survey.areApart(each.step, step)));
 }
 
-/** Groups the sampled faults, followed by the rest. The sample takes each request's best-ranked faults in turn. */
+/** Groups fault trials by request, starting with the top `SAMPLED_FAULTS` trials, spread across the requests. */
 export function groupFaults(faults: readonly Trial[]): Trial[][] {
   const sample = groupByRequest(faults)
     .flatMap((group) => group.map((trial, round) => ({ trial, round })))
@@ -75,7 +75,7 @@ function byRank(trials: readonly Trial[]): Trial[] {
   return trials.toSorted((left, right) => left.rank - right.rank);
 }
 
-/** Returns one pair of requests for each combination of two routes and the arguments that they have in common. */
+/** Chooses the request pairs to race: one for each pair of routes and each way that their arguments overlap. */
 export function choosePairs(survey: Survey): Trial[] {
   const pairs = new Map<string, Trial>();
   const candidates = survey.candidates.filter(({ writes }) => writes || survey.usesReads);
@@ -155,7 +155,7 @@ export function chooseFaults({ candidates }: Survey): Trial[] {
   return [...faults.values()];
 }
 
-/** Returns a power loss after the reply for each route that writes files, if there is no database. */
+/** For a service without a database, returns trials that cut the power right after each file-writing route responds. */
 export function choosePowerLosses({ candidates, usesReads }: Survey): Trial[] {
   const losses = new Map<string, Trial>();
   for (const { example, calls } of candidates.filter(({ writes }) => writes && usesReads))

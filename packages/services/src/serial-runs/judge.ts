@@ -1,4 +1,4 @@
-/** Decides whether a serial run explains the outcome of a trial, and describes the difference if none does. */
+/** Checks whether a trial's data and responses match those of some serial run, and describes the difference if not. */
 import type { RuleFinding } from '@barksim/sim-core';
 import { isWriteRoute } from '@barksim/wire';
 import type { Expectation, Outcome, Reply, Sending } from './script.ts';
@@ -20,7 +20,7 @@ interface Comparison {
 
 type Verdict = Pick<RuleFinding, 'subject' | 'seen' | 'isWarning'>;
 
-/** Returns the serial orders that could explain these replies, likeliest first. Each includes all accepted requests. */
+/** Lists the serial request orders to compare with, likeliest first. Only failed requests may be left out. */
 export function ordersFor(replies: readonly Reply[]): number[][] {
   const orders = [replies, replies.toReversed(), ...replies.map((reply) => [reply]), []]
     .filter((order) => replies.every((reply) => !reply.isAccepted || order.includes(reply)))
@@ -44,7 +44,7 @@ export function compareWithSerial({ replies, state }: Outcome, all: readonly Out
     .sort((left, right) => left.difference.rows.length - right.difference.rows.length);
 }
 
-/** Returns a finding, or undefined if a serial run explains the outcome. */
+/** Returns a finding if a trial's data or responses don't match any of its serial runs. */
 export function judge(
   sending: Sending,
   outcome: Outcome,

@@ -13,7 +13,7 @@ import { DROPPED_HEADER } from '../recorded-requests/read-har.ts';
 import { watchedOf } from '../watch/watched-process.ts';
 import type { Example } from './script.ts';
 
-/** Marks requests sent by the trial itself, which are never held back. */
+/** Marks a captured request that is being resent, so that it isn't intercepted again. */
 const OWN_HEADER = 'x-barksim-trial';
 
 type Position = Pick<Example, 'method' | 'index'>;
@@ -38,14 +38,14 @@ export class RequestGate {
   #wanted: (Position & { readonly resolve: (caught: WrittenRequest) => void }) | undefined;
   #isClosed = false;
 
-  /** Requests to `stubs` aren't intercepted. */
+  /** Starts intercepting the test process's requests, except for those sent to `stubs`. */
   constructor(guest: Guest, stubs: readonly NodeId[]) {
     this.#guest = guest;
     watchedOf(guest).onWrite = (connection, bytes, readings) =>
       stubs.includes(connection.endpoints.peer) ? undefined : this.#onWrite(connection, bytes, readings);
   }
 
-  /** Call this before each step. */
+  /** Lets requests through again and resets the request count. Call this before each step. */
   open(): void {
     this.#methods = [];
     this.#wanted = undefined;
@@ -57,13 +57,13 @@ export class RequestGate {
     this.#isClosed = true;
   }
 
-  /** Closes the gate at this request of the next step, and returns the request. */
+  /** Captures the given request when the next step sends it. That request and all later ones are held back. */
   catch({ method, index }: Position): Promise<WrittenRequest> {
     this.open();
     return new Promise((resolve) => (this.#wanted = { method, index, resolve }));
   }
 
-  /** Sends a captured request. In a group, `instance` picks the node, so that in-process locks can't hide a race. */
+  /** Sends a captured request. `instance` selects a replica, so that an in-process lock can't hide a race. */
   async send({ origin, request, http }: WrittenRequest, instance = 0): Promise<Omit<HttpReply, 'headers'>> {
     const { method, target, headers, body, encoding } = request;
     const { protocol, hostname } = new URL(origin);

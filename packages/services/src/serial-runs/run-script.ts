@@ -1,4 +1,4 @@
-/** Runs a script as an ordinary plan, and records its result and the services' calls. */
+/** Performs one of the runs behind `serialRuns`, and records the resulting data, responses and outgoing calls. */
 import { forward } from '@barksim/authoring/internal';
 import {
   MILLISECOND,
@@ -31,10 +31,10 @@ import { learnTimes, OTHER_DATE_MILLIS } from './snapshots/times.ts';
 
 export const DOWN_MICROS: Micros = 500 * MILLISECOND;
 
-/** The context shared by all of a scenario's scripts. */
+/** The scenario and settings shared by all the runs that `serialRuns` performs. */
 export interface Stage {
   readonly scenario: Scenario;
-  /** The plan that provides the settings and ports. */
+  /** The scenario's fault-free plan, from which each run copies its settings and ports. */
   readonly base: Plan;
   /** The user's services, as one list of nodes per group. */
   readonly services: readonly (readonly NodeId[])[];
@@ -55,10 +55,10 @@ export interface TargetedCall extends SeenCall {
   readonly occurrence: number;
 }
 
-/** A fault that starts with the first request after `Script.prefix`. */
+/** A call fault without a start or end time. It becomes active when the request under test is sent. */
 export type TrialCallFault = Omit<CallFault, 'at' | 'until'>;
 
-/** `crash` is a power loss right after the first reply. */
+/** The fault that a trial injects: either a call fault, or a power loss right after the first response. */
 export type TrialFault = TrialCallFault | Pick<Extract<Fault, { kind: 'crash' }>, 'kind' | 'nodes'>;
 
 export interface ScriptRun extends ScriptResult {
@@ -67,15 +67,15 @@ export interface ScriptRun extends ScriptResult {
 }
 
 /**
- * The fields that vary between runs, for each kind of trial. A database's random seed data is the same in all races,
- * but a restart can change it.
+ * The database fields whose values vary between runs. Fault trials have their own list, because a restart can
+ * regenerate random seed data that stays the same in races.
  */
 export type Variations = Readonly<Record<'race' | 'fault', Variation>>;
 
 /** Thrown when a trial can't compare anything. The message says why. */
 export class NoResult extends Error {
   readonly report: RunReport;
-  /** See `ScriptProblem`. */
+  /** The request that a step was expected to send but didn't, if that is the reason. */
   readonly unsent: Example | undefined;
 
   constructor(reason: string, report: RunReport, unsent?: Example) {
@@ -94,7 +94,7 @@ export function orNoResult<Result>(work: () => Result): Result | NoResult {
   }
 }
 
-/** Builds the plan for a script. `earlier` is a serial run with the same prefix, and is used to time the fault. */
+/** Builds the plan that executes a `Script`. The fault's timing comes from `earlier`, a matching serial run. */
 export function planOf(
   { base, startDateMillis }: Stage,
   script: Script,
@@ -121,7 +121,7 @@ function faultOf(fault: TrialFault, { startMicros, firstMicros }: ScriptResult, 
   return { ...fault, at, until: at + DOWN_MICROS };
 }
 
-/** Runs a script. Throws NoResult if it doesn't finish, or if one of the scenario's checks fails. */
+/** Runs a plan from `planOf`. Throws NoResult if the run doesn't finish, or if one of the scenario's checks fails. */
 export function runScript({ scenario, services, run }: Stage, plan: Plan): ScriptRun {
   const calls: SeenCall[] = [];
   let result = { reason: 'the steps never finish' } as ScriptResult | ScriptProblem;
@@ -153,9 +153,8 @@ export function runScript({ scenario, services, run }: Stage, plan: Plan): Scrip
 }
 
 /**
- * Returns the fields that differ when a run is repeated as variant 1 (see `Script.variant`). Returns nothing if a
- * different set of requests succeeds there, for example because a token has expired by the variant's date. Otherwise,
- * everything that those requests write would look generated.
+ * Finds generated and timestamp fields by repeating a run with a different seed, date and ids, and comparing the data.
+ * Finds none if different requests succeed (because a token expired, say), since all their data would differ.
  */
 export function findVariations(run: ScriptRun, runVariant: () => ScriptRun): Variations {
   const successesOf = ({ surveyed, replies }: ScriptRun): string =>
@@ -180,7 +179,7 @@ export function noiseOf({ startDateMillis, ignore }: Stage, { endMicros }: Scrip
   return { ...variation, span, ignore };
 }
 
-/** Returns the calls in a time range, numbered the way a fault starting at `fromMicros` would count them. */
+/** Returns the calls in a time range, each with the `occurrence` that a call fault would need to target it. */
 export function callsBetween({ calls }: ScriptRun, fromMicros: Micros, untilMicros: Micros): TargetedCall[] {
   const counts = new Map<string, number>();
   return calls

@@ -1,4 +1,4 @@
-/** Executes a script inside the test process. */
+/** Runs inside the test process to send the requests for `serialRuns` and take snapshots of the resulting data. */
 import type { Guest } from '@barksim/processes';
 import { MILLISECOND, MINUTE, SECOND, type Micros, type NodeId, type Rule } from '@barksim/sim-core';
 import { isWriteRoute, mayBeSuccess, outcomeOfReply, type HttpState } from '@barksim/wire';
@@ -32,10 +32,10 @@ const PAUSE_MICROS: Micros = 200 * MILLISECOND;
 /** How many times to retry reading a node's data, once per second. */
 const READ_RETRIES = 20;
 const MAX_READS = 16;
-/** The maximum time that a survey idles at the end, to see which data changes without any request. */
+/** The longest time to stay idle after the last step, to see which data changes without any request. */
 const MAX_IDLE_MICROS: Micros = MINUTE;
 
-/** A script plus the relevant scenario options, as plain data. */
+/** A `Script` together with the scenario options needed to execute it, as plain data. */
 export interface ScriptOptions extends Script {
   readonly ignore: readonly string[];
   readonly stubs: readonly NodeId[];
@@ -44,14 +44,14 @@ export interface ScriptOptions extends Script {
 }
 
 export interface ScriptedTesterOptions extends TesterOptions {
-  /** Replaces the steps and the final check. */
+  /** If set, the test process executes this instead of the workload and the final check. */
   readonly script?: ScriptOptions;
 }
 
 /** Runs a step, ignoring any error. */
 type CallStep = (step: PlannedStep) => Promise<void>;
 
-/** Ends a script without a result. */
+/** Thrown if a request can't be captured or the data can't be read, so that there is nothing to compare. */
 class ScriptError extends Error {
   readonly problem: ScriptProblem;
 
@@ -67,7 +67,7 @@ export class ScriptPlayer {
   readonly #callStep: CallStep;
   readonly #gate: RequestGate;
 
-  /** Call this before the setup. */
+  /** Starts intercepting the test's requests, so it must run before the scenario's `setup`. */
   constructor(guest: Guest, script: ScriptOptions, callStep: CallStep) {
     this.#guest = guest;
     this.#script = script;
@@ -205,7 +205,7 @@ export class ScriptPlayer {
     };
   }
 
-  /** Runs the script's `prefix` steps, then runs each example's step until its request is captured. */
+  /** Runs the preparatory steps, then captures the requests under test by running the steps that send them. */
   async #prepare({ examples, reads }: Sending): Promise<Record<'requests' | 'reads', WrittenRequest[]>> {
     for (const step of this.#script.prefix) await this.#runStep(step);
     const requests: WrittenRequest[] = [];
@@ -263,7 +263,7 @@ export class ScriptPlayer {
     return reads.length === 0 ? state : { ...state, nodes: { ...state.nodes, replies } };
   }
 
-  /** Takes an unmasked snapshot. Runs discover different credentials, so masking could change the verdict. */
+  /** Takes a snapshot, retrying until all nodes are readable. It isn't redacted, as that could skew comparisons. */
   async #readNodes(): Promise<Snapshot> {
     for (let retries = 0; ; retries += 1) {
       const state = this.#read();

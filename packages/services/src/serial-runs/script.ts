@@ -1,6 +1,6 @@
 /**
- * A script is the part of a plan that the test process executes instead of the workload. It refers to requests that
- * steps send rather than containing them, so a failure file can't control what a real server receives.
+ * A script tells the test process which requests to send in one `serialRuns` run, and when. It identifies each request
+ * by its workload step instead of storing it, so a failure file can't send arbitrary data to a real server.
  */
 import { SECOND, type Counts, type Micros, type RuntimeProbe } from '@barksim/sim-core';
 import { anything, count, fields, listOf, recordOf, text, trueOrFalse } from '@barksim/sim-core/schema';
@@ -12,10 +12,10 @@ import type { Snapshot } from './snapshots/snapshot.ts';
 
 /** How long to wait for a request's background work. */
 export const SETTLE_MICROS: Micros = 3 * SECOND;
-/** A difference only counts if it persists for this long, because a lease or a cleanup job might repair it. */
+/** Wrong data is only reported if it persists for this long, because a lease or a cleanup job might repair it. */
 export const CONFIRM_MICROS: Micros = 64 * SECOND;
 
-/** The name of the node in `Outcome.bodies`. */
+/** The placeholder node name under which response bodies are stored, so that they can be compared like tables. */
 export const BODIES = 'reply';
 
 /** Identifies one request sent by a step. */
@@ -30,33 +30,33 @@ export interface Example {
 }
 
 export interface Script {
-  /** Variant 1 uses a different seed, date and id sequences, which reveals the generated fields. */
+  /** Set to 1 to use a different seed, date and id range. Fields that then change are known to be generated. */
   readonly variant: 0 | 1;
   readonly shiftsIds: boolean;
-  /** These steps run first, one after another. */
+  /** The workload steps that run first, one at a time, to create the data that the requests under test need. */
   readonly prefix: readonly PlannedStep[];
-  /** The requests to send after the prefix. If absent, the run is a survey of the prefix. */
+  /** The requests under test. If absent, the run just records how each step in `prefix` changes the data. */
   readonly sending?: Sending;
   /** The serial outcomes to compare with. If absent, the run doesn't check its outcome. */
   readonly expected?: Expectation;
-  /** Statistics from the search that found this script. The run adds them to its own. */
+  /** The statistics of the trial that produced this run, stored so that a replay reports the same numbers. */
   readonly counts?: SerialRunCounts;
 }
 
 export interface Sending {
-  /** In `fault` mode, the second request is a retry, sent only if the first was neither accepted nor refused. */
+  /** How to send the requests. In `fault` mode, the second is a retry, sent only after a 5xx or a lost response. */
   readonly mode: 'serial' | 'race' | 'fault';
   readonly examples: readonly Example[];
   /**
-   * Indexes into `examples`. There are more than two when pairs share a run. In that case, all examples except 0 act as
-   * one side of the race, and are sent one after another unless `leadMicros` is 0.
+   * The order in which to send the requests, as indexes into `examples`. If there are more than two, request 0 races
+   * against all the others, which are sent one after another unless `leadMicros` is 0.
    */
   readonly order: readonly number[];
   /** The second request starts after this time, and the state is read after twice this time. */
   readonly waitMicros: Micros;
-  /** In a race, the second request starts after this time instead. */
+  /** In a race, the first request's head start over the second. Default: `waitMicros`. */
   readonly leadMicros?: Micros;
-  /** If set, the responses to these reads, and to the reads in the prefix, count as part of the state. */
+  /** Read requests whose responses are compared as if they were stored data. Used if there is no database to read. */
   readonly reads?: readonly Example[];
 }
 
@@ -67,11 +67,11 @@ export function sidesOf(order: readonly number[]): [first: number[], second: num
 }
 
 export interface Reply {
-  /** An index into `examples`. */
+  /** The request that this responds to, as an index into `Sending.examples`. */
   readonly example: number;
   /** The HTTP status code, or 0 if there was no complete response. */
   readonly status: number;
-  /** Whether the response means that the request was applied: a success, or a refusal that matches `writingStatus`. */
+  /** Whether the request took effect: it succeeded, or it failed with a status that is known to change data. */
   readonly isAccepted: boolean;
 }
 
@@ -95,9 +95,9 @@ export function mapSnapshots({ replies, state, bodies }: Outcome, replace: (each
 export interface Expectation extends Omit<Noise, 'ignore'> {
   /** The outcomes of the serial runs. In a plan, credentials in them are masked. */
   readonly serial: readonly Outcome[];
-  /** See `ScriptResult.routes`. */
+  /** The routes that were originally requested, used to detect on replay that the workload has changed. */
   readonly routes?: readonly string[];
-  /** Describes the schedule or fault for the report. If there are no serial runs, explains why instead. */
+  /** Describes the interleaving or fault for the report. If `serial` is empty, explains why it is instead. */
   readonly how: string;
 }
 
@@ -117,50 +117,50 @@ export interface SurveyedRequest extends Pick<Example, 'step' | 'method' | 'inde
   readonly settled: Snapshot;
 }
 
-/** Says why a script has no result. */
+/** Explains why a run produced no data to compare. */
 export interface ScriptProblem {
   readonly reason: string;
   /** The request that its step failed to send. */
   readonly unsent?: Example;
 }
 
-/** What the test process observed while executing a script. */
+/** The responses, data snapshots and timings collected during one of the runs behind `serialRuns`. */
 export interface ScriptResult extends Outcome {
   readonly surveyed: readonly SurveyedRequest[];
-  /** When the first request after `Script.prefix` started, and how long it took. */
+  /** When the first request under test was sent. `firstMicros` is its duration. */
   readonly startMicros: Micros;
   readonly firstMicros: Micros;
-  /** When the first request finished. In a shared run, `firstMicros` also covers the requests that follow it. */
+  /** When the first request under test finished, or undefined if it never did. */
   readonly firstReplyMicros?: Micros | undefined;
   /** When the last snapshot was read. */
   readonly endMicros: Micros;
-  /** The routes that the examples' steps actually requested. */
+  /** The routes of the captured requests, such as `POST /orders`. */
   readonly routes: readonly string[];
-  /** The data before the prefix. Only set for surveys and serial runs. */
+  /** The data before any step ran. Not set for races or runs with a fault. */
   readonly initial?: Snapshot;
-  /** The data after an idle period following `state`. Only set for surveys. */
+  /** The data after a final period without requests. Only set if `Script.sending` is absent. */
   readonly afterIdling?: Snapshot;
   /** The values that contain credentials. Only set for serial runs. */
   readonly secrets?: readonly SecretCell[];
 }
 
 export interface ScriptProbe extends RuntimeProbe {
-  /** Only set while a trial is searching for a failing run. */
+  /** Passes a run's result to the trial that started it. Not set when a saved plan is replayed. */
   watchScript?(result: ScriptResult | ScriptProblem): void;
 }
 
-/** Statistics about trials. Non-additive facts are stored as keys, so that counts can be summed across seeds. */
+/** Statistics about trials. Numbers are summed across seeds, so values that mustn't be summed are stored as keys. */
 export interface SerialRunCounts {
   /** The number of planned trials of each kind, stored as a key: `{ pairs: { 12: 1 } }` means 12 pairs. */
   readonly planned?: Readonly<Record<string, Counts>>;
   readonly tried?: number;
-  /** The trials that compared data, by kind. */
+  /** The number of trials that got as far as comparing data, keyed by `pairs` or `faults`. */
   readonly compared?: Counts;
-  /** The pairs whose second request is only sent after the reply to the first. */
+  /** The number of request pairs that can't race, because the second request needs the response to the first. */
   readonly dependent?: number;
-  /** The generated fields that aren't keys or foreign keys. */
+  /** The fields that weren't compared because their values are generated. Keys and foreign keys aren't listed. */
   readonly generated?: Counts;
-  /** The entries of `ignore` that match nothing in the survey. */
+  /** The entries in `serialRuns.ignore` that don't match any table or field. */
   readonly unusedIgnores?: Counts;
   /** The reasons why each untested route wasn't tested. */
   readonly problems?: Readonly<Record<string, Counts>>;
@@ -171,11 +171,11 @@ export interface SerialRunCounts {
 declare global {
   namespace Barksim {
     interface PlanFields {
-      /** Only set in runs started by the `serialRuns` option. */
+      /** The requests to send instead of the workload. Only set in runs started by the `serialRuns` option. */
       readonly script?: Script;
     }
     interface Counts {
-      /** Only set for trials. */
+      /** Statistics from the `serialRuns` option. Only set for its trials. */
       readonly serialRuns?: SerialRunCounts;
     }
   }

@@ -1,8 +1,7 @@
 /**
- * The `serialRuns` option: checks a service against its own serial runs, as Line-Up does (Burckhardt et al., PLDI
- * 2010).
- *
- *     survey → ranked trials → for each: schedules and serial runs → one plan that checks its own outcome
+ * The `serialRuns` option checks a service against its own serial runs, as Line-Up does (Burckhardt et al., PLDI 2010).
+ * It first runs the steps one at a time to see what each request changes. It then races pairs of requests, injects
+ * faults into single ones, and compares the resulting data with serial runs of the same requests.
  */
 import { DEFAULT_START_MILLIS } from '@barksim/processes';
 import {
@@ -35,12 +34,12 @@ interface TrialResult extends SerialRunCounts {
   readonly report: RunReport;
 }
 
-/** Provides seeds such as `trial-7`, each of which runs the plan found by that trial. The numbers wrap around. */
+/** Exposes each trial as a named seed, such as `trial-7`. Numbers beyond the last trial wrap around. */
 export class SerialTrials implements NamedSeeds {
   readonly first = 'trial-0';
   readonly #extended: ServiceScenario;
   readonly #serialRuns = new Map<string, ScriptRun>();
-  /** The last group whose pairs were tried in a single run. `result` is undefined if they must run separately. */
+  /** Caches the result of racing a group of request pairs together. It's undefined if they must run separately. */
   #shared: { readonly group: TrialGroup; readonly result: TrialResult | undefined } | undefined;
   #base: Plan | undefined;
   #schedule: TrialSchedule | NoResult | undefined;
@@ -126,7 +125,7 @@ export class SerialTrials implements NamedSeeds {
     return { report, problems: Object.fromEntries(writingRoutes.map((route) => [route, { [message]: 1 }])) };
   }
 
-  /** Runs a trial for one subject. Throws NoResult if nothing can be compared. */
+  /** Runs a race or fault trial for the given requests. Throws NoResult if nothing can be compared. */
   #search(stage: Stage, schedule: TrialSchedule, subject: Subject, fault?: TrialFault): TrialResult {
     const search = new TrialSearch(stage, subject, schedule.variations[fault ? 'fault' : 'race'], this.#serialRuns);
     const cluster = this.#extended.clusterFor(stage.base);
@@ -152,7 +151,7 @@ export class SerialTrials implements NamedSeeds {
   }
 }
 
-/** Races a group's pairs in shared runs. Returns their common result, or undefined if they must run separately. */
+/** Races several request pairs at once to save runs. Returns undefined if they have to be tested separately. */
 function tryTogether(stage: Stage, schedule: TrialSchedule, { shared }: TrialGroup): TrialResult | undefined {
   if (shared === undefined) return undefined;
   const search = new TrialSearch(stage, shared, schedule.variations.race);

@@ -44,13 +44,13 @@ export class Survey {
   readonly references: readonly string[];
   readonly unusedIgnores: readonly string[];
   readonly shiftsIds: boolean;
-  /** Whether responses to reads stand in for the state. This is the case if no request changes a database. */
+  /** Whether to compare the responses to read requests, because no request changes a database that barksim can read. */
   readonly usesReads: boolean;
   readonly report: ScriptRun['report'];
   readonly #steps: readonly PlannedStep[];
   readonly #recorded: ReadonlyMap<string, RecordedStep>;
 
-  /** Runs the survey. `stubs` lists group names. Throws NoResult if the steps can't be run. */
+  /** Runs the steps and analyzes their requests. `stubs` lists group names. Throws NoResult if the steps can't run. */
   constructor(stage: Stage, recorded: ReadonlyMap<string, RecordedStep>, stubs: readonly string[]) {
     this.#recorded = recorded;
     this.#steps = stage.base.workload!.steps.filter(
@@ -125,7 +125,7 @@ export class Survey {
   }
 
   /**
-   * Returns the steps to run before `examples`: those before `until` that might write, and those that supply values.
+   * Returns the steps that prepare the given requests: any writes before `until`, and steps that supply tokens or ids.
    */
   prefixOf(examples: readonly Example[], until: Example): PlannedStep[] {
     const writing = this.#steps.filter(
@@ -138,7 +138,7 @@ export class Survey {
     return this.#steps.filter((step) => writing.includes(step) || wanted.some((later) => this.needs(later, step)));
   }
 
-  /** Returns the distinct reads that are their step's first request and only need values from the `prefix` steps. */
+  /** Returns the read requests that can be sent once the `prefix` steps have run, without any further requests. */
   readsAfter(prefix: readonly PlannedStep[]): Example[] {
     const reads = this.candidates.filter(
       ({ example: { step, route, index } }, at) =>
@@ -170,7 +170,7 @@ function effectOfRequest(surveyed: SurveyedRequest, noise: Noise, restless: read
   return mayComeLater ? effectOf(before, settled, noise, restless) : own;
 }
 
-/** Returns the run with shifted ids, unless it achieves less than `plain`, as happens when steps hard-code ids. */
+/** Returns the run that uses a different id range, unless fewer requests work in it, as when steps hard-code ids. */
 function unlessWorse(play: () => ScriptRun, plain: ScriptRun, ignore: readonly string[]): ScriptRun | undefined {
   const progressOf = ({ surveyed }: ScriptRun): number =>
     surveyed.reduce(

@@ -1,4 +1,4 @@
-/** Turns a survey into the list of trials, and caches that for other threads and later commands. */
+/** Builds the list of `serialRuns` trials, and caches it for other threads and later commands. */
 import type { Cluster } from '@barksim/authoring/internal';
 import { isRuleOn, type NodeId } from '@barksim/sim-core';
 import { profileOf } from '../profile/learn-profile.ts';
@@ -13,7 +13,7 @@ import type { Subject } from './trial-search.ts';
 
 export interface PlannedTrial {
   readonly subject: Subject;
-  /** The fallback if `subject` gives no result. It runs after every step that preceded its last request. */
+  /** Equivalent requests with a longer setup, to try if those in `subject` can't be compared. */
   readonly spare: Subject;
   /** The routes to report as untested if neither `subject` nor `spare` gives a result. */
   readonly writingRoutes: readonly string[];
@@ -22,16 +22,16 @@ export interface PlannedTrial {
 
 export interface TrialGroup {
   readonly trials: readonly PlannedTrial[];
-  /** Combines several pairs into one run: their common first request, followed by each pair's second request. */
+  /** The requests for racing all of the group's pairs in one run: their common first request, then each second one. */
   readonly shared?: Subject;
 }
 
-/** The trials to run. If there are any, this is plain JSON and contains no request or row values. */
+/** The trials to run. A nonempty schedule is safe to cache: it is plain JSON without request or row values. */
 export interface TrialSchedule extends Pick<Survey, 'variations' | 'references' | 'unusedIgnores'> {
-  /** Pairs come first, then the sampled faults, and then the other faults. */
+  /** The trials in the order that they run: all races first, then the fault trials. */
   readonly groups: readonly TrialGroup[];
   readonly leftOut: ReturnType<Survey['findLeftOut']>;
-  /** The survey's report. Only set if there are no trials. */
+  /** The report from running the steps one at a time. Only set if that produced no trials. */
   readonly report?: Survey['report'];
 }
 
@@ -42,7 +42,7 @@ interface Scope {
   readonly targets: readonly NodeId[];
 }
 
-/** Returns the cached schedule, or runs a survey to build it. Throws NoResult if there is nothing to try. */
+/** Returns the trials from the cache, or runs the workload to choose them. Throws NoResult if there are none to try. */
 export function findSchedule(extended: ServiceScenario, stage: Stage): TrialSchedule {
   const { test, faults, clusterFor } = extended;
   const { scenario, base } = stage;
@@ -78,7 +78,7 @@ function scheduleOf(survey: Survey, { hasPairs, faultKinds, targets }: Scope): T
   );
   const groups = [...(hasPairs ? groupPairs(survey, choosePairs(survey)) : []), ...groupFaults(faults)];
   if (groups.length === 0)
-    throw new NoResult('`test.clients`, `faults` and `rules` leave no pairs or faults to try', report);
+    throw new NoResult('the `test.clients`, `faults` and `rules` options exclude every trial', report);
   return { ...facts, groups: groups.map((group) => planGroup(survey, group)) };
 }
 

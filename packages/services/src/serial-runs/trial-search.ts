@@ -1,4 +1,4 @@
-/** Runs the schedules of one trial, and as many serial runs as it takes to explain them. */
+/** Runs one trial: tries several interleavings or a fault, and compares each result with serial runs. */
 import {
   describeCallFault,
   MILLISECOND,
@@ -48,7 +48,7 @@ interface Attempt {
 
 /** Searches one trial for a failing run. Its methods throw NoResult if nothing can be compared. */
 export class TrialSearch {
-  /** The fields known to vary. Serial runs can add to it. */
+  /** The generated and timestamp fields found so far, whose values may differ between runs. */
   variation: Variation;
   readonly #stage: Stage;
   readonly #subject: Subject;
@@ -80,8 +80,8 @@ export class TrialSearch {
   }
 
   /**
-   * Races the first request against all the others. Returns undefined unless every request is accepted and every order
-   * and schedule has the same outcome, so findings only ever come from testing a single pair.
+   * Races the first request against all the others, as a fast check of several pairs. Returns undefined if any request
+   * fails or any two runs differ. The caller then tests each pair separately.
    */
   raceTogether(): RunReport | undefined {
     const order = [...this.#subject.examples.keys()];
@@ -121,12 +121,12 @@ export class TrialSearch {
     const report = this.#moveFault(schedule, this.#search([schedule]));
     if (report.violations.length > 0) return report;
     if (fault.kind === 'call-fault' && report.affectedCalls.length === 0)
-      throw new NoResult(`it does not make the call ${fault.call} again, or any other write`, report);
+      throw new NoResult(`the repeated request makes no call that writes, not even ${fault.call}`, report);
     this.#checkEffect([0], RECOVER_MICROS);
     return report;
   }
 
-  /** Replays a failure file's schedule. If it passes, tries others too, since the code's calls may have changed. */
+  /** Replays a failure file's interleaving or fault. If it passes, tries others, as the service may have changed. */
   repeat(schedule: Schedule, routes: readonly string[] = []): RunReport {
     const recorded = this.#search([schedule]);
     if (recorded.violations.length > 0) return recorded;
@@ -161,7 +161,7 @@ export class TrialSearch {
     const hasApplied = run.replies.some(
       ({ isAccepted, example, status }) => isAccepted || status === examples[example]!.writingStatus,
     );
-    if (!hasApplied) throw new NoResult(`${routes} cannot be repeated`, run.report);
+    if (!hasApplied) throw new NoResult(`resending ${routes} fails`, run.report);
     if (reads === undefined) return run;
     const { tables, leftOut } = effectOf(
       this.#serial([], waitMicros).state,
@@ -173,7 +173,7 @@ export class TrialSearch {
     return run;
   }
 
-  /** Returns schedules that pause the first request long enough for one other request, plus `extraMicros`. */
+  /** Returns the interleavings to try. Each pauses the first request at a different call while the second one runs. */
   #holdsOf(order: readonly number[], waitMicros: Micros, extraMicros: Micros = 0): Schedule[] {
     const run = this.#serial(order, waitMicros);
     const { startMicros, firstMicros, firstReplyMicros = Infinity } = run;
@@ -188,7 +188,7 @@ export class TrialSearch {
     }));
   }
 
-  /** Returns the most serious result, in this order: wrong data, other violations, data warnings, other remarks. */
+  /** Runs each interleaving and returns the worst report. Wrong data outranks other violations, then warnings. */
   #search(schedules: readonly Schedule[]): RunReport {
     const attempts: Attempt[] = [];
     for (const schedule of schedules) {
@@ -281,7 +281,7 @@ function describeFault(fault: TrialFault, calls: ScriptRun['calls']): string {
   return describeCallFault({ type: 'call-fault', action, kind, medium, durationMicros, awaits: kind });
 }
 
-/** Returns the serial orders to compare with. A fault's report also needs the state without the request. */
+/** Returns the request orders to run serially. For a fault, this includes not sending the request at all. */
 function ordersToRun({ mode }: Schedule, { replies }: ScriptRun): number[][] {
   const orders = ordersFor(replies);
   return mode === 'fault' ? [[0], [], ...orders.filter(({ length }) => length > 1)] : orders;
@@ -292,8 +292,8 @@ function hasWrongData({ finding }: Attempt): boolean {
 }
 
 /**
- * Compares routes while ignoring masked parts, because machines with different `.env` files mask different words. A
- * mask preserves the length, and is longer than a parameter's single `*`.
+ * Compares routes, letting a redacted part (`***`) match any text of the same length. Machines with different `.env`
+ * files redact different words.
  */
 function isSameRoute(left: string, right: string): boolean {
   const covers = (masked: string, route: string): boolean =>

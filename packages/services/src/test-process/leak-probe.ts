@@ -11,9 +11,7 @@ import { IDLE } from '../watch/resources.ts';
 import { watchedOf, type WatchedProcess } from '../watch/watched-process.ts';
 import { sleep } from '../watch/waiting.ts';
 
-/**
- * The polling interval. The first poll is after the planned end, so runs with no suspected leak get no extra events.
- */
+/** How often to recheck a possible leak. The first check is after the run's planned end, so it's usually free. */
 const LOOK_MICROS: Micros = 5 * SECOND;
 /** The pg, Sequelize and Knex pools close an idle connection within this time. */
 const SHRINK_MICROS: Micros = 35 * SECOND;
@@ -23,7 +21,7 @@ export interface ProbeHost {
   readonly steps: readonly string[];
   /** Reruns a step and ignores its outcome. */
   runAgain(step: string): Promise<unknown>;
-  /** While this is set, the leak rule keeps the run going. */
+  /** Sets whether steps are still being rerun to look for a leak. The run doesn't end while they are. */
   setProbing(isProbing: boolean): void;
 }
 
@@ -59,7 +57,7 @@ export class LeakProbe {
     this.#host.setProbing(false);
   }
 
-  /** Returns the leftovers that are still unused, and not known to be lost. */
+  /** Returns the resources from failed requests that are still open and unused, but not yet proven to be leaks. */
   #findOpen(verdicts: readonly LeftoverVerdict[] = ['suspect', 'kept']): Question[] {
     const isOpen = ({ watched, leftover, usedMicros }: Question): boolean =>
       !watched.guest.isDead &&
@@ -96,7 +94,7 @@ function listQuestions(tester: Guest): Question[] {
     );
 }
 
-/** Whether a pool might still close the connection. That takes a timer other than Node's internal intervals. */
+/** Whether a pool might still close an idle connection, which it can only do if the process has a pending timer. */
 function mayShrink({ watched: { guest, resources }, leftover }: Question): boolean {
   const hasTimer = guest.timers
     .list()

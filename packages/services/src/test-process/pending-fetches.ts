@@ -10,7 +10,7 @@ interface Pending {
 const BODY_READS = ['arrayBuffer', 'blob', 'bytes', 'formData', 'json', 'text'] as const;
 
 export class PendingFetches {
-  /** Distinguishes the watched function's calls from those made by other code, such as a poller that a step started. */
+  /** The pending requests of the function passed to `watch`. Async context keeps out those from background code. */
   readonly #ofCaller = new AsyncLocalStorage<Set<Pending>>();
 
   /** Runs `work`, and returns its result along with a call that it neither awaited nor aborted, if any. */

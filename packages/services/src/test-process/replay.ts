@@ -21,7 +21,7 @@ const IS_REFUSED = 'is refused, as in the recording';
 type Reasons = Map<string, Map<string, number[]>>;
 
 interface ReplayHost extends Pick<Client, 'sleep'> {
-  /** See `StepWatch.hasStored`. */
+  /** Whether a request in the current step got a redirect and also changed data. */
   hasStored(): boolean;
 }
 
@@ -45,7 +45,7 @@ export class Replay {
     this.#host = host;
   }
 
-  /** See `Workload.unreplayed`. */
+  /** The HAR entry numbers of the requests that failed to replay, keyed by step name. */
   get unreplayed(): Record<string, readonly number[]> {
     const found = [...this.#problems].map(([name, reasons]) => [name, [...reasons.values()].flat()]);
     return { ...this.#options.unreplayed, ...Object.fromEntries(found) };
@@ -82,7 +82,7 @@ export class Replay {
     if (!reply || !isSameOutcome(exchange.reply, reply)) throw REFUSED;
   }
 
-  /** Call this after the steps in the run without faults. `requested` lists the routes that succeeded. */
+  /** Reports requests that failed to replay, and OpenAPI routes not in `requested`. Call this after the steps. */
   async report(requested: readonly string[]): Promise<void> {
     for (const name of new Set([...this.#problems.keys(), ...this.#refusals.keys()])) {
       const problems = describeReasons(this.#problems, name);

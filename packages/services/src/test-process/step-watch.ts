@@ -24,13 +24,13 @@ interface Turn {
   readonly step: string;
   readonly requests: Call[];
   readonly effectsBefore: number;
-  /** The data before the step. Undefined if a snapshot wouldn't reveal anything new. */
+  /** The data before the step. Undefined if there is no need to find out whether this step writes. */
   readonly dataBefore: StoredData | undefined;
 }
 
 /**
- * Records which routes exist. This runs for every seed, because some requests only happen after a fault, and a single
- * run can't distinguish a typo from missing data.
+ * Maps each requested route to 0 if it only got 404 or 405, and to 1 otherwise. The results are summed across seeds,
+ * because a single run can't distinguish a mistyped path from missing data.
  */
 export function countRoutes(responses: readonly { route: string; status: number }[]): NonNullable<Tested['routes']> {
   const routes: Record<string, number> = {};
@@ -49,7 +49,7 @@ export class StepWatch {
   #current: Turn | undefined = undefined;
   /** The latest request and the data before it. Only set if we need its changes to tell whether the route works. */
   #unproven: { readonly request: Call; readonly dataBefore: StoredData } | undefined = undefined;
-  /** The tables and files that redirects have changed, by route. */
+  /** The tables and files changed by requests that got a redirect, keyed by route. */
   readonly #redirectChanges = new Map<string, string[]>();
   /** The tables and files that change on every read and refused request, such as an access log or a session table. */
   #routineChanges: string[] | undefined = undefined;
@@ -89,7 +89,7 @@ export class StepWatch {
     return this.#options.mustSucceed.filter((step) => this.#failingOf(step).length + this.#stalledOf(step).length > 0);
   }
 
-  /** Records the counts that the obligations check. */
+  /** Adds each step's responses and writes to the run's statistics, for `steps/succeed` and `writes/succeed`. */
   finish(): void {
     const data = this.#endTurn();
     const { probe, mask } = this.#guest;
@@ -199,7 +199,7 @@ export class StepWatch {
     else this.#redirectChanges.set(kind, [...(this.#redirectChanges.get(kind) ?? []), ...changed]);
   }
 
-  /** Whether a redirect on this route has changed data. */
+  /** Whether a request to this route got a redirect and also changed data. */
   #stores(route: string): boolean {
     return this.#withoutRoutine(this.#redirectChanges.get(route) ?? []).length > 0;
   }
@@ -224,8 +224,8 @@ export class StepWatch {
   }
 
   /**
-   * Returns the step's routes whose latest response was neither a success, a redirect nor a refusal. A 5xx is tolerated
-   * in a recorded step, because a recorded write can fail when it's repeated.
+   * Returns the step's routes whose latest response was a temporary error, such as a 429 or 5xx. A 5xx is tolerated in
+   * a recorded step, because a recorded write can fail when it's repeated.
    */
   #stalledOf(step: string): string[] {
     if (!this.#options.canRecover) return [];

@@ -2,7 +2,7 @@
  * Loads a scenario's functions into the test process by evaluating their `*.sim.*` module again. The original functions
  * can't be used, because their variables would persist between runs and their clients would use the real network.
  *
- * Inside the test process, most barksim exports are no-ops. Only the time units, history checkers and ready-made
+ * Inside the test process, most barksim exports are no-ops. Only the time units, history checkers and built-in
  * workloads work, and `defineScenario` just captures its options.
  */
 import path from 'node:path';
@@ -55,7 +55,7 @@ export class TestModule {
     // A step that calls an inert function would test nothing.
     const onCall = (): void => {
       if (this.#isLoaded)
-        refuse('barksim does nothing inside `setup`, `workload` and `finalCheck`: import from barksim/inside instead');
+        refuse('this barksim export has no effect in `setup`, `workload` or `finalCheck`: use barksim/inside instead');
     };
     this.#barksim = createInert({
       members: { ...TIME, ...checkers, defineScenario, httpKeyValue, recordedRequests },

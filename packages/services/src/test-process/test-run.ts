@@ -2,7 +2,7 @@
  * Runs the setup, steps and final check inside the test process. A step has three possible outcomes:
  *
  * - `ok`: it returns.
- * - `unknown`: it throws an error that `UnknownOutcomes` has seen.
+ * - `unknown`: it throws a network error from `fetch`, or an error from inside `attempt`.
  * - A violation: it throws anything else, or never finishes.
  */
 import { adviseErrorListener, createInside, type Guest } from '@barksim/processes';
@@ -39,12 +39,12 @@ import { countRoutes, StepWatch } from './step-watch.ts';
 import type { UnknownOutcomes } from './unknown-outcomes.ts';
 import { sleep, waitAtMost } from '../watch/waiting.ts';
 
-/** The pause before a check is retried is a fraction of the time spent so far, but no less than this. */
+/** The minimum pause before the final check or a readiness check is retried. Later pauses are longer. */
 const MIN_RETRY_MICROS: Micros = 250 * MILLISECOND;
 const RETRY_DIVISOR = 3;
-/** Pauses are shortened so that this many attempts fit within the time limit. */
+/** The final check is retried often enough to get this many attempts within `recoversWithin`. */
 const MIN_TRIES = 20;
-/** If an attempt takes longer than this, the next one starts alongside it. */
+/** If the final check hasn't returned after this long, another attempt starts concurrently. */
 const TRY_LIMIT_MICROS: Micros = MINUTE;
 const SETUP_LIMIT_MICROS: Micros = 10 * MINUTE;
 const FAILOVER_LIMIT_MICROS: Micros = 2 * MINUTE;
@@ -75,7 +75,7 @@ export class TestRun {
   #watch: StepWatch | undefined = undefined;
   /** The highest step number so far, including reruns that aren't in the plan. */
   #lastNumber: number;
-  /** See `Workload.isSelfPaced`. */
+  /** In the profiling run, the time spent in the setup and steps so far. Later steps are postponed by this much. */
   #delayMicros: Micros = 0;
   #progress: TestProgress = { stepMicros: {}, openSteps: [], problem: 'the setup has not finished' };
 
@@ -153,7 +153,7 @@ export class TestRun {
     if (this.#options.repeatsFailedSteps) await this.#repeat(workload);
   }
 
-  /** Creates the script's player. Step errors are ignored, because scripts skip steps and intercept requests. */
+  /** Creates the runner for a `serialRuns` run. It ignores step errors, which its interception of requests causes. */
   #createPlayer(workload: Steps): ScriptPlayer | undefined {
     const { script } = this.#options;
     if (script === undefined) return undefined;
@@ -196,7 +196,7 @@ export class TestRun {
     }
   }
 
-  /** Don't send bursts in runs that watch or time their steps, because every request must then belong to a step. */
+  /** Starts the extra `httpKeyValue` requests around faults, except in runs that attribute each request to a step. */
   #startBursts(): Promise<void>[] {
     const { watchesSteps, isSelfPaced, bursts = [], faultsEndMicros } = this.#options;
     const store = findStore(this.#functions);

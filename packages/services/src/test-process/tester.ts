@@ -74,7 +74,7 @@ function optionsOfLife(
     const hidden = project.refusedFiles.join(', ');
     const advice =
       hidden === ''
-        ? '. The file should only define things while it loads'
+        ? '. Its top-level code should have no side effects'
         : `. It can't see ${hidden} (not in git). ${HIDDEN_REMEDY}`;
     throw new ScenarioError(`${RUNS_AGAIN}, but fails there with ${end}${advice}`, definition.locate());
   };

@@ -29,7 +29,7 @@ export class UnknownOutcomes {
     return this.#errors.has(error as object) || this.#primitives.has(error);
   }
 
-  /** Whether a remembered error appears in this error's `cause` chain. This only affects the advice. */
+  /** Whether this error, or any in its `cause` chain, was passed to `add`. */
   isCauseOf(error: unknown): boolean {
     const chain = new Set([error]);
     for (const each of chain) if (each instanceof Error && each.cause !== undefined) chain.add(each.cause);

@@ -54,19 +54,19 @@ interface Waits {
 }
 
 const USUAL_WAITS: Waits = { tailMicros: 2 * SECOND };
-/** Because of its heartbeats, an idle cluster of black boxes costs almost as much as a busy one. */
+/** Shorter idle periods for clusters of Linux programs, whose heartbeats make idle time expensive to simulate. */
 const CLUSTER_WAITS: Waits = { tailMicros: 200 * MILLISECOND, calmPauseMicros: 100 * MILLISECOND };
 /** How long faults last if there are no steps, in which case the nodes generate their own work. */
 const WITHOUT_STEPS_MICROS: Micros = 6 * SECOND;
 /** The minimum time that a run continues after the faults, because a node can still fail while catching up. */
 const QUIET_MICROS: Micros = 4 * SECOND;
-/** How soon the final check's result is first examined. It's short so that retries don't clutter a failure's story. */
+/** How long the final check gets for its first attempt. It's short so that retries don't clutter a failure report. */
 const FIRST_TRY_MICROS: Micros = 200 * MILLISECOND;
 const MIN_STEP_LIMIT_MICROS: Micros = 10 * SECOND;
-/** A safety factor for learned times, because other seeds can be slower than the profiling run. */
+/** Durations measured in the profiling run are multiplied by this, because other seeds can be slower. */
 const MARGIN = 2;
 
-/** A workload's ports and timing, derived from the profile. */
+/** A workload's ports and timing, as measured in the profiling run. */
 interface Timing
   extends
     Pick<Workload, 'ports' | 'stepLimitMicros' | 'unreplayed'>,
@@ -77,7 +77,7 @@ const NO_WORKLOAD: Workload = { ports: {}, stepLimitMicros: MINUTE, steps: [] };
 
 type OpenStep = TestProgress['openSteps'][number];
 
-/** Returns what a run's faults require of its workload. */
+/** Returns how long and how busy a run's workload must be for its faults to have an effect. */
 type FindNeeds = (plan: Plan, streams: RandomStreams) => FaultNeeds;
 
 /** The built-in rules that apply to the test process. The rest only apply to the system under test. */
@@ -91,7 +91,7 @@ export class WorkloadTest implements Driver {
   readonly #shape: Omit<WorkloadShape, keyof Timing>;
   readonly #needsOf: FindNeeds;
 
-  /** The scenario must have a test. `program` runs it. */
+  /** `program` is the test process. The scenario must have a `setup`, `workload` or `finalCheck`. */
   constructor(scenario: ServiceScenario, program: PlacedProgram, needsOf: FindNeeds) {
     const { functions, maxClients, maxSteps, maxPauseMicros } = scenario.test!;
     this.program = program;
@@ -313,7 +313,7 @@ function startingFrom(startMicros: Micros, faults: readonly Fault[]): Fault[] {
   return moveFaults(faults, Math.max(0, ...faults.map(({ at }) => startMicros - at)));
 }
 
-/** Blocks faults during the setup. Later, faults can break the test's connections, but never stop or slow it. */
+/** Whether a fault is allowed. None may occur during the setup, and none may ever stop or slow the test process. */
 function sparesTester(view: WorldView, fault: Fault): boolean {
   if (progressOf(view)?.readyMicros === undefined) return false;
   if (!targetsOf(fault).includes(view.nodeCount - 1)) return true;

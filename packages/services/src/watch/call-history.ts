@@ -24,7 +24,7 @@ export interface FailuresInARow {
 export class CallHistory {
   /** Called for each complete HTTP response. */
   onResponse: ((route: string, status: number) => void) | undefined = undefined;
-  /** Keyed by server name. */
+  /** The latest streak of failed calls to each server, keyed by server name. */
   readonly failuresInARow = new Map<string, FailuresInARow>();
   readonly #watched: WatchedProcess;
   /** How many times each kind of call has promptly received a complete reply. */
@@ -42,7 +42,7 @@ export class CallHistory {
     return this.#watched.clock.eventMicros;
   }
 
-  /** Whether calls of this kind are requests, and not one-way messages. A single reply may have been a greeting. */
+  /** Whether this kind of call expects a reply. It takes two replies to tell, since one could be a server greeting. */
   getsReplies(kind: string): boolean {
     return (this.#promptReplies.get(kind) ?? 0) > 1;
   }
@@ -56,7 +56,7 @@ export class CallHistory {
     return this.#failureTimes.some((each) => Math.abs(each - micros) <= MILLISECOND);
   }
 
-  /** Counts connection attempts to a node since `sinceMicros`, or since the process last used one of its peers. */
+  /** Counts connection attempts to a node since `sinceMicros`. Using another node in its group resets the count. */
   countLoneAttempts(peer: NodeId, sinceMicros: Micros): number {
     const last = this.#lastPeers.get(this.#watched.groupOf(peer));
     return last?.peer === peer ? last.attemptTimes.filter((micros) => micros >= sinceMicros).length : 0;

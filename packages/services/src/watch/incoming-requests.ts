@@ -22,7 +22,7 @@ export class IncomingRequest {
   readonly served: ServedRequest;
   /** Whether the `longLived` option allows the response to stay open indefinitely. */
   readonly isLongLived: boolean;
-  /** Undefined until the response begins. */
+  /** The response's status code, or undefined until the response begins. */
   status: number | undefined = undefined;
   /** The response's `Content-Length` header. */
   length: number | undefined = undefined;
@@ -61,7 +61,7 @@ export class IncomingRequests {
   readonly unfinished = new Set<IncomingRequest>();
   /** The requests that got an error status or no complete response. */
   readonly failed: { readonly request: IncomingRequest; readonly atMicros: Micros }[] = [];
-  /** Keyed by route. */
+  /** The current streak of server errors on each route. */
   readonly errorsInARow = new Map<string, ErrorsInARow>();
   lastReceivedMicros: Micros = -1;
   lastAnswerMicros: Micros = -1;

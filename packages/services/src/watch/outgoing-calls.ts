@@ -34,7 +34,7 @@ interface CountedCall extends OpenCall {
   readonly settle: Settle;
 }
 
-/** What `OutgoingCalls` needs from the calling process. */
+/** The clock and callbacks of the process that owns the connection. */
 export interface Caller {
   now(): Micros;
   countRequest(): Settle;
@@ -48,12 +48,12 @@ export class OutgoingCalls {
   lastWork: Call | undefined = undefined;
   readonly #lastReplies: { readonly call: Call; readonly describe: () => ShownReply; readonly atMicros: Micros }[] = [];
   readonly #caller: Caller;
-  /** Oldest first. */
+  /** The calls that are waiting for a reply, oldest first. */
   readonly #open: CountedCall[] = [];
   #isUsed = false;
   /** Whether the server has sent data on a non-HTTP connection. */
   #isAnswered = false;
-  /** The first request, if it was counted before its bytes were written. */
+  /** Records the outcome of a request that was counted while its connection was still opening. */
   #awaitsConnection: Settle | undefined = undefined;
   /** Records the outcome of a non-HTTP connection, which counts as a single request. */
   #settleConnection: Settle | undefined = undefined;

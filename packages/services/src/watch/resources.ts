@@ -18,7 +18,7 @@ export const IDLE: Micros = SECOND;
 /** `socket` is an outgoing connection, and `accepted socket` is an incoming one. */
 export type ResourceKind = 'file' | 'socket' | 'accepted socket' | 'interval';
 
-/** The resources opened from one call stack. Outgoing connections have a separate site per server. */
+/** A call site and the files, sockets or intervals that it opened. Connections are also split by server. */
 export class Site {
   readonly kind: ResourceKind;
   /** The server's node id and port, such as `2:5432`. Empty except for outgoing connections. */
@@ -59,7 +59,7 @@ export class Site {
 export interface ClosedResource extends Pick<Resource, 'openedMicros' | 'requestMicros'> {
   /** The circumstances in which the resource was closed. `otherwise` means that another request may have closed it. */
   readonly closing: 'with its request' | 'when idle' | 'otherwise';
-  /** The kinds of calls that it carried. Only set for outgoing connections. */
+  /** The kinds of calls made on the connection. Only set for outgoing connections. */
   readonly callKinds: ReadonlySet<string> | undefined;
 }
 
@@ -82,9 +82,9 @@ export interface Resource {
 
   // The remaining fields only apply to sockets.
   connection?: TcpConnection;
-  /** Only set for outgoing connections. */
+  /** The calls made on this socket. Only set for outgoing connections. */
   calls?: OutgoingCalls;
-  /** When data from this connection last led to a successful response. */
+  /** When data received on this connection last caused the process to finish a successful HTTP response. */
   answeredMicros?: Micros;
   backlog?: Backlog | undefined;
   /** Whether the process has sent data since it last received some. */
@@ -179,7 +179,7 @@ export class Resources {
     site.closed.push({ openedMicros, requestMicros, closing: this.#closingOf(resource), callKinds: calls?.kinds });
   }
 
-  /** Returns whether the resource was open. */
+  /** Stops tracking a resource. Returns false if it was already closed. */
   #forget(resource: Resource): boolean {
     resource.site.open.delete(resource);
     return this.#open.delete(resource);

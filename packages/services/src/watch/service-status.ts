@@ -2,7 +2,7 @@
 import type { Timeout } from '@barksim/processes';
 import type { Micros, ProcessStatus, RuntimeProbe, RunReport } from '@barksim/sim-core';
 
-/** The extra probe methods that are available during the profiling run. */
+/** Extra callbacks through which a process reports its activity during the profiling run. */
 export interface ProfilingProbe extends RuntimeProbe {
   /** Reports that the program responded on a route such as `GET /orders/*`. */
   watchAnswer?(route: string, isError: boolean, mask?: (text: string) => string): void;
@@ -25,7 +25,7 @@ export interface ErrorsInARow {
 export interface ServiceStatus extends ProcessStatus {
   /** The current error streak of each route that used to work, keyed by a route such as `GET /orders/*`. */
   readonly brokenRoutes: Readonly<Record<string, ErrorsInARow>>;
-  /** Whether it's a Linux program. Linux clients report each operation as they go, so they don't have to finish. */
+  /** Whether the process is a Linux program, which is exempt from the `process/finishes` rule. */
   readonly isSupervised?: boolean;
   /** A real server's main port, if it has never listened on it, even across restarts. */
   readonly missingPort?: number | undefined;

@@ -25,13 +25,13 @@ export interface RuleOptions {
   readonly retryingPeers?: readonly NodeId[] | undefined;
   /** Installed packages whose source lines appear in failure reports. The rules ignore this. */
   readonly ownPackages?: readonly string[] | undefined;
-  /** Whether the program is one of barksim's ready-made servers, whose internals are left out of reports. */
+  /** Whether the program is a server from `barksim/servers`, whose internals are left out of reports. */
   readonly isReadyMade?: boolean;
   /** Whether the program is a stub. The requests that a stub receives count as data in snapshots. */
   readonly isStub?: boolean;
   /** Set if the run can't continue once the process restarts. */
   readonly isEssential?: boolean;
-  /** Called instead of the rules when the process fails. */
+  /** If set, this is called when the process fails, instead of reporting a violation. */
   readonly onFailure?: (guest: Guest) => void;
 }
 
@@ -40,7 +40,7 @@ export interface LiveRules {
   onTimerFired(delayMicros: Micros): void;
   /** Called when the process opens a connection or sends a call. */
   onAttempt(socket: Resource): void;
-  /** Called when an attempt finishes. `failure` describes the error, if there was one. */
+  /** Called when an outgoing call or connection attempt finishes. `failure` describes the error, if any. */
   onOutcome(socket: Resource, failure: string | undefined): void;
   onReply(call: OpenCall): void;
   /** Called when the connection closes before the reply is complete. */
@@ -70,7 +70,7 @@ export class WatchedProcess {
   readonly lastOutput: LastOutput;
   /** Whether a rule has ended the process. */
   isStoppedByRule = false;
-  /** See `DeviceHost.expectExit`. */
+  /** Set if the next exit is part of a server's normal startup, and shouldn't be reported as a crash. */
   isExitExpected = false;
   /** The longest timer delay so far, ignoring any that exceed the default recovery limit. */
   longestTimerMicros = 0;

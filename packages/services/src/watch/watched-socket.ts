@@ -6,7 +6,7 @@ import type { WatchedProcess } from './watched-process.ts';
 
 export class WatchedSocket implements SocketListener {
   readonly record: Resource;
-  /** Only set if the run is tracing activity. */
+  /** Adds the socket's events to the trace. Undefined if the run isn't being traced. */
   tracer: Partial<SocketListener> | undefined = undefined;
   readonly #watched: WatchedProcess;
 

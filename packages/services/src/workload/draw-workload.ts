@@ -13,7 +13,7 @@ export interface WorkloadShape {
   readonly stepMicros: Readonly<Record<string, Micros>>;
 }
 
-/** What a run's faults require of its workload. */
+/** The workload length and intensity that a run's faults need in order to have an effect. */
 export interface FaultNeeds {
   /** The system's timeouts. Many faults last about as long as one of them. */
   readonly timeouts: readonly Micros[];
@@ -22,18 +22,18 @@ export interface FaultNeeds {
    * with short pauses. `spread` also uses the maximum, but spreads the steps over about `minMicros`.
    */
   readonly load: 'usual' | 'long' | 'busy' | 'spread';
-  /** The approximate limit on the workload's length when pauses are stretched beyond the default. */
+  /** Roughly the longest workload that is still cheap to simulate. It limits how far pauses are lengthened. */
   readonly affordableMicros?: Micros;
   /** The faults last at least this long, even if the steps end earlier. */
   readonly minMicros?: Micros;
-  /** See `Workload.unreachedTimers`. */
+  /** The source locations of timers that fire too late for the run's faults to affect them. */
   readonly unreachedTimers?: readonly string[];
 }
 
 const DEFAULT_PAUSE_MICROS: Micros = SECOND;
 const BUSY_PAUSE_MICROS: Micros = 400 * MILLISECOND;
 const MAX_PAUSE_MICROS: Micros = 15 * SECOND;
-/** Probability that a run's pauses are stretched to match a timeout, in parts per million. */
+/** The probability, in ppm, that a run's pauses between steps are lengthened so that a timeout can expire. */
 const STRETCHED_PPM = 250_000;
 /** Probability that a step starts while the previous one is in progress. */
 const OVERLAP_PPM = 400_000;

@@ -1,4 +1,4 @@
-/** The ways in which the shrinker can simplify a workload's steps and bursts. */
+/** The ways in which the shrinker can simplify a workload: fewer steps, fewer clients, or simultaneous steps. */
 import type { PlannedWork, WorkItem } from '@barksim/sim-core';
 import { TEST_NODE, type PlannedStep } from './planned-steps.ts';
 
@@ -37,7 +37,7 @@ export const STEPS: PlannedWork = {
     }
   },
 
-  /** Starts the steps together: all of them, the last half, the last quarter, and so on. */
+  /** Returns candidate workloads whose steps all start at once: every step, the last half, the last quarter, etc. */
   overlap(items) {
     const all = items.filter(isStep);
     const clients = clientsOf(all);

@@ -5,7 +5,7 @@ import { anything, count, fields, listOf, recordOf, text, trueOrFalse } from '@b
 /** The node that runs a scenario's setup, workload and final check. */
 export const TEST_NODE = 'test';
 
-/** What the test process does during a run. */
+/** The steps that the test process runs in one run, with their timing. */
 export interface Workload {
   /** The ports that must accept connections before the setup, by group or node. */
   readonly ports: Readonly<Record<string, readonly number[]>>;
@@ -23,7 +23,7 @@ export interface Workload {
   readonly overlapsRequests?: true;
   /** Set in the profiling run, where each step is delayed by the time spent on startup, setup and earlier steps. */
   readonly isSelfPaced?: true;
-  /** Set in the run that wipes all nodes, which ignores the scenario's limits on faults. */
+  /** Set in the extra run that erases all data to see if the final check notices. Fault limits don't apply to it. */
   readonly isWiped?: true;
 }
 
@@ -49,7 +49,7 @@ export function idOfStep({ number }: PlannedStep): string {
 
 /** Statistics for all invocations of one step. */
 export interface StepActivity {
-  /** Counts of `ok`, `unknown`, `skipped` (nothing to pick) and `refused` (a recorded request failed). */
+  /** Counts of `ok`, `unknown`, `skipped` (`random.pick` got an empty list) and `refused` (a replay failed). */
   readonly outcomes?: Counts;
   /** The errors behind the `unknown` outcomes, with ids removed. */
   readonly errors?: Counts;
@@ -66,14 +66,14 @@ export interface StepActivity {
   readonly failing?: Readonly<Record<string, Counts>>;
   /** The routes that ended up only returning server errors, rate limits or similar responses. */
   readonly stalled?: Counts;
-  /** For a recorded route whose requests all fail, one sentence per reason. */
+  /** If none of a recorded route's requests could be replayed, the reasons why, stored as keys. */
   readonly unreplayed?: Counts;
 }
 
 declare global {
   namespace Barksim {
     interface PlanFields {
-      /** Only set for a scenario with `setup`, `workload` or `finalCheck`. */
+      /** The planned steps. Only set for a scenario with `setup`, `workload` or `finalCheck`. */
       readonly workload?: Workload;
     }
     interface Counts {

@@ -43,9 +43,9 @@ export interface TestProgress extends Pick<Workload, 'unreplayed'> {
   readonly openSteps: readonly { readonly name: string; readonly id: string }[];
   /** Why the test hasn't passed yet, or null once it has. */
   readonly problem: string | null;
-  /** Whether the problem is that the final check has not returned. */
+  /** Whether the final check has been called but hasn't returned. */
   readonly isCheckHanging?: boolean;
-  /** Whether `LeakProbe` is running. */
+  /** Whether steps are being rerun after the final check to confirm a suspected leak. */
   readonly isProbing?: boolean;
 }
 

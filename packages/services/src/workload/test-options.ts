@@ -101,7 +101,7 @@ export interface TestDefinition {
   readonly maxSteps: number;
   /** The longest pause between steps, or undefined to use the default. */
   readonly maxPauseMicros: Micros | undefined;
-  /** Undefined if the option is off. */
+  /** The `serialRuns` option, or undefined if it is off. */
   readonly serialRuns: { readonly ignore: readonly string[] } | undefined;
   /** The `test.env` option. */
   readonly env: Readonly<Record<string, string>>;
@@ -111,7 +111,7 @@ export interface TestDefinition {
   readonly locate: () => string | undefined;
 }
 
-/** A scenario with processes. */
+/** A scenario that runs Node.js processes or real servers, together with its test functions. */
 export interface ServiceScenario extends ExtendedScenario {
   /** Undefined if the scenario has no `setup`, `workload` or `finalCheck`. */
   readonly test: TestDefinition | undefined;
@@ -208,7 +208,7 @@ export function checkNeedsNoTest(cluster: Cluster): void {
   const group = own.find((each) => readyOf(cluster, each) !== undefined);
   if (group !== undefined)
     throw new ContractError(
-      `${group} has \`ready\`, but only \`setup\` and \`workload\` wait for that: ` +
+      `${group} has \`ready\`, which has no effect without a \`setup\` or \`workload\`: ` +
         'set `waitFor` on the programs that call it',
     );
 }

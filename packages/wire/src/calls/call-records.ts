@@ -8,11 +8,11 @@ export interface CallStart extends Omit<ShownRequest, 'partialReply'> {
   readonly id: string;
   /** A display name, such as `http` or `file`. Code should branch on the other fields instead. */
   readonly protocol: string;
-  /** How the protocol replies to calls. Defaults to `each`. */
+  /** Whether calls get an HTTP response (`status`), another reply (`each`, the default) or maybe none (`unknown`). */
   readonly replies?: Replies;
   /** Whether the target is a SQL database. */
   readonly isSql?: boolean;
-  /** Whether a trial intercepted this request from its workload step in order to send it later. */
+  /** Whether `serialRuns` intercepted this request in order to send it later. */
   readonly isWithdrawn?: boolean;
   /** Whether the call stays within its node. */
   readonly isLocal?: boolean;
@@ -23,7 +23,7 @@ export interface CallStart extends Omit<ShownRequest, 'partialReply'> {
   /** Whether this is an unsolicited message from the target. */
   readonly isPushed?: boolean;
   readonly isDatagram?: boolean;
-  /** Identifies a group of requests that were sent together. The target's session facts use the same id. */
+  /** Identifies a group of statements that were sent together. The database's own trace records use the same id. */
   readonly batch?: string;
   /** Set for a system call on a file. */
   readonly file?: FileAccess;
@@ -51,13 +51,15 @@ export interface CallUpdate extends Partial<CallStart> {
   readonly id: string;
   /** The id of the request that the caller was handling. */
   readonly parent?: string;
-  /** The number of the statement's explicit transaction, if the caller assigns the numbers. */
+  /** The number of the statement's transaction. Only set for SQLite, which has no server to assign one. */
   readonly transaction?: number;
-  /** The `batch` that started the transaction, if the target assigns the numbers. */
+  /** The `batch` id of the statement that began the transaction. Only set for database servers. */
   readonly firstBatch?: string;
   /** A description of how a fault affected the call. */
   readonly fault?: string;
-  /** Set whenever a body grows. Decoding is expensive, so only the last update's function is called, after the run. */
+  /**
+   * Returns the bodies so far. Decoding is expensive, so this is only called on a call's last update, after the run.
+   */
   readonly readBodies?: () => CallBodies;
 }
 

@@ -1,11 +1,11 @@
-/** Facts that link a violation to the calls involved. Service rules produce them, and stories use them. */
+/** Records that link a violation to the calls involved, so that its report can show those calls. */
 
 export type CallSubject = RequestFact | WaitingCallFact | RaceSubject;
 
 /** Links a violation to a request that its node received. */
 export interface RequestFact {
   readonly type: 'request';
-  /** The title from the call's `start` trace line. */
+  /** The request's method and path, such as `POST /orders`. */
   readonly title: string;
 }
 

@@ -24,7 +24,7 @@ export interface Call {
   /** Whether this is only a preliminary step, such as preparing a statement. Such steps emit no further events. */
   readonly isPreparation?: boolean;
   readonly statement?: SqlStatement;
-  /** The id of the statement's batch. The server's session facts use the same id. */
+  /** Identifies a group of statements that were sent together. The database's own trace records use the same id. */
   readonly batch?: string;
   /** Set for HTTP/1 and HTTP/2 requests. */
   readonly http?: HttpState;
@@ -36,7 +36,7 @@ export interface HttpState {
   readonly host: string;
   /** The status code, or undefined until the response headers arrive. */
   readonly status: number | undefined;
-  /** Undefined until the response headers arrive. With `keepsBodies`, it also reflects the body once complete. */
+  /** Classifies the response once its headers arrive. With `keepsBodies`, errors in the complete body count too. */
   readonly outcome: ReplyOutcome | undefined;
   /** The response's `Location` header if present, otherwise its body (with `keepsBodies`), otherwise empty. */
   readonly gist: string;

@@ -15,7 +15,10 @@ export type ReplyOutcome = 'success' | 'redirect' | 'refusal' | 'undecided';
 
 const NOT_MODIFIED = 304;
 const TOO_MANY_REQUESTS = 429;
-/** UNKNOWN, DEADLINE_EXCEEDED, RESOURCE_EXHAUSTED, INTERNAL, UNAVAILABLE and DATA_LOSS. */
+/**
+ * gRPC's equivalents of 429 and 5xx: UNKNOWN, DEADLINE_EXCEEDED, RESOURCE_EXHAUSTED, INTERNAL, UNAVAILABLE and
+ * DATA_LOSS.
+ */
 const UNDECIDED_IN_GRPC = ['2', '4', '8', '13', '14', '15'];
 
 /** Classifies a response, taking into account that GraphQL and gRPC report errors with status 200. */

@@ -1,13 +1,15 @@
 /** The display form of requests and replies, used in reports and pages. */
 
-/** The most bytes that readers keep per request or reply. This leaves headroom for compression and masking. */
+/**
+ * The most bytes kept per request or reply. It's more than is shown, because secrets are redacted before truncation.
+ */
 export const MAX_KEPT_BYTES = 128 * 1_024;
-/** If a reply is longer than this, the outcome shows its size instead of its content. */
+/** If a reply is longer than this, its one-line summary shows its size instead of its content. */
 export const MAX_OUTCOME_LENGTH = 80;
 
 /** A request or a reply as text. */
 export interface CallContent {
-  /** The HTTP headers, or a script's source code. */
+  /** The HTTP headers, or the source code of a Redis Lua script. */
   readonly head?: string;
   /** The body, with protocol framing removed. */
   readonly body: string;
@@ -29,16 +31,16 @@ export interface ShownRequest {
   readonly isHandshake?: boolean;
   /** How long the server may wait for data in a blocking call such as `BLPOP`. 0 means indefinitely. */
   readonly blocksMicros?: number;
-  /** If the body refers to a script, the offset just past the script's name. */
+  /** For a Redis script command, the offset in the body where the arguments after the script start. */
   readonly dataStart?: number;
-  /** For script calls, the offset of each key and argument in the body, and whether it is printable text. */
+  /** For a Redis script command, the offset of each key and argument in the body, and whether it is printable. */
   readonly scriptArguments?: readonly { readonly start: number; readonly isText: boolean }[];
 }
 
 export interface ShownReply {
   /** A short summary, such as `201 Created`, `1 row`, `error 40001` or `ECONNRESET`. */
   readonly outcome: string;
-  /** The outcome without delivery details. Defaults to `outcome`, and is empty for a success with nothing to report. */
+  /** `outcome` without details such as "body in 3 pieces". Defaults to `outcome`. Empty if there is no result. */
   readonly status?: string;
   /** The HTTP status code and reason phrase, such as 201 and `Created`. Set only for complete responses. */
   readonly statusCode?: number;

@@ -18,8 +18,8 @@ export interface Reading {
 }
 
 /**
- * Each method normally returns one reading. It returns none for a TLS handshake, and two if the protocol changes
- * partway through a chunk.
+ * Detects a connection's protocol and parses its bytes into call events. Each method normally returns one group of
+ * events. It returns none for a TLS handshake, and two if the protocol changes partway through a chunk.
  */
 export class ConnectionReader {
   readonly #protocols: readonly Protocol[];

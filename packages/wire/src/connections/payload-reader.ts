@@ -17,7 +17,7 @@ export class PayloadReader {
   #start = { client: '', server: '' };
   #found: Payload[] = [];
 
-  /** If the protocol doesn't implement `readPayloads`, `createSplitter` is called once for each direction. */
+  /** `createSplitter` finds the message boundaries in protocols other than HTTP, HTTP/2 and WebSocket. */
   constructor(createSplitter: () => Splitter, protocols: readonly Protocol[] = PROTOCOLS) {
     this.#createSplitter = createSplitter;
     this.#protocols = protocols;

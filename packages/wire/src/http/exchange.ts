@@ -8,7 +8,7 @@ import { readHeader } from './head.ts';
 import { outcomeOfReply, type ReplyOutcome } from '../calls/reply-outcome.ts';
 import { showProtobuf } from './protobuf.ts';
 
-/** How far into a body to search for the operation name. */
+/** How many bytes of a request body to search for a GraphQL operation name. */
 const MAX_OPERATION_BYTES = 2_000;
 /** The Ethernet MTU. */
 const PACKET_BYTES = 1_500;
@@ -75,7 +75,7 @@ export class Exchange implements Call, HttpState {
     connection.emit({ type: 'call', call: this });
   }
 
-  /** The call's kind. It is cached on first use, so it includes the GraphQL operation only if that was seen by then. */
+  /** A label such as `POST shop/orders/*`. It includes any GraphQL operation that was seen before its first use. */
   get kind(): string {
     const operation = this.#operation === undefined ? '' : ` ${this.#operation}`;
     return (this.#kind ??= httpKind(this.#connection.options.server, this.title) + operation);
@@ -119,7 +119,7 @@ export class Exchange implements Call, HttpState {
     };
   }
 
-  /** Replaces a head that was incomplete at the start of the call. */
+  /** Sets the full request headers, for a request whose first write contained only some of them. */
   completeHead(head: string): void {
     this.#request.head = head;
     this.addToRequest('');

@@ -54,7 +54,7 @@ function findStrings(message: string, depth: number): string[] | undefined {
   return at === message.length ? strings : undefined;
 }
 
-/** Strings and nested messages share a wire type, but a message usually starts with an unprintable tag. */
+/** Returns the strings in a length-delimited field, guessing from its first byte if it is a nested message. */
 function stringsOfField(bytes: string, depth: number): string[] {
   const texts = bytes !== '' && isText(bytes) ? [decodeUtf8(bytes)] : [];
   if (depth === MAX_DEPTH || (texts.length > 0 && bytes[0]! >= ' ')) return texts;

@@ -16,9 +16,9 @@ export const FRAME = {
   goaway: 7,
   windowUpdate: 8,
   continuation: 9,
-  /** RFC 7838. */
+  /** The ALTSVC extension frame (RFC 7838). */
   altsvc: 10,
-  /** RFC 8336. */
+  /** The ORIGIN extension frame (RFC 8336). */
   origin: 12,
 } as const;
 
@@ -46,7 +46,7 @@ export const PRIORITY_BYTES = 5;
 export interface Frame<Bytes = string> {
   readonly type: number;
   readonly flags: number;
-  /** 0 for the connection itself. */
+  /** The frame's stream, or 0 if the frame applies to the whole connection. */
   readonly streamId: number;
   readonly payload: Bytes;
 }

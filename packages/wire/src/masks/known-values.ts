@@ -15,16 +15,19 @@ export interface Occurrence {
   readonly secret: Secret;
 }
 
-/** `cut` also matches a value's prefix or suffix. `open` additionally assumes that the input may be truncated. */
+/**
+ * How much of a secret must appear for a match. `whole`: all of it. `cut`: a long prefix or suffix, or a prefix before
+ * an ellipsis. `open`: like `cut`, but also a short prefix at the very end of the text.
+ */
 export type Match = 'whole' | 'cut' | 'open';
 
 /** The minimum length of a secret. Shorter values would match ordinary text too often. */
 export const MIN_VALUE_LENGTH = 4;
 /** Above this many spellings (encoded forms of secrets), searches use an index of prefixes and suffixes. */
 const MAX_UNINDEXED_SPELLINGS = 200;
-/** A prefix of this length is enough to identify a value. */
+/** A secret's prefix is redacted on its own if it is at least this long. */
 const PREFIX_LENGTH = 12;
-/** A suffix must be longer, because many values share an ending such as a domain name. */
+/** A secret's suffix is redacted on its own if it is at least this long. Shorter ones may just be a domain name. */
 const SUFFIX_LENGTH = 16;
 /** Matches the ellipsis after a truncated string. */
 const CUT = /^["']? ?(…|\.\.\.)/;
@@ -58,14 +61,14 @@ export function spellingsOf(value: string): string[] {
 }
 
 export class KnownValues {
-  /** Maps each spelling (see `spellingsOf`) to its secret. */
+  /** Maps each encoded form of a secret, such as its base64, to that secret. */
   readonly #secrets = new Map<string, Secret>();
-  /** Maps prefixes and suffixes to spellings. Built only once there are many spellings. */
+  /** Looks up encoded secrets by their first or last few characters. Only built if there are many secrets. */
   #index: Map<string, string[]> | undefined;
-  /** Matches any spelling's prefix or suffix. Until there is an index, this rules out most strings in one pass. */
+  /** Matches the start or end of any encoded secret, to rule out most strings quickly when there is no index. */
   #anyEdge: RegExp | undefined;
 
-  /** Registers a secret's spellings, except for duplicates and any that are shorter than `minLength`. */
+  /** Registers all encoded forms of a secret, except for duplicates and any that are shorter than `minLength`. */
   add(secret: Secret, minLength: number): void {
     for (const spelling of spellingsOf(secret.value)) {
       if (spelling.length < minLength || this.#secrets.has(spelling)) continue;
@@ -97,7 +100,7 @@ export class KnownValues {
       if (this.#index?.get(key)?.push(spelling) === undefined) this.#index?.set(key, [spelling]);
   }
 
-  /** Returns the spellings that might occur in `text`. */
+  /** Returns the encoded secrets that might occur in `text`. */
   #candidatesFor(text: string): Iterable<string> {
     if (this.#secrets.size <= MAX_UNINDEXED_SPELLINGS) {
       const escaped = (edge: string): string => edge.replaceAll(/\W/g, '\\$&');

@@ -1,7 +1,7 @@
 /**
  * Masks credentials throughout barksim by replacing each character with `*`. Recordings use placeholders instead.
  *
- * A value's origin takes precedence: private values are always masked, and public values never are. Other credentials
+ * Private values (from `.env` or the shell) are always masked, and values from `.env.example` never are. Other secrets
  * are recognized from their context, such as a header, URL or column, and are then masked wherever else they appear.
  * docs/reference/security.md lists what is masked.
  */
@@ -17,10 +17,7 @@ import {
 import { credentialsIn, isCommon, isPublic, privateValues, type Variables } from './origins.ts';
 import { findInVariable, findPlaces, findTokens, findValues, valuesIn } from './places.ts';
 
-/**
- * The minimum length of a credential found during a run. It is higher than usual because columns often contain ordinary
- * words.
- */
+/** The minimum length of a credential found in a column or header. Shorter values are often ordinary words. */
 const MIN_COLUMN_VALUE_LENGTH = 6;
 
 function withStars(text: string, spans: readonly Span[]): string {
@@ -32,13 +29,13 @@ function withStars(text: string, spans: readonly Span[]): string {
 export class Mask {
   /** Each process's live environment, plus a snapshot from the last time it was searched. */
   readonly #environments = new Map<string, { readonly variables: Variables; searched: string }>();
-  /** Credentials other than the private values. Created lazily, because most runs never mask anything. */
+  /** The credentials discovered during the run. Created lazily, because most runs never mask anything. */
   #known: KnownValues | undefined;
-  /** Values seen in sensitive columns, headers and so on. The set is shared by all executions of a run. */
+  /** Values seen in sensitive columns, headers and so on. The set is shared with later replays of the same run. */
   readonly #learned: Set<string>;
   #knownCount = 0;
 
-  /** Pass an earlier execution's `learned` set to mask values even before the event that reveals them as secret. */
+  /** When replaying a run, pass the secrets that it `learned`, so that they are masked from the very first event. */
   constructor(learned = new Set<string>()) {
     this.#learned = learned;
   }
@@ -119,8 +116,8 @@ export class Mask {
   }
 
   /**
-   * Replaces private values, and values passed to `add`, with placeholders. Other credentials are kept so that a replay
-   * can track them.
+   * Replaces secrets from `.env` or the shell, and values passed to `add`, with placeholders. Other credentials, such
+   * as session tokens, are kept so that replay can match them to the responses that issued them.
    */
   withStandIns(text: string, standInFor: (secret: Secret) => string): string {
     this.refresh();
@@ -136,7 +133,7 @@ export class Mask {
   }
 }
 
-/** Masks credentials outside a run, where only private values and recognizable patterns can be detected. */
+/** Masks credentials outside a run: secrets from `.env` or the shell, and anything in a recognizable format. */
 export function maskText(text: string): string {
   return new Mask().maskText(text);
 }
@@ -147,7 +144,7 @@ export function maskVariable(name: string, value: string): string {
   return withStars(value, [...spans, ...findPrivateValues(value)]);
 }
 
-/** Masks private values in serialized output of any format. Skips numbers, because masking them would break JSON. */
+/** Masks secrets from `.env` or the shell in any serialized output. Skips numbers, as masking would break JSON. */
 export function maskPrivateValues(text: string): string {
   const spans = findPrivateValues(text).filter((span) => !/^\d+(\.\d+)?$/.test(text.slice(...span)));
   return withStars(text, spans);

@@ -18,7 +18,7 @@ export interface Origins {
   readonly names?: readonly string[];
 }
 
-/** A private value has at least this many characters. */
+/** Values from `.env` or the shell are only treated as secrets if they have at least this many characters. */
 const MIN_PRIVATE_LENGTH = 8;
 
 /** Well-known default values. Masking them everywhere would garble reports. */
@@ -37,7 +37,7 @@ const JSON_STRING = /"(?:[^"\\]|\\.)*"/g;
 /** Matches the BEGIN and END lines of a PEM key. */
 const ARMOR = /^-----[A-Z ]+-----$/;
 
-/** Reads secrets from `process.env`, if it exists. Many long values there are harmless, so length isn't enough. */
+/** Finds the secrets in `process.env` by their variable name or format. Returns nothing in a browser. */
 function readShellSecrets(): Secret[] {
   const variables = (globalThis as { process?: { env?: Variables } }).process?.env ?? {};
   return Object.entries(variables).flatMap(([name, value = '']) =>
@@ -68,7 +68,7 @@ export function rereadEnvironment(): void {
   current = undefined;
 }
 
-/** Clears the declared origins and rereads the environment. */
+/** Forgets all values passed to `declareOrigins`, and rereads `process.env`. */
 export function resetOrigins(): void {
   shellSecrets = readShellSecrets();
   fileSecrets.length = 0;
@@ -77,7 +77,7 @@ export function resetOrigins(): void {
   current = undefined;
 }
 
-/** Whether the value appears in a template, either as a complete value or as a long substring of one. */
+/** Whether the value appears in a file such as `.env.example`, either in full or as a long part of another value. */
 export function isPublic(value: string): boolean {
   if (publicValues.has(value)) return true;
   if (value.length >= MIN_PRIVATE_LENGTH) for (const each of publicValues) if (each.includes(value)) return true;
@@ -88,7 +88,7 @@ export function isCommon(value: string): boolean {
   return COMMON.test(value);
 }
 
-/** Returns the private values, both as a list and in searchable form. */
+/** Returns the secrets from `.env` files and the shell, both as a list and in searchable form. */
 export function privateValues(): NonNullable<typeof current> {
   if (current !== undefined) return current;
   const shown = [...shownNames].join('\n');
@@ -105,7 +105,7 @@ export function credentialsIn(name: string, value: string): string[] {
   return findInVariable(name, value).flatMap((span) => value.slice(...span).split(/\r?\n/));
 }
 
-/** Returns a private value, along with any parts that a program might use on their own. */
+/** Returns a value from `.env`, along with any parts that a program might use alone, such as a URL's password. */
 function secretsOf(variable: string, value: string): Secret[] {
   const members = membersOf(variable, value);
   if (members === undefined) return secretsOfText(variable, value);

@@ -2,7 +2,7 @@
 import { PROTOCOLS } from '../detector.ts';
 import { isHeader, isSecretField, isSecretName, isTrivial, SECRET_HINT, spanOf, type Span } from '../secret-names.ts';
 
-/** The minimum length for a value to be masked elsewhere too. This excludes cookies such as `theme=light`. */
+/** A header or cookie value must be this long to be masked wherever else it appears. This excludes `theme=light`. */
 const MIN_SEEN_LENGTH = 8;
 /** The minimum length for part of a value, such as the id in a signed cookie, to be masked on its own. */
 const MIN_PART_LENGTH = 16;
@@ -17,7 +17,7 @@ const NAMED = new RegExp(
   String.raw`(?<![\w-])([\w-]{3,64})\\?["']?(${CODE_OPERATOR.source}|=(?![=>])|: ?| => )(${OPENING_QUOTE.source})?`,
   'g',
 );
-/** Each pattern captures a credential in its first group. */
+/** Patterns that capture a credential in a URL, a bearer token, a command-line flag, or a `key` or `token` field. */
 const UNNAMED = [
   /* oxlint-disable no-control-regex -- In binary data, a control character ends a URL. */
   /:\/\/[^\0-\x1f\s:/?#@]{0,256}:([^\0-\x1f\s/?#]{1,256})@/dg,

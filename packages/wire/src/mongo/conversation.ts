@@ -5,7 +5,7 @@ import { commandOf, documentsOf, type MongoCommand } from './command.ts';
 import { findMessageEnd, readMessage } from './messages.ts';
 import { secretsOf } from './secret-fields.ts';
 
-/** Callbacks for a conversation. Heartbeats (any `hello` after the first command) are not reported. */
+/** Callbacks for a MongoDB connection. Heartbeats (any `hello` after the first command) are not reported. */
 export interface ConversationEvents {
   onCommand?(command: MongoCommand): void;
   onReply?(command: MongoCommand, reply: BsonDocument): void;

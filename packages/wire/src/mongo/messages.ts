@@ -9,7 +9,7 @@ export interface MongoMessage {
   readonly body: BsonDocument;
 }
 
-/** Drivers use `query` and `reply` only for their handshake. */
+/** The message types: OP_MSG, plus the legacy OP_QUERY and OP_REPLY, which drivers use only for the handshake. */
 const OPCODE = { reply: 1, query: 2004, message: 2013 };
 const FLAG = { checksum: 1, moreToCome: 2 };
 const HEADER_BYTES = 16;

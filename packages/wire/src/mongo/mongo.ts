@@ -1,4 +1,4 @@
-/** MongoDB. Every command that expects a reply, except a heartbeat, is a call, such as `update accounts to db`. */
+/** Parses MongoDB traffic into calls such as `update accounts to db`, skipping heartbeats and unacknowledged writes. */
 import type { Call } from '../calls/call.ts';
 import type { ShownReply, ShownRequest } from '../calls/shown.ts';
 import { Framer } from '../framer.ts';

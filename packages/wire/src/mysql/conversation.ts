@@ -1,4 +1,4 @@
-/** Tracks a MySQL or MariaDB connection, with one batch per command. With compression, only the login is parsed. */
+/** Pairs the commands on a MySQL or MariaDB connection with their results. Compressed traffic isn't parsed. */
 import { decodeUtf8 } from '../bytes.ts';
 import type { ConversationEvents, SqlBatch, SqlConversation, TransactionStatus } from '../sql-sessions/conversation.ts';
 import { secretsOfRow, secretsOfStatement } from '../sql/secret-values.ts';
@@ -48,7 +48,7 @@ export class MysqlConversation implements SqlConversation {
   readonly #events: ConversationEvents;
   readonly #fromClient = new PacketSplitter();
   readonly #fromServer = new PacketSplitter();
-  /** One entry per pending batch. */
+  /** The reply parser for each command in `pending`, in the same order. */
   readonly #awaited: AwaitedReply[] = [];
   /** Prepared statements, keyed by id. */
   readonly #prepared = new Map<number, PreparedStatement>();
@@ -147,7 +147,7 @@ export class MysqlConversation implements SqlConversation {
     this.#events.onPreparation?.('PREPARE', 'prepare a statement');
   }
 
-  /** Starts a batch. A bulk execution has a single result, so its first statement represents the rest. */
+  /** Records a statement and waits for its result. For a bulk execution, only the first set of parameters is kept. */
   #execute(executions: readonly SqlStatement[], prepared?: PreparedStatement): void {
     this.#noteSecrets(executions.flatMap(secretsOfStatement));
     const statement = executions[0]!;

@@ -1,4 +1,4 @@
-/** MySQL and MariaDB. Each statement is a call, and so is the login. */
+/** Parses MySQL and MariaDB traffic into calls: one for the login, and one per statement. */
 import { decodeUtf8 } from '../bytes.ts';
 import type { Protocol, Side } from '../protocol.ts';
 import { SqlReader } from '../sql-sessions/sql-reader.ts';
@@ -24,7 +24,7 @@ export const MYSQL: Protocol = {
   findCredentials: findPasswordHashes,
 };
 
-/** MySQL packets have no magic number, so this only recognizes input that consists entirely of complete packets. */
+/** Summarizes MySQL packets on one line. They have no magic number, so any incomplete packet means no match. */
 function summarize(bytes: string, to: Side): string | undefined {
   const splitter = new PacketSplitter();
   const packets = splitter.add(bytes);

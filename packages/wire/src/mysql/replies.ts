@@ -18,7 +18,7 @@ export interface ResultEnd {
 }
 
 export interface Result extends ResultEnd {
-  /** Empty unless the statement returns rows. */
+  /** The column names. Empty if the statement has no result set. */
   readonly columns: readonly string[];
   readonly rows: readonly (readonly SqlValue[])[];
 }

@@ -1,4 +1,4 @@
-/** PostgreSQL. Each statement is a call, and so is the login. */
+/** Parses PostgreSQL traffic into calls: one for the login, and one per statement. */
 import type { Protocol } from '../protocol.ts';
 import { SqlReader } from '../sql-sessions/sql-reader.ts';
 import { describeResult, describeSqlError, describeStatement } from '../sql/statement-text.ts';
@@ -18,7 +18,7 @@ export const POSTGRES: Protocol = {
   summarize: (bytes, to) => (to === 'server' ? summarizeRequest(bytes) : summarizeReply(bytes)),
 };
 
-/** Returns a conversation that is already logged in. */
+/** Returns a connection parser that is already past the login, so that it can parse a packet in isolation. */
 function openConversation(): PostgresConversation {
   const conversation = new PostgresConversation({});
   conversation.fromClient(encodeLogin({}));

@@ -23,7 +23,7 @@ export function loggingInAsDefault(): (bytes: string) => string {
   };
 }
 
-/** An inline command, or a replica's heartbeat, may end without a carriage return. */
+/** Finds the end of a line by its LF, because inline commands and replica heartbeats may omit the CR. */
 function findLineEnd(bytes: string): ReturnType<FindEnd> {
   return bytes.indexOf('\n') + 1 || { searchedBytes: bytes.length };
 }

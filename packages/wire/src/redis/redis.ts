@@ -1,4 +1,4 @@
-/** Redis. Each command is a call, and the server replies to them in order. */
+/** Parses Redis traffic into one call per command, matching up the replies by their order. */
 import type { Call } from '../calls/call.ts';
 import { MAX_OUTCOME_LENGTH, type ShownReply } from '../calls/shown.ts';
 import type { Protocol, ProtocolReader, ReadConnection, Side } from '../protocol.ts';
@@ -6,7 +6,7 @@ import { describeCommand, describeReply, nameCommand } from './command-text.ts';
 import { findPasswords } from './credentials.ts';
 import { ValueSplitter, wordsOf, type RedisValue } from './values.ts';
 
-/** A list whose first item is a word, such as `GET` or `JSON.GET`. */
+/** Matches the start of a RESP array whose first item is a command name, such as `GET` or `JSON.GET`. */
 const COMMAND_START = /^\*\d+\r\n\$\d+\r\n[\w.]+\r\n/;
 const SUBSCRIPTION = /^[ps]?(?:un)?subscribe$/i;
 /** The RESP type bytes that each side can receive. */

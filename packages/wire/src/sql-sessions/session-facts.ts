@@ -61,7 +61,7 @@ export function nameSession({ client, transaction }: SqlSession): string {
   return transaction === undefined ? client : `transaction ${transaction} from ${client}`;
 }
 
-/** Formats a fact as a story line, without its duration. Wide rows are narrowed to `wantedColumns`. */
+/** Formats a database event as one line of a report. Wide rows are narrowed to `wantedColumns`. */
 export function describeSessionFact(fact: SessionFact, wantedColumns?: readonly string[]): string {
   const name = nameSession(fact.session);
   switch (fact.type) {

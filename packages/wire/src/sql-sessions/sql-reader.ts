@@ -1,4 +1,6 @@
-/** Turns a SQL conversation into calls that are named after their statements, such as `UPDATE account to db`. */
+/**
+ * Turns a SQL connection's traffic into calls that are named after their statements, such as `UPDATE account to db`.
+ */
 import type { Call } from '../calls/call.ts';
 import type { ShownReply } from '../calls/shown.ts';
 import type { ProtocolReader, ReadConnection } from '../protocol.ts';
@@ -74,7 +76,7 @@ export class SqlReader implements ProtocolReader {
     return { kind: this.#kindOf(name), isCommit, statement, batch: id, describe: () => describeSqlRequest(statement) };
   }
 
-  /** Returns the call for the statement that the conversation has just read. */
+  /** Creates the call for a newly parsed statement. A COMMIT is named after its transaction's first write. */
   #nameNext(statement: SqlStatement, batch: SqlBatch): Call {
     const { verb, name, isWrite } = statement.kind;
     const isAlone = this.#conversation.status === 'idle' && this.#conversation.pending.length === 1;

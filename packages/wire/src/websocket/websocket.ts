@@ -1,4 +1,4 @@
-/** WebSockets (RFC 6455). Each client frame is a call, and each server frame is a push. */
+/** Parses WebSocket traffic (RFC 6455). Client frames become calls, and server frames become unsolicited messages. */
 import { shownBytes } from '../bytes.ts';
 import { GIVEN_UP } from '../calls/call.ts';
 import { MAX_KEPT_BYTES, type ShownRequest } from '../calls/shown.ts';

@@ -27,11 +27,11 @@ export class ConnectionProxy implements ConnectionEvents, Interceptor {
   readonly #onTransfer: () => void;
   /** The fault to apply when the reply arrives. */
   #awaitsReply: Interference | undefined = undefined;
-  /** The trace record for the most recently targeted call. */
+  /** The trace record of the last call that a fault was applied to. */
   #affected: TracedCall | undefined = undefined;
   /** Input that a fault is withholding from the process. */
   #withheld: { bytes: string; hasEnded: boolean } | undefined = undefined;
-  /** What the active fault does when the timer fires. */
+  /** The active fault's next action, such as releasing a delayed reply. It runs in `onTimer`. */
   #step: (() => void) | undefined = undefined;
 
   /** Replaces the connection's `events`. `onTransfer` is called on every read and write. */
@@ -91,7 +91,7 @@ export class ConnectionProxy implements ConnectionEvents, Interceptor {
     }
   }
 
-  /** Schedules the next step. If an earlier fault on this connection has a step pending, both run together. */
+  /** Schedules a fault's next action. If an earlier fault's action is still pending, both run at the new time. */
   #after(delay: Micros, step: () => void): void {
     if (this.#guest.isDead || this.#connection.isClosed) return;
     const earlier = this.#step;
@@ -160,7 +160,7 @@ export class ConnectionProxy implements ConnectionEvents, Interceptor {
     this.#passOnError(code);
   }
 
-  /** Undefined once the process has closed the connection. */
+  /** The process's event handlers for this connection, or undefined once the process has closed it. */
   get #openProcess(): ConnectionEvents | undefined {
     return this.#connection.events === undefined ? undefined : this.#process;
   }

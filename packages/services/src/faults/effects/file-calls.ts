@@ -9,7 +9,7 @@ const CHANGING: ReadonlySet<string> = new Set(['write', 'ftruncate', 'fsync', 'r
 
 export class FileCalls {
   readonly #guest: Guest;
-  /** Only set when calls are being traced. */
+  /** Records file operations in the trace. Undefined if the run isn't being traced. */
   readonly #tracer: FileTracer | undefined;
   /** A fault that will stop the process once the current system call has finished. */
   #stopping: Interference | undefined = undefined;
@@ -48,7 +48,7 @@ export class FileCalls {
     return { code: 'ENOSPC', fittingBytes: 1 + (this.#guest.randomUint32() % (bytes - 1)) };
   }
 
-  /** Call this before the process has any other effect, and at the end of each event. */
+  /** Stops the process if a fault on its last file call requires it. Call before any I/O and after each event. */
   stopIfDue(): void {
     const stopping = this.#stopping;
     this.#stopping = undefined;

@@ -10,17 +10,17 @@ import {
 import { formatDuration, MILLISECOND, SECOND, type Fault, type FaultKind, type Micros } from '@barksim/sim-core';
 import { at } from '../../watch/places.ts';
 
-/** A targeted stall overshoots the next whole second by this much, to cross deadlines that a timer narrowly missed. */
+/** How far a stall runs past the next whole second, so that deadlines on or just after that second expire too. */
 const OVERRUN_MICROS: Micros = 10 * MILLISECOND;
 
-/** Keyed by probe, because all of a node's processes share one, even across restarts. */
+/** Each node's read and write counts for `dead-connection` faults. The key is its probe, which survives restarts. */
 const transfersByNode = new WeakMap<Guest['probe'], Map<Fault, number>>();
 
 export class ProcessEffects {
   readonly #guest: Guest;
-  /** The number of reads and writes that each `dead-connection` has seen on this node. */
+  /** For each `dead-connection` fault, the number of socket reads and writes on this node while it was active. */
   readonly #transfers: Map<Fault, number>;
-  /** How many times each call stack has reread the date in a handler that hadn't stalled yet. */
+  /** For each call site, how many of its clock reads could have been stalled. */
   readonly #dateReadings = new Map<string, number>();
 
   constructor(guest: Guest) {
@@ -43,8 +43,8 @@ export class ProcessEffects {
   }
 
   /**
-   * A call site stalls on its 1st, 3rd, 7th and 15th clock read, and so on. That way, a rarely used site stalls right
-   * away, and a busy site doesn't always take the one stall that each handler is allowed.
+   * Whether to stall the calling code now. Each call site stalls on its 1st, 3rd, 7th, 15th… clock read. An event
+   * handler can only stall once, so this backoff keeps busy call sites from crowding out rare ones.
    */
   #isTurnOfPlace(): boolean {
     const place = identifyCaller(currentStack());
@@ -97,7 +97,7 @@ export class ProcessEffects {
   }
 }
 
-/** Returns the time until the next whole second, rounded up to a millisecond, plus the overrun. */
+/** Returns the time until the next whole second, rounded up to a millisecond, plus `OVERRUN_MICROS`. */
 function timeToNextSecond(dateMicros: number): Micros {
   return SECOND - Math.floor((dateMicros % SECOND) / MILLISECOND) * MILLISECOND + OVERRUN_MICROS;
 }

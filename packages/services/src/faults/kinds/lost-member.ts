@@ -5,7 +5,7 @@ import { NODES_FIELD } from '@barksim/sim-core';
 
 const lostStates = new WeakSet<ProcessState>();
 
-/** The member closes its connections first, so clients notice right away. `dead-connection` covers silent failures. */
+/** Shuts down a cluster member permanently. Its connections are closed, so clients notice right away. */
 export const lostMember: AddedFaultKind<'lost-member'> = {
   kind: 'lost-member',
   family: 'processes',

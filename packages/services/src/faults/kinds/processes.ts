@@ -46,7 +46,7 @@ const deadConnection: AddedFaultKind<'dead-connection'> = {
   fields: [
     { name: 'nodes', type: 'targets', description: 'nodes that each lose one outgoing connection' },
     { name: 'peers', type: 'targets', description: 'nodes at the other end' },
-    { name: 'occurrence', type: 'count', min: 1, default: 1, description: 'it dies at the Nth read or write' },
+    { name: 'occurrence', type: 'count', min: 1, default: 1, description: 'number of the read or write that fails' },
   ],
   needs: 'connections',
   inWords: ({ nodes, peers }, namesOf) =>

@@ -1,4 +1,4 @@
-/** Works out which services random faults can target, based on the scenario's options and profile. */
+/** Works out which services random faults can target, based on the scenario's options and its profiling run. */
 import type { Cluster, Dependency, FaultPlan, FaultTargets, MemberGroup } from '@barksim/authoring/internal';
 import type { FaultKind, NodeId } from '@barksim/sim-core';
 import { findBlackBoxClusters } from '../../profile/election-timeout.ts';
@@ -75,7 +75,7 @@ export function findPeers({ on }: FaultPlan, contacts: readonly GroupPath[], clu
 export class TargetFinder {
   readonly #faults: FaultPlan;
   readonly #traffic: Traffic;
-  /** The time zones whose calendar changes `start-date` can target. */
+  /** The time zones in use, so that `start-date` can start a run just before a change such as daylight saving time. */
   readonly #zones: readonly string[];
   #dateChanges: FaultTargets['dateChanges'];
 
@@ -102,7 +102,7 @@ export class TargetFinder {
     };
   }
 
-  /** Only the user's programs count as callers: an outage that only hits the test or a load balancer proves nothing. */
+  /** Finds the node groups that the user's programs call. Calls from the test or a built-in server don't count. */
   #findDependencies(cluster: Cluster): Dependency[] {
     const { roster, readyMadeGroups } = cluster;
     const paths = this.#traffic.paths.filter(([from]) => from !== TEST_NODE && !readyMadeGroups.includes(from));

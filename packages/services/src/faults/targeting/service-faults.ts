@@ -1,4 +1,4 @@
-/** Describes services to `authoring/src/random-faults`, and works out what workload each run's faults need. */
+/** Tells the random fault generator which services it can target, and sizes each run's workload to suit its faults. */
 import {
   FOCUSES,
   planFirstOutage,
@@ -21,14 +21,14 @@ import { PROXY_ANSWERS } from '../effects/connection-proxy.ts';
 import { PROCESS_FAULTS } from '../kinds/processes.ts';
 import { findFailoverTargets, findMemberGroups, findPeers, needsProfile, TargetFinder } from './fault-targets.ts';
 
-/** By default, these kinds only appear in runs that focus on them and in failover runs, never in swarm testing. */
+/** Fault kinds that swarm testing never picks by default. They appear only in dedicated runs and failover runs. */
 const FOCUSED_KINDS: readonly FaultKind[] = [
   'refused-connections',
   'dead-connection',
   'slow-thread-pool',
   'lost-member',
 ];
-/** In a cluster of black boxes, these kinds would only exercise the test's own client. */
+/** Fault kinds to skip if all servers are Linux programs, because they would only affect the test's own client. */
 const CLIENT_KINDS: readonly string[] = [
   'call-fault',
   'start-date',
@@ -36,13 +36,10 @@ const CLIENT_KINDS: readonly string[] = [
   ...PROCESS_FAULTS.map(({ kind }) => kind),
 ];
 
-/**
- * For black boxes, the fault period spans at least this many election timeouts, which leaves room for about one series
- * of outages.
- */
+/** The minimum length of the fault period for a cluster of Linux programs, in election timeouts. */
 const MIN_TIMEOUTS = 10;
 
-/** These moments are detected in `servers/src/relay/server-moments.ts`. */
+/** The events in a Linux program that can trigger a fault. `servers/src/relay/server-moments.ts` detects them. */
 const BLACK_BOX_MOMENTS: BlackBoxes['moments'] = [
   { when: 'server/answers', does: 'promises', isFrequent: true, weight: 2 },
   { when: 'server/sends-during-sync', does: 'promises', isFrequent: true, weight: 2 },
@@ -51,7 +48,7 @@ const BLACK_BOX_MOMENTS: BlackBoxes['moments'] = [
   // Matches any log line, to catch those that are only printed during recovery.
   { when: 'prints:', isFrequent: true, weight: 3 },
 ];
-/** Used when the profiling run doesn't show an election, as with a single server. */
+/** The election timeouts to assume if the profiling run couldn't measure one, as with a single server. */
 const GUESSED_TIMEOUTS = [300 * MILLISECOND, SECOND, 2 * SECOND];
 
 export class ServiceFaults implements FaultSteering {
@@ -103,7 +100,7 @@ export class ServiceFaults implements FaultSteering {
     return !FOCUSED_KINDS.includes(kind) && !(targets.areBlackBoxes === true && CLIENT_KINDS.includes(kind));
   }
 
-  /** Returns what a run's faults need from its workload. */
+  /** Returns how long and how busy a run's workload must be for its random faults to have an effect. */
   needsOf(plan: Plan, seed: string): FaultNeeds {
     if (!this.#faults.isDrawn) return { timeouts: [], load: 'usual' };
     const targets = this.findTargets(this.#scenario.clusterFor(plan));

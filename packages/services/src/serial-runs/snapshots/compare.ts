@@ -16,7 +16,7 @@ import { mergeCloseTimes, millisOf, type Span } from './times.ts';
 
 /** The fields whose values differ between two runs of the same requests. */
 export interface Variation {
-  /** Fields whose values are random or come from a sequence. This list takes precedence over `times`. */
+  /** Fields whose values are random or come from a sequence. A field that is also in `times` counts as generated. */
   readonly generated: readonly string[];
   /** Fields whose values come from the clock. */
   readonly times: readonly string[];
@@ -41,7 +41,7 @@ export interface ChangedField {
 export interface RowDifference extends TableRow {
   /** `reference` means that the row itself is correct, but its ids link it to the wrong rows. */
   readonly kind: 'extra' | 'missing' | 'changed' | 'reference';
-  /** Empty if the row is extra or missing. */
+  /** The fields whose values differ. Empty if the whole row is extra or missing. */
   readonly fields: readonly ChangedField[];
   /** The row's generated and timestamp columns, which aren't helpful in a report. */
   readonly generated: readonly string[];
@@ -50,22 +50,22 @@ export interface RowDifference extends TableRow {
 export interface Difference {
   /** The names of the tables that differ, in sorted order. */
   readonly tables: readonly string[];
-  /** Empty if the snapshots are the same. */
+  /** The rows that differ. Empty if the snapshots are equivalent. */
   readonly rows: readonly RowDifference[];
 }
 
 interface NamedRow extends TableRow {
-  /** The row with names in place of its generated values. */
+  /** The row with its generated values replaced by placeholders that are the same in every run. */
   readonly named: Row;
   readonly text: string;
 }
 
-/** How many levels of references to follow when distinguishing rows. */
+/** How many levels of foreign keys to follow when matching up rows whose generated ids differ. */
 const NAMING_ROUNDS = 2;
-/** Timestamps and short values can match by chance, so they never link rows. Short SQL ids are marked with `#`. */
+/** Matches timestamps. They can be equal by chance, so they are never treated as ids that link two rows. */
 const TIME = /\b\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d|^[12]\d{9}(?:\d{3}){0,2}(?:\.\d+)?$/;
 const SHORT = /^[^#]{0,5}$/;
-/** Limits how many rows are paired up, because pairing takes quadratic time. */
+/** Limits how many extra and missing rows are matched up as "changed" rows, which takes quadratic time. */
 const MAX_PAIRED_ROWS = 200;
 
 /** Returns the fields that differ between two runs of the same requests, with different seeds, dates and ids. */
@@ -137,7 +137,7 @@ function nameRows(rows: readonly TableRow[], nameOf: (cell: Cell, field: string)
   });
 }
 
-/** Returns an empty string if the cell cannot be an id. */
+/** Returns a value as a string if it could be an id, or an empty string otherwise. */
 function idOf(cell: Cell): string {
   const text = typeof cell === 'object' ? '' : String(cell);
   return SHORT.test(text) || TIME.test(text) ? '' : text;
@@ -149,7 +149,7 @@ export function findReferences(snapshot: Snapshot, generated: readonly string[])
   return [...new Set(shared.flatMap(([, uses]) => uses.map(({ field }) => field)))];
 }
 
-/** Adds the response fields that echo a generated value or the current time to `noise`, which avoids an extra run. */
+/** Marks response fields that contain a generated id or the current time, so that comparisons let them differ. */
 export function withEchoes(noise: Noise, bodies: Snapshot, state: Snapshot): Noise {
   const { generated, times, span } = noise;
   const stored = listRows(state).flatMap(listFields);
@@ -178,7 +178,7 @@ function listSharedIds<Each extends TableRow>(
   );
 }
 
-/** Names each shared id after the rows that contain it. */
+/** Maps each id that links rows to a hash of those rows' contents, which is the same in every run. */
 function nameReferences(rows: readonly NamedRow[], generated: ReadonlySet<string>): Map<string, string> {
   return new Map(
     listSharedIds(rows, generated).map(([id, uses]) => {

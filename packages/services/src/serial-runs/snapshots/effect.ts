@@ -6,13 +6,13 @@ import type { Snapshot } from './snapshot.ts';
 export interface Effect {
   /** The changed tables, without the ignored ones. */
   readonly tables: readonly string[];
-  /** If the comparison ignores every change, the fields and tables that changed. Otherwise empty. */
+  /** The fields and tables that changed, if comparisons with serial runs would ignore them all. Otherwise empty. */
   readonly leftOut: readonly string[];
 }
 
 /**
- * Returns the effect of a request. `restless` lists data that changes even without requests, such as a heartbeat.
- * Changes to that data only count if the comparison would detect them.
+ * Returns the tables that a request changed. `restless` lists data that changes even without requests, such as a
+ * heartbeat row. Within that data, changes to generated values and small changes to timestamps are ignored.
  */
 export function effectOf(before: Snapshot, after: Snapshot, noise: Noise, restless: readonly string[] = []): Effect {
   const { tables } = compareSnapshots(after, before, { ...NO_NOISE, ignore: [...noise.ignore, ...restless] });

@@ -58,7 +58,7 @@ export function listFields(row: TableRow): { readonly field: string; readonly ce
   return fields;
 }
 
-/** Serializes a cell in a way that doesn't depend on the order of its keys or elements. */
+/** Serializes a value in a way that doesn't depend on the order of its keys or elements. */
 export function unorderedText(cell: Cell | undefined): string {
   if (typeof cell !== 'object' || cell === null) return JSON.stringify(cell) ?? '';
   if (isList(cell)) return `[${cell.map(unorderedText).sort().join()}]`;

@@ -1,4 +1,4 @@
-/** Guesses whether two requests touch different data. The guess only affects which pairs try to share runs. */
+/** Guesses whether two requests touch different rows, to decide which races can be combined into one run. */
 import { listRows, type TableRow } from './fields.ts';
 import type { Snapshot } from './snapshot.ts';
 
@@ -23,7 +23,7 @@ export function footprintOf(before: Snapshot, after: Snapshot, ignore: readonly 
   };
 }
 
-/** Whether both write the same row, or one deletes a row that the other refers to. */
+/** Whether two requests write the same row, or one deletes a row that the other refers to. */
 export function overlap(one: Footprint, other: Footprint): boolean {
   const share = (left: readonly string[], right: readonly string[]): boolean =>
     without(left, right, String).length < left.length;

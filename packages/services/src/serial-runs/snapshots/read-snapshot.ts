@@ -1,6 +1,6 @@
 /**
- * Reads every node's data from within the test process. For a real server, the `DataSource` is its device. The mail
- * server exposes one as `process[Symbol.for('barksim.data')]`.
+ * Reads every node's data from within the test process: real databases, SQLite files, emails, and the requests that
+ * stubs received. The mail server exposes its data as `process[Symbol.for('barksim.data')]`.
  */
 import { asHarness, findMachine, type Guest, type Machine, type ProcessState } from '@barksim/processes';
 import { watchedOf } from '../../watch/watched-process.ts';
@@ -11,7 +11,7 @@ import { stubCalls, StubCalls } from './stub-calls.ts';
 
 interface Reading {
   readonly variant: IdVariant;
-  /** The nodes that have held data during this run. It doesn't matter if any other node is down. */
+  /** The nodes that have held data during this run. A snapshot is incomplete if one of them is down. */
   readonly withData: Set<string>;
 }
 
@@ -60,13 +60,13 @@ export function readWithExpiring(tester: Guest): Snapshot {
   return { ...readSnapshot(tester), expiring };
 }
 
-/** See `DataSource.noteFailedRace`. */
+/** Notifies the databases that one of two concurrent requests got a 5xx, so that they can report the cause. */
 export function noteFailedRace(tester: Guest): void {
   for (const [, machine] of listMachines(tester))
     if (machine !== undefined) asHarness(tester, () => findSource(machine)?.noteFailedRace?.());
 }
 
-/** See `DataSource.isFailingOver`. */
+/** Whether any server knows of a failover in progress. */
 export function isFailingOver(tester: Guest): boolean {
   return asHarness(tester, () =>
     listMachines(tester).some(([, machine]) => machine && findSource(machine)?.isFailingOver?.()),

@@ -1,6 +1,6 @@
 /**
- * Masks credentials in a failure file's snapshots. A masked cell keeps a short checksum, so that a run can
- * tell whether it has the same value.
+ * Redacts credentials in the database snapshots in a failure file. Each redacted value keeps a short checksum, so that
+ * a replay can still compare it with its own data.
  */
 import { createHash } from 'node:crypto';
 import { isSecretColumn, isSecretName } from '@barksim/wire';
@@ -26,7 +26,7 @@ export function maskCells(snapshot: Snapshot, secrets: ReadonlyMap<string, strin
   );
 }
 
-/** Restores masked values that appear in `known`. Any others become strings that only match themselves. */
+/** Restores each redacted value whose checksum matches a value in the `known` snapshots. The rest stay redacted. */
 export function restoreCells(snapshot: Snapshot, known: readonly Snapshot[]): Snapshot {
   const values = new Map(known.flatMap(listTexts).map(({ text }) => [checksumOf(text), text]));
   return mapCells(snapshot, (cell) => {
@@ -35,7 +35,7 @@ export function restoreCells(snapshot: Snapshot, known: readonly Snapshot[]): Sn
   });
 }
 
-/** Checks the value as well as the name, because a column such as `token_expires_at` only sounds secret. */
+/** Whether a column value is a secret. The column's name isn't enough, as `token_expires_at` shows. */
 function isSecret(field: string, text: string): boolean {
   const name = field.slice(field.lastIndexOf('.') + 1);
   return (

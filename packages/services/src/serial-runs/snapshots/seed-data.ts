@@ -9,7 +9,7 @@ interface Change {
   readonly state: Snapshot;
 }
 
-/** Returns the fields that differ between two run variants, but only in rows that no request changes or refers to. */
+/** Returns the fields that differ between two runs only in seed data that no request changed or referred to. */
 export function findOnlySeeded(one: Change, other: Change): string[] {
   const written = writtenBy(one);
   const generated = new Set(learnVarying(written, writtenBy(other)));

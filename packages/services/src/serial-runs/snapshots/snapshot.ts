@@ -9,7 +9,7 @@ export type Tables = Readonly<Record<string, readonly Row[]>>;
 export interface Snapshot {
   /** The tables of each group that stores data. */
   readonly nodes: Readonly<Record<string, Tables>>;
-  /** Each group's expiring data. It depends on timing, so it's left out of comparisons. Only surveys read it. */
+  /** Each group's data with a TTL. It depends on timing, so it's never compared between runs. */
   readonly expiring?: Snapshot['nodes'];
   /** Nodes whose data couldn't be read, each with the reason. If there are any, the snapshot can't be compared. */
   readonly unreadable: Readonly<Record<string, string>>;

@@ -12,9 +12,9 @@ const DAY_MILLIS = 24 * HOUR_MILLIS;
 /** Nearly all time zone offsets are a multiple of this. */
 const ZONE_STEP_MILLIS = HOUR_MILLIS / 2;
 
-/** How much later `Script.variant` 1 starts: a day, an hour, a minute, a second and a millisecond. */
+/** How far the start date is shifted when a run is repeated to find its timestamp fields. Every unit changes. */
 export const OTHER_DATE_MILLIS: number = DAY_MILLIS + HOUR_MILLIS + MINUTE_MILLIS + SECOND_MILLIS + 1;
-/** Tolerance for the two variants' different latencies, and for values rounded to seconds. */
+/** How far a timestamp's shift may deviate from the start date's, due to latency or rounding to seconds. */
 const VARIANT_SLACK_MILLIS = 2 * SECOND_MILLIS;
 
 const DATE = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(?:Z|([+-]\d\d):?(\d\d)?)?)?$/;
@@ -29,7 +29,7 @@ export interface Span {
   readonly untilMillis: number;
 }
 
-/** Parses a timestamp, or returns undefined if the cell isn't one. Dates without a time zone are treated as UTC. */
+/** Parses a timestamp, or returns undefined if the value isn't one. Dates without a time zone are treated as UTC. */
 export function millisOf(cell: Cell): number | undefined {
   const text = typeof cell === 'object' ? '' : String(cell);
   const [, digits] = EPOCH.exec(text) ?? [];
@@ -52,7 +52,7 @@ export function learnTimes(one: Snapshot, other: Snapshot): string[] {
   });
 }
 
-/** Returns the sorted timestamps of cells that aren't in `others`, with NaN for cells that aren't timestamps. */
+/** Parses the values that aren't in `others` as timestamps, and sorts them. Anything else becomes NaN. */
 function timesOnlyIn(cells: readonly Cell[], others: readonly Cell[] = []): number[] {
   const unmatched = groupBy(others, unorderedText);
   return cells
@@ -67,7 +67,7 @@ function isShift(millis: number): boolean {
   return error <= VARIANT_SLACK_MILLIS || isRounded;
 }
 
-/** Returns a function that maps nearby timestamps in a field to the earliest one, and leaves other cells alone. */
+/** Returns a function that maps nearby timestamps in a field to the earliest one, and leaves other values alone. */
 export function mergeCloseTimes(
   rows: readonly TableRow[],
   fields: readonly string[],

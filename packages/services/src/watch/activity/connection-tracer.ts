@@ -12,7 +12,7 @@ export class ConnectionTracer implements Delivery {
   readonly #activity: GuestActivity;
   readonly #target: string;
   readonly #connection: TcpConnection;
-  /** The context of the code that opened the connection. */
+  /** The async context of the code that opened the connection, which identifies its source line. */
   readonly #context: Context = currentContext();
   #hasCalls = false;
   #sentBytes = 0;
@@ -99,7 +99,7 @@ export class ConnectionTracer implements Delivery {
     return (this.#newest.find((each) => each.kind === kind) ?? this.#newest[0])?.call;
   }
 
-  /** Ends a call that a trial intercepted, so that its client's eventual timeout isn't traced. */
+  /** Marks a request that `serialRuns` held back as unsent, so that its eventual timeout isn't traced. */
   withdraw(call: Call): void {
     this.#records.get(call)?.update({ isWithdrawn: true });
     this.#records.get(call)?.end('not sent: the trial sends it later', false);

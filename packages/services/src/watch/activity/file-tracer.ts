@@ -21,7 +21,7 @@ const contentOf = (bytes: Uint8Array): CallContent =>
 
 export class FileTracer implements FileListener {
   readonly #activity: GuestActivity;
-  /** The context of the running `fs` function. Undefined for barksim's own calls, such as the module loader's. */
+  /** The async context of the running `fs` function. Undefined for barksim's own calls, such as loading modules. */
   #context: Context | undefined = undefined;
   /** The running system call. */
   #current: { readonly call: FileCall; recorded: TracedCall | undefined } | undefined = undefined;

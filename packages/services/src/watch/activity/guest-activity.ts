@@ -50,7 +50,7 @@ export interface Delivery {
 interface SharedRecords {
   callCount: number;
   sqliteTransactionCount: number;
-  /** Keyed by connection id. */
+  /** The client-side tracer for each connection, keyed by connection id. */
   readonly deliveries: Map<number, Delivery>;
 }
 
@@ -86,11 +86,11 @@ export class GuestActivity {
   #exitCall: ExitCause | undefined;
 
   // The remaining fields are reset after each event.
-  /** The calls whose origin is not certain. */
+  /** The calls made during this event whose source line is only a guess so far. */
   #candidates: { readonly call: TracedCall; readonly origin: Origin }[] = [];
-  /** The calls that received replies. */
+  /** The calls that received a reply during this event. */
   #answered: TracedCall[] = [];
-  /** The origins of the promises that these replies settled. */
+  /** The source lines whose promises settled after a reply arrived during this event. */
   #woken: Origin[] = [];
   /** The source lines that ran while handling a request. */
   #handling: Origin[] = [];
@@ -173,7 +173,7 @@ export class GuestActivity {
     this.#handling.push(origin);
   }
 
-  /** Confirms a source line as a call's origin if the line is still waiting, or if the call's reply woke it up. */
+  /** Attributes this event's calls to source lines that are still awaiting them, or that their replies resumed. */
   endEvent(): void {
     for (const { call, origin } of this.#candidates) if (origin.pendingPromises > 0) call.setOrigin(origin);
     const woken = this.#answered.length === 1 ? [...new Set(this.#woken)] : this.#woken;
@@ -241,7 +241,7 @@ export class GuestActivity {
     return this.announce(method, host, pathname + search);
   }
 
-  /** Returns the traced call for a request that is now being written, if it was announced earlier. */
+  /** Returns the trace record that was started for an HTTP request while it waited for a connection, if any. */
   takeAnnounced(title: string, host: string): TracedCall | undefined {
     const at = this.#announcements.findIndex(
       (each) => each.title.toUpperCase() === title.toUpperCase() && each.host === withoutPort(host),

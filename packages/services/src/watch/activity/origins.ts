@@ -69,7 +69,7 @@ export interface Context {
   readonly request?: HandledRequest | undefined;
   readonly step?: OpenStep | undefined;
   readonly trigger?: Trigger | undefined;
-  /** The `eventCount` when the context was created. Not set for timers, whose trigger never expires. */
+  /** The number of the event that created this context. Not set for timer callbacks, which run in later events. */
   readonly event?: number | undefined;
   /** Whether the origin's line is on the stack. */
   readonly isOnStack?: boolean;
@@ -77,11 +77,11 @@ export interface Context {
   readonly isCertain?: boolean;
 }
 
-/** Caps the stack traces per event, because tracing a busy loop would take minutes. Later work gets no origin. */
+/** Caps the stack traces captured per event, since a busy loop would take minutes. Later calls get no source line. */
 const MAX_TRACES_PER_EVENT = 50_000;
 
 const contexts = new WeakMap<object, Context>();
-/** Maps each pending promise to the origin whose `pendingPromises` includes it. */
+/** Maps each pending promise to the line of user code that created it. */
 const creators = new WeakMap<object, Origin>();
 /** Number of events that have ended. */
 let eventCount = 0;
@@ -89,7 +89,7 @@ let eventCount = 0;
 let resourceCount = 0;
 /** The async resource of the most recently set timer. */
 let newestTimeout: object | undefined;
-/** The origins in the running callback, keyed by call stack. */
+/** The lines of user code seen so far in the running callback, keyed by call stack. */
 let running = { id: -1, origins: new Map<string, Origin>() };
 
 function ownerOf(call: NodeJS.CallSite): ReturnType<typeof ownerOfCall> {
@@ -145,7 +145,7 @@ function originAt(calls: readonly NodeJS.CallSite[], request: HandledRequest | u
   return origin;
 }
 
-/** Call this after each event, because all events start in the same Node.js callback. */
+/** Resets the per-event state. Async hooks can't detect the end of an event, so call this after each one. */
 export function endEventOfOrigins(): void {
   eventCount += 1;
   resourceCount = 0;
@@ -180,8 +180,8 @@ export function enterTimer(timer: Timeout, calls: readonly NodeJS.CallSite[]): v
 }
 
 /**
- * Returns a context's trigger unless it has expired. A trigger lasts for one event, or until its request finishes,
- * because the context may later handle unrelated work, such as messages on a connection that the request opened.
+ * Returns the request or timer that an async context is working for. This expires after one event, or when the request
+ * finishes, because the context may later handle unrelated work, such as messages on a pooled connection.
  */
 function runningTrigger({ trigger, event = eventCount }: Context, activity: GuestActivity): Trigger | undefined {
   const isRunning =
@@ -189,7 +189,7 @@ function runningTrigger({ trigger, event = eventCount }: Context, activity: Gues
   return isRunning ? trigger : undefined;
 }
 
-/** Returns the trigger of the code that created a promise or another async resource. */
+/** Returns the request or timer whose handler created a promise or another async resource. */
 export function triggerOf(resource: object): Trigger {
   return contexts.get(resource)?.trigger ?? {};
 }

@@ -77,7 +77,7 @@ export class SqliteTracer implements DatabaseListener {
     };
   }
 
-  /** Returns the tag of an `SqlResult`. `rowCount` is undefined if the statement has no columns. */
+  /** Returns a PostgreSQL-style command tag, such as `SELECT 3`. `rowCount` is undefined if there is no result set. */
   #tagOf(verb: string, rowCount: number | undefined): string {
     if (rowCount !== undefined) return `SELECT ${rowCount}`;
     return CHANGING.has(verb) ? `UPDATE ${this.#connection.changes}` : verb;

@@ -1,4 +1,4 @@
-/** One call in a run's activity trace. */
+/** Records one network, database or file call in a run's trace. */
 import type { CallPlaces, SourcePlace } from '@barksim/sim-core';
 import { placeOfCall } from '@barksim/processes';
 import {
@@ -20,7 +20,7 @@ const MAX_CONTENT_LENGTH = 32_000;
 
 type Traits = Pick<CallStart, 'protocol' | 'replies' | 'isSql'>;
 
-/** The traits used for datagrams, and for connections that never sent anything. */
+/** The protocol fields to trace for datagrams, and for connections that never sent anything. */
 export const UNKNOWN_PROTOCOL: Traits = { protocol: 'other', replies: 'unknown' };
 
 /** Returns the trace fields shared by all calls that use a protocol. */
@@ -28,7 +28,7 @@ export function traitsOf({ name, replies, isSql }: Protocol): Traits {
   return { protocol: name, replies, ...(isSql && { isSql }) };
 }
 
-/** Returns an origin's source line, followed by its nearest callers. */
+/** Converts a call stack to source locations: the innermost line, followed by its nearest callers. */
 export function placesOf(calls: Origin['calls']): SourcePlace[] {
   // Remove duplicates, because a line with an inline callback is on the stack twice.
   const places = new Map(calls.map(placeOfCall).map((each) => [`${each.file}:${each.line}`, each]));
