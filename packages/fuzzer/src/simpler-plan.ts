@@ -24,8 +24,8 @@ export function applyChange(
 }
 
 /**
- * Updates the node ids in a plan, matching nodes by name. If a group such as `n1`, `n2`, `n3` has shrunk, the nodes
- * targeted by faults get the remaining slots first. Faults on nodes that don't get a slot are removed.
+ * Updates a plan's node ids after the node list has changed. If a group such as `n1`, `n2`, `n3` has shrunk, nodes that
+ * faults target are kept in preference to the others. Faults on the dropped nodes are removed.
  */
 export function renumberNodes(plan: Plan, before: readonly string[], after: readonly string[]): Plan {
   if (before.join() === after.join()) return plan;

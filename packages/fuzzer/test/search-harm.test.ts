@@ -150,7 +150,7 @@ it('a check that crashes in a branch leaves its seed undecided', async () => {
   );
   const scenario = restarting(['n'], undefined, [typo]);
   const { undecided } = await runCampaign({ scenario, seeds: firstSeeds(1), run: { onlyHarm: true } });
-  expect(undecided).toMatchObject([{ seed: '0', reasons: [expect.stringContaining('in a branch')] }]);
+  expect(undecided).toMatchObject([{ seed: '0', reasons: [expect.stringContaining('in a variation of this run')] }]);
 });
 
 it('a run can be stepped through even if a check crashes in the event that breaks a rule', () => {

@@ -27,27 +27,27 @@ import { LeadArchive, type Lead } from './lead-archive.ts';
 import { drawFromRecipe, type PlanRecipe } from './plan-recipe.ts';
 import { difficultyOf, NARROW, WIDE, type RunKind, type Stage } from './stages.ts';
 
-/** Runs a plan on behalf of the search. The implementation adds its own options, such as the known bug. */
+/** Executes one of the search's runs. It may add run options of its own, such as `bug`. */
 export type RunForHarm = (seed: string, options: Pick<RunOptions, 'plan' | 'untilMicros' | 'maxEvents'>) => RunReport;
 
 /** Possible mutation rates: the fraction of a parent plan's random choices that a mutant replaces. */
 const MUTATION_PPMS = [20_000, 50_000, 50_000, 150_000];
-/** Possible numbers of mutants to generate in one step. Only the one whose cluster is easiest to break is run. */
+/** Choices for how many mutated plans to generate at once. Only the one with the lowest `difficultyOf` is run. */
 const MUTANT_COUNTS = [1, 3, 8];
-/** Event limit for most newly drawn plans. A busy run costs more than a quiet one but doesn't have more faults. */
+/** Event limit for most newly generated plans. Busier runs take longer without testing any more faults. */
 const DRAWN_EVENTS = 2_500;
-/** A mutant runs for this many events past the point where its parent broke the rule. */
+/** A mutated plan runs for this many events past the point where the original plan violated an invariant. */
 const MUTANT_EVENTS = 1_000;
-/** How long inherited faults continue into a branch, so that its first round has time to start new faults. */
+/** How long the parent run's faults continue past the branch point, so that they overlap with the new faults. */
 const HANDOVER_MICROS = 21;
 
 /**
- * Number of runs in the narrow stage. If the search has leads, these runs reuse the first run's seed. Later runs try
- * other seeds too, because the seed also determines the client operations, and those may never expose the harm.
+ * Number of runs in the search's first stage, which reuses the failing seed where possible. Later runs try other seeds
+ * too, because the seed also determines the client operations, and those may never expose the damage.
  */
 export const RUNS_WITH_SAME_SEED = 100;
 
-/** A point to branch from, with the faults that the branch's rounds may repeat. */
+/** A point in an earlier run to branch from, plus that run's faults that the branch may inject again. */
 interface Attempt extends Lead {
   readonly repeats: readonly Fault[];
 }
@@ -55,7 +55,7 @@ interface Attempt extends Lead {
 export class BranchingSearch {
   runs = 0;
   events = 0;
-  /** The first run that failed without causing harm, for example with an exception or a failed client assertion. */
+  /** The first run that failed without user-visible harm (see `HARMS`), for example by throwing an exception. */
   otherFailure: RunReport | undefined;
   /** Why the first inconclusive run had no verdict, for example because a check crashed. */
   inconclusive: readonly string[] = [];
@@ -65,9 +65,9 @@ export class BranchingSearch {
   readonly #random: RandomStream;
   readonly #archive: LeadArchive;
   readonly #spent: Record<RunKind, number>;
-  /** Event limit per run, so that a message storm caused by a broken rule can't use up the whole budget. */
+  /** Event limit per run, so that one message storm can't use up the search's whole budget. */
   readonly #maxEvents: number;
-  /** Whether the scenario has deadlines. If so, runs aren't cut short, since they would never reach them. */
+  /** Whether the scenario has liveness deadlines. If so, runs must not stop early, or those would go unchecked. */
   readonly #hasDeadlines: boolean;
   /** The kinds of faults that the scenario has drawn so far. */
   readonly #drawnKinds = new Set<string>();
@@ -88,8 +88,8 @@ export class BranchingSearch {
   }
 
   /**
-   * Whether there is anything to branch from. False if the first run broke no rules or the scenario doesn't allow
-   * rounds, in which case the search can only try new seeds.
+   * Whether there is an invariant violation to branch from. Always false if the scenario has no `roundScopeOf`. Without
+   * one, the search can only try new seeds.
    */
   get hasLeads(): boolean {
     return !this.#archive.isEmpty;
@@ -103,7 +103,7 @@ export class BranchingSearch {
     return this.hasLeads && this.#stage === NARROW;
   }
 
-  /** Tries one more plan, and returns a full replay if it causes harm. Errors from `run` propagate. */
+  /** Tries one more plan. If it causes user-visible harm, reruns it in full and returns the report. */
   step(): RunReport | undefined {
     const runKind = this.#chooseKind();
     const report = this.#runKind(runKind);
@@ -135,7 +135,7 @@ export class BranchingSearch {
     return runKind === 'mutant' ? this.#mutate(lead) : this.#follow(lead, runKind);
   }
 
-  /** Runs a newly drawn plan. Its triggers or settings may expose harm that rounds would miss. */
+  /** Runs a fresh plan from the scenario, since different settings or triggers may succeed where branching fails. */
   #draw(): RunReport {
     this.#lastDrawn = (this.#lastDrawn + 1) % SEEDS;
     const seed = String(this.#lastDrawn);
@@ -220,10 +220,7 @@ export class BranchingSearch {
     return report;
   }
 
-  /**
-   * Draws fault rounds that start at or just before the rule violation. Many are brief, and only expose existing
-   * damage.
-   */
+  /** Picks the timing and number of a branch's fault rounds, which start at or just before the invariant violation. */
   #drawBranch({ atMicros, node }: Lead, scope: RoundScope): Partial<Rounds> {
     const random = this.#random;
     const { nodes, timeoutMicros } = scope;
@@ -247,7 +244,7 @@ export class BranchingSearch {
     return { untilMicros: Math.min(untilMicros, fromMicros + this.#random.pick([8, 16]) * timeoutMicros) };
   }
 
-  /** Returns at most one fault that lasts through all rounds, so that messages from one round arrive in a later one. */
+  /** May return a fault that delays or replays messages, so that they arrive after the leader has changed. */
   #drawStaleMessages({ nodes, fromMicros, untilMicros, timeoutMicros }: Rounds): Fault[] {
     const random = this.#random;
     const times = { at: fromMicros + 1, until: untilMicros };
@@ -260,9 +257,7 @@ export class BranchingSearch {
     return faults.filter(({ kind }) => this.#drawnKinds.has(kind));
   }
 
-  /**
-   * Picks up to two of the scenario's faults to repeat. The first is biased toward faults that helped break the rule.
-   */
+  /** Picks up to two faults to inject again, favoring those that probably led to the invariant violation. */
   #drawRepeats({ ownFaults, rounds, atMicros, node }: Lead): readonly Fault[] {
     const random = this.#random;
     if (rounds?.repeats !== undefined && random.chance(600_000)) return rounds.repeats as Fault[];
@@ -303,7 +298,7 @@ export class BranchingSearch {
   }
 }
 
-/** Merges a branch's run options with the user's, making sure that it ends no later than the user asked. */
+/** Merges the search's run options (`branch`) into the user's (`given`), keeping the earlier end time. */
 export function branchOptions(given: RunOptions, branch: RunOptions): RunOptions {
   const untilMicros = Math.min(given.untilMicros ?? Infinity, branch.untilMicros ?? Infinity);
   return { ...given, ...branch, ...(untilMicros < Infinity && { untilMicros }) };
@@ -317,14 +312,14 @@ function endOf(fault: Fault): Micros | undefined {
   return 'until' in fault ? fault.until : undefined;
 }
 
-/** Whether rounds may repeat this fault. Clock faults are excluded, because settings such as leases depend on them. */
+/** Whether a branch may inject this fault again. Repeated clock faults could exceed the skew that leases allow for. */
 function isRepeatable(fault: Fault, { kinds }: RoundScope): boolean {
   const definition = findFaultDefinition(fault.kind);
   if (definition === undefined || definition.needsItsEnd === true || kinds.includes(fault.kind)) return false;
   return definition.family !== 'clocks' && definition.family !== 'partitions';
 }
 
-/** Returns the faults that start before the rounds, cut off when the rounds begin (or end, if `mayLast` is set). */
+/** Returns the faults that start by `fromMicros`, shortened to end there (or at `untilMicros`, with `mayLast`). */
 function cutFaults(faults: readonly Fault[], { fromMicros, untilMicros }: Rounds, mayLast: boolean): Fault[] {
   return faults.flatMap((fault) => {
     const { family, needsItsEnd = false } = findFaultDefinition(fault.kind) ?? {};

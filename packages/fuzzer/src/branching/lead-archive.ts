@@ -1,4 +1,4 @@
-/** Records where runs broke rules and chooses where to branch next, as in Go-Explore (Ecoffet et al.). */
+/** Stores invariant violations as points to branch from, and picks the next, as in Go-Explore (Ecoffet et al.). */
 import {
   SECOND,
   type BrokenRule,
@@ -11,18 +11,18 @@ import {
 } from '@barksim/sim-core';
 import type { PlanRecipe } from './plan-recipe.ts';
 
-/** Describes how a run was derived. */
+/** The details that a branch inherits from the run it branches from. */
 export interface Origin {
-  /** The run's last rounds, if it had any. */
+  /** The settings for the run's most recent fault rounds, if it had any. */
   readonly rounds: Rounds | undefined;
-  /** The faults that the scenario drew for these settings and that rounds can repeat. */
+  /** Faults from the original plan that a branch may inject again. */
   readonly ownFaults: readonly Fault[];
   readonly serverCount: number;
-  /** Shared by all runs derived from one plan. Counting its tries steers the search away from fruitless settings. */
+  /** Shared by all runs derived from one plan. The higher `tries` gets, the less often the search picks them. */
   readonly family: { readonly recipe: PlanRecipe; tries: number };
 }
 
-/** A broken rule, along with the run that broke it. */
+/** A point that the search can branch from: an internal invariant violation, and the run in which it occurred. */
 export interface Lead extends BrokenRule, Origin {
   readonly seed: string;
   /** The run's plan, with triggers and rounds resolved to timed faults. */
@@ -32,16 +32,16 @@ export interface Lead extends BrokenRule, Origin {
 }
 
 interface RuleLeads {
-  /** Number of runs that broke the rule, plus the number of times one of its leads was chosen. */
+  /** Number of runs that violated this invariant, plus the number of times the search branched from one of them. */
   uses: number;
   readonly leads: Lead[];
 }
 
 export interface ArchivePolicy {
   readonly leadsPerRule: number;
-  /** Maximum number of leads per rule from runs that derive from the same plan. */
+  /** Maximum number of violations of one invariant to keep from runs that derive from the same plan. */
   readonly leadsPerFamily: number;
-  /** Estimates the cost of following a lead, including replaying the events before it. Cheap leads are preferred. */
+  /** Estimates the cost of branching from `lead`, which includes replaying up to it. Lower costs are preferred. */
   readonly costOf: (lead: Lead) => number;
 }
 
@@ -61,7 +61,7 @@ export class LeadArchive {
     return this.#rules.size === 0;
   }
 
-  /** Adds up to two leads for each rule broken after `afterMicros`: the first occurrence and a random one. */
+  /** For each invariant violated after `afterMicros`, stores the first violation and a randomly chosen one. */
   add(report: RunReport, origin: Origin, afterMicros: Micros): void {
     const { drawn: _drawn, liveness: _liveness, ...plan } = report.plan;
     const eventsPerSecond = (report.events * SECOND) / (report.simulatedMicros + 1);
@@ -84,7 +84,7 @@ export class LeadArchive {
     if (rival === undefined || costOf(lead) < costOf(rival)) leads[position] = lead;
   }
 
-  /** Picks a lead. Favors rarely broken rules, which are likely to be closer to harm, and then cheap leads. */
+  /** Picks a violation to branch from. Favors rarely violated invariants, then violations that are cheap to replay. */
   choose(): Lead {
     const rule = this.#pickCheap([...this.#rules.values()], ({ uses }) => uses);
     const lead = this.#pickCheap(rule.leads, this.#currentPolicy().costOf);
@@ -103,8 +103,8 @@ export class LeadArchive {
 }
 
 /**
- * Groups violations by rule. Consecutive violations on different nodes are likelier to cause harm, so they form a
- * separate group.
+ * Groups violations by invariant. A violation that closely follows one on another node is more likely to affect users,
+ * so those get their own group.
  */
 function groupBreaks(breaks: readonly BrokenRule[], afterMicros: Micros): Map<string, BrokenRule[]> {
   const groups = new Map<string, BrokenRule[]>();

@@ -12,19 +12,19 @@ import {
 } from '@barksim/sim-core';
 import { withGuards } from '@barksim/sim-core/internal';
 
-/** Replaces each random choice with a probability of `ppm`. */
+/** Replaces each of the plan generator's random choices with probability `ppm` (parts per million). */
 interface Mutation {
   readonly seed: string;
   readonly ppm: number;
 }
 
-/** Everything that determines a drawn plan. */
+/** The inputs needed to regenerate a plan: a seed, and the mutations applied to its random choices. */
 export interface PlanRecipe extends DrawPurpose {
   readonly seed: string;
   readonly mutations: readonly Mutation[];
 }
 
-/** Draws the recipe's plan. The result always checks only for harm, regardless of the recipe's `onlyHarm`. */
+/** Generates the plan, with `plan.onlyHarm` always set. The recipe's own `onlyHarm` only affects generation. */
 export function drawFromRecipe(scenario: Scenario, { seed, mutations, onlyHarm }: PlanRecipe): Plan {
   return withGuards(() => {
     scenario.learning?.learn(true);

@@ -1,27 +1,25 @@
 /** Tuning for the two search stages. See docs/internals/architecture.md for the measurements behind it. */
 import type { ArchivePolicy } from './lead-archive.ts';
 
-/** A run can branch from a lead, restart with a lead's settings, draw a new plan, or mutate a lead's plan. */
+/** The search can branch from an earlier run, restart with its settings, generate a new plan, or mutate an old one. */
 export type RunKind = 'branch' | 'restart' | 'draw' | 'mutant';
 
 export interface Stage extends ArchivePolicy {
   /** The fraction of all events to spend on each kind of run. */
   readonly shares: Partial<Record<RunKind, number>>;
-  /** Possible limits on how far before its lead a branch starts, in multiples of the scenario's timeout. */
+  /** Choices for how long before the violation a branch may start, in multiples of `RoundScope.timeoutMicros`. */
   readonly backTimeouts: readonly number[];
   readonly timeoutsPerRound: number;
-  /**
-   * Number of timeouts that a branch keeps running after its faults, so the cluster can recover and clients can read.
-   */
+  /** Time for the cluster to recover after a branch's faults end, in multiples of `RoundScope.timeoutMicros`. */
   readonly quietTimeouts: number;
-  /** Possible event limits for a branch. Most branches are cut short, but data damage tends to show up early. */
+  /** Choices for a branch's event limit. Most are low, because data loss tends to show up early. */
   readonly branchEvents: readonly number[];
 }
 
-/** Building a world takes about as long as this many events. */
+/** Setting up a run takes about as long as simulating this many events. */
 const SETUP_EVENTS = 600;
 
-/** The first stage favors cheap leads in small clusters, where harm usually shows up soonest. */
+/** The search's first stage favors short runs in small clusters, where user-visible failures show up soonest. */
 export const NARROW: Stage = {
   shares: { branch: 0.35, restart: 0.25, draw: 0.4 },
   backTimeouts: [0, 0, 0, 0.1, 1, 4],
@@ -37,8 +35,8 @@ export const NARROW: Stage = {
 };
 
 /**
- * The second stage briefly tries many different plans, including ones with busy clients and larger clusters. If the
- * first stage found no harm, its settings probably ruled it out, for example because no client reads.
+ * The search's second stage briefly tries many different plans, including busy clients and larger clusters. The first
+ * stage's settings may have hidden the damage, for example because no client reads.
  */
 export const WIDE: Stage = {
   shares: { branch: 0.35, restart: 0.13, draw: 0.1, mutant: 0.42 },
@@ -53,8 +51,8 @@ export const WIDE: Stage = {
 };
 
 /**
- * Rates how hard a cluster is to break. Large clusters need more faults, and below three servers there is only one
- * majority.
+ * Rates how hard it is to make a cluster lose data. Large clusters need more faults. One or two servers are rated
+ * hardest, because every majority includes all of them.
  */
 export function difficultyOf(serverCount: number): number {
   return serverCount < 3 ? 12 : serverCount;

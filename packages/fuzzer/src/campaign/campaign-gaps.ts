@@ -6,7 +6,7 @@ import { findUnmet, gapOf } from '../obligations/gaps.ts';
 import { operationObligations } from '../obligations/operations.ts';
 import { verdictOf, type CampaignResult } from './campaign-result.ts';
 
-/** Adds the gaps to a result. Call it on a whole campaign, since one shard may miss a check that another reaches. */
+/** Adds the list of untested checks and faults to a result. Merge shards first, since each covers only some. */
 export function withCampaignGaps(scenario: Scenario, result: CampaignResult): CampaignResult {
   const hasRunAll = ['pass', 'inconclusive'].includes(verdictOf(result));
   return hasRunAll ? { ...result, gaps: findUnmet(scenario, listObligations(scenario, result)).map(gapOf) } : result;

@@ -18,7 +18,7 @@ export interface CampaignFailure {
   readonly property: string;
   /** Identifies the finding across seeds. For the scenario's own checks, this is the property name. */
   readonly title: string;
-  /** Used to rank findings from built-in rules. Absent for the scenario's own checks, which rank as wrong data. */
+  /** Used to sort findings in reports. Absent for the scenario's own checks, which sort with data corruption. */
   readonly severity?: Severity;
   readonly eventIndex: number;
   /** The details needed for a replay. Undefined if `examinedPerTitle` was exceeded or the seed passed when rerun. */
@@ -33,7 +33,7 @@ export interface CampaignResult extends RunTotals {
   readonly undecided: readonly UndecidedSeed[];
   readonly broken: BrokenSeed | undefined;
   readonly nondeterministic: readonly NondeterministicSeed[];
-  /** Number of seeds that `verify` also ran with Immer and in a child process to check determinism. */
+  /** Number of seeds that went through the `verify` option's full set of determinism checks. */
   readonly verifiedSeeds: number;
   /** The parts of the scenario that went untested. If a seed failed, only gaps from the fault-free run are listed. */
   readonly gaps: readonly Gap[];
@@ -94,7 +94,7 @@ export class CampaignTotals extends RunSum {
   readonly undecided: UndecidedSeed[] = [];
   readonly nondeterministic: NondeterministicSeed[] = [];
 
-  /** Adds a batch or a shard. */
+  /** Adds the results of a batch or a shard to the totals. */
   override add(part: RunTotals & Pick<CampaignResult, 'undecided' | 'gaps' | 'broken'>): void {
     super.add(part);
     this.undecided.push(...part.undecided);

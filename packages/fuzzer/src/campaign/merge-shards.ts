@@ -78,7 +78,7 @@ function mergeResults(shards: readonly CampaignResult[]): CampaignResult {
   return totals.result(shards[0]!.scenario, endedBy, Math.max(...shards.map(({ wallMillis }) => wallMillis)));
 }
 
-/** Keeps only the first story for each title, since every shard may have produced its own. */
+/** Removes `story` from all but the first failure of each finding, since every shard may have generated one. */
 function withFirstStories(failures: readonly CampaignFailure[]): CampaignFailure[] {
   const titlesWithStory = new Set<string>();
   return failures.map((found) => {

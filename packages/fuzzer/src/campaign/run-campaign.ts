@@ -2,9 +2,9 @@
  * Runs a scenario with many seeds, with tracing off. A failing seed is rerun to record its last events, and a sample of
  * seeds runs twice in strict mode. Both detect nondeterminism, and `verify` adds more thorough checks.
  *
- * The `no-faults` seed runs first, and counts toward the totals only if a violation or gap in it ends the campaign.
- * Isolated gaps don't end the campaign, nor do built-in rule findings that let the run finish. The numbered seeds come
- * next, with named seeds before and after them (see `NamedGroup`).
+ * The `no-faults` seed runs first, and counts toward the totals only if it ends the campaign. That happens if it stops
+ * at a violation or shows that the scenario tests nothing. The numbered seeds come next, with named seeds before and
+ * after them (see `NamedGroup`).
  *
  * Batches are accumulated in seed order, so the result doesn't depend on the number or speed of the workers. A time
  * budget or an interruption only affects which seeds run.
@@ -54,18 +54,15 @@ const DEFAULT_EXAMINED_PER_TITLE = 200;
 export interface CampaignOptions {
   readonly scenario: Scenario;
   readonly seeds: SeedSequence;
-  /**
-   * Seeds with names instead of numbers, to run before `seeds`. By default, the scenario decides which ones run and
-   * when.
-   */
+  /** Seeds such as `trial-3`, which stand for specific test cases, to run before `seeds`. Default: the scenario's. */
   readonly namedSeeds?: readonly string[] | undefined;
   /** Whether this is one shard of a larger campaign. If so, the check for untested parts is left until the merge. */
   readonly isShard?: boolean;
   /** Options for every run. If they include a plan, all seeds use that plan's settings and faults. */
   readonly run?: BatchTask['options'];
   /**
-   * Wall-clock time after which no new seeds are started. With a time budget, all named seeds run first and none are
-   * deferred. The first group of named seeds and the first numbered seed always run.
+   * Wall-clock time after which no new seeds are started, though at least one numbered seed always runs. If this is
+   * set, all of the scenario's `namedSeeds` are scheduled before the numbered ones.
    */
   readonly timeBudgetMillis?: number;
   /**
@@ -94,7 +91,7 @@ export interface CampaignOptions {
   readonly returnsBroken?: boolean;
   /** Stops the campaign early. The result contains the failures so far. */
   readonly signal?: AbortSignal;
-  /** Called for each untested part that the fault-free run reveals, unless that run ends the campaign. */
+  /** Called for each part of the scenario that the fault-free run shows to be untested, if the campaign continues. */
   readonly onGap?: (gap: Gap) => void;
   /** Called for each violation, in seed order, before the seed is rerun. */
   readonly onViolation?: (violation: ViolatingSeed) => void;
@@ -104,7 +101,7 @@ export interface CampaignOptions {
 }
 
 export interface CampaignProgress {
-  /** The work in progress: listing the named seeds, running them, or running the numbered ones. */
+  /** Whether the campaign is listing its named seeds (such as `trial-3`), running them, or running numbered seeds. */
   readonly stage: 'listing' | 'named' | 'numbered';
   /** Wall-clock time since the start of the stage. 0 before the first seed. */
   readonly stageMillis: number;
@@ -144,7 +141,7 @@ class Campaign {
   readonly #examined = new Map<string, number>();
   /** The campaign's first run, kept until a batch has repeated it for comparison. */
   #coldRun: ColdRun | undefined;
-  /** The groups of named seeds that have not started. */
+  /** The named seeds that haven't started yet, keyed by when they run relative to the numbered seeds. */
   readonly #namedGroups: Record<NamedGroup['turn'], NamedGroup['seeds'][]> = { before: [], after: [], deferred: [] };
   /** Number of named seeds that follow the numbered ones. */
   #laterCount = 0;
@@ -186,10 +183,7 @@ class Campaign {
     return this.#totals.result(this.#options.scenario.name, this.#endedBy ?? 'seeds', this.#wallMillis());
   }
 
-  /**
-   * Runs before the concurrent batches start, because it produces the profile and reveals how much memory a thread
-   * needs.
-   */
+  /** Runs the first batch alone, so that later ones can reuse its profiling run and its memory measurement. */
   async #runFirstBatch(): Promise<void> {
     const { scenario, run: { bug, plan, untilMicros } = {} } = this.#options;
     // Skip the fault-free run with a known bug, which is meant to fail, or with a plan, which has its own faults.

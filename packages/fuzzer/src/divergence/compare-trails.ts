@@ -1,4 +1,4 @@
-/** Compares the event trails from two runs of the same seed and describes the first event that differs. */
+/** Compares the recorded events of two runs of the same seed, and describes the first one that differs. */
 import { toPlainJson, type Cause, type EventTrail, type TrailEvent, type TraceLine } from '@barksim/sim-core';
 import { differencesBetween, type ValueDifference } from './differences.ts';
 
@@ -25,7 +25,7 @@ export interface Divergence {
   readonly secondLines: readonly TraceLine[];
   /** The node that handled the diverging event, and the kind of program it runs. */
   readonly node: { readonly name: string; readonly program: string } | undefined;
-  /** The event that sent the message or set the timer. */
+  /** The earlier event that caused the diverging one in each run, by sending its message or setting its timer. */
   readonly firstCause: Cause | undefined;
   readonly secondCause: Cause | undefined;
   /** The node's state in the first run, just before the diverging event. */
@@ -57,7 +57,7 @@ export interface ComparedRuns {
   readonly nodeNames: readonly string[];
 }
 
-/** Describes the difference at event `at`. The recorded windows of both trails must include this event. */
+/** Describes how two runs differ at event index `at`. Both must have recorded that event in full. */
 export function compareTrails(first: EventTrail, second: EventTrail, at: number, runs: ComparedRuns): Divergence {
   const [left, right] = [first, second].map(({ events }) => events.find(({ index }) => index === at));
   const common = first.events

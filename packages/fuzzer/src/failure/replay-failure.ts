@@ -43,7 +43,7 @@ export interface Replay {
   readonly isSameRun: boolean;
   /** Whether the run had to be restarted without its server recordings because it no longer matches them. */
   readonly hasDroppedRecordings: boolean;
-  /** The difference between two replays. */
+  /** Where two replays diverged. Only set if the outcome is `nondeterministic`. */
   readonly divergence: Divergence | undefined;
 }
 
@@ -84,8 +84,8 @@ function replayAndCompare(scenario: Scenario, failure: Failure, tracing: RunOpti
 }
 
 /**
- * Runs the failure and records its last events. Overtime can make up most of a run, so it is executed only once,
- * without tracing. The `earlier` run is reused if possible.
+ * Runs the failure and records the events just before its violation. The wait after a missed deadline can make up most
+ * of a run, so that part runs only once, without tracing. Reuses the `earlier` report if possible.
  */
 function runWithLastEvents(scenario: Scenario, failure: Failure, tracing: RunOptions, earlier?: RunReport): RunReport {
   const run = (more: RunOptions): RunReport => runSeed(scenario, failure.seed, { ...replayOptions(failure), ...more });
@@ -104,17 +104,17 @@ function runWithLastEvents(scenario: Scenario, failure: Failure, tracing: RunOpt
 }
 
 /**
- * Drops the failure's server recordings if the run no longer matches them, because the installed servers may be a
- * different version and unable to take over midway. Finding out takes one run, and any other errors in it are left for
- * the next run to report. Also regenerates a shared-seed plan whose run has changed.
+ * Runs the failure once, and returns it without its recorded server replies if the run no longer matches them.
+ * Switching to a live server midway isn't safe, since its version may differ. Other errors in that run are ignored.
+ * Also regenerates an outdated plan (see `makeUsable`).
  */
 export function withUsableRecordings(scenario: Scenario, failure: Failure): Failure {
   return makeUsable(scenario, failure).usable;
 }
 
 /**
- * Drops stale recordings and regenerates a stale plan with a `sharedSeed`, since such a plan embeds results from other
- * runs.
+ * Drops outdated server recordings. A plan with a `sharedSeed` embeds the results of other runs, so it is regenerated
+ * if the replay no longer matches the saved failure.
  */
 function makeUsable(scenario: Scenario, failure: Failure): ReturnType<typeof tryRecordings> {
   const tried = tryRecordings(scenario, failure);
@@ -126,9 +126,7 @@ function makeUsable(scenario: Scenario, failure: Failure): ReturnType<typeof try
   return { usable: { ...failure, plan, options: { ...failure.options, untilMicros: usualEndMicros(scenario, plan) } } };
 }
 
-/**
- * Tries the failure with its server recordings. Returns the report as `earlier` if they match, and drops them if not.
- */
+/** Replays the failure from its server recordings. Returns the report if they still match, and drops them if not. */
 function tryRecordings(scenario: Scenario, failure: Failure): { usable: Failure; earlier?: RunReport } {
   if (failure.plan.serverRecordings === undefined) return { usable: failure };
   try {

@@ -24,7 +24,7 @@ import { asDrawn } from '../shrink/simpler-triggers.ts';
 export interface HarmSearchOptions {
   /** CPU time limit for each run. Default: one minute. */
   readonly seedLimitMillis?: number | undefined;
-  /** The shrunk failure. It is tried first, because any harm it leads to needs little further shrinking. */
+  /** The shrunk version of the failure. It is tried first, because a result based on it is already small. */
   readonly shrunk?: Failure | undefined;
   readonly onProgress?: (progress: HarmProgress) => void;
   /** Ends the search early. */
@@ -39,16 +39,16 @@ export interface HarmSearchResult {
   /** Number of completed runs. */
   readonly runs: number;
   /**
-   * A run that causes harm or, failing that, a run that fails some other way, such as a workload assertion. Undefined
-   * if neither was found, which doesn't prove that breaking the rule is harmless.
+   * A run with user-visible harm, such as data loss, or else one that fails another way, such as a workload assertion.
+   * Undefined if neither was found, which doesn't prove that the original violation is harmless.
    */
   readonly failure: Failure | undefined;
-  /** Why the search may have missed harm, for example because a run hung after breaking the rule. */
+  /** Why the search was incomplete, for example because one of its runs hung. */
   readonly problem?: string;
 }
 
 const MAX_RUNS = 1_000;
-/** CPU time limit for the whole search. State machines rarely reach it. */
+/** CPU time limit for the whole search. State machine scenarios usually reach `MAX_RUNS` first. */
 const LIMIT_MILLIS = 20_000;
 
 /**
@@ -66,7 +66,7 @@ export function mayLeadToHarm(scenario: Scenario, { violation, plan, options, no
   return !(nodes.length === 1 && clients.includes(nodeNames.indexOf(nodes[0]!)));
 }
 
-/** Continues the failing run, and then branches from it. */
+/** Looks for user-visible harm by running past the failure's violation, then retrying with different later faults. */
 export async function searchHarm(
   scenario: Scenario,
   failure: Failure,
@@ -109,7 +109,7 @@ export async function searchHarm(
     return {
       runs,
       failure: undefined,
-      problem: `A run could not continue after breaking the rule: ${describeError(error)}`,
+      problem: `A run could not continue past the violated invariant: ${describeError(error)}`,
     };
   }
 }

@@ -13,7 +13,7 @@ import {
 
 type RunAgain = Parameters<RunObligations>[1];
 
-/** Requires every state field that a condition reads to exist. */
+/** Reports state fields that a check's condition reads but no node ever defines, which usually means a typo. */
 export function fieldsOfStates({ readsStates }: Scenario, { plan }: RunReport, runAgain: RunAgain): Obligation[] {
   if (readsStates !== true) return [];
   return Object.keys(runAgain({ plan: { ...plan, watchesFields: true } }).coverage)
@@ -27,7 +27,7 @@ export function fieldsOfStates({ readsStates }: Scenario, { plan }: RunReport, r
     }));
 }
 
-/** Warns about checks that can't fail. With `failOnWarnings`, these become gaps, as there is no failing run to show. */
+/** Warns about checks that can never fail. With `failOnWarnings`, they are reported as untested instead. */
 export function judgeBlindChecks(
   scenario: Scenario,
   report: RunReport,
@@ -47,7 +47,7 @@ export function judgeBlindChecks(
   } catch (error) {
     // The scenario didn't ask for these runs, so an error in them is only a warning.
     const seen = `Could not confirm that the checks can fail, because an extra run threw an error: ${String(error)}`;
-    remarks.push({ kind: 'warning', title: 'the checks were not put to the test', seen });
+    remarks.push({ kind: 'warning', title: 'could not confirm that the checks can fail', seen });
   }
   return { remarks, gaps };
 }

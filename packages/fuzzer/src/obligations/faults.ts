@@ -12,14 +12,17 @@ import {
 } from '@barksim/sim-core';
 
 const rule = 'faults/take-effect';
-const WHY_UNFIRED = 'Check its time, its role, and the limits in `atMost`.';
+const WHY_UNFIRED = 'Check the start time, the target nodes, and the limits in `atMost`.';
 
 /** Converts the outcomes of a run's handwritten faults to coverage entries, such as `faults[0]/idle`. */
 export function coverageOfWritten({ faultOutcomes }: RunReport): Counts {
   return Object.fromEntries(faultOutcomes.map((outcome, position) => [`faults[${position}]/${outcome}`, 1]));
 }
 
-/** `coverage` must span the campaign and include `coverageOfWritten`. `drawn` lists the fault kinds in its plans. */
+/**
+ * Requires each declared fault to have had an effect, according to the whole campaign's `coverage`. `drawn` lists the
+ * fault kinds that appeared in any plan.
+ */
 export function faultObligations(declared: DeclaredFaults, coverage: Counts, drawn: readonly string[]): Obligation[] {
   const { isDrawn, kinds, written, roles } = declared;
   const names = namesOfWritten(written);
@@ -64,7 +67,7 @@ function describeKind(kind: string, coverage: Counts, drawn: readonly string[]):
   if (`fault/${kind}` in coverage)
     return `No '${kind}' fault had an effect. Run more seeds, or choose faults that affect what the nodes do.`;
   if (drawn.includes(kind))
-    return `No '${kind}' fault started. Run more seeds, and check its roles and the limits in \`atMost\`.`;
+    return `No '${kind}' fault started. Run more seeds, and check its target nodes and the limits in \`atMost\`.`;
   return `No seed injected a '${kind}' fault. Run more seeds, and check that it applies to a node in \`faults.on\`.`;
 }
 

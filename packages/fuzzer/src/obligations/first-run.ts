@@ -22,7 +22,7 @@ const OUTPUT_LINES = 5;
 /** Reruns the same seed with additional options. */
 type RunAgain = Parameters<RunObligations>[1];
 
-/** Returns the gaps in a single passing run. If the fault-free seed is needed, it is executed with `run`. */
+/** Lists the things that a passing run failed to test. May call `run` to compare it with the fault-free seed. */
 export function findRunGaps(
   scenario: Scenario,
   report: RunReport,
@@ -43,7 +43,7 @@ export function findRunGaps(
   return findGapsWithoutFaults(scenario, first, (options) => runSeed(scenario, NO_FAULTS, options));
 }
 
-/** Returns the gaps in a passing fault-free run. Being cut short doesn't count as a gap here. */
+/** Lists the things that a passing fault-free run failed to test, ignoring checks skipped by an early stop. */
 export function findGapsWithoutFaults(scenario: Scenario, report: RunReport, runAgain: RunAgain): Gap[] {
   // Stop at the first rule with gaps, since later rules would only report its consequences.
   const rules: readonly RunObligations[] = [

@@ -1,14 +1,14 @@
-/** Turns obligations into gaps. A gap is an obligation that was neither met nor explicitly waived. */
+/** Finds the parts of a scenario, such as checks and faults, that should have been exercised but weren't. */
 import { isRuleOn, type Gap, type Obligation, type Scenario } from '@barksim/sim-core';
 
-/** Returns the obligations that are neither met nor waived. */
+/** Returns the requirements that weren't met, except those whose rule the scenario has turned off. */
 export function findUnmet({ disabledRules }: Scenario, obligations: readonly Obligation[]): Obligation[] {
   return obligations.filter(
     ({ rule, subject, missing }) => missing !== undefined && isRuleOn(disabledRules, rule, subject),
   );
 }
 
-/** Converts an unmet obligation to a gap. */
+/** Converts an unmet requirement to the form that reports use. */
 export function gapOf({ rule, subject, missing, pending, isIsolated }: Obligation): Gap {
   return {
     rule,

@@ -11,7 +11,7 @@ import { countFittingWorkers } from './worker-memory.ts';
 import type { WorkerTask } from './worker.ts';
 
 export interface BatchRunner {
-  /** Number of batches to run concurrently. It may decrease. */
+  /** Number of batches to run concurrently. It may drop after the first batch if memory is short. */
   readonly concurrency: number;
   run(task: BatchTask): Promise<BatchResult>;
 }

@@ -12,11 +12,11 @@ export interface BrokenSeed {
   readonly message: string;
   /** The run exceeded its time limit or ran out of memory. */
   readonly isEndless?: true;
-  /** The run exceeded its time limit, so the seed is undecided. */
+  /** The run exceeded its time limit, so it neither passed nor failed. */
   readonly isTimedOut?: true;
   /** Reproducing the error may require a strict run. */
   readonly needsStrict?: true;
-  /** The scenario is invalid or throws, or a program breaks the node contract. */
+  /** The error is in the user's code: the scenario is invalid or throws, or a program misuses the host API. */
   readonly isUsageError?: true;
 }
 

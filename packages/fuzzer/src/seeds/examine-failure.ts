@@ -15,8 +15,8 @@ import { findDivergence } from '../divergence/find-divergence.ts';
 import { hasCostlyRuns } from './seed-sequence.ts';
 
 /**
- * A rerun skips the events after the violation if there are more than this many. Costly runs always skip them, because
- * running past the violation means that recording the last events takes yet another run.
+ * When a failing seed is rerun, it stops at the violation if more than this many events follow. Scenarios with slow
+ * runs (see `hasCostlyRuns`) always stop there.
  */
 const MAX_REPEATED_OVERTIME = 10_000;
 
@@ -24,7 +24,7 @@ const MAX_REPEATED_OVERTIME = 10_000;
 export interface FirstRun extends Pick<RunOptions, 'focus' | 'plan'> {
   /** The failure, without its last events. */
   readonly failure: Failure;
-  /** Set only if the rerun should skip the events after the violation. */
+  /** The run's fingerprint as of the violation. If set, the rerun stops there and is compared with this value. */
   readonly fingerprintAtViolation?: string | undefined;
 }
 
@@ -52,7 +52,7 @@ export interface Examination {
   readonly divergence: Divergence | undefined;
 }
 
-/** Reruns a failing seed. A shortened rerun must fail the same check at the same event, with the same fingerprint. */
+/** Reruns a failing seed to record the events before its violation, and checks that it fails in the same way. */
 export function examineFailure(scenario: Scenario, seed: string, options: RunOptions, first: FirstRun): Examination {
   const { failure, focus, plan } = first;
   const isLong = first.fingerprintAtViolation !== undefined;

@@ -5,7 +5,7 @@ import { SourceMap } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** A thread that runs JavaScript replies within milliseconds, or seconds on a busy machine. */
+/** How long to wait for a thread's stack. It normally takes milliseconds, but can take seconds on a busy machine. */
 const TIMEOUT_MILLIS = 10_000;
 
 interface DebuggerMessage {

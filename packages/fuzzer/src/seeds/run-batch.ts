@@ -29,19 +29,19 @@ import { hasCostlyRuns, sampledEventsOf } from './seed-sequence.ts';
 import { findMismatches } from './verify-batch.ts';
 
 /**
- * A campaign's first seeds aren't rerun in strict mode if they cost more than this (about five seconds of work). The
- * limit isn't in wall-clock time, because that would make the verdict depend on the machine.
+ * A campaign's first seeds aren't rerun in strict mode if they cost more than this many events (about five seconds). A
+ * wall-clock limit would make the verdict depend on the machine.
  */
 const MAX_FIRST_WORK = 12_000;
 
-/** With `onlyHarm`, the maximum number of extra runs for a seed that broke a rule. */
+/** With `onlyHarm`, the maximum number of extra runs spent turning an invariant violation into user-visible harm. */
 const BRANCHES_PER_SEED = { cheap: RUNS_WITH_SAME_SEED, costly: 25 };
 
 /** A batch to run. It must be plain data, because it is sent to worker threads. */
 export interface BatchTask {
   readonly scenario: string;
   readonly seeds: readonly string[];
-  /** Lists the named seeds instead of running anything. Errors are attributed to the task's single seed. */
+  /** Lists the scenario's `NamedSeeds` instead of running `seeds`. Any error is reported under `seeds[0]`. */
   readonly listsNamed?: boolean;
   readonly options: SeedOptions & Pick<RunOptions, 'plan'>;
   /** See `CampaignOptions.bail`. */
@@ -49,16 +49,16 @@ export interface BatchTask {
   /** A shared-memory flag that is set to 1 when the campaign ends, so the batch can stop early. */
   readonly isCanceled?: Int32Array;
   readonly codeCoverage?: boolean;
-  /** The scenario's profile, if known, so that the thread can skip its own profiling run. */
+  /** The results of the scenario's profiling run, if available, so that the thread needn't repeat it. */
   readonly profile?: Profile | undefined;
   /** If set, a sample of seeds runs twice in strict mode. These extra runs are excluded from the totals. */
   readonly sample?: {
     /** The seeds in this batch that belong to the campaign's initial sample (see `isAmongFirst`). */
     readonly first: readonly string[];
-    /** The campaign's first run, to be repeated after the first sampled seed. */
+    /** A summary of the campaign's first run. The batch repeats that run and compares, to detect leftover state. */
     readonly coldRun?: ColdRun | undefined;
   };
-  /** Verifies the batch (`verify-batch.ts`), and runs these seeds through Immer. The options must be strict. */
+  /** If set, every seed is rerun to check determinism, and these also run with Immer. Requires `options.strict`. */
   readonly throughImmer?: readonly string[];
 }
 
@@ -86,13 +86,13 @@ export interface BatchResult extends RunTotals {
   readonly namedRun: number;
   /** The named seeds, if the task set `listsNamed`. */
   readonly namedGroups?: NamedGroup[] | undefined;
-  /** The gaps found in the `no-faults` seed. */
+  /** The parts of the scenario that the `no-faults` seed showed to be untested. */
   readonly gaps: readonly Gap[];
   readonly failing: readonly ViolatingSeed[];
   readonly undecided: readonly UndecidedSeed[];
   /** Seeds whose two strict runs differ. */
   readonly nondeterministic: readonly string[];
-  /** The scenario's profile, unless the task already included it. */
+  /** The results of the scenario's profiling run, unless the task already included them. */
   readonly profile?: Profile | undefined;
   /** A summary of the campaign's first run. Set if the batch included the `no-faults` seed. */
   readonly coldRun?: ColdRun | undefined;
@@ -111,7 +111,7 @@ export type RunInBatch = (scenario: Scenario, seed: string, options: RunOptions,
 interface ThreadOptions {
   /** Applies the time limit to work that does not go through `run`. */
   readonly limit?: <Result>(position: number, work: () => Result) => Result;
-  /** Whether the fault-free run's result should include the profile, for other threads to use. */
+  /** Whether to do the profiling run along with the fault-free seed, so that other threads can reuse its results. */
   readonly sharesProfile?: boolean;
 }
 
@@ -216,7 +216,7 @@ class Batch {
     return this.#runInBatch(this.#scenario, seed, plan === undefined ? options : { ...options, plan }, position);
   }
 
-  /** Runs a seed and records its results. For a named seed, `found` is the run that its search produced. */
+  /** Runs a seed and records its results. `found` is the report from `NamedSeeds.search`, if that already ran it. */
   #add(each: BatchSeed, found: RunReport | undefined): void {
     const { seed, position } = each;
     const { options, throughImmer } = this.#task;
@@ -243,14 +243,14 @@ class Batch {
       if (branch !== undefined)
         return void this.#failing.push(...violationsOf(this.#scenario, branch, { plan: branch.plan }));
     } catch (error) {
-      reasons.push(`a branch could not continue after breaking the rule: ${describeError(error)}`);
+      reasons.push(`a variation of this run could not continue past a violated invariant: ${describeError(error)}`);
     }
     if (reasons.length > 0) this.#undecided.push({ seed, reasons });
   }
 
   /**
-   * If the run continued past a broken rule, searches for a failing branch, preferring one that causes harm. Appends to
-   * `reasons` if a branch is inconclusive.
+   * If the run violated an internal invariant but passed, tries variations of it to find a user-visible failure.
+   * Appends to `reasons` if a variation is inconclusive.
    */
   #searchHarm({ seed, position }: BatchSeed, report: RunReport, reasons: string[]): RunReport | undefined {
     const { options } = this.#task;
@@ -263,7 +263,7 @@ class Batch {
     let found: RunReport | undefined;
     while (found === undefined && search.hasLeads && search.runs < maxRuns && !this.#isCanceled) found = search.step();
     this.#sum.events += search.events;
-    reasons.push(...search.inconclusive.map((reason) => `in a branch from this seed, ${reason}`));
+    reasons.push(...search.inconclusive.map((reason) => `in a variation of this run, ${reason}`));
     return found ?? search.otherFailure;
   }
 

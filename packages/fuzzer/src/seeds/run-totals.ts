@@ -23,14 +23,14 @@ export interface RunTotals {
   readonly tested: Tested;
   /** Warnings and accepted findings, with one entry per title. */
   readonly remarks: readonly CountedRemark[];
-  /** The sum of one hash per run, as 16 hexadecimal digits. */
+  /** An order-independent hash of all the runs' fingerprints, as 16 hexadecimal digits. */
   readonly fingerprint: string;
 }
 
 interface FaultTally {
   /** Number of runs whose plan included this kind of fault. */
   readonly drawn: number;
-  /** Number of runs in which the fault started, which requires a matching node, enough time and enough fault budget. */
+  /** Number of runs in which the fault started. It may not if no node matches or too many are already faulty. */
   readonly fired: number;
   /** Number of runs in which the fault had an effect. */
   readonly mattered: number;
@@ -42,7 +42,7 @@ export type FaultTallies = Readonly<Record<string, FaultTally>>;
 /** A warning or accepted finding, along with the first seed that produced it. */
 export interface CountedRemark extends Remark {
   readonly seed: string;
-  /** Number of seeds that produced the remark. */
+  /** Number of seeds that produced this warning or finding. */
   readonly seeds: number;
 }
 

@@ -35,9 +35,8 @@ const FIRST_SAMPLED = 3;
 /** Event limit for the first sampled seeds. Full strict runs would add seconds to the start of every campaign. */
 const FIRST_SAMPLED_EVENTS = 1_000;
 /**
- * Seeds that are multiples of these numbers are also sampled, and run in full. A sampled Raft seed costs as much as
- * sixty normal ones, but strict mode adds little for processes, so those are sampled more often. Neither number is
- * divisible by 3, so the sample covers all three fault mixes.
+ * Seeds that are multiples of these numbers are rerun in full in strict mode. That costs as much as sixty normal seeds
+ * for Raft, but little for processes. Seeds cycle through fault strategies, so a step divisible by 3 would miss some.
  */
 const SAMPLE_STEPS = { stateMachines: 5_000n, processes: 61n };
 
@@ -47,8 +46,8 @@ export function hasCostlyRuns(scenario: Scenario): boolean {
 }
 
 /**
- * Whether a seed is sampled at the start of a campaign. Every shard gives the same answer. If runs are costly, only the
- * last of the initial seeds is sampled, so that strict runs don't delay an early failure.
+ * Whether this is one of the campaign's first few seeds, which are rerun in strict mode. If runs are slow, only the
+ * last of those counts, so that the reruns don't delay an early failure. All shards give the same answer.
  */
 export function isAmongFirst(scenario: Scenario, sequence: SeedSequence, seed: string): boolean {
   const { first, firstOfAll, count = FIRST_SAMPLED } = sequence;

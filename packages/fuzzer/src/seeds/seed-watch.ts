@@ -16,7 +16,7 @@ import {
 /** Number of stack frames to show in the error message. */
 const SHOWN_CALLS = 5;
 
-/** Shared memory with the fields below. */
+/** Shared memory in which a worker reports its progress to the main thread. */
 export type Watchdog = Int32Array;
 
 /** Field indexes: the number of seeds started, the Node.js and OS thread ids, and a heartbeat counter. */

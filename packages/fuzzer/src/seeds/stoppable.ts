@@ -20,9 +20,9 @@ export type Stoppable<Result> =
 
 /** Safety factor applied when converting the CPU time limit to a wall-clock timeout. */
 const MARGIN = 1.5;
-/** Cap on the measured slowdown. A slower run may have been blocked, so beyond this the timeout only doubles. */
+/** Upper bound on the estimated ratio of wall-clock to CPU time. A higher ratio may mean that the run was blocked. */
 const MAX_SLOWDOWN = 8;
-/** The last handler gets a grace period of half the time limit, but no less than this. */
+/** Minimum extra time that a running handler gets to return before V8 terminates it. */
 const MIN_GRACE_MILLIS = 1_000;
 /** The longest timeout that V8 accepts. */
 const MAX_TIMEOUT_MILLIS = 2 ** 32 - 1;
@@ -100,7 +100,7 @@ function leaveAsyncScopes(): void {
   }
 }
 
-/** Time limit for the second run, which only has to reach the infinite loop again. */
+/** Time limit for rerunning a seed that hung, to find out where it is stuck. */
 export const SECOND_RUN_MILLIS = 5_000;
 
 /** Number of trace lines to show when a run hangs. */
@@ -120,7 +120,7 @@ export function prepareRun({ scenario, options }: Omit<RunToLimit, 'seed'>): voi
   if (options.plan?.serverRecordings === undefined) scenario.prepare?.();
 }
 
-/** Prepares `run`, then calls `work` to execute it. Preparation doesn't count toward the time limit. */
+/** Prepares the run's real servers, then calls `work`. Only `work` counts toward the time limit. */
 export function runPrepared<Result>(run: RunToLimit, work: () => Result, limitMillis?: number): Stoppable<Result> {
   prepareRun(run);
   return runStoppable(work, limitMillis);

@@ -10,19 +10,19 @@ import { findSlowdown, findSystemThread, processorMillisOf } from './processor-t
 /** Default CPU time limit for a run. The built-in scenarios need less than a second. */
 export const SEED_LIMIT_MILLIS = 60_000;
 
-/** How often to sample CPU time: `perLimit` times over the length of the limit, but at least `minPauseMillis` apart. */
+/** CPU time is sampled every `limit / perLimit` milliseconds, but at most once every `minPauseMillis`. */
 const READINGS = { perLimit: 100, minPauseMillis: 25 };
 /** A thread counts as blocked if it uses less than this fraction of the CPU time available to it. */
 const MIN_SHARE = 1 / 50;
-/** Stalls shorter than this are ignored, since the machine may be to blame. */
+/** A thread must be idle for at least this long to count as blocked, since a busy machine causes shorter stalls. */
 const MIN_BLOCKED_MILLIS = 1_000;
 /** If time limit checks are closer together than this, the engine checks less often. */
 const QUICK_MILLIS = 2;
-/** How long a CPU time reading is cached. A run's first reading may be older by `STALE_SHARE` of its limit. */
+/** How long a CPU time measurement is cached. At the start of a run, `STALE_SHARE` of the time limit is added. */
 const FRESH_MILLIS = 10;
 const STALE_SHARE = 1 / 200;
 
-/** Reads the real clock. Guards and realms patch `performance.now` on the instance, so this uses the prototype. */
+/** Reads the real clock. It uses the prototype's method, because simulations patch `performance.now` itself. */
 export const wallMillis: () => number = Object.getPrototypeOf(performance).now.bind(performance);
 
 /** Thrown when a run exceeds its time limit, which leaves it without a verdict. */
@@ -49,7 +49,7 @@ export function readingIntervalMillis(limitMillis: number): number {
   return Math.max(READINGS.minPauseMillis, limitMillis / READINGS.perLimit);
 }
 
-/** Calls `read` with the guards off. Leaving a realm is slow, and isn't needed to read real files between events. */
+/** Calls `read` with strict mode's ban on real I/O lifted, so that it can read `/proc`. */
 function withRealFiles(read: () => number): number {
   return areGuardsInstalled() ? withoutGuards(read) : read();
 }

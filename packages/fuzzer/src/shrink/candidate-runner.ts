@@ -31,9 +31,7 @@ import { SeedTimeoutError } from '../seeds/time-limit.ts';
 import type { Candidate, FailingRun } from './failing-run.ts';
 import { chooseStrategy, type Strategy } from './strategies.ts';
 
-/**
- * Everything other than the scenario that affects a candidate's outcome. It is plain data so that workers can use it.
- */
+/** The settings shared by all of the shrinker's runs, as plain data that can be sent to workers. */
 export interface CandidateSetup {
   /** The failure that is being shrunk. */
   readonly found: Pick<Failure, 'plan' | 'options' | 'violation'>;
@@ -47,7 +45,7 @@ export interface CandidateSetup {
 export interface Outcome {
   /** The failing run, or undefined if the candidate didn't violate the property within its event limit. */
   readonly failing: FailingRun | undefined;
-  /** The run's cost against the budget, in events. */
+  /** The amount to deduct from the shrinker's budget for this run, in events. */
   readonly events: number;
 }
 
@@ -58,7 +56,7 @@ export class CandidateRunner {
   readonly #scenario: Scenario;
   readonly #failure: Failure;
   readonly #strategy: Strategy;
-  /** The remaining limits on recovery time, starting with the current one. If empty, runs wait the full time. */
+  /** Increasing limits on how long to wait after a missed deadline. The first is in use. Empty means no limit. */
   readonly #overtimeCapsMicros: Micros[];
   /** The rejected candidates, as JSON. */
   readonly #rejected = new Set<string>();
@@ -179,8 +177,8 @@ export class CandidateRunner {
   };
 
   /**
-   * Reruns a result with the full recovery time, and returns undefined if it no longer fails. Throws SeedTimeoutError
-   * if it takes too long.
+   * Reruns a shrunk run without the shrinker's cap on recovery time, and returns undefined if it then passes. Throws
+   * SeedTimeoutError if it takes too long.
    */
   confirm({ seed, plan }: FailingRun): Failure | undefined {
     const { untilMicros: _until, ...saved } = replayOptions(this.#failure);
@@ -268,7 +266,7 @@ function optionsFor(
   return { plan, untilMicros: Math.min(untilMicros, endMicros) };
 }
 
-/** Caps the scenario's overtime for one property, since overtime often takes longer than the rest of the run. */
+/** Limits how long the scenario waits for recovery after missing this deadline, which often dominates run time. */
 function withOvertimeCap(scenario: Scenario, violation: ReportedViolation, maxMicros: Micros | undefined): Scenario {
   if (maxMicros === undefined) return scenario;
   return {
@@ -300,7 +298,7 @@ function withLimit(deadline: Deadline, violation: ReportedViolation, maxMicros: 
   return { ...limited, asFinding: { ...asFinding, describe } };
 }
 
-/** Reports the given finding sooner and makes it end the run, so that other checks don't keep waiting. */
+/** Makes the end-of-run checks report the finding `title` within `maxMicros`, and stop the run when they do. */
 function withDueTime(endRules: EndRules, title: string, maxMicros: Micros): EndRules {
   const shorten = (found: Suspicion): Suspicion => ({
     ...found,
@@ -314,8 +312,8 @@ function withDueTime(endRules: EndRules, title: string, maxMicros: Micros): EndR
 }
 
 /**
- * Returns the plan without its unused interventions. Also clears the liveness phase's choice of nodes, so each run
- * picks its own.
+ * Returns the plan without interventions that matched nothing. Also clears `liveness.core`, so that each run chooses
+ * again which nodes to heal.
  */
 function simplestPlan({ plan, unmatchedInterventions }: RunReport): Plan {
   const { liveness, interventions = [], ...others } = plan;

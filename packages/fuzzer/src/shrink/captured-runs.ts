@@ -4,7 +4,7 @@ import { movedEarlier, timesOf } from './earlier-times.ts';
 import { changePlan, withoutParts, type Candidate, type FailingRun, type Stage } from './failing-run.ts';
 
 const SEEDS_WITHOUT_SCHEDULE = 200;
-/** Seeds to try per change. New inputs can move the leader or the data away from the nodes that the faults hit. */
+/** Seeds to try for each simplification, since removing inputs can change which node is the leader or has the data. */
 const SEEDS_PER_CHANGE = 3;
 const SHORTEST_PAUSE_MICROS = 50 * MILLISECOND;
 

@@ -2,7 +2,7 @@
 import type { Fault, Micros, Plan, PlannedWork } from '@barksim/sim-core';
 import { changePlan, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
 
-/** Cuts all or half of the initial idle time, without starting anything before the original run's first activity. */
+/** Shifts the plan earlier, to remove all or half of the idle time that shrinking has left at its start. */
 export function* startEarlier(start: FailingRun, { found, work }: StageContext): Stage {
   const idleMicros = firstMicrosOf(start.plan, work) - firstMicrosOf(found.plan, work);
   if (!Number.isFinite(idleMicros) || idleMicros <= 0) return start;

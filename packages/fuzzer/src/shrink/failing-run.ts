@@ -16,7 +16,7 @@ export const EVENTS_PER_FAULT = 20;
 /** Maximum number of interventions that shrinking may add, since each one is more for the reader to follow. */
 const MAX_ADDED_INTERVENTIONS = 6;
 
-/** A run that may violate the property. */
+/** A simplified run for the shrinker to try, which may or may not reproduce the failure. */
 export interface Candidate {
   readonly seed: string;
   /** The plan to run, or undefined to draw it from the seed. */
@@ -27,7 +27,7 @@ export interface Candidate {
   readonly maxSize?: number;
 }
 
-/** A run that violates the property. */
+/** A run that reproduces the failure being shrunk. */
 export interface FailingRun {
   readonly seed: string;
   readonly plan: Plan;

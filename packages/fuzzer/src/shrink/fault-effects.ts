@@ -2,10 +2,10 @@
 import { SECOND, type Fault, type RunReport } from '@barksim/sim-core';
 import { changePlan, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
 
-/** Time allowed for a call's reply, because a fault that stops the caller waits for it. */
+/** How long a shortened fault stays active after its last call, since some faults only act once the reply arrives. */
 const REPLY_MICROS = SECOND;
 
-/** Removes faults and work that didn't start before the violation, and call faults that never hit a call. */
+/** Removes faults and workload steps that didn't start before the violation, and call faults that hit nothing. */
 export function* removeUnused(start: FailingRun, { work }: StageContext): Stage {
   const { plan, faultsFired, atMicros } = start;
   const faults = plan.faults.filter((fault, position) => {

@@ -13,10 +13,10 @@ import {
 /** The drop reasons that are decided at random. */
 const RANDOM_LOSSES = ['lost', 'burst', 'corrupted'];
 
-/** The fraction of events that an intervention must save. Only a few are allowed, so each has to be worthwhile. */
+/** Dropping a message or skipping an operation must shorten the run by this fraction for the shrinker to keep it. */
 const MIN_SAVING = 0.05;
 
-/** Silences whole nodes, then links, then one type of message on a link. */
+/** Tries dropping all of a node's messages, then all messages on a link, then one type of message on a link. */
 export function* silenceLinks(start: FailingRun, { scenario, found, trace }: StageContext): Stage {
   if (scenario.losesMessages === false) return start;
   let smallest = start;

@@ -19,7 +19,7 @@ export function* removeWorkKinds(start: FailingRun, { work }: StageContext): Sta
   return work === undefined ? start : yield* tryItems(start, work, work.removeCategories(work.itemsOf(start.plan)));
 }
 
-/** Removes all faults and makes the work overlap instead, in case the faults only served to shift its timing. */
+/** Tries concurrent workload steps with no faults, in case the faults only mattered by making steps overlap. */
 export function* overlapWork(start: FailingRun, { work }: StageContext): Stage {
   const { plan } = start;
   if (work === undefined || plan.faults.length === 0) return start;

@@ -9,7 +9,7 @@ import { changePlan, firstFailing, type FailingRun, type Stage, type StageContex
 const SEEDS_PER_FAULT = 3;
 /** Number of plans to draw, which is enough to cover nearly all of a scenario's call faults. */
 const DRAWN_PLANS = 48;
-/** Maximum number of replacements to try. A call has about a dozen possible faults, so this covers two calls. */
+/** Maximum number of single faults to try. Each kind of call has about a dozen, so this covers two kinds. */
 const MAX_TARGETED_FAULTS = 24;
 
 /** Removes one fault at a time and tries other seeds, which may produce the same timing by chance. */

@@ -13,7 +13,7 @@ import {
 
 /** A stage gives up after this many seeds in a row without a smaller run. */
 const MAX_MISSES = { otherPlans: 400, similarPlans: 300 };
-/** A different plan must fail within this fraction of the current events. Smaller gains aren't worth the run time. */
+/** Another seed's plan is only accepted if it fails within this fraction of the smallest run's event count. */
 const MAX_SHARE = 0.8;
 
 /** Tries the scenario's other seeds, each with its own plan. */

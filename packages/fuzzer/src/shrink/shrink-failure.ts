@@ -154,9 +154,7 @@ function* shrinkInSteps(
     return allowedRun && isSmallEnough(allowedRun, candidate) ? allowedRun : undefined;
   }
 
-  /**
-   * Retries without the faults that start after the violation, which may bring another seed's plan within the limit.
-   */
+  /** Reruns without the faults that start after the violation, if that leaves no more faults than the original had. */
   function withoutLateFaults({ seed, plan, faultsFired, events, atMicros }: FailingRun): FailingRun | undefined {
     const fewer = { ...plan, faults: faultsFired.filter(({ at }) => at <= atMicros) };
     return countFaults(fewer) <= maxFaults ? runner.run({ seed, plan: fewer, maxEvents: events + 1 }) : undefined;
@@ -211,7 +209,7 @@ function* shrinkInSteps(
   let confirmed: RoundResult & { readonly failure?: Failure } = { run: found, rounds: 0 };
   let unconfirmed: RoundResult[] = [];
 
-  /** Reruns results with the full recovery time, newest first, until one still fails. Returns false if any passed. */
+  /** Reruns shrunk runs with no cap on recovery time, newest first, until one fails. Returns false if any passed. */
   function confirmLatest(): boolean {
     const results = unconfirmed.toReversed();
     unconfirmed = [];

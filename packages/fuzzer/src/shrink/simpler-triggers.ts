@@ -1,6 +1,6 @@
 /**
- * Shrinks a failure caused by triggers or rounds. Such faults depend on exact timing, which almost any change disturbs,
- * so these stages simplify the triggers and settings instead and let each run generate its own faults.
+ * Shrinks a failure whose faults were started in reaction to events, such as elections. Replaying them at fixed times
+ * rarely survives a change, so these stages simplify the triggers and let each run time its own faults.
  */
 import type { Plan, Trigger } from '@barksim/sim-core';
 import { applyChange } from '../simpler-plan.ts';

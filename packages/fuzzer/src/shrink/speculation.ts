@@ -12,7 +12,7 @@ import type { CandidateSetup } from './candidate-runner.ts';
 import type { Candidate } from './failing-run.ts';
 import type { CandidateTask, TimedOutcome } from './worker.ts';
 
-/** A state machine run costs about as much as messaging a thread, so we batch those runs and queue a second batch. */
+/** Batch size and queue depth. Cheap runs are batched, because one costs about as much as messaging a thread. */
 const BATCHES = { cheap: { size: 12, perThread: 2 }, costly: { size: 1, perThread: 1 } };
 
 interface StartedCandidate {
@@ -21,7 +21,7 @@ interface StartedCandidate {
   readonly outcome: Promise<TimedOutcome | undefined>;
 }
 
-/** A predicted sequence of candidates, which stays valid until one of them is accepted. */
+/** Runs the shrinker's next candidates in advance, on the assumption that none of them reproduces the failure. */
 export class Speculation {
   readonly #pool: WorkerPool;
   readonly #task: Omit<CandidateTask, 'candidates' | 'catalogUrl'>;

@@ -1,4 +1,4 @@
-/** The two shrinking strategies: fewest events for state machines, and fewest faults and least work for processes. */
+/** The two shrinking strategies. State machine runs minimize events, and process runs minimize faults and workload. */
 import {
   countFaults,
   MINUTE,
@@ -23,21 +23,19 @@ import { dropSchedule, removeInputs, shortenPauses } from './captured-runs.ts';
 import { simplifySettings, simplifySettingsWithLosses } from './simpler-settings.ts';
 import { removeTriggers, shrinkTriggers } from './simpler-triggers.ts';
 
-/** Yields stages, and receives the smallest run after each. */
+/** A sequence of shrinking stages. The generator yields each stage and receives the smallest run so far. */
 export type Round = (start: FailingRun) => Generator<StartStage, void, FailingRun>;
 
 export interface Strategy {
-  /**
-   * The shrinking rounds, in order. The last result, and sometimes an earlier one, is confirmed by a full-length run.
-   */
+  /** The sequences of shrinking stages to run, in order. */
   readonly rounds: readonly Round[];
-  /** Increasing caps on overtime. The search moves to the next cap whenever a result can't be confirmed. */
+  /** Increasing limits on the wait after a missed deadline. The next is used if a shrunk run was only slow. */
   readonly overtimeCapsMicros: readonly Micros[];
   /** The default budget, in events. */
   readonly maxEvents: number;
   /** The default budget is raised if necessary to cover this many runs the size of the original. */
   readonly minRuns: number;
-  /** The fraction of the budget that one stage may use, so that a rare failure doesn't starve the other stages. */
+  /** The fraction of the shrinker's budget that one stage may use, so that some is left for later stages. */
   readonly maxShareOfStage: number;
   /** The CPU time limit that goes with the default budget. */
   readonly limitMillis: number;
@@ -63,7 +61,7 @@ export function chooseStrategy(scenario: Scenario, { inputs, schedule, sharedSee
 
 // State machines.
 
-/** Drawing a plan and building its world takes about as long as this many events. */
+/** Generating a plan and setting up its run takes about as long as simulating this many events. */
 const EVENTS_PER_RUN = 1_000;
 
 const REPEATED_STAGES: readonly StartStage[] = [
@@ -79,7 +77,7 @@ const REPEATED_STAGES: readonly StartStage[] = [
   dropMessages,
 ];
 
-/** A state machine's story is made of messages, so dropping a message is worthwhile if that saves events. */
+/** The strategy for state machines. Their reports list individual messages, so it minimizes the event count. */
 const FEWEST_EVENTS: Strategy = {
   rounds: [
     function* (start) {
@@ -117,7 +115,7 @@ const FEWEST_EVENTS: Strategy = {
 const EVENTS_PER_BOOT = 10;
 const EVENTS_PER_BROKEN_RUN = 200;
 
-/** A process's story is made of faults and work. Dropping packets doesn't shorten it, because TCP retransmits them. */
+/** The strategy for processes, which minimizes faults and workload. It drops no packets, as TCP would resend them. */
 const fewestFaults = (work: PlannedWork | undefined): Strategy => ({
   rounds: [
     function* () {

@@ -9,7 +9,7 @@ import { isSmallEnough, type Candidate } from './failing-run.ts';
 export interface CandidateTask {
   readonly catalogUrl: string;
   readonly scenario: string;
-  /** The scenario's profile, if known, so that the thread can skip its own profiling run. */
+  /** The results of the scenario's profiling run, if available, so that the thread needn't repeat it. */
   readonly profile: Profile | undefined;
   readonly setup: CandidateSetup;
   readonly candidates: readonly Candidate[];
@@ -21,7 +21,7 @@ export interface TimedOutcome extends Outcome {
   readonly processorMillis: number;
 }
 
-/** Runs candidates until one is accepted. The later ones were predicted on the assumption that it wouldn't be. */
+/** Runs candidates in order, and stops at the first that reproduces the failure, which makes the rest obsolete. */
 export default async function runCandidates(task: CandidateTask): Promise<TimedOutcome[]> {
   // The campaign sets these traps too, but it may never have used this thread.
   if (task.setup.found.options.strict) setTraps();

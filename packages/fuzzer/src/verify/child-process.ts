@@ -25,10 +25,10 @@ export interface ProcessRequest {
   readonly work: ProcessWork;
 }
 
-/** `foreign` means a different time zone and locale. */
+/** Whether a child process uses this process's time zone and locale (`same`) or different ones (`foreign`). */
 export type Environment = 'same' | 'foreign';
 
-/** Deliberately awkward: Lord Howe Island's DST shift is 30 minutes, and in Turkish, `i` doesn't uppercase to `I`. */
+/** A time zone and locale that expose bugs: DST shifts by 30 minutes, and `i` doesn't uppercase to `I`. */
 const FOREIGN: Readonly<Record<string, string>> = {
   TZ: 'Australia/Lord_Howe',
   LANG: 'tr_TR.UTF-8',
@@ -46,7 +46,7 @@ function variablesOf(environment: Environment): NodeJS.ProcessEnv {
   return environment === 'same' ? process.env : { ...process.env, ...FOREIGN };
 }
 
-/** Records a run's event trail. Blocks until the child exits, and throws if it fails or times out. */
+/** Records a run's events in a child process. Blocks until it exits, and throws if it fails or times out. */
 export function recordInChildProcess(request: ProcessRequest, environment: Environment): EventTrail {
   const { output, error, status, stderr } = spawnSync(process.execPath, [MAIN], {
     input: JSON.stringify(request),
@@ -61,7 +61,7 @@ export function recordInChildProcess(request: ProcessRequest, environment: Envir
   return deserialize(output[REPLY] as unknown as Buffer) as EventTrail;
 }
 
-/** Runs seeds in the foreign environment and returns their fingerprints. Returns partial results if interrupted. */
+/** Runs seeds in a different time zone and locale, and returns their fingerprints (only some, if interrupted). */
 export async function runInChildProcess(request: ProcessRequest, signal?: AbortSignal): Promise<Map<string, string>> {
   const child = spawn(process.execPath, [MAIN], {
     env: variablesOf('foreign'),

@@ -41,7 +41,7 @@ export class Verifier {
     this.#options = options;
   }
 
-  /** Returns the seeds to run every check on. `start` is the position of the batch's first seed in the campaign. */
+  /** Picks the seeds that also run with Immer and in a child process. `start` is the batch's campaign offset. */
   choose(batch: readonly string[], start: number): string[] {
     return batch.filter((_, offset) => (start + offset) % this.#options.every === 0);
   }

@@ -1,4 +1,4 @@
-/** Captures a program's events. Each message and timer carries a tag that identifies where it came from. */
+/** Logs a program's events on a real cluster for later replay. Messages and timers are tagged with their origin. */
 import type { Typed } from '../values/ids.ts';
 import type { AnyProgram, Host } from '../contract/node-contract.ts';
 import { payloadText } from '../values/payload.ts';
@@ -20,7 +20,7 @@ interface Tagged extends Typed {
   readonly value: Typed;
 }
 
-/** Wraps a program to capture one boot. The host must hold outgoing messages until the handler returns. */
+/** Wraps a program to log its events until it exits. The host must buffer sends until each handler returns. */
 export function captureProgram(program: AnyProgram, sink: CaptureSink): AnyProgram {
   const entries: CaptureEntry[] = [];
   let tagCount = 0;

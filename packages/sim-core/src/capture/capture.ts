@@ -18,7 +18,7 @@ export interface CaptureHeader {
   readonly node: string;
   /** The boot number, starting at 1. */
   readonly boot: number;
-  /** Increases with every log or cell write, so it shows whether the previous boot's last write took effect. */
+  /** A counter that grows with every disk write, so it shows whether the previous boot's last write took effect. */
   readonly diskPosition: number;
 }
 
@@ -49,14 +49,14 @@ export interface CapturedBoot {
   readonly entries: readonly CaptureEntry[];
 }
 
-/** Work from outside the cluster, delivered through `onTimer`. It is lost if the node is down. */
+/** A request from outside the cluster, delivered to a node through `onTimer`. It is lost if the node is down. */
 export interface NodeInput {
   readonly node: string;
   readonly atMicros: Micros;
   readonly timer: Typed;
 }
 
-/** A captured event in virtual time. */
+/** An event recorded on a real cluster, with the virtual time at which to replay it. */
 export interface ScheduledEvent {
   readonly atMicros: Micros;
   /** The node's clock readings during the event. */

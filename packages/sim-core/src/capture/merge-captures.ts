@@ -4,13 +4,13 @@ import type { NodeId } from '../values/ids.ts';
 import { SECOND, type Micros } from '../values/time.ts';
 import type { EventCause, HostCall, NodeInput, CapturedBoot, Schedule, ScheduledEvent, Tag } from './capture.ts';
 
-/** Minimum time between two events, which leaves room for a sync or a kill. */
+/** Minimum virtual time between replayed events, so that a disk sync or a `kill` fault fits in between. */
 const MIN_GAP_MICROS = 4;
 
 export interface MergedCapture {
   readonly schedule: Schedule;
   readonly inputs: readonly NodeInput[];
-  /** A kill for each process that ended before the capture did. */
+  /** A `kill` fault for each process that stopped before the recording ended. */
   readonly faults: readonly Fault[];
   readonly untilMicros: Micros;
   /** Number of events omitted because their causes are missing from the capture. */

@@ -11,7 +11,7 @@ import type { Micros } from '../values/time.ts';
 import type { CallKind, HostCall, NodeInput, Schedule, ScheduledEvent } from './capture.ts';
 import { hashOfMessage, onTappedTimer, TAP_TIMER_TYPES, tappedHost } from './tapped-host.ts';
 
-/** The property that fails if a program diverges from its capture, for example because its code changed. */
+/** The property violated when a replayed program behaves differently than it did on the real cluster. */
 export const FOLLOWS_CAPTURE = 'node/follows-capture';
 
 const KILLED = 137;
@@ -56,7 +56,7 @@ function programWithInputs(program: AnyProgram, inputs: readonly NodeInput[]): A
   };
 }
 
-/** Makes a world's programs follow a schedule, keeping its safety checks. Use it together with `arrivalsOf`. */
+/** Makes the nodes replay recorded events, keeping the safety checks. `arrivalsOf` supplies the message timing. */
 export function withSchedule({ nodes, network, observer }: WorldSpec, schedule: Schedule): WorldSpec {
   return {
     nodes: nodes.map(({ name, program, options, narrator }, id) => ({
@@ -161,7 +161,7 @@ function positionAt(events: readonly ScheduledEvent[], atMicros: Micros): number
   return low;
 }
 
-/** Returns a view with the captured clocks. Between events they follow virtual time, up to their next reading. */
+/** Returns a view whose node clocks show the values recorded on the real cluster, extrapolated between events. */
 function withCapturedClocks(view: WorldView, schedule: Schedule): WorldView {
   const reader = (clock: 'monotonic' | 'wall') => (node: NodeId) => {
     const events = schedule[node]!;

@@ -35,8 +35,8 @@ export class ClockJitter {
   }
 
   /**
-   * Returns the error for a clock that would otherwise read `reading`. `key` is the node's 32-bit random key. With
-   * `neverBack`, the error falls no faster than the clock advances, so the clock never runs backward.
+   * Returns the jitter to add to `reading`. `key` is the node's 32-bit random key. With `neverBack`, the jitter changes
+   * slowly enough that the clock never runs backward.
    */
   at(reading: Micros, key: number, neverBack: boolean): Micros {
     const amplitude = this.#amplitudeMicros;

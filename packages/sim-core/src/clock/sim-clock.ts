@@ -82,7 +82,7 @@ export class SimClock {
     return this.#monotonic.ppm;
   }
 
-  /** The node's own offset plus all steps. */
+  /** The wall clock's configured offset, plus any jumps caused by active faults. */
   get wallOffsetMicros(): Micros {
     return this.#ownWallOffset + this.#wallStep;
   }

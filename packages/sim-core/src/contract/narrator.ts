@@ -10,14 +10,15 @@ import type { TraceLine } from '../trace/trace-line.ts';
 
 /** Describes a node's behavior in plain language. Use the same node names as the trace. */
 export interface Narrator<State = any, Message = any> {
-  /** Describes an event that a node handled, with a sentence for each fact. */
+  /** Describes an event that a node handled. Return one sentence for each notable thing that happened. */
   event?(event: NarratedEvent<State>): readonly Sentence[];
   /** Returns a short label for a message, such as `vote request for term 2`. */
   message?(message: Message): string;
   /** Whether the message is routine, like a heartbeat, so that losing it is not worth mentioning. */
   isRoutine?(message: Message): boolean;
   /**
-   * Describes a message that carries only part of a write, such as a TCP segment. Stories always show suspicious ones.
+   * Describes a message that carries only part of a socket write, such as a TCP segment. Set `isSuspicious` to make
+   * failure reports always show it.
    */
   piece?(message: Message): { readonly text: string; readonly isSuspicious: boolean } | undefined;
   /** Describes an operation that the node recorded, such as `put key 1 7`. */
@@ -30,9 +31,7 @@ export interface Narrator<State = any, Message = any> {
   role?(state: State): 'leader' | 'candidate' | undefined;
   /** Returns the node's copy of a replicated log, for the HTML page. Also called for nodes that are down. */
   replica?(state: State, disk: DurableView, nodeNames: readonly string[]): Replica | undefined;
-  /**
-   * Returns the versioned items that the node stores or manages, for the HTML page. Return undefined to hide the node.
-   */
+  /** Lists the node's versioned items, such as file chunks, for the HTML report. Return undefined to omit the node. */
   holdings?(state: State, holder: Holder): readonly HeldItem[] | undefined;
 }
 
@@ -114,7 +113,7 @@ export interface Sentence {
   readonly importance: 0 | 1 | 2 | 3;
 }
 
-/** The meaning of a generated sentence, as data. Stories use it to select, count and merge sentences. */
+/** A structured form of a report sentence, so that similar sentences can be counted and merged without parsing. */
 export interface Gist {
   /** A category shared by similar sentences, such as `restart` or `handle vote`. */
   readonly kind: string;

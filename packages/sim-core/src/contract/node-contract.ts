@@ -41,7 +41,7 @@ export interface NodeProgram<State, Message extends Typed, Timer extends Typed, 
    * Without this handler, a failed sync stops the program. It restarts later and sees whatever is still in the cache.
    */
   onSyncFailed?(state: State, error: DiskError, host: Host<Message, Timer>): void;
-  /** Whether each sent message is a fresh deep copy. If true for all programs, hosts may set `handsOverMessages`. */
+  /** Whether every message is deep-copied before it is sent. If all programs do this, receivers can skip their copy. */
   readonly sendsCopies?: boolean;
   /** The kind of node, for programs that host other code, such as a Node.js process. Default: `STATE_MACHINE`. */
   readonly nodeKind?: NodeKind<State>;

@@ -18,15 +18,15 @@ export interface NodeKind<State = any> {
   /** The name used in error messages, such as `Node.js process`. */
   readonly name: string;
   /**
-   * Whether the state holds all of the node's memory, as required for checkpoints, exhaustive search, and read and
-   * change tracking. If not, the state is only a plain-data summary, and tools re-execute the run from the start.
+   * Whether the state object holds all of the node's memory, so that it can be saved and restored. If not, it is only a
+   * summary, and tools such as the debugger must rerun from the start to go back in time.
    */
   readonly canCheckpoint: boolean;
   /** Where the program can run besides the simulator in Node.js. */
   readonly runsOn: readonly ('browser' | 'real-host')[];
   /** CPU time per event, relative to a state machine. Event budgets are divided by this factor. */
   readonly eventCost: number;
-  /** The node's features, which determine the faults that a swarm can pick for it. */
+  /** The node's features, such as `dns`, which determine the kinds of random faults that can apply to it. */
   readonly features: readonly NodeFeature[];
   /** Fault kinds that can't be simulated for this node. Swarms skip them, and scenarios may not list them. */
   readonly unsupportedFaults?: readonly string[];
@@ -41,7 +41,7 @@ export interface NodeKind<State = any> {
   readonly datagramType?: string;
   /** Whether the program calls `probe.countAction`. If so, a node with no actions counts as untested. */
   readonly countsActions?: boolean;
-  /** Whether the program calls `probe.beginCall`. If not, every message it sends counts as a call. */
+  /** Whether the program reports its requests with `probe.beginCall`. If not, call faults target its messages. */
   readonly reportsCalls?: boolean;
   /** Whether the node forwards its input to an unsandboxed program outside the simulation. */
   readonly isUnconfined?: boolean;
@@ -49,7 +49,7 @@ export interface NodeKind<State = any> {
   readonly isBlackBox?: boolean;
   readonly moments?: Moments;
   readonly inspector: NodeInspector<State>;
-  /** Set if the program uses the platform's clocks and timers, which the determinism guards otherwise forbid. */
+  /** Simulated replacements for globals such as `Date` and `setTimeout`, for programs that use them directly. */
   readonly realm?: Realm;
 
   /** Called when the process ends but its machine stays up, so that the OS can send final messages. */
@@ -75,14 +75,14 @@ export interface NodeKind<State = any> {
 }
 
 /**
- * Detects a moment that a trigger is waiting for. It is called with the node's state after each event, and returns
- * undefined or false if the moment did not occur. Any other result is a key that groups occurrences for `rareMicros`.
+ * Tests a fault trigger's condition against a node's state after each event. Returns undefined or false if it isn't
+ * met. Any other result is a match, and equal results count as repeats for the trigger's `rareMicros`.
  */
 export type MomentWatcher = (state: any) => unknown;
 
 /**
- * The moments that triggers can wait for on a node, by name. Each function creates a watcher for one boot. A name such
- * as `prints:TEXT` matches every name with that prefix, and its function receives the text after the colon.
+ * The conditions that can trigger a fault on a node, by name. Each function creates a watcher, once per boot. In a name
+ * such as `prints:TEXT`, `TEXT` is a placeholder, and the function receives the actual text.
  */
 export type Moments = Readonly<Record<string, (text: string) => MomentWatcher>>;
 
@@ -166,7 +166,7 @@ export interface NodeInspector<State = any> {
   /** Renders a file's contents as text. Required if `filesOf` is defined. */
   showFile?(bytes: Uint8Array): string;
   statusOf?(state: State): ProcessStatus;
-  /** Returns the longest timer delay that the program has set, ignoring timers that a run would not wait for. */
+  /** Returns the longest timer delay that the program has set, ignoring any that are too long to wait for. */
   longestTimerOf?(state: State): Micros;
   /**
    * Returns the program's timers, connections and files, most notable first, or undefined if the program is not the

@@ -32,7 +32,7 @@ export interface Shortcuts {
 /** The probe that the simulator passes to programs. Runtimes use its extra methods to report on hosted code. */
 export interface RuntimeProbe extends Probe {
   readonly shortcuts: Shortcuts;
-  /** Like `Probe.always`. `about` lists what `seen` refers to, so that stories don't have to parse the message. */
+  /** Like `Probe.always`. `about` identifies the things that `seen` mentions, so that reports needn't parse it. */
   always(condition: boolean, name: string, expected: string, seen: string, about?: readonly TraceFact[]): void;
   /** Declares that the program contains this check. A campaign can't pass unless the check runs. */
   declareCheck(name: string): void;
@@ -40,24 +40,24 @@ export interface RuntimeProbe extends Probe {
   noteFact<Fact extends TraceFact>(fact: () => Fact, inWords: (fact: Fact) => string, isDetail?: boolean): void;
   /** Reports a built-in rule's finding about this node. The run continues unless the finding sets `endsRun`. */
   report(finding: RuleFinding): void;
-  /** Makes the run inconclusive. */
+  /** Marks the run as inconclusive, because `property` could not be checked. */
   giveUp(property: string, reason: string): void;
   /** Adds to the counters that the scenario's extension reports in `Tested`. */
   count(counts: AddedCounts): void;
   /** Counts a request to a node or a nonexistent host. Call the returned function with the request's outcome. */
   countRequest(target: NodeId | string): (outcome: string) => void;
-  /** Reports a call that the program is about to make. Returns what a fault does to it, if anything. */
+  /** Reports a request, query or file operation that is about to start. Returns the fault to inject, if any. */
   beginCall(call: Call): Interference | undefined;
   /**
    * Reports a timer and the code location that set it. Call the returned function if the timer turns out to be a
-   * timeout. Only defined during the profiling run.
+   * timeout for some operation. Only defined in the fault-free run that profiles the program.
    */
   watchTimer?(site: string, delay: Micros): () => void;
   /** Returns the trace for the program's calls and output, or undefined if they are not being recorded. */
   activityTrace(): ActivityTrace | undefined;
   /** Counts one externally visible action by the process. */
   countAction(): void;
-  /** Counts slow work, such as loading a module, as the number of events that would take as long. */
+  /** Adds slow work, such as loading a module, to the run's cost. `events` is the equivalent number of events. */
   countWork(events: number): void;
   /** Keeps the node busy for `delay` on its own clock. Its other events wait, as they do during a pause. */
   stall(delay: Micros): void;
@@ -69,7 +69,7 @@ export interface RuntimeProbe extends Probe {
   stateOf(node: NodeId): unknown;
   /** Like `stateOf`, but returns the last known state if the node is down. */
   lastStateOf(node: NodeId): unknown;
-  /** Returns true until a fault starts or a program fails. Always false if the plan has interventions. */
+  /** Returns true until a fault starts or a program fails. Always false if `plan.interventions` isn't empty. */
   isUndisturbed(): boolean;
   /** Declares that the program's next exit is part of a normal start, so `isUndisturbed` stays true. */
   expectExit(): void;
@@ -80,15 +80,15 @@ export interface RuntimeProbe extends Probe {
   /** Returns the node's active faults that the program must simulate itself. Extensions define these faults. */
   programFaults(): readonly AnyFault[];
   /**
-   * Returns this node's server recording, calling `create` on first use. `create` receives the recording saved in the
-   * plan, if any, and an object that identifies the run.
+   * Returns the recording of this node's replies from its real server, calling `create` on first use. `create` receives
+   * the recording from the failure file, if any, and an object that identifies the run.
    */
   openServerRecording<T extends ServerRecording>(create: (saved: string | undefined, run: object) => T): T;
   /** Attaches files outside the simulation to this node's disk, replacing any that were attached before. */
   attachFiles(files: ExternalFiles): ExternalSyncs;
   /** Masks any secrets among these environment variables in all reports. Returns the masking function. */
   maskSecrets(variables: Readonly<Record<string, string | undefined>>): <T>(value: T) => T;
-  /** Masks the value of a secret column in all reports, from now on. */
+  /** Redacts this value from all further output, for example because it came from a password column. */
   noteSecret(value: string): void;
   /** Scans text that the node sends or prints for credentials, and masks them in all reports. */
   searchForSecrets(text: string): void;

@@ -6,7 +6,7 @@ import { OutsideError } from '../validation/contract-error.ts';
 
 /** One node's recorded replies. A recording covers the whole run, including restarts. */
 export interface ServerRecording {
-  /** Whether the run had to call the installed program instead of relying on saved replies. */
+  /** Whether the run had to query the real server, because no saved reply was available. */
   readonly hasAskedProgram: boolean;
   /** Serializes the recording for a failure file. */
   save(): string;
@@ -14,7 +14,7 @@ export interface ServerRecording {
   listOutputs(): Iterable<string>;
 }
 
-/** Thrown when a run diverges from its recording and the installed program can't reproduce the earlier replies. */
+/** Thrown when a replay has to switch to the installed server, but that server's replies don't match the recording. */
 export class StaleRecordingError extends OutsideError {
   override readonly name = 'StaleRecordingError';
   /** Omits the stack frames, because the calling code is not at fault. */
@@ -35,7 +35,7 @@ export class ServerRecordings {
     return this.#open.get(node) as T;
   }
 
-  /** Whether the run had to call an installed program even though the plan includes recordings. */
+  /** Whether the saved replies didn't cover the run, so that it had to query a real server. */
   get hasDiverged(): boolean {
     return (
       Object.keys(this.#saved).length > 0 && [...this.#open.values()].some((recording) => recording.hasAskedProgram)
@@ -48,14 +48,14 @@ export class ServerRecordings {
     return Object.fromEntries([...this.#open].map(([node, recording]) => [node, recording.save()]));
   }
 
-  /** Returns the nodes whose recordings contain text that `mask` would hide. Masking it would break the replay. */
+  /** Returns the nodes whose recordings contain credentials. These can't be redacted without breaking the replay. */
   findCredentials(mask: (text: string) => string): string[] {
     const hasCredential = (recording: ServerRecording): boolean =>
       [...new Set(recording.listOutputs())].some((text) => mask(text) !== text);
     return this.#nodesWith(hasCredential);
   }
 
-  /** Returns the nodes whose recordings contain a private value, even if it is split across several outputs. */
+  /** Returns the nodes whose recordings contain a secret, such as a `.env` value, even if split across outputs. */
   findPrivateValues(hasPrivateValue: (text: string) => boolean): string[] {
     return this.#nodesWith((recording) => hasPrivateValue([...recording.listOutputs()].join('')));
   }

@@ -29,7 +29,7 @@ export function wrapHost<Message extends Typed, Timer extends Typed>(
   return Object.assign(new ForwardingHost(host), methods, changes);
 }
 
-/** This is a class because V8 puts object literals with getters into slow dictionary mode. */
+/** The non-method members of a wrapped host. It's a class because object literals with getters are slow in V8. */
 class ForwardingHost {
   readonly id: Host['id'];
   readonly clock: Host['clock'];

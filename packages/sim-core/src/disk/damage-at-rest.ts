@@ -26,7 +26,7 @@ export interface Places {
   readonly filePrefix?: string;
 }
 
-/** Picks a random cell, log or file from the selection, skipping logs and files without durable data. */
+/** Picks a random item on the disk whose name matches `places`. Skips logs and files without durable data. */
 function pickData(
   disk: SimDisk,
   places: Places,
@@ -49,7 +49,7 @@ function randomRecord(log: SimLog, stream: RandomStream): number {
   return stream.int(log.durableFirstIndex, log.durableLastIndex);
 }
 
-/** Makes a random record, cell or sector unreadable. Returns false if the selection is empty. */
+/** Makes a random log record, stored value or file sector unreadable. Returns false if nothing matches `places`. */
 export function loseSector(disk: SimDisk, places: Places, label: string, stream: RandomStream): boolean {
   const { cell, log, file } = pickData(disk, places, stream);
   cell?.damage({ label, value: undefined, code: 'EIO' });
@@ -62,8 +62,8 @@ export function loseSector(disk: SimDisk, places: Places, label: string, stream:
 }
 
 /**
- * Corrupts a random log record, cell or file byte. With `hitsEnd`, a log is always corrupted at its last durable
- * record. Returns false if the selection is empty.
+ * Corrupts a random log record, stored value or file byte. With `hitsEnd`, a log is always corrupted at its last
+ * durable record. Returns false if nothing matches `places`.
  */
 export function flipBit(
   disk: SimDisk,

@@ -1,4 +1,4 @@
-/** Damage overlays stored data without changing it. It carries its fault's label so that it can be removed later. */
+/** Represents disk corruption as patches over the intact data, so that it can be undone when its fault ends. */
 
 /** The sector size. Torn writes and unreadable ranges affect individual sectors. */
 export const SECTOR_BYTES = 512;
@@ -22,7 +22,7 @@ export function withoutLabel<Damage extends { readonly label: string }>(
   return left.length === 0 ? null : left;
 }
 
-/** Removes a rewritten range from the patches. Returns null if no patches remain. */
+/** Clears the damage from `start` to `end`, after those bytes are overwritten. Returns null if none remains. */
 export function cutPatches(patches: readonly FilePatch[], start: number, end: number): readonly FilePatch[] | null {
   const left: FilePatch[] = [];
   for (const patch of patches) {

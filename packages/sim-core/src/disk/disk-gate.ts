@@ -1,6 +1,6 @@
 /**
- * Applies faults to individual reads and writes: errors, misdirected reads and a full disk. Only programs are affected,
- * not observers. A healthy disk bypasses this class.
+ * Applies faults to a program's individual reads and writes: I/O errors, misdirected reads and a full disk. Reads made
+ * by checks are unaffected. A healthy disk bypasses this class.
  */
 import { estimateBytes } from '../plain-data/estimate-bytes.ts';
 import type { RandomStream } from '../random/stream.ts';
@@ -85,7 +85,7 @@ export function otherSector(offset: number, sectors: number, stream: RandomStrea
   return (other < own ? other : other + 1) * SECTOR_BYTES + (offset % SECTOR_BYTES);
 }
 
-/** Returns the size of the cached data. */
+/** Returns the total size of a disk's contents in bytes, including unsynced writes. */
 export function bytesOf(logs: Iterable<SimLog>, cells: Iterable<SimCell>, files: Iterable<SimFile>): number {
   let bytes = 0;
   for (const log of logs) for (const record of log.records) bytes += estimateBytes(record);

@@ -9,7 +9,7 @@ export interface DiskOwner {
   scheduleSyncEnd(delay: Micros, tie: number): void;
   /** Schedules the `onTimer` call that signals a completed read. */
   scheduleReadEnd(timer: Typed, delay: Micros): void;
-  /** Whether the current read comes from the program rather than an observer, whose reads never fail. */
+  /** Whether the current read comes from the program. Reads made by checks are exempt from disk faults. */
   isSeenByProgram(): boolean;
   /** Returns this disk's random stream for a fault kind. */
   stream(kind: string): Stream;

@@ -12,7 +12,7 @@ export interface DiskImage {
   readonly files: readonly (readonly [string, FileSave])[];
 }
 
-/** Returns the durable data, without damage. */
+/** Returns a copy of the disk's synced data, without any corruption that faults have added. */
 export function durableImageOf(
   logs: ReadonlyMap<string, SimLog>,
   cells: ReadonlyMap<string, SimCell>,

@@ -3,7 +3,7 @@ import type { Typed } from '../values/ids.ts';
 import type { Payload } from '../values/payload.ts';
 
 /**
- * A node's disk, which holds logs, cells and files. Durable data survives a crash.
+ * A node's disk, which holds logs, files and cells (single named values). Durable data survives a crash.
  *
  * Reads and writes may throw a `DiskError`. A failed write changes nothing. If a handler does not catch the error, the
  * program stops and restarts later.
@@ -14,9 +14,9 @@ import type { Payload } from '../values/payload.ts';
 export interface Disk {
   /** Returns the named log, which is empty if it doesn't exist yet. Don't store the returned object in the state. */
   log<Record = unknown>(name: string): Log<Record>;
-  /** Returns the named cell. */
+  /** Returns the cell with this name: a slot for one value, such as the current term, that is written atomically. */
   cell<Value = unknown>(name: string): Cell<Value>;
-  /** Names of the cells that have a value, in order of creation. */
+  /** Returns the names of the values stored with `cell(name).write()`, in order of creation. */
   cellNames(): readonly string[];
   /** Returns the named file. The first write or truncation creates it. */
   file(name: string): File;
@@ -66,8 +66,8 @@ export interface Log<Record> {
 }
 
 /**
- * A single value. Writes are atomic: after a crash, the cell has either the old or the new value. After bit rot, `read`
- * throws `ECORRUPT`. A misdirected read or write can still produce a wrong but valid-looking value.
+ * A slot on disk that holds one value. Writes are atomic: after a crash, it has either the old or the new value. After
+ * bit rot, `read` throws `ECORRUPT`. A misdirected read or write can still yield a wrong but valid-looking value.
  */
 export interface Cell<Value> {
   read(): Value | undefined;

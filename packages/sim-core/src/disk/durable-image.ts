@@ -82,7 +82,7 @@ export class DurableImage implements DurableView {
  * while silently damaged data is returned as a program would see it. Bad sectors (`EIO`) are ignored.
  */
 export interface DurableView {
-  /** Returns a cell's durable value, or undefined if it is missing or corrupt. */
+  /** Returns the synced value of `disk.cell(name)`, or undefined if it is missing or corrupt. */
   readCell(name: string): any;
   cellNames(): readonly string[];
   /** Returns a log's first durable index, or 1 if the log does not exist. */

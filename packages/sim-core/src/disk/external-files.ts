@@ -12,7 +12,7 @@ import { drawLie } from './sync-outcome.ts';
 export interface ExternalFiles {
   /** Stops the program that writes the files. Returns its unsynced changes, oldest first. */
   listUnsynced(): readonly UnsyncedChange[];
-  /** Applies one outcome to each unsynced change. `seed` determines which sectors of a torn write survive. */
+  /** Keeps, drops or tears each unsynced change, as given by `outcomes`. `seed` picks the sectors that are torn. */
   losePower(outcomes: readonly Survival[], seed: number): void;
   /** Stops the program and restores the files it originally started with. */
   wipe(): void;

@@ -65,7 +65,7 @@ export function writeBackPartially(
   return { kept, torn };
 }
 
-/** Records an effect for each fault kind that let writes survive. */
+/** Updates the coverage counters of the faults that let unsynced writes survive a power loss. */
 export function countEffects({ kept, torn }: Survivors, conditions: DiskConditions, owner: DiskOwner): void {
   if (kept > 0 && conditions.keepsPrefix) owner.hadEffect('partial-sync');
   if (kept > 0 && conditions.scatterPpm > 0) owner.hadEffect('reordered-writes');
@@ -115,7 +115,7 @@ function garbled(bytes: Uint8Array, stream: RandomStream): Uint8Array {
   return bytes;
 }
 
-/** Draws an outcome for each unsynced write, oldest first. `areData` is false for metadata writes. */
+/** Randomly decides whether each unsynced write is kept, lost or torn. `areData` is false for metadata writes. */
 export function drawSurvival(
   areData: readonly boolean[],
   conditions: DiskConditions,

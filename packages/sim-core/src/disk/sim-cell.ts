@@ -47,7 +47,7 @@ export class SimCell implements Cell<unknown> {
     return this.#damage === null ? this.#value : this.peek();
   }
 
-  /** Reads the cell with its damage, but without other disk faults. */
+  /** Like `read`, but without injected read errors or misdirected reads. Existing corruption still applies. */
   peek(): unknown {
     const damage = this.#damage?.at(-1);
     if (damage === undefined) return this.#value;
@@ -95,7 +95,7 @@ export class SimCell implements Cell<unknown> {
     return this.#durable;
   }
 
-  /** The durable value for observers. Undefined if it is corrupt. Unreadable sectors are ignored. */
+  /** The synced value as checks see it: undefined if it is corrupt, but still available if its sector is unreadable. */
   get durableValue(): unknown {
     if (this.#durableDamage === null) return this.#durable;
     const damage = this.#durableDamage.at(-1) as CellDamage;

@@ -58,7 +58,7 @@ export class SimDisk implements Disk {
   readonly #logs = new Map<string, SimLog>();
   readonly #cells = new Map<string, SimCell>();
   readonly #files = new Map<string, SimFile>();
-  /** The durable data, as observers see it. */
+  /** A read-only view of the data that would survive a power loss, for checks. */
   readonly durable = new DurableImage(this.#logs, this.#cells, this.#files);
   /** Caches the last lookup, because programs use the same log and cell repeatedly. */
   #recentLog: SimLog | undefined = undefined;
@@ -233,7 +233,7 @@ export class SimDisk implements Disk {
     else if (this.#usedBytes >= 0) this.#usedBytes += addedBytes;
   }
 
-  /** Size of the cached data, according to `estimateBytes`. */
+  /** The estimated size of the disk's contents, including unsynced writes. */
   get usedBytes(): number {
     if (this.#usedBytes < 0) this.#usedBytes = bytesOf(this.#logs.values(), this.#cells.values(), this.#files.values());
     return this.#usedBytes;
@@ -250,7 +250,7 @@ export class SimDisk implements Disk {
     this.#files.set(file.name, file);
   }
 
-  /** Records a write that is already in the cache. */
+  /** Adds a write to the list of unsynced writes. The caller has already applied it to the page cache. */
   note(kind: number, file: Stored, index: number, value: unknown): void {
     this.#pending.add(kind, file, index, value);
     this.writtenCount += 1;
@@ -307,7 +307,7 @@ export class SimDisk implements Disk {
     this.#syncWanted = this.durableCount;
   }
 
-  /** Removes the effects of all lasting faults. */
+  /** Resets the disk to healthy behavior. Data that is already corrupt stays corrupt. */
   restore(): void {
     this.extraSyncMicros = 0;
     this.conditions = null;

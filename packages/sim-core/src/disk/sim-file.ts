@@ -123,7 +123,7 @@ export class SimFile implements File {
     return this.#durable.length;
   }
 
-  /** Reads durable bytes for observers, including corrupt ones. Unreadable sectors are ignored. */
+  /** Reads synced bytes for a check. Corruption is visible, but unreadable sectors return their original data. */
   readDurable(offset: number, length: number): Uint8Array {
     const bytes = this.#durable.read(offset, length);
     if (this.#durablePatches !== null) applyFilePatches(this.#durablePatches, offset, bytes);

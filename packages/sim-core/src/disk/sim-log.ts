@@ -8,7 +8,7 @@ import type { Log } from './disk.ts';
 import { APPEND, COMPACT, REWRITE, TRUNCATE } from './pending-writes.ts';
 import type { SimDisk } from './sim-disk.ts';
 
-/** An unreadable record. The original record is kept. */
+/** Marks a log record as unreadable. The record itself is left intact, so that the damage can be undone. */
 export interface LogDamage {
   /** The label of the fault that caused the damage. The damage is removed when that fault ends. */
   readonly label: string;
@@ -161,7 +161,7 @@ export class SimLog implements Log<unknown> {
     return this.durableFirstIndex + this.#durable.length - 1;
   }
 
-  /** The durable record for observers. Undefined if it does not exist or is corrupt. */
+  /** Returns a synced record for a check, or undefined if it is missing or corrupt. */
   durableRecord(index: number): unknown {
     if (this.#durableDamage !== null && this.#durableDamage.some((one) => one.index === index && one.code !== 'EIO'))
       return undefined;
@@ -215,7 +215,7 @@ export class SimLog implements Log<unknown> {
     });
   }
 
-  /** The cached records. */
+  /** All of the log's records, including unsynced ones. */
   get records(): readonly unknown[] {
     return this.#records;
   }

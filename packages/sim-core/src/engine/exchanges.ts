@@ -16,20 +16,20 @@ import type { World } from './world.ts';
 const RULE = 'run/exchanges-end';
 const EXPECTED = 'every message exchange makes progress or ends';
 
-/** The sampling interval. It is prime so that samples don't keep missing the same part of a cycle. */
+/** Only every Nth event is inspected. N is prime, so that it doesn't fall into step with a message loop. */
 export const SAMPLE_EVENTS = 127;
-/** Minimum number of hops before an exchange is tracked. */
+/** A chain of messages, each caused by the previous one, must be this long before it is checked for a loop. */
 const LONG_HOPS = 250;
-/** An exchange with more distinct steps than this is considered to be making progress. */
+/** A message chain with more distinct messages and state changes than this is progressing, not looping. */
 const MAX_STEPS = 64;
-/** Minimum number of events for a verdict. States can be large, so they are only compared for this many events. */
+/** Events to observe before reporting a loop. Hashing node states is slow, so it stops after this many. */
 const COMPARED_EVENTS = 500;
 /**
- * A message exchange that reaches these limits is checked before the run ends. The limits are divided by the highest
- * node `eventCost`.
+ * A message chain that reaches one of these limits is checked for a loop right away, instead of at the end of the run.
+ * The limits are divided by the highest node `eventCost`.
  */
 const LIMITS = { hops: 100_000, events: 1_000_000, inFlight: 100_000 };
-/** An exchange is considered over once it has been silent for this many events plus the queue size. */
+/** A message chain counts as finished after this many unrelated events, plus the length of the event queue. */
 const SILENT_EVENTS = 1_000;
 
 export interface ExchangeOptions {
@@ -46,17 +46,17 @@ interface Route {
   readonly type: string;
 }
 
-/** An exchange's steps and counters since tracking began. */
+/** A long chain of messages that all stem from one event, and which is being watched for an endless loop. */
 interface Exchange {
   readonly origin: number;
   readonly firstEventIndex: number;
   readonly firstHops: number;
-  /** The hop count at which each step first occurred. A step is a message's content plus the resulting change. */
+  /** Maps a hash of each message and its state change to the position in the chain where it first appeared. */
   readonly steps: Map<number, number>;
   readonly routes: Map<string, Route>;
-  /** Whether a step recurred at a higher hop count. This never happens in a broadcast with a hop limit. */
+  /** Whether a message repeated further down the chain. This rules out a broadcast with a decreasing TTL. */
   hasRecurred: boolean;
-  /** Whether the exchange wrote to a disk, where it could be making progress unnoticed. */
+  /** Whether any handler in the chain wrote to disk, which could be progress that node states don't show. */
   hasWritten: boolean;
   hops: number;
   events: number;
@@ -67,10 +67,10 @@ interface Exchange {
   firstInFlight?: number;
 }
 
-/** The tracking state, as plain data. The maps are keyed by the event that started each exchange. */
+/** The message loop detector's state. The maps are keyed by the event that started each message chain. */
 export interface ExchangeState {
   readonly followed: Map<number, Exchange>;
-  /** The hop count at which tracking resumes for each postponed exchange. */
+  /** For each message chain that was already examined, the length at which to examine it again. */
   readonly postponed: Map<number, number>;
   readonly faults: { readonly kind: string; readonly eventIndex: number; readonly atMicros: Micros }[];
   /** The time until which a call fault may still be in effect. */
@@ -140,9 +140,7 @@ export class ExchangeWatch {
     else if (exchange.events >= exchange.nextCountEvents && this.#isCrowded) this.#judgeFlood(exchange);
   }
 
-  /**
-   * Whether the exchange has run long enough to check for a loop. Fewer hops suffice once it exceeds the event limit.
-   */
+  /** Whether the message chain is long enough to check for a loop. Chains with many events are checked sooner. */
   #isAtLimit({ hops, firstHops, events }: Exchange): boolean {
     const isCostly = events >= LIMITS.events / this.#eventCost;
     return hops - firstHops >= (isCostly ? COMPARED_EVENTS : LIMITS.hops / this.#eventCost);
@@ -156,7 +154,7 @@ export class ExchangeWatch {
         this.#judgeLoop(exchange, exchange.hasWritten || this.#awaitsTimer(exchange));
   }
 
-  /** Whether a timer has been pending since before tracking began. In a longer run, it might end the exchange. */
+  /** Whether a node in the message loop has a long-pending timer, which might break the loop if the run continued. */
   #awaitsTimer(exchange: Exchange): boolean {
     const { queue, nodes } = this.#world;
     const members = findCycles(exchange).map(({ from }) => from);
@@ -197,7 +195,7 @@ export class ExchangeWatch {
     return this.#world.queue.size * this.#eventCost > LIMITS.inFlight;
   }
 
-  /** Whether faults have occurred and none is still scheduled to end. A fault ending could also end a loop. */
+  /** Whether faults have occurred and all temporary ones are over. Until then, a retry loop may be legitimate. */
   get #isAfterFaults(): boolean {
     const { faults, nowMicros } = this.#world;
     if (this.state.faults.length === 0 || nowMicros < this.state.affectedUntilMicros) return false;
@@ -274,7 +272,7 @@ export class ExchangeWatch {
   }
 }
 
-/** Returns the routes that form cycles, without those leading in or out. Empty for a one-way stream. */
+/** Returns the sender-receiver pairs that are part of a cycle. Empty if messages only flow one way. */
 function findCycles(exchange: Exchange): Route[] {
   let routes = [...exchange.routes.values()];
   for (;;) {

@@ -18,7 +18,7 @@ import type { WorldSpec } from './world-spec.ts';
 import type { World } from './world.ts';
 
 export interface FindingOptions extends FindingPolicy {
-  /** See `Plan.focus`. */
+  /** The title of the finding to list first, if the run has several. */
   readonly focus?: string | undefined;
   /** The run stops as soon as a finding with this title occurs. */
   readonly endsAt?: string | undefined;
@@ -26,19 +26,19 @@ export interface FindingOptions extends FindingPolicy {
 }
 
 export class FindingLog {
-  /** Warnings and accepted findings, by title. */
+  /** Warnings, and findings that the scenario's `accept` option allows, by title. */
   readonly remarks = new Map<string, Remark>();
-  /** The internal invariant violations that were ignored because the run only checks for user-visible harm. */
+  /** The internal invariant violations that were recorded but didn't fail the run, because `onlyHarm` is set. */
   readonly brokenRules: BrokenRule[] = [];
   /** The findings that fail the run, keyed by title in order of discovery. */
   readonly #failing = new Map<string, { readonly violation: Violation; readonly error: unknown }>();
-  /** Fingerprints at the marked events, by event index. */
+  /** The fingerprints saved by `markEvent`, by event index. */
   readonly #fingerprints = new Map<number, string>();
   readonly #world: World;
   readonly #options: FindingOptions;
   readonly #harms: Harms;
   readonly #onlyHarm: WorldSpec['onlyHarm'];
-  /** The last `seen` message for each node and broken rule. */
+  /** The last violation message for each node and invariant, used to skip repeats. */
   readonly #lastIgnored = new Map<string, string>();
 
   constructor(
@@ -52,7 +52,7 @@ export class FindingLog {
     this.#onlyHarm = onlyHarm;
   }
 
-  /** Returns the harm that violating the property causes, or undefined if it is only an internal rule. */
+  /** Returns how violating the property affects users, such as data loss, or undefined for an internal invariant. */
   harmOf(property: string): Harm | undefined {
     return Object.hasOwn(this.#harms, property) ? this.#harms[property] : undefined;
   }
@@ -63,7 +63,7 @@ export class FindingLog {
     return onlyHarm === undefined || this.harmOf(property) !== undefined || onlyHarm.clients.includes(node);
   }
 
-  /** Records a broken rule in a harm-only run. Coverage only counts the first, since it may have caused the rest. */
+  /** Records an invariant violation without failing the run. Only the first counts toward coverage. */
   ignore(rule: string, seen: string, node: NodeId | undefined): void {
     const { eventCount, nowMicros, queue } = this.#world;
     if (this.brokenRules.length === 0) this.#world.sometimes(IGNORED + rule);
@@ -74,7 +74,7 @@ export class FindingLog {
     this.brokenRules.push({ rule, node: node ?? queue.node, eventIndex: eventCount, atMicros: nowMicros });
   }
 
-  /** All violations in the run: the one matching `focus`, then any failed scenario check, then by severity. */
+  /** All violations in the run, most severe first. The one named by the `focus` option always comes first. */
   get violations(): Violation[] {
     const { firstViolation } = this.#world;
     const ofRules = [...this.#failing.values()].map(({ violation }) => violation);
@@ -97,7 +97,7 @@ export class FindingLog {
     return { eventIndex: eventCount, atMicros: nowMicros };
   }
 
-  /** The fingerprints of the marked events at which violations occurred, by event index. */
+  /** The run's fingerprint at each violation, by event index, where `markEvent` saved one. */
   get fingerprints(): Record<number, string> {
     const indexes = this.violations.map(({ eventIndex }) => eventIndex);
     return Object.fromEntries([...this.#fingerprints].filter(([index]) => indexes.includes(index)));
@@ -139,7 +139,7 @@ export class FindingLog {
     if (endsRun === 'immediately' || title === this.#options.endsAt) world.firstViolation ??= violation;
   }
 
-  /** Whether the finding counts. Harm-only runs ignore built-in rules, except for findings that end the run. */
+  /** Whether to record the finding. With `onlyHarm`, only findings that end the run are recorded. */
   #counts({ endsRun }: RuleFinding): boolean {
     return this.#onlyHarm === undefined || endsRun !== undefined;
   }

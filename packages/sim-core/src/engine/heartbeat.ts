@@ -11,7 +11,7 @@ const HEARTBEAT_MASK = 0x3ff;
 export interface Heartbeat {
   readonly events: number;
   readonly atMicros: Micros;
-  /** The property that the run is waiting for in overtime, if any. */
+  /** The property that missed its deadline and is still being waited for, if any. */
   readonly awaited: string | undefined;
 }
 
@@ -28,14 +28,14 @@ export function listenToHeartbeat(listen: (heartbeat: Heartbeat) => void): () =>
 }
 
 /**
- * A callback that can stop a run by throwing. It is called between events, with the run's guards active. Return true to
- * be called less often, or false to be called again after the next event.
+ * A callback that can stop a run by throwing. It is called between events, while real clocks and I/O may be blocked.
+ * Return true to be called less often, or false to be called again after the next event.
  */
 export type RunLimit = (position: () => Heartbeat) => boolean;
 
 let limit: RunLimit | undefined;
 
-/** Sets or removes the limit for all runs in this thread. */
+/** Sets or removes the callback that enforces a time limit on all runs in this thread. */
 export function limitRuns(next: RunLimit | undefined): void {
   limit = next;
 }

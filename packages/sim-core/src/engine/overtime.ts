@@ -20,24 +20,24 @@ const MIN_PAUSE_MICROS: Micros = 500 * MILLISECOND;
 const PAUSE_DIVISOR = 8;
 /** A recovery counts as slow if it takes longer than this. */
 const SLOW_MICROS: Micros = SECOND;
-/** Within this period, a changed failure message indicates a new cause. Later changes may just reflect elapsed time. */
+/** For this long, a check whose message changes is treated as a new failure. Later, only timestamps tend to change. */
 const SETTLING_MICROS: Micros = 10 * SECOND;
-/** The longest wait with `ShortOvertime`. It's enough to show whether a process reconnects. */
+/** The longest that a rerun waits after a missed deadline. This is enough to show whether a process reconnects. */
 const SHORT_WAIT_MICROS: Micros = 60 * SECOND;
 
-/** The work budget for overtime, in events. State machine events are many times cheaper than process events. */
+/** How many events a run may spend waiting after a missed deadline: fewer with Node.js processes, which are slower. */
 export const MAX_WAITING_WORK = { inRealms: 300_000, otherwise: 10_000_000 };
-/** Converts `extraWork` from ordinary events to the cheaper timer events that make up most of overtime. */
+/** One unit of `extraWork` costs about as much as this many timer events, which dominate an idle run. */
 const TIMERS_PER_EVENT = 3;
 
-/** Returns the work that a run has done, in the same unit as `MAX_WAITING_WORK`. */
+/** Returns a run's cost in events, including slow work such as loading modules. See `MAX_WAITING_WORK`. */
 export function waitingWorkOf(events: number, extraWork: number): number {
   return events + TIMERS_PER_EVENT * extraWork;
 }
 
-/** The overtime state that checkpoints save, as plain data. */
+/** The state of a run that is waiting for recovery after a missed deadline, as plain data for checkpoints. */
 export interface OvertimeState {
-  /** The work that the run had done when overtime first started. */
+  /** The run's cost in events when it first missed a deadline. */
   workBefore?: number;
   /** The time of the next check, or 0 if there is none. */
   nextCheckMicros: Micros;
@@ -53,8 +53,8 @@ export class Overtime {
   readonly #deadlines: readonly Deadline[];
   readonly #endRules: EndRules | undefined;
   /**
-   * The suspected problems from the last check, by title. Not saved, since the nodes they concern can't be
-   * checkpointed.
+   * Problems such as hung requests that will be reported if they persist, by title. Checkpoints omit them, because they
+   * only occur in processes.
    */
   #suspected = new Map<string, { readonly at: EventPosition; readonly suspicion: Suspicion }>();
   #hasCheckedEndRules = false;
@@ -152,8 +152,8 @@ export class Overtime {
   }
 
   /**
-   * Ends overtime and returns the properties that remain undecided. They are inconclusive rather than violated, because
-   * more time might have helped. Checks that cannot fail the run are excluded.
+   * Stops waiting for recovery and returns the properties that still fail. They are inconclusive rather than violated,
+   * because more time might have helped. Warnings and accepted findings are excluded.
    */
   #giveUp(open: readonly Deadline[]): string[] {
     const world = this.#world;
@@ -192,7 +192,7 @@ export class Overtime {
     return open.map(({ dueMicros }) => Math.min(dueMicros, nowMicros + pauseAfter(nowMicros - endRules.atMicros)));
   }
 
-  /** Whether the suspected problem's cause fails the run, now or later. If so, only the cause is reported. */
+  /** Whether this problem is a symptom of another finding that fails the run. If so, only that one is reported. */
   #isExplained({ cause }: Suspicion): boolean {
     if (cause === undefined) return false;
     const { findings } = this.#world;
@@ -284,8 +284,8 @@ function pauseAfter(waitedMicros: Micros): Micros {
 }
 
 /**
- * Skips most of overtime when re-running a failure. A check that never holds is reported at its first miss, but
- * reaching that verdict can take many times more events than the rest of the run. Other runs are unaffected.
+ * Shortens the wait after a missed deadline when rerunning a failure. The first run already showed that the system
+ * never recovers, and showing it again could take many times more events than the rest of the run.
  */
 export interface ShortOvertime {
   /** The violation from a full run. It is reused if the same check first fails at the same event. */

@@ -11,7 +11,7 @@ export class RunShortcuts implements Shortcuts {
   readonly #ruledOut: Set<Shortcut>;
   readonly #taken = new Set<Shortcut>();
 
-  /** All runs of a scenario share `ruledOut`. */
+  /** `ruledOut` holds the work that earlier runs of the scenario turned out to need, so it is never skipped again. */
   constructor(isAllowed = false, ruledOut = new Set<Shortcut>()) {
     this.#isAllowed = isAllowed;
     this.#ruledOut = ruledOut;

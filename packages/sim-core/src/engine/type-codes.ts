@@ -21,12 +21,12 @@ export class TypeCodes {
     this.#timers = tableOf(this.timerNames);
   }
 
-  /** Throws ContractError if no program declares the type. */
+  /** Returns the numeric code for a message's type. Throws ContractError if no program declares it. */
   message(message: Typed): number {
     return codeOf(this.#messages, message.type) ?? undeclared('message', message, this.messageNames);
   }
 
-  /** Throws ContractError if no program declares the type. */
+  /** Returns the numeric code for a timer's type. Throws ContractError if no program declares it. */
   timer(timer: Typed): number {
     return codeOf(this.#timers, timer.type) ?? undeclared('timer', timer, this.timerNames);
   }

@@ -15,7 +15,7 @@ export const DEADLINE = 6;
 export const RELEASE = 7;
 /** A bandwidth-limited link finishes transmitting a message. Not counted as an event or fingerprinted. */
 export const DEPARTURE = 8;
-/** A worker finishes. The entry turns into the message or timer event that the worker served. */
+/** One of a node's simulated workers finishes its service time, so its message or timer can be handled. */
 export const WORK = 9;
 /** A program restarts after it exited or was stopped by a disk error. */
 export const RESTART = 10;

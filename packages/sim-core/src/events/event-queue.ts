@@ -16,7 +16,7 @@ const MAX_STEPS = 32;
 /** The largest tie-breaker. Entries that use it run after almost all others at the same time. */
 export const LAST_TIE = 0xf_ffff;
 
-/** Entries are reused, so that an event does not allocate an object. */
+/** An entry in the event queue. Entries are pooled to avoid allocating an object per event. */
 class Entry {
   time: Micros = 0;
   /** The next entry in the sorted list or the free list. Null for entries in the heap. */
@@ -52,10 +52,10 @@ export class EventQueue {
   source = 0;
   /** Code of the message or timer type. */
   code = 0;
-  /** Identifies a timer, sync or job. If it is no longer the current one, the entry is dead. */
+  /** A generation number for a timer, sync or job. An outdated one means that the entry was canceled. */
   ticket = 0;
   payload: unknown = undefined;
-  /** The event that started this entry's message exchange, or 0 for the initial boot. New entries inherit it. */
+  /** The event at the start of this entry's chain of messages, or 0 for the initial boot. New entries inherit it. */
   origin = 0;
   /** The length of the message chain from `origin` to this entry. New entries inherit it. */
   hops = 0;
@@ -66,7 +66,7 @@ export class EventQueue {
     this.hops = 0;
   }
 
-  /** Runs `add`, attributing the entries it pushes to an earlier exchange that a fault held up. */
+  /** Calls `add` with `origin` temporarily replaced, so that delayed messages stay in their original chain. */
   resumeExchange(origin: number, add: () => void): void {
     const current = this.origin;
     this.origin = origin;
@@ -163,7 +163,7 @@ export class EventQueue {
     this.#siftUp(this.#heap.length - 1, entry);
   }
 
-  /** Pops the heap. The hole sinks to a leaf before the last entry fills it, since that entry rarely moves up. */
+  /** Removes the heap's earliest entry. Sifts bottom-up, which takes fewer comparisons than sifting down. */
   #takeFromHeap(): Entry | null {
     const heap = this.#heap;
     const last = heap.pop();

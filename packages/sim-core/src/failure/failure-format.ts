@@ -8,7 +8,7 @@ export interface FormatVersion {
   readonly version: number;
 }
 
-/** Version 2 added `plan.interventions` and `foundIn`. */
+/** The failure file format. Version 2 added `plan.interventions` and `foundIn`. */
 export const FAILURE_FORMAT: FormatVersion = { name: 'barksim-failure', version: 2 };
 
 export function formatVersionedFile({ name, version }: FormatVersion, content: object): string {

@@ -29,7 +29,7 @@ export interface Failure {
   readonly nodeNames: readonly string[];
   /** The run's settings, faults and interventions, with roles resolved to nodes. */
   readonly plan: Plan;
-  /** The nodes whose server recordings in `plan` contain a credential. Recordings are not masked. */
+  /** The nodes whose recorded server replies contain a credential. Unlike reports, recordings aren't redacted. */
   readonly recordingsWithCredentials?: readonly string[];
   /** The nodes whose recordings contain a private value, such as a `.env` secret. If set, no recordings are saved. */
   readonly withheldRecordings?: readonly string[];
@@ -52,7 +52,7 @@ export interface Failure {
   readonly fingerprint: string;
   /** The last lines of the trace, up to the violation. */
   readonly lastEvents: readonly TraceLine[];
-  /** The events that explain the violation. Stories are expensive, so a campaign builds only one per finding. */
+  /** The events that explain the violation. Finding them is slow, so a campaign does it for one seed per finding. */
   readonly story?: Story;
   /** Undelivered messages, unfired timers and loops that explain a failed liveness phase. */
   readonly starvation?: Starvation;
@@ -67,7 +67,7 @@ export interface Commit {
 
 export interface FailureOptions {
   readonly untilMicros: Micros;
-  /** Id of the planted bug. */
+  /** The known bug that was turned on with `--bug`, if any. */
   readonly bug: string | null;
   readonly strict: boolean;
 }
@@ -128,12 +128,12 @@ export function replayOptions(failure: Failure): RunOptions {
   return { untilMicros, strict, plan: failure.plan, ...focusOn(failure.violation), ...(bug === null ? {} : { bug }) };
 }
 
-/** Returns the option that makes a run report this violation first. Only built-in rules need it. */
+/** Returns the run option that lists this violation first, since built-in rules can report several in one run. */
 export function focusOn({ title }: Pick<ReportedViolation, 'title'>): Pick<RunOptions, 'focus'> {
   return title === undefined ? {} : { focus: title };
 }
 
-/** Returns the number of faults in a plan. Each intervention counts as one. */
+/** Counts a plan's faults, including changes to single messages, timers and operations (`interventions`). */
 export function countFaults({ faults, interventions = [] }: Plan): number {
   return faults.length + interventions.length;
 }

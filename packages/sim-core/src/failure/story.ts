@@ -14,7 +14,7 @@ export interface Story {
   readonly rival?: Focus;
 }
 
-/** An event in a story, and the code that it ran. */
+/** An event that a failure report highlights, and the code that it ran. */
 export interface Focus {
   readonly eventIndex: number;
   readonly node: string;
@@ -28,7 +28,7 @@ export interface StoryLine {
   readonly eventIndex: number;
   readonly atMicros: Micros;
   readonly text: string;
-  /** Set if the line describes the story's `focus` or `rival` event. */
+  /** Set if the report highlights this line as a likely cause of the failure. */
   readonly isMarked?: true;
 }
 

@@ -11,8 +11,8 @@ export interface FaultDefinition<F = any> extends FaultEffect<F> {
   readonly summary: string;
   /** The paper, incident or simulator that the fault is based on. */
   readonly source: string;
-  /** The feature that a node must have for the fault to affect it. Swarms only target nodes with this feature. */
+  /** The feature, such as `dns`, that a node must have for the fault to affect it. Random plans skip other nodes. */
   readonly needs?: NodeFeature;
-  /** Describes the fault in a story. By default, stories list its fields and their values. */
+  /** Describes the fault for a failure report. By default, reports list its fields and their values. */
   inWords?(fault: F, namesOf: (targets: readonly Target[]) => string): string;
 }

@@ -28,7 +28,7 @@ const FAMILIES: readonly FaultFamily[] = ['partitions', 'processes', 'links', 'd
 /** The built-in fault definitions, sorted by family and then by name. */
 export const FAULT_DEFINITIONS: readonly FaultDefinition[] = sortFaultKinds<FaultDefinition>(BUILT_IN_KINDS);
 
-/** Sorts definitions by family and then by name. Swarms draw faults in this order. */
+/** Sorts fault definitions by family and then by name. Random plans depend on this order. */
 export function sortFaultKinds<Kind extends FaultDefinition>(definitions: readonly Kind[]): Kind[] {
   const rankOf = ({ family }: FaultDefinition): number => FAMILIES.indexOf(family);
   return definitions.toSorted((left, right) => rankOf(left) - rankOf(right) || (left.kind < right.kind ? -1 : 1));

@@ -4,8 +4,8 @@
  */
 
 /**
- * Maps each deep-frozen object to its digest, or to `NO_DIGEST` until that is computed. During `deferFreezing`, it also
- * contains objects that are merely treated as frozen.
+ * Maps each deep-frozen object to its cached hash, or to `NO_DIGEST` until that is computed. During `deferFreezing`, it
+ * also contains the objects that were snapshotted instead.
  */
 export const FROZEN = new WeakMap<object, number>();
 
@@ -61,8 +61,8 @@ export function deferFreezing<T>(body: () => T): T {
 }
 
 /**
- * Restores mutated objects, and returns whether there were any. Some objects outlive a run, so a one-time mutation has
- * to be undone for the rerun to repeat it.
+ * Restores objects from their snapshots, and returns whether any had changed. Otherwise, a rerun would find a
+ * module-level object already mutated and might not mutate it again.
  */
 function undoChanges(remembered: ReadonlyMap<object, readonly unknown[]>): boolean {
   let hasChanged = false;

@@ -21,7 +21,7 @@ export class Fingerprint {
     this.#high = high;
   }
 
-  /** Throws ContractError if the result is not plain data. */
+  /** Adds a client operation's outcome and result to the hash. Throws ContractError if the result isn't plain data. */
   mixOutcome(outcome: string, result: unknown): void {
     this.mixDigest(digest(outcome) ^ digest(result, 'the result of the operation'));
   }

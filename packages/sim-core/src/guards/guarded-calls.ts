@@ -5,7 +5,7 @@
 import { ContractError } from '../validation/contract-error.ts';
 
 export interface GuardedCall {
-  /** Path from the global object to the owner. Empty for globals. */
+  /** The path to the object that has the property, such as `['Date', 'prototype']`. Empty for globals. */
   readonly owner: readonly string[];
   readonly key: string;
   readonly instead: string;
@@ -34,7 +34,7 @@ function values(owner: readonly string[], keys: readonly string[], instead: stri
   return keys.map((key) => ({ owner, key, instead, isValue: true }));
 }
 
-/** Forbidden in all runs. */
+/** The nondeterministic APIs that throw if a handler uses them, in any run. */
 export const GUARDED_ALWAYS: readonly GuardedCall[] = [
   { owner: [], key: 'Date', instead: VIRTUAL_TIME, members: ['now', 'parse', 'UTC'] },
   ...calls(['performance'], ['now'], VIRTUAL_TIME),
@@ -56,7 +56,7 @@ export const GUARDED_ALWAYS: readonly GuardedCall[] = [
   ...values([], ['BroadcastChannel'], ONE_THREAD),
 ];
 
-/** Forbidden in strict runs. */
+/** The additional APIs that throw in strict runs. */
 export const GUARDED_STRICTLY: readonly GuardedCall[] = [
   ...values(['performance'], ['timeOrigin'], VIRTUAL_TIME),
   ...values([], ['File', 'PerformanceMark', 'PerformanceObserver'], VIRTUAL_TIME),

@@ -27,14 +27,14 @@ let installedDepth = 0;
 /** True from the start of `install` to the end of `uninstall`, since a terminated run can interrupt either one. */
 let needsUninstall = false;
 let isStrictlyInstalled = false;
-/** The realms that are currently installed instead of the guards. */
+/** The simulated globals (see `Realm`) that are installed instead of the throwing replacements. */
 let installedRealms: readonly Realm[] = [];
-/** The realms that `withoutGuards` has temporarily removed. */
+/** The simulated globals that `withoutGuards` has temporarily removed. */
 let suspendedRealms: readonly Realm[] = [];
 let usualGuards: readonly Guard[] | undefined;
 let strictGuards: readonly Guard[] | undefined;
 
-/** Whether guards protect the current code. False in callbacks such as trace sinks, and in runs with a realm. */
+/** Whether APIs such as `Date.now` currently throw. False in trace callbacks, and in runs that simulate them. */
 export function areGuardsInstalled(): boolean {
   return installedDepth > 0 && installedRealms.length === 0;
 }
@@ -160,8 +160,8 @@ function restoreProperties(guards: readonly Guard[]): void {
 }
 
 /**
- * Runs `body` with the guards or the given realms installed. When calls are nested, the outermost one wins, except that
- * realms override guards. That exception lets a scenario do a profiling run while it draws its faults.
+ * Runs `body` with APIs such as `Date.now` blocked, or simulated if `realms` are given. In nested calls the outer one
+ * wins, except that simulating overrides blocking, so that processes can be profiled while a plan is generated.
  */
 export function withGuards<T>(body: () => T, isStrict = false, realms: readonly Realm[] = []): T {
   if (realms.length > 0 && areGuardsInstalled()) return withoutGuards(() => withGuards(body, isStrict, realms));
@@ -180,7 +180,7 @@ export function withGuards<T>(body: () => T, isStrict = false, realms: readonly 
   }
 }
 
-/** Runs `body` without guards, even during a run. Use this for user callbacks. */
+/** Runs `body` with the real `Date.now`, timers and so on restored, even during a run. Use it for user callbacks. */
 export function withoutGuards<T>(body: () => T): T {
   if (installedDepth === 0) return body();
   // Reset the depth to 0, because `body` may start its own run, which needs to install and remove the guards.
@@ -200,7 +200,7 @@ export function withoutGuards<T>(body: () => T): T {
   }
 }
 
-/** Removes the guards left behind by a run that was forcibly terminated. */
+/** Restores the globals that a forcibly terminated run left patched. */
 export function removeLeftoverGuards(): void {
   const suspended = suspendedRealms;
   suspendedRealms = [];

@@ -19,7 +19,7 @@ function v8(): V8Module | undefined {
   return (globalThis as Platform).process?.getBuiltinModule?.('node:v8') as V8Module | undefined;
 }
 
-/** Read when this module is loaded, because the strict guards forbid `getBuiltinModule`. */
+/** V8's promise hooks. They are looked up at load time, because strict runs forbid `getBuiltinModule`. */
 const promiseHooks = v8()?.promiseHooks;
 
 export function watchPromises(): void {

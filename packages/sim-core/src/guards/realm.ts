@@ -1,8 +1,8 @@
-/** Realms are used instead of guards for programs that call the platform's own clocks and timers. */
+/** Lets programs use globals such as `Date` and `setTimeout` during a run, by simulating them. */
 
 /** Redirects the platform's clocks, timers and randomness to the simulated node that is currently running. */
 export interface Realm {
-  /** Throws if programs can't be run from the current calling context. */
+  /** Throws if a run can't start from here, for example from inside a microtask. */
   checkCaller?(): void;
   install(): void;
   /** Restores the platform's original functions. */

@@ -19,7 +19,7 @@ interface Platform {
 let areModulesTrapped = false;
 let areGlobalsTrapped = false;
 
-/** Traps globals and Node's modules. Call this before importing node programs. */
+/** Wraps nondeterministic globals and Node.js modules so that they throw in runs. Call it before importing programs. */
 export function setTraps(): void {
   trapModules();
   if (areGlobalsTrapped) return;
@@ -46,7 +46,7 @@ export function setTraps(): void {
   }
 }
 
-/** Traps the functions in Node's built-in modules, even if they have already been imported. */
+/** Wraps the functions of modules such as `node:fs` so that they throw in runs, even if already imported. */
 export function trapModules(): void {
   if (areModulesTrapped) return;
   areModulesTrapped = true;

@@ -71,7 +71,7 @@ export class SimHistory implements History {
     return id;
   }
 
-  /** Throws RangeError if the operation is not open. */
+  /** Records an operation's outcome. Throws RangeError if it already ended or belongs to another client. */
   end(client: NodeId, id: OperationId, outcome: Outcome, result: unknown): void {
     const at = this.#open.findIndex((open) => open.id === id);
     const record = this.#open[at];

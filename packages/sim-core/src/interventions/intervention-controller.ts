@@ -32,7 +32,7 @@ export class InterventionController {
   readonly #hasWildcards: boolean;
   /** Keyed by target without the occurrence number, such as `n1>n2 vote`, `n1>n2` or `n1 timer election-timeout`. */
   readonly #occurrences = new Map<string, Occurrences>();
-  /** Names of the interventions that have affected something. */
+  /** The `on` selectors that have matched a message, timer or operation so far. */
   readonly #matched = new Set<string>();
   /** The last skipped operation of each client. */
   readonly #skipped = new Map<string, OperationId>();
@@ -67,7 +67,7 @@ export class InterventionController {
     else occurrences.single.set(Number(on.slice(end + 2)), intervention);
   }
 
-  /** Counts one occurrence. Returns the intervention that affects it, if there is one. */
+  /** Counts one more message, timer or operation with this name, and returns the planned change to it, if any. */
   #next(name: string): Intervention | undefined {
     let occurrences = this.#occurrences.get(name);
     if (occurrences === undefined) {
@@ -122,7 +122,7 @@ export class InterventionController {
     if (this.#next(`${client} operation`) !== undefined) this.#skipped.set(client, operation);
   }
 
-  /** The names of the interventions that haven't matched anything. */
+  /** The `on` selectors, such as `n1>n2 vote #3`, that haven't matched anything. */
   get unmatched(): string[] {
     return this.#interventions.map(({ on }) => on).filter((on) => !this.#matched.has(on));
   }

@@ -5,7 +5,7 @@
  */
 const MILLION = 1_000_000;
 const SIXTEEN_BITS = 65_536;
-/** Probabilities below this need the second comparison. */
+/** Probabilities below this are too small for one 16-bit random number to resolve, so they use two. */
 const FINE_BELOW_PPM = 1_000;
 
 /** The probability that at least one of two independent events occurs. */
@@ -17,7 +17,7 @@ export function isFine(ppm: number): boolean {
   return ppm > 0 && ppm < FINE_BELOW_PPM;
 }
 
-/** Returns the nearest 16-bit threshold, for use without the second comparison. */
+/** Scales a probability to the range 0 to 65,536 and rounds it, for comparison with a 16-bit random number. */
 export function toCoarseThreshold(ppm: number): number {
   return Math.round((ppm * SIXTEEN_BITS) / MILLION);
 }
@@ -27,7 +27,7 @@ export function toThreshold(ppm: number): number {
   return isFine(ppm) ? Math.floor((ppm * SIXTEEN_BITS) / MILLION) : toCoarseThreshold(ppm);
 }
 
-/** Returns the threshold for the second random number, which is used if the first equals its threshold. */
+/** Returns the fraction that `toThreshold` rounds off, scaled to 16 bits. It decides exact ties with the threshold. */
 export function toFraction(ppm: number): number {
   if (!isFine(ppm)) return 0;
   const exact = (ppm * SIXTEEN_BITS) / MILLION;

@@ -94,7 +94,7 @@ export function copyOf(value: unknown): unknown {
   }
 }
 
-/** Avoids spread and `for in`, which are slow with numeric keys or many different object shapes. */
+/** Deep-copies an object. Avoids spread and `for in`, which are slow with numeric keys or many object shapes. */
 function copyOfObject(object: Record<string, unknown>): object {
   const copy: Record<string, unknown> = {};
   const keys = Object.keys(object);

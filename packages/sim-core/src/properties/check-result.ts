@@ -13,9 +13,8 @@ type Locate = () => string | undefined;
 const LANGUAGE_ERRORS = [TypeError, RangeError, ReferenceError, SyntaxError];
 
 /**
- * Runs a check and describes the violation, if any. An invalid result throws, as in `readCheckResult`. An error thrown
- * by the check counts as a violation, unless the check looks for user-visible harm and simply crashed, which proves
- * nothing.
+ * Runs a check and describes the violation, if any. An error thrown by the check counts as a violation. With `isHarm`,
+ * errors such as TypeError are thrown as UnreadableStateError instead, since a crashed check doesn't prove data loss.
  */
 export function runCheck(name: string, check: () => unknown, locate: Locate, isHarm = false): string | undefined {
   let result: unknown;
@@ -25,7 +24,7 @@ export function runCheck(name: string, check: () => unknown, locate: Locate, isH
     if (error instanceof ContractError) throw error;
     if (isHarm && LANGUAGE_ERRORS.some((type) => error instanceof type)) {
       const problem = `the check '${name}' crashed with ${describeThrown(error)}`;
-      throw new UnreadableStateError(`${problem}. To report harm, return false or fail an assertion`, undefined);
+      throw new UnreadableStateError(`${problem}. To report a violation, return false or fail an assertion`, undefined);
     }
     return describeThrown(error);
   }

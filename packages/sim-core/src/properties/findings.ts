@@ -15,7 +15,7 @@ export interface RuleFinding {
   readonly subject: string;
   readonly expected: string;
   readonly seen: string;
-  /** Structured data for the things that `seen` mentions, such as a request. Stories use this instead of the text. */
+  /** Structured data for the things that `seen` mentions, such as a request, so that reports needn't parse the text. */
   readonly about?: readonly TraceFact[] | undefined;
   /** Whether a correct program could also cause this finding. Warnings only fail a run with `failOnWarnings`. */
   readonly isWarning?: boolean;
@@ -33,7 +33,7 @@ export type Severity = (typeof SEVERITIES)[number];
 /** The severity of each rule. Unlisted properties, including a scenario's own checks, count as `wrong-data`. */
 export type Severities = Readonly<Partial<Record<string, Severity>>>;
 
-/** Returns the position in `SEVERITIES`. */
+/** Returns a sort key for a severity. Lower numbers are reported first. */
 export function rankOf(severity: Severity = 'wrong-data'): number {
   return SEVERITIES.indexOf(severity);
 }
@@ -43,10 +43,10 @@ export function severityOf(property: string, severities: Severities = {}): Sever
   return Object.hasOwn(severities, property) ? severities[property] : undefined;
 }
 
-/** A problem that becomes a finding if it persists. The run continues until it clears or its deadline passes. */
+/** A possible problem, such as an unanswered request. The run is extended until it clears or `dueMicros` passes. */
 export interface Suspicion extends RuleFinding {
   readonly node: NodeId;
-  /** The virtual time at which the suspicion becomes a finding. */
+  /** The virtual time at which the problem is reported, if it hasn't cleared by then. */
   readonly dueMicros: Micros;
   /** An earlier rule's finding that would explain this one. If that finding fails the run, this one is omitted. */
   readonly cause?: Pick<RuleFinding, 'rule' | 'subject'> | undefined;
@@ -92,7 +92,7 @@ export function coversTitle(entry: string, title: string): boolean {
   return new RegExp(`^${pattern}$`).test(title);
 }
 
-/** Whether two titles match apart from masked text. Machines with different `.env` files mask different words. */
+/** Whether two titles match, treating redacted text (`***`) as a wildcard. Redaction depends on the local `.env`. */
 export function mayBeSameTitle(left: string, right: string): boolean {
   const covers = (masked: string, title: string): boolean =>
     new RegExp(`^${masked.replaceAll(/\*+|[^\w ]/g, (part) => (part[0] === '*' ? '.+' : `\\${part}`))}$`).test(title);

@@ -5,7 +5,7 @@
 import type { NodeId } from '../values/ids.ts';
 import type { Micros } from '../values/time.ts';
 
-/** The wording that reports use for each kind of harm. */
+/** The kinds of user-visible failure, with the wording that reports use for each. */
 export const HARMS = {
   loss: { description: 'data is lost', verdict: 'This loses data' },
   disagreement: { description: 'nodes disagree on data', verdict: 'This lets nodes disagree on data' },
@@ -22,7 +22,7 @@ export type Harm = keyof typeof HARMS;
 /** Maps property names to the user-visible harm that violating them causes, such as data loss. */
 export type Harms = Readonly<Record<string, Harm>>;
 
-/** An event that violated an internal invariant, in a run that only checks for user-visible harm. */
+/** An internal invariant violation that was recorded but didn't stop the run, because `onlyHarm` was set. */
 export interface BrokenRule {
   readonly rule: string;
   /** The first node involved in the violation, falling back to the event's node, or -1 if there is neither. */
@@ -31,5 +31,5 @@ export interface BrokenRule {
   readonly atMicros: Micros;
 }
 
-/** Coverage name prefix for the first broken rule that an observer reports in a run that only checks for harm. */
+/** Coverage prefix for the first invariant violation that an `onlyHarm` run continued past. */
 export const IGNORED = 'ignored/';

@@ -16,7 +16,7 @@ import type { Micros } from '../values/time.ts';
 import type { Tracer } from '../trace/tracer.ts';
 import { ContractError } from '../validation/contract-error.ts';
 
-/** A plan's liveness phase, as plain JSON. */
+/** The final phase of a run, in which some nodes are healed and must make progress while the rest stay faulty. */
 export interface LivenessPhase {
   readonly atMicros: Micros;
   /** How long the healed nodes have to make progress, measured from the start of the phase. */
@@ -29,8 +29,8 @@ export interface LivenessCore {
   /** The nodes that are healed, including the links between them. */
   readonly members: readonly NodeId[];
   /**
-   * Members whose links to all other nodes are also healed, because a client may need a healthy node outside the core
-   * to make progress.
+   * The client nodes among `members`. Their links to all nodes are healed, because a client may need a working server
+   * that isn't a member.
    */
   readonly clients: readonly NodeId[];
 }
@@ -41,15 +41,13 @@ export interface LivenessDemand {
   readonly property: string;
   /** Description of the condition that must hold. */
   readonly expected: string;
-  /**
-   * Whether some seeds are expected to include the phase. If so, a campaign can't pass until one does. Default: false.
-   */
+  /** Whether some seeds should have a liveness phase. If so, a campaign can't pass until one does. Default: false. */
   readonly isDrawn?: boolean;
   /** Chooses nodes that can make progress on their own, such as the clients and a quorum with all acknowledged data. */
   chooseCore(view: WorldView, random: RandomStream): LivenessCore;
   /** Called when the phase starts. Returns plain data to pass to `check`, such as the progress so far. */
   begin?(view: WorldView, core: LivenessCore): unknown;
-  /** Describes what is wrong, or returns undefined if the property holds. Null if the run only checks for harm. */
+  /** Describes what is wrong, or returns undefined if the property holds. Null if `onlyHarm` turns the check off. */
   readonly check: ((view: WorldView, core: LivenessCore, begun: any) => string | undefined) | null;
 }
 
@@ -70,7 +68,7 @@ const BEGIN = 0;
 const CHECK = 1;
 
 export class Liveness {
-  /** The phase as planned. Contains the core once it is chosen. */
+  /** The phase's settings from the plan. Its `core` is filled in once the nodes to heal are chosen. */
   phase: LivenessPhase;
   #begun: unknown = undefined;
   readonly #demand: LivenessDemand;

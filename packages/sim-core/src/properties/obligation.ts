@@ -6,28 +6,28 @@ import type { Rule } from './rules.ts';
 
 export interface Obligation {
   readonly rule: Rule;
-  /** The name of the node, fault, role or check. Disabling `RULE:SUBJECT` waives just this obligation. */
+  /** The node, fault, role or check that must be tested. Disabling `RULE:SUBJECT` exempts just this one. */
   readonly subject?: string | undefined;
-  /** Explains what is missing and how to fix it. Undefined if the obligation is met. */
+  /** Explains what wasn't tested and how to fix that. Undefined if it was tested. */
   readonly missing: string | undefined;
-  /** A short label for what is missing, such as `the role leader`. Only set if more seeds could meet the obligation. */
+  /** A short label for the untested item, such as `the role leader`. Only set if more seeds could cover it. */
   readonly pending?: string | undefined;
   /** Whether the rest of the system can still be tested. If so, the campaign continues past the fault-free run. */
   readonly isIsolated?: boolean;
-  /** The nodes whose output may explain why the obligation wasn't met. */
+  /** The nodes whose output may explain why this went untested. */
   readonly nodes?: readonly string[];
 }
 
-/** Something that the scenario declares, but that was neither tested nor waived. */
+/** A part of the scenario, such as a check or a fault, that should have been tested but wasn't. */
 export interface Gap {
   readonly rule: Rule;
-  /** See `Obligation.subject`. */
+  /** The name of the untested node, fault, role or check. */
   readonly subject?: string;
   /** Explains what was not tested and how to fix that. */
   readonly text: string;
-  /** See `Obligation.pending`. */
+  /** A short label for the untested item, such as `the role leader`. Only set if more seeds could cover it. */
   readonly pending?: string;
-  /** See `Obligation.isIsolated`. */
+  /** Whether the rest of the system can still be tested. */
   readonly isIsolated?: boolean;
   /** The last lines of output from each node involved. */
   readonly output?: Readonly<Record<string, readonly string[]>>;

@@ -144,7 +144,7 @@ export interface Deadline {
   readonly atMicros: Micros;
   /** Description of the condition that must hold. */
   readonly expected: string;
-  /** The data involved in a violation, such as a query's tables. Stories give priority to related events. */
+  /** The data that the check reads, such as a query's tables. Failure reports favor events that touch it. */
   readonly about?: readonly TraceFact[] | undefined;
   /** Whether there is anything to check, such as an operation in the history. Default: true. */
   readonly applies?: (view: WorldView) => boolean;
@@ -158,7 +158,7 @@ export interface Deadline {
     /** Describes the finding, or returns undefined to report an ordinary violation of `property`. */
     readonly describe: (view: WorldView) => Pick<RuleFinding, 'subject' | 'expected' | 'endsRun'> | undefined;
   };
-  /** Whether the deadline only becomes an event when it is missed. Set this if an observer already counts the check. */
+  /** Whether to omit the check from the run's events unless it fails. Set this if an observer already counts it. */
   readonly isEventOnlyIfMissed?: boolean;
 }
 

@@ -42,5 +42,5 @@ export const UNREACHED_TIMER = 'unreached-timer/';
 
 /** Coverage prefix for an uncaught error that the scenario allows. The rest of the name describes the error. */
 export const ALLOWED_ERROR = 'allowed-error/';
-/** Coverage prefix for a check that only passed in overtime, as in `recovered/12s/all are done`. */
+/** Coverage prefix for a check that passed only after its deadline, as in `recovered/12s/<name of the check>`. */
 export const RECOVERED = 'recovered/';

@@ -39,12 +39,12 @@ const SCALE = 65_536;
 const EXPONENTIAL: readonly number[] = Array.from({ length: STEPS }, (_, i) =>
   Math.round(minusLogOneMinus(i / STEPS) * SCALE),
 );
-/** ln 256, in units of 1/65,536. Shifts the table for the tail. */
+/** ln 256, in units of 1/65,536. Adding it to the exponential table gives the top 1/256 of the distribution. */
 const EXPONENTIAL_ROUND = 363_409;
 
-/** (1 - i/256)^(-1/2), in units of 1/65,536. IEEE 754 defines the exact result of square roots. */
+/** Pareto quantiles, (1 - i/256)^(-1/2), in units of 1/65,536. `Math.sqrt` gives the same result everywhere. */
 const PARETO: readonly number[] = Array.from({ length: STEPS }, (_, i) => Math.round(SCALE / Math.sqrt(1 - i / STEPS)));
-/** 256^(1/2). Scales the table for the tail. */
+/** The square root of 256. Multiplying the Pareto table by it gives the top 1/256 of the distribution. */
 const PARETO_ROUND = 16;
 
 /** Returns -ln(1 - x), the sum of x^k / k. */
@@ -59,7 +59,7 @@ function minusLogOneMinus(x: number): number {
   return sum;
 }
 
-/** `fraction` is in units of 1/65,536. */
+/** Interpolates linearly between `table[index]` and the next entry. `fraction` is in units of 1/65,536. */
 function interpolate(table: readonly number[], index: number, fraction: number): number {
   const low = table[index] as number;
   return low + Math.floor((((table[index + 1] as number) - low) * fraction) / SCALE);

@@ -23,9 +23,7 @@ function rootState(seed: string): StreamState {
   return recent.state;
 }
 
-/**
- * Caches the last root state, because seedrandom is slow to initialize and each run needs it for both plan and world.
- */
+/** Caches the last seed's hash, because seedrandom is slow to initialize and each run needs the hash twice. */
 let recent: { readonly seed: string; readonly state: StreamState } | undefined;
 
 /** Returns the high byte of each character, or an empty string if all are 0. */
@@ -34,7 +32,7 @@ function highBytes(text: string): string {
   return bytes.every((byte) => byte === 0) ? '' : String.fromCharCode(...bytes);
 }
 
-/** Hashes a name into the root state. Uses four lanes that feed each other, and the finalizer of MurmurHash3. */
+/** Derives a stream's initial state from the seed's hash and the stream's name. */
 function deriveState(root: StreamState, name: string): StreamState {
   let [a, b, c, d] = root as [number, number, number, number];
   for (let i = 0; i < name.length; i += 1) {
@@ -92,7 +90,7 @@ export class SeededStreams implements RandomStreams {
     return new Stream(deriveState(this.#root, name));
   }
 
-  /** Returns a fresh stream based on the original seed. Use it for values that are recomputed rather than stored. */
+  /** Returns a fresh stream that ignores `reseed`, so that a value drawn from it can be recomputed at any time. */
   fromOriginalSeed(name: string): Stream {
     return new Stream(deriveState(this.#firstRoot, name));
   }

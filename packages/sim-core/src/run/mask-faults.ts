@@ -1,4 +1,4 @@
-/** Masks the calls that a failed run's faults name, because its plan ends up in a failure file. */
+/** Redacts credentials, such as a token in a URL path, from a run's faults before they are saved in a failure file. */
 import type { Fault } from '../faults/fault.ts';
 import { maskName } from '../trace/masked-names.ts';
 import type { Secrets } from '../trace/secrets.ts';

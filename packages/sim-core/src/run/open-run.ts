@@ -11,7 +11,7 @@ import type { RunReport } from './run.ts';
 import type { Plan, Scenario } from './scenario.ts';
 import type { Micros } from '../values/time.ts';
 
-/** Methods throw the same errors as `runSeed`, and do nothing after a violation. Always call `dispose` when done. */
+/** A run that its caller advances step by step. Methods do nothing after a violation. Call `dispose` when done. */
 export class OpenRun {
   readonly #world: World;
 

@@ -1,4 +1,4 @@
-/** Lets any thread report slow scenario setup, which sends no heartbeats, so that tools can explain the wait. */
+/** Lets any thread announce slow setup work, such as running migrations, so that the CLI can explain the wait. */
 import { withoutGuards } from '../guards/guards.ts';
 
 const CHANNEL = 'barksim/preparations';

@@ -70,12 +70,12 @@ interface EndedRun {
 }
 
 /**
- * The optimizations that proved unsafe (see `shortcuts.ts`). Keyed by scenario name, because searches such as shrinking
- * run modified scenario copies.
+ * For each scenario, the optional work that turned out to be needed (see `shortcuts.ts`). Keyed by name, because the
+ * shrinker runs modified copies of a scenario.
  */
 const ruledOutShortcuts = new Map<string, Set<Shortcut>>();
 
-/** Runs a seed, retrying if a shortcut fails. A scenario's first run uses no shortcuts and detects most unsafe ones. */
+/** Runs a seed while skipping optional work, such as stack traces, and reruns it if that work is needed after all. */
 function runWithShortcuts(source: WorldSource, options: RunOptions): EndedRun {
   const { trace, peek, lastEvents = 0, strict = false, handlers = 'direct' } = options;
   const isWatched = (trace ?? peek) !== undefined || lastEvents > 0 || strict || handlers !== 'direct';
@@ -126,8 +126,8 @@ function runToEnd(source: WorldSource, options: RunOptions, shortcuts: RunShortc
 }
 
 /**
- * Runs up to `maxEvents` events. With `checksEnd`, waiting for recovery may take more events, because a missed deadline
- * is reported at the event where it first failed.
+ * Runs up to `maxEvents` events. With `checksEnd`, a run that has missed a deadline continues past the limit, to find
+ * out whether it recovers.
  */
 function runEvents(world: World, untilMicros: Micros, maxEvents: number, checksEnd = true): void {
   while (world.eventCount < maxEvents || (checksEnd && world.overtime.isRunning))
@@ -159,15 +159,15 @@ function linesUpToViolation(
   return earlier.lines();
 }
 
-/** Runs `body`, which steps the world, with guards installed. See `reportExceptions` for how errors are handled. */
+/** Runs `body`, which executes events, without real clocks or timers. Returns a handler's exception, if one threw. */
 export function execute(world: World, body: () => void): unknown {
   return watchHandlers(world, () => withGuards(() => reportExceptions(world, body), world.strict, world.realms));
 }
 
 /**
- * Runs `body`. If a handler throws, records a violation and returns the exception. Other exceptions, such as an
- * observer's, are harness errors and are rethrown. There are two cases that make the run inconclusive instead: any such
- * exception after an ignored rule was broken, and unreadable state after a fault.
+ * Runs `body`. If a handler throws, records a violation and returns the exception. Other exceptions, such as a check's,
+ * are rethrown. If corrupt node state could explain one (after a fault, or after an invariant violation that `onlyHarm`
+ * ignored), the run becomes inconclusive instead.
  */
 export function reportExceptions(world: World, body: () => void): unknown {
   try {
@@ -206,9 +206,7 @@ export function reportExceptions(world: World, body: () => void): unknown {
 
 const TRACE_BATCH = 256;
 
-/**
- * Forwards trace lines in batches, because removing the guards for every line would cost more than the event itself.
- */
+/** Forwards trace lines in batches. The callback needs the real globals, and restoring them per line is too slow. */
 class TraceBatches {
   readonly #sink: (line: TraceLine) => void;
   readonly #secrets: () => World['secrets'];
@@ -249,14 +247,14 @@ function joinSinks(
   };
 }
 
-/** Converts a violation for the report. Masks it again, because the run may have revealed more secrets since. */
+/** Converts a violation for the report. Redacts it again, because the run may have found more secrets since. */
 export function reportViolation({ nodes, secrets }: World, violation: Violation): ReportedViolation {
   const { expected, seen, about } = violation;
   const texts = secrets.mask({ expected, seen, ...(about && { about }) });
   return { ...violation, ...texts, nodes: violation.nodes.map((id) => (nodes[id] as SimNode).name) };
 }
 
-/** Returns a finished run's plan, with roles resolved to nodes, and triggers and rounds replaced by their faults. */
+/** Returns a finished run's plan with every fault pinned to concrete nodes and times, so that it can be replayed. */
 export function resolvedPlan(given: Plan, { faults, liveness }: World): Plan {
   const { triggers = [], rounds, ...plan } = withoutServerRecordings(given);
   const phase = liveness === null ? {} : { liveness: liveness.phase };
@@ -297,8 +295,8 @@ function faultCoverage({ faults, fired }: FaultController, coverage: ReadonlyMap
 }
 
 /**
- * Returns the server recordings to save with a failure. It's all or nothing, because recordings can't be masked and a
- * replay can't use just some of them.
+ * Returns the server recordings to save with a failure, or none if any contains a `.env` secret. Redacting a recording
+ * or omitting only some would break the replay.
  */
 function reportRecordings(
   world: World,

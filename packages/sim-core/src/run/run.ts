@@ -27,15 +27,15 @@ export interface RunOptions {
   readonly checksEnd?: boolean;
   /** Stops waiting for recovery early if the run is heading for the same violation as an earlier run. */
   readonly shortOvertime?: ShortOvertime;
-  /** Id of a known bug to plant. */
+  /** The id of a known bug to turn on, as with `--bug`. */
   readonly bug?: string;
   /** Runs this plan instead of drawing one from the seed. */
   readonly plan?: Plan;
   /** The title of the finding to report first. Overrides `plan.focus`. */
   readonly focus?: string;
-  /** Ends the run as soon as a built-in rule reports the `focus` finding. */
+  /** Ends the run as soon as a built-in rule reports the finding whose title is given in the `focus` option. */
   readonly endsAtFocus?: boolean;
-  /** Adds a liveness phase if the plan doesn't already have one. */
+  /** Ends the run by healing some nodes and checking that they make progress, even if the seed normally wouldn't. */
   readonly liveness?: boolean;
   /**
    * Continues past violated internal invariants, and only fails on user-visible harm such as data loss. An exception in
@@ -113,7 +113,7 @@ export interface RunReport {
   readonly plan: Plan;
   /** Each real server's recorded replies, keyed by node. Only set after a violation or with `savesServerRecordings`. */
   readonly serverRecordings?: Readonly<Record<string, string>>;
-  /** The nodes whose server recordings contain a credential. Recordings are not masked. */
+  /** The nodes whose recorded server replies contain a credential. Unlike reports, recordings aren't redacted. */
   readonly recordingsWithCredentials?: readonly string[];
   /**
    * The nodes whose recordings contain a private value, such as a `.env` secret. If set, all recordings are omitted.
@@ -126,7 +126,7 @@ export interface RunReport {
   readonly faultOutcomes: readonly FaultOutcome[];
   /** The calls that were hit by a `call-fault`, in order. */
   readonly affectedCalls: readonly AffectedCall[];
-  /** The interventions that never matched anything, for example because the program now sends fewer messages. */
+  /** The selectors in `plan.interventions` that matched nothing, for example because a message is no longer sent. */
   readonly unmatchedInterventions: readonly string[];
   /** The trace lines of the last events, up to the violation if there is one. */
   readonly lastEvents: readonly TraceLine[];

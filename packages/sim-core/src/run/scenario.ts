@@ -34,16 +34,14 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   readonly settings: Settings;
   readonly faults: readonly Fault[];
   /**
-   * Triggers that add faults during the run. In the report's plan, they move to `drawn` and their faults to `faults`.
+   * Rules that start faults in reaction to events. In a report's plan, they are replaced by the faults they started.
    */
   readonly triggers?: readonly Trigger[];
   /**
    * Settings for fault rounds, which repeatedly repartition the cluster. A plan can't have both triggers and rounds.
    */
   readonly rounds?: Rounds;
-  /**
-   * The original faults, triggers and rounds that produced `faults`. Runs ignore this, but the shrinker starts from it.
-   */
+  /** The fault settings from before the run turned its triggers into timed faults. Only used to derive new plans. */
   readonly drawn?: {
     readonly faults: readonly Fault[];
     readonly triggers: readonly Trigger[];
@@ -53,22 +51,22 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   readonly clientMix?: ClientMix;
   /** Whether the run ignores internal invariants and only checks for user-visible harm, such as data loss. */
   readonly onlyHarm?: boolean;
-  /** The new size of each group that the shrinker made smaller. */
+  /** The number of nodes in each node group that the shrinker made smaller. */
   readonly nodeCounts?: Readonly<Record<string, number>>;
   /** Overrides the time by which all faults must end. The shrinker may set this. */
   readonly faultsEndMicros?: Micros;
   /** The title of the violation to report first if there are several. It doesn't affect the run. */
   readonly focus?: string;
   /**
-   * The senders and message types that form long message chains even without faults, such as `follower fetch`. Used by
-   * the `run/exchanges-end` rule. Absent if there is no representative profiling run.
+   * The senders and message types that loop nonstop even without faults, such as `follower fetch`. The
+   * `run/exchanges-end` rule doesn't report these as endless loops. Absent if they weren't measured.
    */
   readonly busyRoutes?: readonly string[];
   /** True for the `no-faults` seed. */
   readonly drawsNoFaults?: boolean;
   /**
-   * Overrides the run's seed. Set if the plan embeds results from other runs of this seed for comparison. Such a plan
-   * is never shrunk, because those results would no longer apply.
+   * A seed to use instead of the run's own. Set if the plan embeds expected results from other runs with this seed, as
+   * with `serialRuns`. Such a plan is never shrunk, because those results would no longer apply.
    */
   readonly sharedSeed?: string;
   /** Set by `barksim explore`, where checks see states in no particular order. */
@@ -120,7 +118,7 @@ export interface PlantedBug {
   readonly source: string;
   /** The properties that should catch the bug. One of them must be the first to fail. */
   readonly expectedProperties: readonly string[];
-  /** Names of the protocol rules that the bug replaces. Empty if it wraps the program instead. */
+  /** The names of the protocol's functions that the bug overrides. Empty if it wraps the whole program instead. */
   readonly replaces: readonly string[];
   /** The faults and features required to expose the bug, if any. */
   readonly needs: readonly string[];
@@ -203,18 +201,18 @@ export interface Scenario extends FindingPolicy {
   readonly extension?: Extension | undefined;
   /** Does slow setup, such as migrations, ahead of the first run. It doesn't count toward a run's time limit. */
   prepare?(): void;
-  /** Holds the scenario's profile. Set if plans depend on measurements from a fault-free run. */
+  /** Measures the system in a fault-free run and caches the result. Set if fault generation needs that data. */
   readonly learning?: Learning;
   /** Generates a plan without running anything. Call `learning.learn` first. */
   draw(streams: RandomStreams, purpose?: DrawPurpose): Plan;
-  /** Generates just the settings and inputs, which doesn't require a profile. By default, they come from `draw`. */
+  /** Like `draw`, but only generates the settings and inputs, so it needs no profiling run. Default: calls `draw`. */
   drawSettings?(streams: RandomStreams): Pick<Plan, 'settings' | 'inputs'>;
   /**
    * Generates the plan for the `no-faults` seed, which campaigns run first. It only includes faults that are part of
    * every run. Default: the settings from `draw`, with no faults.
    */
   drawWithoutFaults?(streams: RandomStreams): Plan;
-  /** Returns the limits for fault rounds in runs derived from this plan, or undefined if rounds aren't allowed. */
+  /** Returns the nodes, fault kinds and times that a search may use to add faults to this plan, if it may add any. */
   roundScopeOf?(plan: Plan): RoundScope | undefined;
   /** Adds a liveness phase to a plan. Absent if the scenario doesn't support one. */
   readonly withLiveness?: ((plan: Plan, streams: RandomStreams) => Plan) | undefined;
@@ -235,7 +233,7 @@ export interface Scenario extends FindingPolicy {
   exploreScope?(): ExploreScope;
   /** Builds the world specification for a plan. Throws if `bugId` is not in `bugs`. */
   build(plan: Plan, bugId?: string): WorldSpec;
-  /** Creates the mask that hides credentials in a run's output. Without it, nothing is masked. */
+  /** Creates the filter that redacts credentials from a run's output. Without it, nothing is redacted. */
   readonly createMask?: CreateMask;
 }
 
@@ -252,14 +250,14 @@ export interface DeclaredFaults {
   readonly roles: readonly string[];
 }
 
-/** Returns the names used to waive explicitly listed faults, such as `crash #2` for the second crash. */
+/** Names each handwritten fault for use in `rules.disable`, such as `crash #2` for the second crash. */
 export function namesOfWritten(written: readonly Fault[]): string[] {
   return written.map(
     ({ kind }, at) => `${kind} #${written.slice(0, at + 1).filter((each) => each.kind === kind).length}`,
   );
 }
 
-/** Computes and caches a scenario's profile. All copies of a scenario share this object. */
+/** Measures a scenario in a fault-free run and caches the result. All copies of a scenario share this object. */
 export interface Learning {
   /** The cached profile, or undefined until `learn` computes it. You can also assign one from another thread. */
   profile: Profile | undefined;
@@ -303,19 +301,19 @@ export interface Extension {
   readonly namedSeeds?: NamedSeeds | undefined;
 }
 
-/** Seeds that have names instead of numbers. Their plans come from a search over other runs, not from random draws. */
+/** Seeds such as `trial-3`, which stand for systematically chosen test cases instead of random plans. */
 export interface NamedSeeds {
   /** The first seed's name. Names have the form `word-number`. */
   readonly first: string;
   /** Returns all the seeds, in the order in which they run. */
   list(scenario: Scenario, run: RunPlan): NamedGroup[];
-  /** Returns the report of the run that the search found, with default options. Returns undefined for other seeds. */
+  /** Runs the test case that `seed` names and returns its report. Returns undefined if it isn't one of these seeds. */
   search(scenario: Scenario, seed: string, run?: RunPlan): RunReport | undefined;
-  /** Refreshes the comparison results in a plan with a `sharedSeed`, using the current code. */
+  /** Recomputes the expected results that are embedded in a saved plan, using the current code. */
   renew(scenario: Scenario, plan: Plan): Plan;
 }
 
-/** A group of named seeds whose searches reuse each other's runs. */
+/** Named seeds, such as `trial-3`, that should run together because they reuse each other's results. */
 export interface NamedGroup {
   readonly seeds: readonly string[];
   /**
@@ -325,46 +323,46 @@ export interface NamedGroup {
   readonly turn: 'before' | 'after' | 'deferred';
 }
 
-/** Executes one run for a search, subject to the campaign's limits. */
+/** Runs a plan on behalf of `NamedSeeds`, under the campaign's time limit. */
 export type RunPlan = (scenario: Scenario, plan: Plan) => RunReport;
 
 /** Functions that list what a campaign must test in order to pass. They may omit anything already tested. */
 export interface Obligations {
   /**
-   * The obligations of the fault-free run. Only the first function that finds a gap is reported, because later gaps
-   * tend to be consequences.
+   * Functions that list what the fault-free run failed to test. Only the first one that finds anything is reported,
+   * because later problems tend to be consequences.
    */
   readonly ofFirstRun: readonly RunObligations[];
   /**
-   * Lists the obligations of a run with faults. Faults could explain a gap, so the fault-free run has to confirm it.
+   * Lists what a run with faults failed to test. The faults may be to blame, so the fault-free run has to confirm it.
    */
   ofRunWithFaults?(report: RunReport): readonly Obligation[];
-  /** Checks the totals across all runs in a campaign. */
+  /** Lists what a whole campaign failed to test, given the totals of its runs. */
   ofCampaign(tested: Tested): readonly Obligation[];
 }
 
-/** Lists the obligations for a run with no faults or violations. `runAgain` repeats the run with extra options. */
+/** Lists what a passing, fault-free run should have tested. `runAgain` repeats the run with extra options. */
 export type RunObligations = (
   report: RunReport,
   runAgain: (options: RunOptions) => RunReport,
   scenario: Scenario,
 ) => readonly Obligation[];
 
-/** A node's scheduled work, stored as a list in the plan. The shrinker can remove or reschedule any item. */
+/** Gives the shrinker access to a plan's workload steps, so that it can remove or reschedule them. */
 export interface PlannedWork<Item extends WorkItem = WorkItem> {
   /** The name of the node that does the work. */
   readonly node: string;
-  /** Returns the items in chronological order. */
+  /** Returns the plan's workload steps in chronological order. */
   itemsOf(plan: Plan): readonly Item[];
-  /** Returns the plan fields to override in order to replace the items. */
+  /** Returns the plan fields to override in order to run `items` as the workload. */
   replaceItems(plan: Plan, items: readonly Item[]): Partial<Plan>;
-  /** Returns metrics for the items' complexity, most important first. Smaller is simpler. */
+  /** Returns measures of a workload's complexity, most important first. Smaller is simpler. */
   sizesOf(items: readonly Item[]): readonly number[];
-  /** Removes entire categories of items. The shrinker tries this before it removes faults. */
+  /** Yields workloads with all steps of one kind removed. */
   removeCategories(items: readonly Item[]): SimplerItems<Item>;
-  /** Simplifies the items that cannot be removed. */
+  /** Yields workloads in which individual steps are simplified rather than removed. */
   simplify(items: readonly Item[]): SimplerItems<Item>;
-  /** Returns variants of the list in which items overlap in time, since those may fail even without faults. */
+  /** Returns variants of a workload whose steps run concurrently, since those may fail even without faults. */
   overlap(items: readonly Item[]): readonly (readonly Item[])[];
 }
 

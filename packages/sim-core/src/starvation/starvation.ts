@@ -8,11 +8,11 @@ import type { TraceLine } from '../trace/trace-line.ts';
 import { findCycle } from './cycle.ts';
 
 export interface Starvation {
-  /** Messages to or from the core that were sent repeatedly but never arrived, grouped by link and type. */
+  /** Messages to or from healed nodes that were sent repeatedly but never arrived, grouped by link and type. */
   readonly undelivered: readonly UndeliveredMessages[];
-  /** Pending timers on core nodes, limited to types that haven't fired since the phase started. */
+  /** Pending timers on healed nodes, limited to types that haven't fired since the nodes were healed. */
   readonly unfired: readonly UnfiredTimer[];
-  /** Core nodes that keep repeating the same steps. */
+  /** Healed nodes that keep handling the same sequence of messages and timers. */
   readonly cycles: readonly NodeCycle[];
 }
 
@@ -58,7 +58,7 @@ interface Step {
 }
 
 export class StarvationWatch {
-  /** Names of the core's nodes. Undefined before the liveness phase. */
+  /** The names of the nodes that were healed for the liveness check, or undefined until then. */
   #core: readonly string[] | undefined = undefined;
   readonly #traffic = new Map<string, Traffic>();
   readonly #fired = new Set<string>();
@@ -111,7 +111,7 @@ export class StarvationWatch {
     if (steps.length > 2 * STEPS_KEPT) steps.splice(0, STEPS_KEPT);
   }
 
-  /** Call this at the end of the run. Returns undefined if the liveness phase never started. */
+  /** Summarizes why the healed nodes made no progress. Returns undefined if the liveness phase never started. */
   conclude(nodes: readonly SimNode[], nowMicros: Micros): Starvation | undefined {
     const core = this.#core;
     if (core === undefined) return undefined;
@@ -125,7 +125,7 @@ export class StarvationWatch {
     };
   }
 
-  /** Lists undelivered messages, starting with links inside the core, since those are supposed to be healthy. */
+  /** Lists undelivered messages, starting with those between healed nodes, whose links are supposed to work. */
   #undelivered(core: readonly string[]): UndeliveredMessages[] {
     const found: UndeliveredMessages[] = [];
     for (const [key, { sent, delivered, drops }] of this.#traffic) {

@@ -33,7 +33,7 @@ const DISK_METHODS = {
 export class AccessTracker extends ImmerRunner {
   readonly #world: World;
   #accesses = noAccesses();
-  /** The event that requested each notification. */
+  /** Maps each timer passed to `whenDurable` to the index of the event that passed it. */
   readonly #askers = new WeakMap<Typed, number>();
 
   constructor(world: World) {

@@ -21,8 +21,8 @@ export interface Cause {
   /** The event's trace line, without its data. Undefined for the start of the run. */
   readonly header: TraceLine | undefined;
   /**
-   * The name of the message or timer in interventions, such as `n1>n2 vote #3`. Undefined if no intervention can affect
-   * it, or if the world does not count occurrences.
+   * A selector for the message or timer, such as `n1>n2 vote #3`, for use in `plan.interventions`. Undefined if it
+   * can't be targeted, or without the `countsOccurrences` option.
    */
   readonly on?: string | undefined;
 }
@@ -53,7 +53,7 @@ export class CauseFinder {
   readonly #sends = new WeakMap<object, Sent[]>();
   /** The event that set each timer, by node and slot. */
   readonly #timers = new Map<string, Origin>();
-  /** The event that requested each notification. */
+  /** Maps each timer passed to `whenDurable` to the index of the event that passed it. */
   readonly #notifications = new WeakMap<object, number>();
   /** The event that started the last sync of each node. */
   readonly #syncs = new Map<string, number>();
@@ -61,7 +61,7 @@ export class CauseFinder {
    * The last event at each monotonic clock reading, keyed by node and time. Only kept for node kinds with `whenSet`.
    */
   readonly #moments = new Map<string, number>();
-  /** The headers of all events so far, by index. */
+  /** The first trace line of each event so far, by event index. */
   readonly #headers: (TraceLine | undefined)[] = [undefined];
 
   /** Must be called before any node in the world boots. */

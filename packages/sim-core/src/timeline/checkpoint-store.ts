@@ -8,7 +8,7 @@ import { saveWorld, type Checkpoint } from './checkpoint.ts';
 /** The default limit on the total size of all checkpoints. */
 const MAX_BYTES = 64_000_000;
 
-/** Loading this many bytes costs about as much as executing one event. This sets the minimum useful spacing. */
+/** Loading this many bytes of a checkpoint costs about as much as one event, so large ones are spaced further apart. */
 const BYTES_PER_EVENT = 50;
 
 export class CheckpointStore {

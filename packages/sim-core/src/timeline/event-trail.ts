@@ -54,7 +54,7 @@ export interface EventTrail {
   readonly fingerprint: string;
   /** `pass`, `violation of ...`, or the error that ended the run. */
   readonly ending: string;
-  /** The events in the window. */
+  /** Full details for the events in the requested range. */
   readonly events: readonly TrailEvent[];
   /** Source locations in processes that may cause nondeterminism, each with an explanation. */
   readonly suspects: readonly string[];
@@ -65,7 +65,7 @@ export type EventTrailOptions = Pick<RunOptions, 'plan' | 'bug' | 'untilMicros' 
 /** The maximum number of events to record, which limits memory use. */
 const MAX_EVENTS = 500_000;
 
-/** Runs a seed in strict mode and records its trail. Errors end the trail and are returned rather than thrown. */
+/** Runs a seed in strict mode and records a hash of each event. An error is returned in `ending`, not thrown. */
 export function recordTrail(
   scenario: Scenario,
   seed: string,

@@ -74,7 +74,7 @@ export class Repetition {
     return new DivergenceError(`${differing} differs when the run is repeated. ${advice}`);
   }
 
-  /** Reports the violation after the last event of the run. */
+  /** If a re-execution has reached the last event, records the original violation, since it runs without checks. */
   repeatViolation(world: World): void {
     const { ending } = this.#first;
     if (ending === null || world.eventCount < this.#totalEvents) return;

@@ -1,7 +1,7 @@
 /** Records which parts of a state are read, by wrapping each accessed object in a Proxy. */
 import type { StatePath } from './state-path.ts';
 
-/** Reading more than this many parts of a value counts as reading the whole value. */
+/** Reading more than this many of an object's fields or elements counts as reading the whole object. */
 const MAX_PARTS = 8;
 
 /** Immer reads this key when it copies a draft, for example into a message. */

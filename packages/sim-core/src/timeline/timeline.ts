@@ -73,9 +73,7 @@ export interface TimelineEvent {
 /** How many events `headers` and `findPrevious` execute per batch. */
 const CHUNK_SIZE = 2_000;
 
-/**
- * Turns triggers and rounds into timed faults by running the plan once. Checkpoints and plan edits need fixed times.
- */
+/** Runs the plan once to give its event-triggered faults fixed times, which checkpoints and plan edits need. */
 function withTimedFaults(source: WorldSource, { listener: _listener, ...options }: TimelineOptions): WorldSource {
   const { scenario, seed, plan: given } = source;
   if ((given.triggers ?? given.rounds) === undefined) return source;
@@ -101,7 +99,7 @@ export class Timeline {
   readonly violation: ReportedViolation | undefined;
   /** The exception that ended the run, if a handler threw one. Credentials in it are not masked. */
   readonly exception: unknown;
-  /** In a run that only checks for harm, every violation of the first rule that was broken. */
+  /** If `onlyHarm` let the run continue past invariant violations, each violation of the first invariant to fail. */
   readonly firstRuleBreaks: readonly BrokenRule[];
   readonly fingerprint: string;
   readonly #source: WorldSource;

@@ -12,7 +12,7 @@ export interface TraceFact {
   readonly type: string;
 }
 
-/** Attached to a `note` when a `call-fault` hits one of the node's calls. */
+/** Structured trace data for a `call-fault` that hit one of a node's calls. */
 export interface CallFaultFact extends Pick<Call, 'kind' | 'medium' | 'receiver'> {
   readonly type: 'call-fault';
   readonly action: CallAction;
@@ -21,11 +21,11 @@ export interface CallFaultFact extends Pick<Call, 'kind' | 'medium' | 'receiver'
   readonly code?: number;
   /** The node that loses power, for the `crash-callee` action. */
   readonly callee?: string;
-  /** The kind of call that releases the held call. */
+  /** For the `hold` action, the kind of call that must start before the delayed call can continue. */
   readonly awaits: string;
 }
 
-/** Attached to a `note` about output or an error from a specific line of user code. */
+/** Structured trace data for output or an error that came from a specific line of user code. */
 export interface PlacedNote {
   readonly type: 'placed-note';
   /** The note's text, without the source location. */
@@ -35,7 +35,7 @@ export interface PlacedNote {
   readonly problem?: string;
 }
 
-/** Attached to an `exit` line when a program exits on its own or fails to catch a disk error. */
+/** Structured trace data for a program that exited on its own or failed to catch a disk error. */
 export type ProgramEndFact =
   | { readonly type: 'exit'; readonly code: number }
   | { readonly type: 'disk-error'; readonly message: string };
@@ -44,7 +44,7 @@ export type ProgramEndFact =
 export type UnsyncedChange =
   /** `isTorn` is set if only some of the write's sectors survived a power loss. */
   | { readonly type: 'write'; readonly name: string; readonly bytes: number; readonly isTorn?: boolean }
-  /** `bytes` is the new length. */
+  /** A file was truncated or extended to a length of `bytes`. */
   | { readonly type: 'resize'; readonly name: string; readonly bytes: number }
   /** A rename. `from` is null for a creation, and `to` for a deletion. */
   | { readonly type: 'entry'; readonly from: string | null; readonly to: string | null };
@@ -55,12 +55,12 @@ export type LostWrite =
   | { readonly type: 'records'; readonly name: string; readonly first: number; readonly last: number }
   /** The records from `first` to `last` had been removed, but have reappeared. */
   | { readonly type: 'removal'; readonly name: string; readonly first: number; readonly last: number }
-  /** `before` or `after` is absent if the cell didn't exist at that point. */
+  /** A `disk.cell()` value reverted from `before` to `after`. Either is absent if there was no value. */
   | { readonly type: 'cell'; readonly name: string; readonly before?: unknown; readonly after?: unknown }
-  /** `before` and `after` are file lengths, or null if the file didn't exist at that point. */
+  /** A file's contents reverted. `before` and `after` are its lengths, or null if it didn't exist. */
   | { readonly type: 'file'; readonly name: string; readonly before: number | null; readonly after: number | null };
 
-/** Attached to a `lost-writes` line when a power loss undoes writes by a state machine or real server. */
+/** Structured trace data that lists the writes undone by a power loss. */
 export interface LostWritesFact {
   readonly type: 'lost-writes';
   readonly writes: readonly LostWrite[];

@@ -2,7 +2,7 @@
 import { tryParseJson } from '../values/json.ts';
 
 export interface LogRecord {
-  /** The message, followed by any fields that the story doesn't already show. */
+  /** The log message, followed by any fields other than standard ones such as `level`, `time` and `pid`. */
   readonly text: string;
   /** Whether the log level is below `warn`. */
   readonly isRoutine: boolean;

@@ -1,6 +1,6 @@
 /**
- * A plan names calls and routes, whose paths may contain a credential. A masked name ends in a hash of the real one,
- * so that a replay can still tell it from other names of the same length.
+ * Redacts credentials from the call names in a plan, such as a token in a URL path. A redacted name ends with a hash of
+ * the original, so that a replay can still match it to the right call.
  */
 import { digest } from '../fingerprint/digest.ts';
 
@@ -10,13 +10,13 @@ function tagOf(name: string): string {
   return ` #${(digest(name) >>> 0).toString(16).padStart(8, '0')}`;
 }
 
-/** Returns the name to store in a plan. It's unchanged if it has no credential, or is already masked. */
+/** Redacts a call's name and appends a hash of the original. Names with nothing to redact are returned unchanged. */
 export function maskName(name: string, mask: (text: string) => string): string {
   const masked = TAG.test(name) ? name : mask(name);
   return masked === name ? name : masked + tagOf(name);
 }
 
-/** Whether a name from a plan, masked or not, stands for this real one. */
+/** Whether `stored` is either `name` itself or its redacted form from `maskName`. */
 export function standsFor(stored: string | undefined, name: string): boolean {
   if (stored === undefined) return false;
   return stored === name || (TAG.test(stored) && stored.endsWith(tagOf(name)));

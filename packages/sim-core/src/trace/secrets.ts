@@ -16,7 +16,7 @@ export interface TextMask {
   add(value: string): void;
   /** Finds the credentials in a string, and masks them everywhere from now on. */
   search(text: string): void;
-  /** Called before each value is masked. */
+  /** Picks up any changes to the watched environment variables. Called before each value is redacted. */
   refresh(): void;
   /** Masks the credentials in a string. Set `isOpen` if it may be a fragment of a longer string. */
   maskText(text: string, isOpen?: boolean): string;
@@ -31,17 +31,17 @@ export interface TextMask {
   hasPrivateValue(text: string): boolean;
 }
 
-/** Creates a mask. It adds the credentials that it discovers to `learned`, which all executions of a run share. */
+/** Creates a credential filter. It adds the secrets that it finds to `learned`, which is shared with reruns. */
 export type CreateMask = (learned: Set<string>) => TextMask;
 
 const MAX_DEPTH = 256;
 /** Stands in for cyclic or too deeply nested objects, which could otherwise leak credentials. */
 const OMITTED = '…';
 
-/** The secret field that holds a value, directly or inside lists. */
+/** The name of the sensitive field, such as `password`, under which a value appears. */
 interface Field {
   readonly name: string;
-  /** Whether the name is only a guess, and might not belong to this value. */
+  /** Whether the name is the first item of a two-item array, which may or may not be a key-value pair. */
   readonly isGuess?: boolean;
 }
 
@@ -63,7 +63,7 @@ export class Secrets {
   readonly #learned: Set<string>;
   /** Each message's masked copy. Trace lines must share one copy, because consumers compare messages by identity. */
   #copies: WeakMap<object, object> | undefined;
-  /** Memoizes results while one value is being masked. A result that has a `field` only applies within that field. */
+  /** Caches redacted objects during one traversal. An entry with a `field` is only valid under that field name. */
   readonly #visited = new Map<object, { readonly masked: unknown; readonly field?: Field }>();
 
   /** Pass `learned` from an earlier execution to mask values even before the event that reveals them as secrets. */
@@ -154,7 +154,7 @@ export class Secrets {
     return copy ?? value;
   }
 
-  /** Masks a list's items. A pair could be a Map entry in JSON form or just two values, so its key is only a guess. */
+  /** Redacts a list's items. Two-item arrays are treated as possible key-value pairs, as in a serialized Map. */
   #maskItems(items: readonly unknown[], depth: number, field: Field, isMap = false): readonly unknown[] {
     const keyField = isMap ? NO_FIELD : { ...field, isGuess: true };
     const masked = items.map((item) => {

@@ -17,7 +17,7 @@ export interface Schema {
 export type Entries<Shape = Record<string, unknown>> = Readonly<Record<keyof Shape, Schema>>;
 
 const MAX_SHOWN_LENGTH = 40;
-/** A longer list of choices is left out if there is a suggestion. */
+/** If there are more choices than this, an error with a "did you mean" suggestion doesn't list them. */
 const MAX_LISTED_CHOICES = 10;
 
 function open(schema: Schema): v.GenericSchema<any> {
@@ -77,7 +77,7 @@ export function optional(schema: Schema): Schema {
   return v.optional(open(schema));
 }
 
-/** Also accepts a function. The caller validates its result later. */
+/** Extends a schema to also accept a function. The caller must validate the function's result. */
 export function orFunction(schema: Schema): Schema {
   return byValue((value) => (typeof value === 'function' ? anything : schema));
 }
@@ -125,11 +125,11 @@ export function recordOf(item: Schema, expected?: string, key = text): Schema {
 export interface ObjectDetails<Shape> {
   /** The keys that must be present. By default, all keys are optional. */
   readonly required?: readonly (keyof Shape)[];
-  /** Describes the whole object. Default: a list of its keys. */
+  /** How error messages describe the expected object. Default: a list of its keys. */
   readonly expected?: string;
   /** Text to append to the list of known keys when reporting an unknown key. */
   readonly remark?: string;
-  /** What to expect instead of an unknown key that is a likely guess, rather than a typo. */
+  /** Maps option names that users often guess wrong to a description of what to use instead. */
   readonly hints?: ReadonlyMap<string, string>;
   /** The schema for unlisted keys. By default they are rejected, because nothing would read them. */
   readonly others?: Schema | undefined;
@@ -160,7 +160,7 @@ export function fields(required: Entries, optionals: Entries = {}, others?: Sche
   return object({ ...required, ...optionals }, { required: Object.keys(required), expected: 'an object', others });
 }
 
-/** Requires that the object's `high` is at least its `low`, and exceeds it by at most `maxGap`. */
+/** Requires the field named `high` to be at least the field named `low`, and at most `maxGap` above it. */
 export function ordered(schema: Schema, low: string, high: string, maxGap = Infinity): Schema {
   const limit = maxGap === Infinity ? '' : `, and at most ${maxGap} more`;
   const isOrdered = v.check(
@@ -194,7 +194,7 @@ export function checkValue(value: unknown, schema: Schema, root: string): void {
   if (problem !== undefined) throw new ContractError(problem);
 }
 
-/** Says where a value comes from: see `checkOptions` and `checkValue`. */
+/** How an error refers to a value: by the function that received it (`owner`) or by its path (`root`). */
 export interface Place {
   readonly owner?: string;
   readonly root?: string;

@@ -38,14 +38,14 @@ export interface Call {
   readonly receiver?: string | undefined;
   /** The receiving node's id. Only set for calls made over a connection. */
   readonly callee?: NodeId;
-  /** Whether the call commits earlier calls. Faults give priority to commits. */
+  /** Whether the call commits a transaction. Generated faults target commits first. */
   readonly isCommit?: boolean;
   /**
    * The approximate size of a call that arrives in chunks, which the callee may start processing before it has them
    * all.
    */
   readonly uploadBytes?: number;
-  /** Whether the call is known to be read-only, so faults try it last. This is slow, so only profiling runs use it. */
+  /** Whether the call is known to be read-only, which makes it a low-priority fault target. Slow to compute. */
   readonly isRead?: () => boolean;
 }
 
@@ -53,7 +53,7 @@ export interface Call {
 export interface AffectedCall {
   /** The position of the fault in the plan. */
   readonly position: number;
-  /** The caller. */
+  /** The node that made the call. */
   readonly node: NodeId;
   readonly atMicros: Micros;
   /** The time of the previous call that matched the fault, if there is one. */
@@ -62,7 +62,7 @@ export interface AffectedCall {
 
 const ON_CONNECTIONS = CALL_ACTIONS.filter((action) => action !== 'cut-write');
 
-/** The actions that are available for each medium. */
+/** The fault actions that can apply to each type of call. */
 export const ACTIONS_BY_MEDIUM: Readonly<Record<CallMedium, readonly CallAction[]>> = {
   proxied: ON_CONNECTIONS,
   stream: ON_CONNECTIONS.filter((action) => action !== 'answer'),
@@ -82,13 +82,13 @@ export function stopsCaller(action: CallAction): action is 'pause' | 'kill' | 'c
 /** A fault's effect on one call. The caller's runtime is responsible for applying it. */
 export interface Interference {
   readonly action: CallAction;
-  /** The length of a delay, or the maximum length of a hold. */
+  /** How long the call is delayed. For the `hold` action, this is an upper limit. */
   readonly durationMicros: Micros;
-  /** The status code that the proxy returns, for the `answer` action. */
+  /** For the `answer` action, the error status, such as 503, that the caller gets instead of a real reply. */
   readonly code: number | undefined;
   /** Describes what happens to the caller, such as `is killed right after write orders.json`. */
   describe(): string;
-  /** For `hold`, registers a callback that runs when the competing call starts. It receives the remaining delay. */
+  /** For `hold`, registers a callback for when the call being waited for starts. It receives the remaining delay. */
   onCompetitor(release: (delay: Micros) => void): void;
   /**
    * For `pause`, `kill` and `crash`, invoke this right after the call. For `kill` and `crash`, it throws to abort the

@@ -21,7 +21,7 @@ export interface AnyFault extends FaultWindow {
 
 /** The type of a fault's field. `fault-shape.ts` checks the values. */
 export type FieldType =
-  /** Parts per million. */
+  /** A probability or rate, in parts per million. */
   | 'ppm'
   | 'signed-ppm'
   | 'micros'
@@ -37,13 +37,13 @@ export type FieldType =
   | 'texts'
   | 'choice'
   | 'flag'
-  /** A `DelayShape`. */
+  /** A random delay distribution (see `DelayShape`). */
   | 'delay';
 
 export interface FaultField {
   readonly name: string;
   readonly type: FieldType;
-  /** The label that stories show before the value. For a flag, it describes what happens when the flag is set. */
+  /** The label that reports show before the value. For a flag, it describes what happens when the flag is set. */
   readonly description: string;
   /** Extra help shown only by `barksim list`, such as what omitting the field means. */
   readonly details?: string;

@@ -1,7 +1,6 @@
 /**
- * Returns the same integer, in the form that V8 handles fastest. Floating-point arithmetic may return a boxed number
- * even for 3. A field that has once held such a number stays boxed in all objects of its shape, and code that reads it
- * computes with floats.
+ * Returns the same integer as a V8 small integer (Smi), if it fits. Floating-point arithmetic can yield a heap number
+ * even for 3, and storing one in a field slows that field down for all objects of the same shape.
  */
 export function asSmallInteger(integer: number): number {
   return (integer | 0) === integer ? integer | 0 : integer;

@@ -17,10 +17,10 @@ import { endOutage, losePower, pauseNode, resumeNode } from '../node/node-life.t
 import type { SimNode } from '../node/sim-node.ts';
 import type { World } from '../world.ts';
 
-/** How long a held call keeps waiting after a competing call of another kind starts, so that it is overtaken. */
+/** Extra delay for a call held back by a `hold` fault, so that the other call it was waiting for arrives first. */
 const OVERTAKING_MICROS: Micros = 20 * MILLISECOND;
 
-/** Extra sync latency under `crash-callee`, so that a reply sent without waiting arrives before the sync ends. */
+/** Extra sync latency during a `crash-callee` fault. If a server replies before syncing, the crash loses the write. */
 const HELD_SYNC_MICROS: Micros = 100 * MILLISECOND;
 
 /** The counters for one active call fault. */
@@ -42,9 +42,9 @@ interface Effect {
   readonly id: number;
   readonly position: number;
   readonly node: NodeId;
-  /** Whether `node` is a callee that has not lost power yet. */
+  /** Set while a `crash-callee` fault is slowing the syncs of `node`, before cutting its power. */
   readonly holdsSyncs?: true;
-  /** The kind of call that releases the held call. */
+  /** For a `hold` fault, the kind of call that must start before the delayed call can continue. */
   readonly awaits?: string;
   readonly message?: { readonly to: NodeId; readonly code: number; readonly payload: Typed };
   /** Releases a process's held call. Storing a closure is safe because processes can't be checkpointed. */
@@ -118,7 +118,7 @@ export class CallInterceptor {
     this.#addEffect({ position, node: node.id, message: { to, code, payload }, ...(action === 'hold' && { awaits }) });
   }
 
-  /** Returns the position of the fault that affects the call. If several match, the others wait for the next call. */
+  /** Counts a call and returns the plan index of the fault to apply. Other matching faults wait for later calls. */
   #count(node: SimNode, call: Call): number | undefined {
     // No fault starts in the liveness phase.
     if (this.#world.faults.core !== null) return undefined;
@@ -160,7 +160,7 @@ export class CallInterceptor {
     this.#world.faults.faults[target.position] = resolved;
   }
 
-  /** Releases the held calls that were waiting for this call. Returns whether there were any. */
+  /** Releases any calls that `hold` faults delayed to race with this one. Returns whether there were any. */
   #releaseCompeting(caller: SimNode, call: Call): boolean {
     const waiting = this.#effects.filter(
       // A state machine that sends the same message to its next peer does not compete with itself.
@@ -203,7 +203,7 @@ export class CallInterceptor {
     faults.scheduleStep(this.#faultAt(position), nowMicros + this.#durationOf(position), this.#lastId);
   }
 
-  /** Ends an effect if it is still active. If the effect was slowing a callee's syncs, the callee loses power. */
+  /** Ends a delay, pause or outage. For a `crash-callee` fault that has been slowing syncs, cuts the node's power. */
   step(id: number): void {
     const effect = this.#effects.find((each) => each.id === id);
     if (effect === undefined) return;
@@ -275,7 +275,7 @@ export class CallInterceptor {
   }
 }
 
-/** Formats a call kind for display. A commit's kind includes its transaction's first write. */
+/** Formats a call for display, turning `COMMIT of INSERT to db` into `COMMIT (after INSERT) to db`. */
 function describeCallKind(kind: string): string {
   return kind.replace(/^COMMIT of (.+) to /, 'COMMIT (after $1) to ');
 }
@@ -323,8 +323,8 @@ export function describeCallFault(fact: CallFaultFact): string {
 }
 
 /**
- * A fault that targets the calls its nodes make. Calls are counted across all of those nodes. When the fault hits a
- * call, `call` and `occurrence` are updated to identify it, and `follows` is removed.
+ * A fault that targets individual calls, such as HTTP requests, SQL statements or file operations. Calls are counted
+ * across all of `nodes`. When it hits one, `call` and `occurrence` are updated to identify it.
  */
 export interface CallFault extends FaultWindow {
   readonly kind: 'call-fault';
@@ -338,9 +338,9 @@ export interface CallFault extends FaultWindow {
   readonly count?: number;
   /** How long the delay, pause or outage lasts. Default: 0. */
   readonly durationMicros?: Micros;
-  /** The protocol-specific status code that the proxy replies with. Required for `answer`. */
+  /** For the `answer` action, the error status, such as 503, that the caller gets instead of a real reply. */
   readonly code?: number;
-  /** The kind of call that releases a held call. Default: the same kind as the held call. */
+  /** For the `hold` action, the kind of call to wait for before continuing. Default: another call of the same kind. */
   readonly awaits?: string;
   /** Restricts the fault to calls to these nodes. Required for `crash-callee`. */
   readonly callees?: readonly Target[];

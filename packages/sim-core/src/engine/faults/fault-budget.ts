@@ -26,7 +26,7 @@ export interface FaultBudget<F extends AnyFault = AnyFault> {
   allows?(view: WorldView, fault: F): boolean;
 }
 
-/** The nodes whose durable data a resolved fault may damage. */
+/** Returns the nodes whose durable data the fault may lose or corrupt. */
 export function damagedBy({ fault, effect }: ResolvedFault): readonly NodeId[] {
   return effect.damagesDurable?.(fault) === true ? (targetsIn(fault, effect.fields) as readonly NodeId[]) : [];
 }

@@ -35,21 +35,21 @@ export interface PlannedFaults {
 }
 
 /**
- * A fault's outcome. It is `unfired` if no node had its role, the budget rejected it or the run ended first, and `idle`
- * if it started but changed nothing.
+ * A fault's outcome. `unfired` means that it never started, because its target role was vacant, too many nodes were
+ * already faulty or the run ended first. `idle` means that it started but changed nothing.
  */
 export type FaultOutcome = 'unfired' | 'idle' | 'effective';
 
 export class FaultController {
   /** The plan's faults, then any added during the run. Roles are replaced with node ids when a fault starts. */
   readonly faults: AnyFault[];
-  /** Positions of the faults that have started, in order. */
+  /** Indexes into `faults` of the faults that have started, in start order. */
   readonly fired: number[] = [];
-  /** Positions of the lasting faults that have not ended, in the order in which they started. */
+  /** Indexes into `faults` of the faults that are currently active, in start order. */
   active: number[] = [];
   /** When link faults were last applied. This determines the progress of a partition that heals in steps. */
   linksAppliedAtMicros: Micros = 0;
-  /** The liveness phase's healthy core, or null before that phase. Once it is set, no fault starts or ends. */
+  /** The nodes that were healed for the final liveness check, or null until then. Once set, no fault starts or ends. */
   core: LivenessCore | null = null;
   readonly calls: CallInterceptor;
   readonly #world: World;
@@ -61,7 +61,7 @@ export class FaultController {
   readonly #budget: FaultBudget | undefined;
   /** The tie-breaker for each fault's end event. Only triggers and rounds need these, so checkpoints omit them. */
   readonly #endTies: number[] = [];
-  /** For each fault, the effect count for its kind at the time it started. */
+  /** The value of the `effect/<kind>` coverage counter when each fault started. */
   readonly #effectsAtStart: number[] = [];
 
   constructor(world: World, { faults, kinds }: PlannedFaults, roles: Roles, budget?: FaultBudget) {
@@ -235,7 +235,7 @@ export class FaultController {
     return fault.until !== undefined ? [fault.until] : [];
   }
 
-  /** Starts the liveness phase: removes all faults from the core. All other nodes and links keep theirs. */
+  /** Removes all faults from the nodes in `core`, which must then make progress. Other nodes stay faulty forever. */
   healPermanently(core: LivenessCore): void {
     this.core = core;
     this.#applyLinkFaults();
@@ -269,7 +269,7 @@ export class FaultController {
     return fault && (this.#effectOf(fault).roles![role]!(fault) as NodeId);
   }
 
-  /** The nodes that a resolved fault targets. */
+  /** Returns the nodes that a fault targets. Its roles must already have been replaced with node ids. */
   #nodesOf(fault: AnyFault): SimNode[] {
     return this.#targetsOf(fault).map((target) => this.#world.nodes[target as NodeId] as SimNode);
   }

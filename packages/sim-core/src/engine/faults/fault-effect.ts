@@ -32,7 +32,7 @@ export interface FaultEffect<F = any> {
    * their requests, timers or disk operations hang or fail. Merely slow nodes don't count. Used by `ImpairmentLimit`.
    */
   impairs?(fault: F): readonly Target[];
-  /** Whether the fault blocks the link completely at some point. This also counts as an impairment. */
+  /** Whether the fault ever blocks this link completely. `ImpairmentLimit` uses this to count unreachable nodes. */
   cuts?(fault: F, link: LinkEnds): boolean;
   /** Validates the fault against the world. Any error message must start with the name of the invalid field. */
   problem?(fault: F, world: World): string | undefined;
@@ -55,7 +55,7 @@ export interface FaultEffect<F = any> {
   step?(fault: F, step: number, nodes: readonly SimNode[], world: World): void;
   /** Runs once when the fault ends, after its effects have been removed. */
   end?(fault: F, nodes: readonly SimNode[], world: World): void;
-  /** Runs instead of `end` when a liveness phase heals the core. Define it if `end` has harmful side effects. */
+  /** Runs instead of `end` when nodes are healed for the liveness check. Define it if `end` itself does damage. */
   heal?(fault: F, nodes: readonly SimNode[], world: World): void;
 }
 

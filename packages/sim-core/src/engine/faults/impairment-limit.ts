@@ -16,7 +16,7 @@ export interface ImpairmentLimit {
   readonly mostImpaired: number;
   /** How long nodes still count as impaired after a fault ends, so that they can catch up. Default: 0. */
   readonly recoveryMicros?: Micros;
-  /** Dependencies, such as a view service. A node counts as cut off unless it can reach all of them. */
+  /** Nodes that these nodes depend on, such as a coordinator. A node that can't reach them all counts as impaired. */
   readonly mustReach?: readonly NodeId[];
 }
 
@@ -76,8 +76,8 @@ function separates({ fault, effect }: ResolvedFault, one: NodeId, other: NodeId)
 type Pair = readonly [NodeId, NodeId];
 
 /**
- * Returns how many nodes must be left out so that no separated pair remains (a minimum vertex cover). Either the first
- * node is left out, or all nodes that are separated from it.
+ * Given the pairs of nodes that can't reach each other, returns the fewest nodes to remove so that the rest are fully
+ * connected (a minimum vertex cover).
  */
 function countCutOff(pairs: readonly Pair[]): number {
   const [first] = pairs;

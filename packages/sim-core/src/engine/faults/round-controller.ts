@@ -1,6 +1,6 @@
 /**
- * Runs a plan's fault rounds. Like triggers, rounds add ordinary timed faults, so the resolved plan reproduces the run
- * on its own and checkpoints don't need any of this state.
+ * Injects faults in successive rounds, each with a new partition (see `rounds.ts`). They are added to the plan as
+ * ordinary timed faults, so replays and checkpoints don't need this class.
  */
 import type { MomentWatcher } from '../../contract/node-kind.ts';
 import { shuffled } from '../../random/shuffled.ts';
@@ -29,7 +29,7 @@ interface Server {
 
 const FAVORITE_PPM = 700_000;
 const CALM_PPM = 300_000;
-/** Number of client replies in the last fault round, enough for the majority to overwrite any data that it missed. */
+/** The last round of faults lasts for this many client replies, so a stale majority has time to overwrite data. */
 const LAST_REPLIES = 6;
 
 export class RoundController {
@@ -45,7 +45,7 @@ export class RoundController {
   #majority: readonly NodeId[];
   /** The current partition's position in the fault list. */
   #partition: number | undefined;
-  /** The other active faults, each with the last round in which it applies. */
+  /** The active faults other than the partition, each with the number of the round after which it ends. */
   #lasting: { readonly position: number; readonly lastRound: number }[] = [];
   /** When a fault last started or ended. No two changes share a time, so their order is fixed. */
   #changedAtMicros: Micros;
@@ -131,7 +131,7 @@ export class RoundController {
     return endsEarly ? node : undefined;
   }
 
-  /** Whether the event shows that the majority is serving. Without a history, any message to a client counts. */
+  /** Whether a server in the majority just completed an operation. If none are recorded, any reply counts. */
   #isReply(replier: NodeId, isOnClient: boolean): boolean {
     const { nowMicros, history } = this.#world;
     const hasEnded = history.invokedCount === 0 ? isOnClient : history.endedCount > this.#endedOperations;
@@ -179,7 +179,7 @@ export class RoundController {
     this.#dueMicros = this.#changedAtMicros + this.#drawMicros(0.6 * timeouts, 1.4 * timeouts);
   }
 
-  /** Returns the other servers, ordered by how recently `it` heard from them. */
+  /** Returns all servers except `it`, starting with the one that most recently sent `it` a message. */
   #partnersOf(it: NodeId): NodeId[] {
     const { heardAt } = this.#servers.get(it)!;
     const others = shuffled(this.#random, this.#rounds.nodes).filter((node) => node !== it);
@@ -250,7 +250,7 @@ export class RoundController {
     return this.#startIfAllowed(fault, this.#endMicros - extraMicros - nowMicros);
   }
 
-  /** Repeats a scenario fault. Returns its position if a later round may end it, which excludes disk damage. */
+  /** Injects a scenario fault again. Returns its index so that it can be ended early, unless it damages a disk. */
   #repeat({ at, until = Infinity, ...fault }: AnyFault): number | undefined {
     const effect = this.#kinds.get(fault.kind)!;
     const position = this.#start(fault, until - at);
@@ -282,7 +282,7 @@ export class RoundController {
     return this.#changedAtMicros;
   }
 
-  /** Returns a random duration between `least` and `most` timeouts. */
+  /** Returns a random duration between `least` and `most` times the protocol's timeout. */
   #drawMicros(least: number, most: number): Micros {
     const { timeoutMicros } = this.#rounds;
     return this.#random.int(Math.ceil(least * timeoutMicros), Math.ceil(most * timeoutMicros));

@@ -28,7 +28,7 @@ export interface RoundScope {
 
 /** The configuration for a run's fault rounds, as plain JSON. */
 export interface Rounds extends RoundScope {
-  /** The seed for the run's preferences, such as which faults it uses and what ends a round. */
+  /** The seed that picks the run's mix of faults, and the events that start each new round (see `RoundStyle`). */
   readonly style: number;
   /** Combined with the run's seed to determine the choices in each round. Default: 0. */
   readonly variant?: number;
@@ -53,7 +53,7 @@ export type Split = keyof typeof SPLITS;
 export type Hit = keyof typeof HITS;
 export type Victims = keyof typeof VICTIMS;
 
-/** A run's preferences, picked at random as in swarm testing. Lists repeat an item to give it more weight. */
+/** The per-run random settings for fault rounds. Repeating an item in a list makes it more likely to be picked. */
 export interface RoundStyle {
   readonly splits: readonly Split[];
   readonly hits: readonly Hit[];
@@ -66,13 +66,13 @@ export interface RoundStyle {
   /** A round ends after at most `maxReplies` replies to clients, or after roughly `timeouts` timeout periods. */
   readonly maxReplies: number;
   readonly timeouts: number;
-  /** The probabilities that a round ends early on a rare message, a broken rule or a send with unsynced writes. */
+  /** The chances of changing faults early after a rare message, an invariant violation, or a send before a sync. */
   readonly rarePpm: number;
   readonly rulePpm: number;
   readonly unsyncedPpm: number;
-  /** The request delay, as a fraction of the timeout. Fewer operations allow more rounds for the same cost. */
+  /** Extra latency for client requests, as a fraction of the timeout. It cuts traffic, which makes runs cheaper. */
   readonly requestDelay: number;
-  /** Whether this rare message or named moment usually ends a round. Many bugs need repeated hits at one point. */
+  /** Whether this run concentrates its faults on this message type or event. Many bugs need repeated hits there. */
   isFavorite(name: string): boolean;
 }
 

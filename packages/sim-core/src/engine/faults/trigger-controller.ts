@@ -1,6 +1,6 @@
 /**
- * Watches nodes for the moments that triggers wait for, and starts the triggers' faults. These are ordinary timed
- * faults, so the resolved plan reproduces the run without triggers and checkpoints don't need any of this state.
+ * Watches nodes for trigger conditions, such as winning an election, and starts the corresponding faults. They are
+ * added to the plan as ordinary timed faults, so replays and checkpoints don't need this class.
  */
 import { nodeKindOf, type Moments, type MomentWatcher } from '../../contract/node-kind.ts';
 import { TARGET_FIELDS, type AnyFault, type Target } from '../../values/fault-data.ts';
@@ -21,13 +21,13 @@ interface Watch {
   readonly trigger: AnyTrigger;
   readonly createWatcher: () => MomentWatcher;
   watcher: MomentWatcher | undefined;
-  /** When the moment last occurred, keyed by the watcher's return value. */
+  /** When the trigger's condition was last met, keyed by the watcher's return value. */
   readonly occurredAt: Map<unknown, Micros>;
 }
 
-/** The gap between ending old faults and starting a new one, which fixes their order. */
+/** The delay between ending old faults and starting a new one, so that they can't happen in the opposite order. */
 const STEP_MICROS = 1;
-/** How far accumulated delays may extend past the fault period, as a fraction of that period. */
+/** How long delayed messages may stay in flight after faults end, as a fraction of the time spent under faults. */
 const MAX_OVERHANG = 1 / 8;
 
 export class TriggerController {

@@ -1,7 +1,7 @@
-/** Triggers wait for moments. Kits define named moments, and the rest are derived from messages and state. */
+/** The trigger conditions that work for any protocol: sending a message, and changing a state field. */
 import type { Moments, MomentWatcher } from '../../contract/node-kind.ts';
 
-/** The prefix of `sends:TYPE`, the moment at which a node sends a message of that type. */
+/** The prefix of the trigger condition `sends:TYPE`, which is met when a node sends a message of that type. */
 export const SENDS = 'sends:';
 
 /** The state comparisons. `changes` stringifies the new value so that a change to false or undefined counts too. */
@@ -11,7 +11,7 @@ const COMPARISONS: Readonly<Record<string, (before: unknown, after: unknown) => 
   shrinks: (before, after) => (after as number) < (before as number),
 };
 
-/** Returns the watcher factory for a state moment such as `grows:log`, or undefined for any other name. */
+/** Parses a trigger condition on a state field, such as `grows:log`. Returns undefined for other conditions. */
 export function findStateMoment(name: string): Moments[string] | undefined {
   const [, comparison, field] = /^(changes|grows|shrinks):(.+)$/.exec(name) ?? [];
   if (field === undefined) return undefined;

@@ -12,9 +12,9 @@ import { faultSchema } from './fault-shape.ts';
 /** A trigger whose fault has the type `F`. */
 export interface TriggerOf<F> {
   /**
-   * The moment to wait for: `sends:TYPE`, `changes:FIELD`, `grows:FIELD`, `shrinks:FIELD`, or a name defined by a kit,
-   * such as `raft/elected`. `FIELD` may be a path into the state, such as `raft.log`. A `linuxServer` also supports
-   * `prints:TEXT` and traffic moments such as `server/answers`.
+   * The condition that starts the fault: `sends:TYPE`, `changes:FIELD`, `grows:FIELD`, `shrinks:FIELD`, or a
+   * protocol-specific event such as `raft/elected` from `raftKit`. `FIELD` may be a path into the state, such as
+   * `raft.log`. A `linuxServer` also supports `prints:TEXT` and network events such as `server/answers`.
    */
   readonly when: string;
   /** The nodes to watch. */
@@ -52,7 +52,7 @@ export type AnyTrigger = TriggerOf<Pick<AnyFault, 'kind'>>;
 /** The roles that are only available to a trigger's fault. */
 export const TRIGGER_ROLES = ['it', 'peer', 'others'] as const;
 
-/** The check name prefix under which reports count how often a required trigger fired. */
+/** Required triggers are counted like checks, under names with this prefix, to detect ones that never fire. */
 export const TRIGGER_CHECK = 'trigger on ';
 
 const TRIGGER = s.fields(

@@ -45,7 +45,7 @@ export class ImmerRunner implements HandlerRunner {
   /** The exit, disk error or crash that interrupted the last handler. Changes made before it are kept. */
   escaped: ProgramEnd | CrashSignal | undefined = undefined;
   readonly #withPatches: boolean;
-  /** The last copy of each state that is changed in place. */
+  /** The latest snapshot of each state object passed to `runInPlace`. */
   readonly #copies = new WeakMap<object, { readonly digest: number; readonly copy: unknown }>();
 
   constructor(withPatches: boolean) {

@@ -49,7 +49,7 @@ function describeMoment(world: Execution): string | undefined {
   return `in ${node.name}'s onTimer${queue.kind === TIMER ? `, handling '${type}'` : ''}, ${at}`;
 }
 
-/** Describes what a slow run is doing, including any check that it is waiting for in overtime. */
+/** Describes what a slow run is doing, including any overdue check that it is still waiting for. */
 function describeLongRun(world: Execution): string | undefined {
   const moment = world.isInHandler ? describeMoment(world) : undefined;
   const { awaited } = world.overtime;

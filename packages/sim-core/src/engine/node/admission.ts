@@ -13,10 +13,10 @@ import type { Micros } from '../../values/time.ts';
 import type { SimNode } from './sim-node.ts';
 import type { ParkedEvent } from './work-queue.ts';
 
-/** The ticket for a message that already arrived and is waiting at the node. Later partitions don't affect it. */
+/** Marks a queued message that has already reached its node, so that later partitions don't drop it. */
 export const ARRIVED = 1;
 
-/** The requests that a gray failure holds. A node's messages to itself are never held. */
+/** Selects the requests that hang during a `gray-failure` fault. A node's messages to itself never do. */
 export interface StuckRequests {
   /** The message type codes to hold, or undefined for all types. */
   readonly codes: readonly number[] | undefined;
@@ -84,7 +84,7 @@ export class Admission {
     return node.pauseCount > 0 || node.stalledUntilMicros !== 0;
   }
 
-  /** Delivers the late messages that are due. Returns whether the popped event is now being held too. */
+  /** Applies `late-delivery` faults: releases the messages that are due, and returns whether to delay this one. */
   #isLate(node: SimNode): boolean {
     const { queue, network, streams } = this.#world;
     const { kind, source, ticket, payload } = queue;
@@ -148,8 +148,8 @@ export class Admission {
   }
 
   /**
-   * Replaces a popped WORK entry with the event that the worker served. Returns false if the node is paused or the
-   * job was canceled.
+   * Handles a simulated worker finishing, by making its message or timer the current event. Returns false if the node
+   * is paused or the job was canceled.
    */
   finishWork(node: SimNode): boolean {
     const { queue } = this.#world;

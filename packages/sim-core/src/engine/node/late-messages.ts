@@ -11,7 +11,7 @@ export interface Lateness {
   readonly changes?: number;
 }
 
-/** A node's current boot and epoch. Late messages wait for either one to change. */
+/** A node's boot count and epoch (such as its term). `late-delivery` faults delay messages until one changes. */
 export interface Incarnation {
   readonly bootCount: number;
   readonly epoch: number | string | undefined;

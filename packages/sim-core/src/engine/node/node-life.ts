@@ -16,7 +16,7 @@ export type CrashLoss = 'process' | 'power';
 /** During a deploy, the delay between the old process exiting and the new one starting. */
 const SUCCESSOR_MICROS: Micros = 50 * MILLISECOND;
 
-/** With backoff, the restart delay is the time since the faults ended, divided by this. */
+/** A crash-looping process backs off: its restart delay is the time since the faults ended, divided by this. */
 const BACKOFF_DIVISOR = 4;
 
 /** Begins an outage in which the node loses power. Unsynced writes are lost even if the process was already dead. */
@@ -109,13 +109,13 @@ export function endProgram(node: SimNode, world: World, reason: ProgramEnd): voi
   world.queue.push(world.nowMicros + delay, tie, RESTART, node.id, 0, 0, 0, undefined);
 }
 
-/** Returns the restart delay. A process that keeps crashing in overtime backs off, because boots are expensive. */
+/** Returns the restart delay. It grows while the run waits for an overdue recovery, since boots are expensive. */
 function restartDelayOf({ disk, nodeKind }: SimNode, { overtime, nowMicros, quietFromMicros }: World): Micros {
   const backsOff = overtime.isPending && nodeKind.features.includes('signals');
   return Math.max(disk.restartMicros, backsOff ? Math.floor((nowMicros - quietFromMicros) / BACKOFF_DIVISOR) : 0);
 }
 
-/** Ends one outage. After the last one, the node boots, or waits for the end of its pause. */
+/** Ends one of a node's overlapping outages. If it was the last, the node boots as soon as it isn't paused. */
 export function endOutage(node: SimNode, world: World): void {
   node.downCount -= 1;
   if (node.downCount > 0) return;
@@ -142,7 +142,7 @@ export function pauseNode(node: SimNode): void {
   node.refreshOpen();
 }
 
-/** Ends one pause. After the last one, the node handles its parked events, before all other events at this time. */
+/** Ends one of a node's overlapping pauses. If it was the last, the node handles the events that piled up. */
 export function resumeNode(node: SimNode, world: World): void {
   node.pauseCount -= 1;
   if (node.pauseCount > 0) return;

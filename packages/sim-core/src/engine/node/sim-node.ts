@@ -62,11 +62,11 @@ export class SimNode {
   expectedExitCount = 0;
   /** Whether the program exited and its restart policy keeps it down. This counts toward `downCount`. */
   hasExited = false;
-  /** Labels of the faults that keep the node down and end its outage themselves. */
+  /** The labels of the outages that `beginOutageFor` started and that haven't ended yet. */
   downFor: string[] = [];
   /** Whether the node boots when its pause ends, because an outage ended during the pause. */
   awaitsBoot = false;
-  /** When the current stall ends, or 0. Not saved, since nodes that stall can't be checkpointed. */
+  /** When the node stops being busy after `probe.stall`, or 0. Such nodes can't be checkpointed, so it isn't saved. */
   stalledUntilMicros: Micros = 0;
   /** Events that arrived during a pause. */
   parked: ParkedEvent[] = [];
@@ -91,7 +91,7 @@ export class SimNode {
   armedCrashes: ArmedCrash[] = [];
   /** The program version that was started last, or undefined for the default version. */
   version: string | undefined = undefined;
-  /** The version that active faults request. */
+  /** The program version that an active `restart-as` fault wants the node to run. */
   wantedVersion: string | undefined = undefined;
 
   constructor(

@@ -35,7 +35,7 @@ export class WorkQueue {
   /** Service times by message code. Empty if the capacity is unlimited. */
   readonly #shapes: readonly (DelayShape | undefined)[];
   #waiting: ParkedEvent[] = [];
-  /** For each worker, the event that it serves, and the ticket of the queue entry that ends the service. */
+  /** The event that each worker is processing. `#tickets` holds the ids of their scheduled completions. */
   #served: (ParkedEvent | undefined)[] = [];
   #tickets: number[] = [];
   #busy = 0;

@@ -32,14 +32,14 @@ export const callFault: FaultDefinition<CallFault> = {
       name: 'code',
       type: 'count',
       default: null,
-      description: 'status code that the proxy returns',
+      description: 'error status that the caller receives',
       details: 'required for `answer`',
     },
     {
       name: 'awaits',
       type: 'text',
       default: null,
-      description: 'kind of call that ends a hold',
+      description: 'kind of call that the `hold` action waits for',
       details: 'if omitted: the same kind',
     },
     {

@@ -77,7 +77,7 @@ const clockFreeze: FaultDefinition<ClockFreezeFault> = {
 export interface ClockJitterFault extends NodesFault, WithClock {
   readonly kind: 'clock-jitter';
   readonly amplitudeMicros: Micros;
-  /** The time between random clock errors. Default: 1,000. */
+  /** How often the clock's error takes a new random value, in microseconds. Default: 1,000. */
   readonly intervalMicros?: Micros;
 }
 
@@ -114,7 +114,7 @@ export interface ClockStepFault extends NodesFault {
   readonly stepMicros: Micros;
 }
 
-/** Keeps clock readings below 2^53, so that they stay exact. */
+/** The largest allowed clock jump. It keeps readings below 2^53, so that they stay exact. */
 const CENTURY: Micros = 3_155_760_000_000_000;
 
 const clockStep: FaultDefinition<ClockStepFault> = {
@@ -139,7 +139,7 @@ const clockStep: FaultDefinition<ClockStepFault> = {
   },
 };
 
-/** Like `clock-step`, except that swarms make it permanent. */
+/** Makes wall clocks jump. Unlike with `clock-step`, generated plans never end the fault, so they don't jump back. */
 export interface ClockCorrectionFault extends NodesFault {
   readonly kind: 'clock-correction';
   readonly stepMicros: Micros;
@@ -250,9 +250,8 @@ export interface StartDateFault extends FaultWindow {
 export const LATEST_START_MILLIS = 7_258_118_400_000;
 
 /**
- * Sets the date on which a run starts. Nodes boot before any fault begins, so the scenario reads the date from the plan
- * when it builds them. Modeling the date as a fault puts it in stories and failure files, and lets the shrinker remove
- * it.
+ * Sets the date on which a run starts. The scenario applies the date itself, because nodes boot before any fault
+ * begins. It is modeled as a fault so that reports show it and the shrinker can remove it.
  */
 const startDate: FaultDefinition<StartDateFault> = {
   kind: 'start-date',

@@ -27,7 +27,7 @@ const connectionReset: FaultDefinition<ConnectionResetFault> = {
   },
 };
 
-/** An outage from the clients' point of view. The processes keep their state, so this fault also works on stubs. */
+/** Resets connections to the nodes and refuses new ones. Clients see an outage, but the processes keep running. */
 export interface RefusedConnectionsFault extends NodesFault {
   readonly kind: 'refused-connections';
   readonly closes?: boolean;
@@ -68,8 +68,7 @@ export const IDLE_LIMITS = { real: 350 * SECOND, short: 500 * MILLISECOND } as c
 
 /**
  * Models a NAT gateway or firewall that drops idle connections. Real devices wait minutes, but most runs last only
- * seconds. Swarms therefore also use a short timeout, but only on connections known to stay idle past the realistic
- * timeout.
+ * seconds. Generated plans therefore also drop connections early, if profiling showed that they'd stay idle that long.
  */
 const idleDrop: FaultDefinition<IdleDropFault> = {
   kind: 'idle-drop',

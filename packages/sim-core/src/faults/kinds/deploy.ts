@@ -85,7 +85,7 @@ function takeStep(fault: DeployFault, position: number, nodes: readonly SimNode[
   world.faults.scheduleStep(fault, world.nowMicros + STEP_MICROS, isDone ? position + 1 : position);
 }
 
-/** Takes the node out of rotation if its group is ready. Returns false if the deploy should skip the node. */
+/** Starts replacing a node, unless one of its peers is down or being replaced. Returns false to skip the node. */
 function tryToStart(fault: DeployFault, node: SimNode, world: World): boolean {
   const killAtMicros = world.nowMicros + STEP_MICROS + graceOf(fault);
   if (node.hasExited || node.nodeKind.askToStop === undefined || killAtMicros >= (fault.until ?? Infinity))

@@ -7,7 +7,7 @@ import type { Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { flag, optional, type NodesFault } from '../fault-fields.ts';
 
-/** The fields of `Places`. */
+/** The fault fields that select which data to damage, by name prefix. */
 const PLACE_FIELDS: readonly FaultField[] = ['cell', 'log', 'file'].map((type) =>
   optional(
     `${type}Prefix`,
@@ -54,7 +54,7 @@ const partialSync: FaultDefinition<PartialSyncFault> = {
 
 /**
  * Tears a write during a power loss. Reading a torn log record fails with ETORN. In a torn file write, each sector ends
- * up written, missing or garbled. Cell writes are atomic unless `tearsCells` is set.
+ * up written, missing or garbled. Values stored with `disk.cell()` stay atomic unless `tearsCells` is set.
  */
 export interface TornWriteFault extends NodesFault {
   readonly kind: 'torn-write';
@@ -66,7 +66,7 @@ const tornWrite: FaultDefinition<TornWriteFault> = {
   family: 'disks',
   summary: 'a random number of the oldest unsynced writes survive a power loss, and the next one is torn',
   source: "FoundationDB's non-durable files (AsyncFileNonDurable.actor.h); Pillai et al., OSDI 2014",
-  fields: [NODES_FIELD, flag('tearsCells', 'cells are torn too, although programs assume that they are atomic')],
+  fields: [NODES_FIELD, flag('tearsCells', 'even `disk.cell()` writes, which are normally atomic, can be torn')],
   // A torn append or file write loses only unsynced data. A torn cell also loses its old value.
   damagesDurable: ({ tearsCells }) => tearsCells === true,
   applyToDisk({ tearsCells = false }, disk) {
@@ -131,8 +131,8 @@ const syncLies: FaultDefinition<SyncLiesFault> = {
 };
 
 /**
- * Flips a bit on disk. A damaged file returns wrong data, while reads of a damaged log record or cell fail, because
- * those are checksummed (as on the real host). The damage lasts until the data is rewritten or the fault ends.
+ * Flips a bit on disk. A damaged file returns wrong data. Log records and `disk.cell()` values are checksummed, so
+ * reading them fails instead. The damage lasts until the data is rewritten or the fault ends.
  */
 export interface BitRotFault extends FaultWindow, Places {
   readonly kind: 'bit-rot';
@@ -173,8 +173,8 @@ const latentSector: FaultDefinition<LatentSectorFault> = {
 };
 
 /**
- * Models a virtual machine that is restored from a snapshot. Without `until`, the fault has no effect. The nodes should
- * be down at `until`, because a running program keeps its memory.
+ * Snapshots the disk at `at` and restores it at `until`, as when a virtual machine is rolled back. The nodes should be
+ * down at `until`, because a running program keeps its memory.
  */
 export interface RollbackDiskFault extends NodesFault {
   readonly kind: 'rollback-disk';

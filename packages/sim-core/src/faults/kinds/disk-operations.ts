@@ -11,7 +11,7 @@ export interface OperationFilter {
   readonly prefix?: string;
 }
 
-/** The fields of `OperationFilter`. */
+/** Returns the fault fields that select which reads or writes are affected. */
 function operationFields(operation: 'read' | 'write'): readonly FaultField[] {
   return [
     { name: 'ppm', type: 'ppm', description: `probability per ${operation}` },
@@ -201,8 +201,8 @@ const writeErrors: FaultDefinition<WriteErrorsFault> = {
 };
 
 /**
- * Makes a cell read return another cell's value, and a file read return bytes from another sector. Logs detect the
- * misdirection, so log reads fail with ECORRUPT.
+ * Makes reads return data from the wrong place: another sector of the file, or another `disk.cell()` value. Log
+ * checksums detect this, so log reads fail with ECORRUPT.
  */
 export interface MisdirectedReadFault extends NodesFault, OperationFilter {
   readonly kind: 'misdirected-read';

@@ -271,13 +271,13 @@ const flapping = onLinks<FlappingFault>({
 });
 
 /**
- * Holds messages until their receiver changes, meaning that it restarts or its group's `epoch` function returns a new
- * value. Messages that are still held are delivered when the fault ends. FIFO links are not affected.
+ * Delays messages until their receiver restarts or its `epoch` option (such as a Raft term) returns a new value. Any
+ * that are still delayed are delivered when the fault ends. FIFO links are not affected.
  */
 export interface LateDeliveryFault extends NodesFault {
   readonly kind: 'late-delivery';
   readonly ppm: number;
-  /** Default: 1. */
+  /** How many restarts or epoch changes each message waits for. Default: 1. */
   readonly changes?: number;
 }
 

@@ -101,7 +101,7 @@ const MAX_DISTINCT_NODES = 32;
 /** The number of healing steps in a large cluster. It is kept low because each step scans every link. */
 const STEPS_OF_LARGE_CLUSTER = 16;
 
-/** Spaces the pairs evenly over the healing time, in random order. */
+/** Picks when each pair of nodes reconnects, spacing them evenly over `healSpreadMicros` in random order. */
 function scheduleHealing<F extends AnyPartition>(fault: F, world: World, separates: Separates<F>): Healing {
   const isLarge = world.nodes.length > MAX_DISTINCT_NODES;
   const distinctCount = Math.min(world.nodes.length, MAX_DISTINCT_NODES);
