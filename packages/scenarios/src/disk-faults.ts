@@ -1,4 +1,4 @@
-/** Detects injected disk faults. Checks rely on this to excuse data loss, rather than trusting what a node reports. */
+/** Detects injected disk faults, so that checks can tell expected data loss from a bug without trusting the node. */
 import type { FaultKind, NodeId } from '@barksim/authoring';
 import { findFaultDefinition, targetsOf, type WorldView } from '@barksim/authoring/protocols';
 

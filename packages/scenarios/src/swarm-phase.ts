@@ -1,6 +1,6 @@
-/** Liveness phase settings shared by the Raft and BarkFS swarms. */
+/** Settings for the liveness phase, in which some nodes are healed and must work while the rest stay faulty. */
 
-/** Probability that a run has a liveness phase, in parts per million. */
+/** Probability that a run ends by healing only some nodes and checking their progress, in parts per million. */
 export const PHASE_PPM = 150_000;
 
 /**

@@ -1,6 +1,6 @@
 import { joinPayloads, type Payload } from '@barksim/authoring/protocols';
 
-/** Binary data as a string, with one character per byte. Every host accepts it as a payload. */
+/** Binary data as a string, with one character per byte. It is a valid `Payload` on simulated and real hosts. */
 export type Bytes = string;
 
 const ZERO = '\0';

@@ -33,7 +33,7 @@ export interface HeldLeaseReport extends ChunkVersion {
 
 export type ReportSubject = 'damaged-files' | 'deleted-files' | 'backup';
 
-/** Client to master. In all requests and replies, `request` is the call number. */
+/** Requests from a client to the master. `request` is a sequence number, which the reply echoes. */
 export type MasterRequest =
   /** Opens a session, which a client needs before it can make changes (docs/internals/barkfs.md, Retries). */
   | { readonly type: 'open-session'; readonly request: number }
@@ -63,7 +63,7 @@ export type MasterRequest =
       readonly index: number;
       /** How many chunks after this one the client plans to read. */
       readonly following: number;
-      /** The version at which strict reads failed, or 0. A nonzero value requests a fence. */
+      /** The version at which reads from the primary failed, or 0. If nonzero, the master revokes the lease. */
       readonly failedVersion: number;
     }
   /** Asks for the primary (GFS §3.1, step 1). Creates the file's next chunk or copies a shared one if needed. */
@@ -102,7 +102,7 @@ export interface ChunkLocation {
   readonly chunkCount: number;
 }
 
-/** Master to client. */
+/** Replies from the master to a client. */
 export type MasterReply =
   | { readonly type: 'session-opened'; readonly request: number; readonly session: number }
   /** The session was closed, so the master can't tell whether it already executed the request. */
@@ -161,7 +161,7 @@ export interface MutationData {
   readonly pushed?: PushId;
 }
 
-/** Client to chunk server. `version` is the version in the client's cached location. */
+/** Requests from a client to a chunk server. `version` is the chunk version that the client has cached. */
 export type ChunkRequest =
   /** Starts verifying all replicas, or checks on the progress. */
   | { readonly type: 'verify'; readonly request: number; readonly isStart: boolean }
@@ -204,7 +204,7 @@ export type MutationOutcome = 'ok' | 'chunk-full' | 'failed' | 'no-lease' | 'no-
 /** `unsettled` means that the server can't be sure that all replicas have the same data, as strict reads require. */
 export type ReadRefusal = 'missing' | 'stale' | 'corrupt' | 'unsettled';
 
-/** Chunk server to client. */
+/** Replies from a chunk server to a client. */
 export type ChunkReply =
   | Overloaded
   | {
@@ -378,7 +378,7 @@ export type BarkfsMessage =
   | ServerReport
   | ServerOrder;
 
-/** Fingerprints depend on the order of this list, so add new types at the end. */
+/** Run fingerprints hash each type's position in this list, so add new types at the end. */
 export const BARKFS_MESSAGE_TYPES: readonly BarkfsMessage['type'][] = [
   'change-namespace',
   'query-namespace',

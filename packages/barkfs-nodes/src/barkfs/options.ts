@@ -44,7 +44,7 @@ export interface BarkfsOptions {
   readonly cloneBytesPerSecond: number;
   /** Maximum payload to send inline. Larger ones are pushed along a chain of replicas, in pieces of this size. */
   readonly pushBytes: number;
-  /** Maximum amount of pushed data that a chunk server buffers. The oldest data is dropped first. */
+  /** Maximum number of bytes that a chunk server buffers ahead of write requests. The oldest are dropped first. */
   readonly pushBufferBytes: number;
   /** A chunk server compacts its log once the log exceeds this many records. */
   readonly checkpointRecords: number;
@@ -70,7 +70,7 @@ export interface BarkfsOptions {
   readonly maxMutationsInProgress: number;
   /** Maximum number of client sessions. At the limit, opening a session closes the least recently used one. */
   readonly maxSessions: number;
-  /** How long clients use a cached location. */
+  /** How long a client may use a cached chunk location before it asks the master again. */
   readonly cacheTimeoutMicros: Micros;
   /** How long clients wait for one reply. */
   readonly requestTimeoutMicros: Micros;

@@ -1,4 +1,4 @@
-/** A BarkFS client that runs operations submitted from outside the cluster and records them in the history. */
+/** A BarkFS client that runs operations submitted from outside the cluster and records them in `host.history`. */
 import type { OperationId } from '@barksim/authoring';
 import type { Host, NodeProgram } from '@barksim/authoring/protocols';
 import {
@@ -21,7 +21,7 @@ export interface GatewayInput {
 
 export interface GatewayState {
   files: FileClientState;
-  /** Maps each operation in progress to its id in the history. */
+  /** Maps the client library's id for each operation in progress to its id in `host.history`. */
   recorded: Map<number, OperationId>;
 }
 

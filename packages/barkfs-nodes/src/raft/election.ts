@@ -58,7 +58,7 @@ export function onRequestVote(
   host.sendWhenDurable(candidate, { type: 'vote', term: state.currentTerm, granted, requestTerm: request.term });
 }
 
-/** Whether to ignore the request and its term, because the node recently heard from a leader (dissertation 4.2.3). */
+/** Whether to ignore a vote request and its term, because a leader was heard from recently (dissertation 4.2.3). */
 function isIgnored(core: RaftCore, state: RaftState, request: RequestVote, host: RaftHost): boolean {
   if (!state.options.checkQuorum || request.transfer || core.rules.isStaleTerm(state, request.term)) return false;
   if (!core.rules.hearsLeader(state, host.clock.monotonic())) return false;

@@ -30,10 +30,10 @@ export interface LogEntry {
 /** Means "no node" where a node id is expected. */
 export const NOBODY: NodeId = -1;
 
-/** The `client` of a configuration entry. */
+/** The placeholder in `LogEntry.client` that marks a membership change. */
 export const CONFIGURATION: NodeId = -2;
 
-/** The `client` of entries proposed by a service's leader program (`service.ts`). */
+/** The placeholder in `LogEntry.client` that marks a command proposed by a `LeaderProgram`. */
 export const SERVICE: NodeId = -3;
 
 export interface RequestVote {
@@ -84,7 +84,7 @@ export interface AppendEntries {
   readonly prevLogTerm: number;
   readonly entries: readonly LogEntry[];
   readonly leaderCommit: number;
-  /** The follower's membership epoch. See `RaftState.memberSession`. */
+  /** Changes when the follower is removed and added again, so the leader can ignore replies from before that. */
   readonly memberSession: number;
 }
 
@@ -100,7 +100,7 @@ export interface AppendReply {
   readonly conflictTerm: number;
   /** On rejection: where to probe next. Either the first index in `conflictTerm`, or the last log index plus one. */
   readonly conflictIndex: number;
-  /** The membership epoch, echoed from the request. */
+  /** Echoed from the request, so the leader can ignore replies sent before this node was removed and added again. */
   readonly memberSession: number;
 }
 
@@ -112,7 +112,7 @@ export interface EntriesLost {
   readonly type: 'entries-lost';
   readonly term: number;
   readonly lastLogIndex: number;
-  /** The membership epoch, echoed from the request. */
+  /** Echoed from `AppendEntries.memberSession`. */
   readonly memberSession: number;
 }
 
@@ -202,7 +202,7 @@ export interface SnapshotReply {
   readonly term: number;
   /** The index up to which the follower's log is durable, or 0 if the leader's term is stale. */
   readonly matchIndex: number;
-  /** The membership epoch, echoed from the request. */
+  /** Echoed from the request. See `AppendEntries.memberSession`. */
   readonly memberSession: number;
 }
 
@@ -217,7 +217,7 @@ export interface ClientRequest {
   readonly command: unknown;
 }
 
-/** The operation was executed exactly once. */
+/** The result of a client's operation, which was executed exactly once. */
 export interface ClientReply {
   readonly type: 'client-reply';
   readonly session: number;
@@ -225,14 +225,14 @@ export interface ClientReply {
   readonly result: unknown;
 }
 
-/** The session is closed. The operation may already have been executed. */
+/** Tells a client that its session is closed. Its operation may have been executed before the session closed. */
 export interface SessionExpired {
   readonly type: 'session-expired';
   readonly session: number;
   readonly sequence: number;
 }
 
-/** The node is not the leader. An earlier copy of the request may still be executed. */
+/** Tells a client that this node isn't the leader. An earlier copy of its request may still be executed. */
 export interface NotLeader {
   readonly type: 'not-leader';
   readonly session: number;
@@ -249,7 +249,7 @@ export interface ChangeRequest {
   readonly type: 'change-request';
   /** The operator's request number. */
   readonly sequence: number;
-  /** Index of the configuration entry to start from. */
+  /** The log index of the configuration to change. The request is refused if that is no longer the active one. */
   readonly basis: number;
   /** The changes to make. An empty list means "leave the joint configuration". */
   readonly steps: readonly ChangeStep[];
@@ -300,11 +300,11 @@ export interface ReadRequest {
 export interface ReadRound {
   readonly type: 'read-round';
   readonly term: number;
-  /** Unique within the term. */
+  /** Identifies this leadership check. Unique within the term. */
   readonly round: number;
 }
 
-/** Confirms a read round if `term` matches the leader's. A later term means that the leader has been deposed. */
+/** The reply to a `ReadRound`. It confirms the leader if `term` matches, and deposes it if `term` is later. */
 export interface ReadRoundReply {
   readonly type: 'read-round-reply';
   readonly term: number;
@@ -400,7 +400,7 @@ export interface LogDurable {
 export interface SnapshotDurable {
   readonly type: 'snapshot-durable';
   readonly index: number;
-  /** The number of pieces that are durable so far. Absent once the whole snapshot is durable. */
+  /** For a snapshot written in pieces, how many are durable so far. Absent once the whole snapshot is. */
   readonly pieces?: number;
 }
 

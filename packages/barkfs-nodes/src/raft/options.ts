@@ -32,7 +32,7 @@ export interface RaftOptions {
    */
   readonly awaitsDurableSnapshots: boolean;
   /**
-   * Whether a node that finds no identity on its disk assumes that it lost its data and stays out of the cluster. If
+   * Whether a node that doesn't find its id on its disk assumes that it lost its data and stays out of the cluster. If
    * false, it starts as a new node.
    */
   readonly requiresIdentity: boolean;

@@ -48,7 +48,7 @@ export function broadcastEntries(core: RaftCore, state: RaftState, host: RaftHos
   for (let at = 0; at < peers.length; at += 1) fillPipeline(core, state, peers[at]!, host);
 }
 
-/** Sends entries to a follower in `replicate` mode, as far as its window allows. */
+/** Sends entries to a follower in `replicate` mode, up to the limits on unacknowledged entries and messages. */
 function fillPipeline(core: RaftCore, state: RaftState, peer: NodeId, host: RaftHost): void {
   if (state.mode[peer] !== 'replicate') return;
   const last = lastLogIndex(state);
@@ -97,8 +97,8 @@ function entriesOf(log: readonly LogEntry[], from: number, count: number): reado
 }
 
 /**
- * Sends an empty append to find out whether the logs match before `nextIndex`. Also clears the window, because the
- * messages in flight may have been lost.
+ * Sends an empty append to find out whether the logs match before `nextIndex`. Also stops counting earlier messages as
+ * in flight, because they may have been lost.
  */
 function sendProbe(core: RaftCore, state: RaftState, peer: NodeId, host: RaftHost): void {
   state.mode[peer] = 'probe';
@@ -223,8 +223,8 @@ export function onEntriesLost(core: RaftCore, state: RaftState, loss: EntriesLos
 }
 
 /**
- * Whether a reply belongs to the peer's current membership epoch. Reports a violation if the rules accept a reply from
- * any other epoch.
+ * Whether to accept a reply. It must be ignored if the peer has been removed since sending it, even if the peer was
+ * added again. Reports a violation if `core.rules` accepts such a reply.
  */
 function isCounted(core: RaftCore, state: RaftState, peer: NodeId, memberSession: number, host: RaftHost): boolean {
   if (!core.rules.isOfCurrentEpoch(state, peer, memberSession)) return false;

@@ -24,7 +24,7 @@ export function moveToTerm(core: RaftCore, state: RaftState, term: number, host:
   becomeFollower(state, host);
 }
 
-/** Accepts a node as the leader of `term` after it sends entries, a snapshot or a read round (§5.2). */
+/** Accepts a node as the leader of `term`, after receiving a message that only leaders send (§5.2). */
 export function followLeader(core: RaftCore, state: RaftState, term: number, leader: NodeId, host: RaftHost): void {
   if (term > state.currentTerm) moveToTerm(core, state, term, host);
   else becomeFollower(state, host);

@@ -1,5 +1,5 @@
 /**
- * Checksummed disk cells.
+ * Adds checksums to disk cells, which are named values that are written atomically.
  *
  * The disk detects bit rot but not misdirected reads and writes, so each value is stored with a checksum that also
  * covers the cell's name. A mismatch stops the program with `ECORRUPT`, so the node can't vote or acknowledge entries
@@ -14,8 +14,8 @@ interface Sealed {
 }
 
 /**
- * Returns the value of a cell, or undefined if it was never written. Throws a `DiskError` if `isIntact` rejects the
- * checksum.
+ * Reads the value stored on disk under `name`, or returns undefined if there is none. Throws a `DiskError` if
+ * `isIntact` rejects the checksum.
  */
 export function readSealed<Value extends object>(
   disk: Disk,
@@ -37,7 +37,7 @@ export function writeSealed(disk: Disk, name: string, value: object): void {
   disk.cell(name).write(sealed);
 }
 
-/** Hashes the structure, to avoid serializing the value. */
+/** Returns a checksum of a stored value and its name, without serializing the value. */
 export function sealOf(name: string, value: object): number {
   return digest([name, value]);
 }

@@ -25,7 +25,7 @@ export type ReplicationMode = 'probe' | 'replicate' | 'snapshot';
 /** The `memberSession` of a node outside the configuration. */
 export const NOT_A_MEMBER = -1;
 
-/** A read that the leader serves once its round is confirmed. */
+/** A read that the leader serves once a majority has confirmed its leadership. */
 export interface PendingRead {
   /** The client, or the follower that serves the read. */
   readonly asker: NodeId;
@@ -33,7 +33,7 @@ export interface PendingRead {
   readonly session: number;
   readonly sequence: number;
   readonly command: unknown;
-  /** The commit index when the read arrived, and the round that must be confirmed. */
+  /** The commit index when the read arrived, and the number of the leadership check that it is waiting for. */
   readonly index: number;
   readonly round: number;
 }
@@ -70,7 +70,7 @@ export interface RaftState<Machine = any, Leader = any> {
   configurationIndex: number;
   /** The other members, in ascending order. */
   peers: NodeId[];
-  /** Whether a commit may trigger a follow-up step, because the configuration is joint or this node isn't a voter. */
+  /** Whether a leader still has to leave a joint configuration, or step down because it is no longer a voter. */
   isChangeUnfinished: boolean;
   /**
    * The active configuration and any that a truncation could restore, oldest first. The first is the snapshot's
@@ -123,16 +123,16 @@ export interface RaftState<Machine = any, Leader = any> {
   /** Leader: target of a leadership transfer, or `NOBODY`, and its deadline. */
   transferTarget: NodeId;
   transferUntilMicros: Micros;
-  /** Leader: latest read round, and the latest one that each node has confirmed. */
+  /** Leader: the number of the latest leadership check, and the latest one that each node has confirmed. */
   readRound: number;
   answeredRounds: number[];
-  /** Leader: the round that will renew the lease (0 if none), and when that round started. */
+  /** Leader: the leadership check that will renew the read lease (0 if none), and when that check started. */
   leaseRound: number;
   leaseRoundAtMicros: Micros;
   /** Leader: when the lease expires, and whether a leadership transfer has revoked it. */
   leaseUntilMicros: Micros;
   isLeaseRevoked: boolean;
-  /** Leader: reads that are waiting for a round, at most one per client. */
+  /** Leader: reads that are waiting for a majority to confirm its leadership, at most one per client. */
   pendingReads: PendingRead[];
   /** Follower: reads that are waiting for a read index or for entries to be applied, at most one per client. */
   awaitedReads: AwaitedRead[];

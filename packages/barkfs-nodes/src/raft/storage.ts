@@ -1,4 +1,4 @@
-/** A Raft node's persistent state: the log, a cell for the term and vote, and a cell for the latest snapshot. */
+/** A Raft node's persistent state: its log, its term and vote, and its latest snapshot. */
 import type { Host, Log } from '@barksim/authoring/protocols';
 import type { RaftCore } from './core.ts';
 import { lastLogIndex } from './log.ts';

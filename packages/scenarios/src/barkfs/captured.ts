@@ -1,4 +1,4 @@
-/** The scenario that replays captures from a real BarkFS cluster and checks the BarkFS safety properties. */
+/** A scenario that replays the inputs recorded by `barkfs up --capture` and checks the BarkFS safety properties. */
 import { defineScenario, group, observer, SECOND, type Scenario } from '@barksim/authoring';
 import type { Plan } from '@barksim/authoring/protocols';
 import {

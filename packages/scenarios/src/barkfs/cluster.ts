@@ -19,7 +19,7 @@ const CORRECT_PROGRAMS = makeBarkfsPrograms();
 
 const masterKit: Check = raftKit({ group: 'm', ...raftViews });
 
-/** Shared `defineScenario` options. Each scenario adds a name and a duration, and draws its settings and faults. */
+/** Shared `defineScenario` options. Each scenario adds a name, a duration, and its own settings and faults. */
 export const barkfsCluster: ClusterOptions<BarkfsSettings> = {
   nodes: barkfsNodes,
   network: (settings) => settings.network,
@@ -32,7 +32,7 @@ export function barkfsChecks(settings: BarkfsSettings): Check[] {
   return [...barkfsObservers(settings), ...barkfsDeadlines(settings)];
 }
 
-/** Returns every check except the deadlines. */
+/** Returns the safety checks, without the time limits for recovery that `barkfsDeadlines` adds. */
 export function barkfsObservers(settings: BarkfsSettings): Check[] {
   return [
     masterKit,

@@ -72,7 +72,7 @@ export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
     add(
       lastOperationsBoundMicros,
       SUCCESS_AFTER_FAULTS,
-      'every operation started after the last fault either succeeds or fails with a path error',
+      'every operation started after the last fault either succeeds or fails only because of its path',
       (view) => findUnsuccessfulOperation(view, quietFromMicros, faultsExplainDataLoss(view, options), options),
     );
   }

@@ -16,7 +16,7 @@ import type { WorkloadState } from './workload/client-program.ts';
 /** Enough time to remove a dead server, copy a chunk, and repeat both after a failure. */
 const BOUND_MICROS = 12 * SECOND;
 
-/** Returns the options for the liveness phase, which is off by default. */
+/** Returns the options for checking that BarkFS recovers while some servers stay faulty. This is off by default. */
 export function barkfsLiveness(settings: BarkfsSettings): LivenessOptions {
   const options = clusterOptions(settings);
   return {

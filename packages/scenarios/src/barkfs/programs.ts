@@ -24,7 +24,7 @@ export interface BarkfsPrograms {
 
 export type ChunkServerProgram = ReturnType<typeof makeChunkServerProgram>;
 
-/** Changes to the correct programs: replaced rules, and wrappers for bugs that no rule can express. */
+/** Injects a bug by overriding a program's decision functions or, if that isn't enough, by wrapping its handlers. */
 export interface ProgramChanges {
   readonly masterRules?: Partial<MasterRules>;
   readonly chunkServerRules?: Partial<ChunkServerRules>;

@@ -1,4 +1,4 @@
-/** Checks operations that start after the last fault. They must either succeed or fail with a path error. */
+/** Checks operations that start after the last fault. They may only fail because of their path, as with `ENOENT`. */
 import type { BarkfsOptions, FileOperation } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, SECOND, type Micros } from '@barksim/authoring';
 import type { OperationRecord, WorldView } from '@barksim/authoring/protocols';

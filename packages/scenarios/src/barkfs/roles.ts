@@ -8,13 +8,15 @@ import { clusterOptions, type BarkfsSettings } from './settings.ts';
 export const barkfsRoles: NonNullable<FaultOptions<string, any, BarkfsSettings>['roles']> = {
   /** The chunk server whose lease expires last. */
   primary: ({ cs }) => findPrimary(cs)?.primary,
-  /** The first secondary in that primary's lease. */
+  /** The first secondary of the lease that expires last. */
   secondary: ({ cs }) => findPrimary(cs)?.secondary,
   /** The master that is currently the leader. */
   leader: (_nodes, { view, settings }) => findLeadingMaster(view, clusterOptions(settings))?.node,
 };
 
-/** Returns a number that changes with the server's session or replicas. Late messages are held until it changes. */
+/**
+ * Returns a number that changes with the server's session or replica versions. Faults can delay messages until then.
+ */
 export function chunkServerEpoch({ session, replicas }: ChunkServerState): number {
   let epoch = session;
   for (const { version } of replicas.values()) epoch += version;

@@ -1,4 +1,4 @@
-/** Settings for a BarkFS scenario. They are part of the plan, so failure files include them. */
+/** Settings for a BarkFS scenario. They are saved in failure files, along with the faults. */
 import { MICROSECOND, MILLISECOND, type Micros } from '@barksim/authoring';
 import { QUIET_LINK, type DiskOptions, type NetworkOptions, type NodeClockOptions } from '@barksim/authoring/protocols';
 import { makeBarkfsOptions, type BarkfsOptions, type MasterOptions } from '@barksim/barkfs-nodes/barkfs';
@@ -21,7 +21,7 @@ export interface BarkfsSettings {
   readonly clocks: readonly NodeClockOptions[];
   /** When the last fault ends, not counting permanently lost servers. Null turns off the recovery checks. */
   readonly quietFromMicros: Micros | null;
-  /** Whether the swarm lets faults damage the last good replica of a chunk. Default: false. */
+  /** Whether faults may damage the last good replica of a chunk. Default: false. */
   readonly mayDamageAllReplicas?: boolean;
   /** Time limit for `barkfs/servers-registered`, after the last fault. */
   readonly registrationBoundMicros: Micros;

@@ -1,4 +1,4 @@
-/** Ways for the shrinker to simplify a BarkFS swarm plan. All properties still apply to the simplified plan. */
+/** Simpler settings to try when shrinking a failing `barkfs/swarm` run. None makes a correct BarkFS fail a check. */
 import { MILLISECOND, type Micros } from '@barksim/authoring';
 import {
   lastFaultEndMicros,
@@ -81,8 +81,8 @@ function withThreeServers(settings: BarkfsSettings, { faults }: Plan): BarkfsSet
 }
 
 /**
- * Starts the final fault-free period earlier. This only applies to failures within that period, because the shrinker
- * can't drop or delay individual messages there.
+ * Moves `quietFromMicros` up to the end of the last fault, to shorten the run. Does nothing if the run failed before
+ * that time, because the shrinker can only drop or delay individual messages until `quietFromMicros`.
  */
 function withEarlierQuiet(
   settings: BarkfsSettings,

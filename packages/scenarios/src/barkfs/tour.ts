@@ -1,5 +1,5 @@
 /**
- * A demo scenario. A client writes to a file. Then a primary is cut off while its clock runs slow, the leading master
+ * A demo scenario. A client writes to a file. Then a primary is cut off while its clock runs slow, the Raft leader
  * crashes, and a replica is corrupted. The client still reads the file back intact.
  */
 import { at, defineScenario, MILLISECOND, SECOND, type Check, type Scenario } from '@barksim/authoring';
@@ -98,7 +98,7 @@ export const barkfsTour: Scenario = defineScenario({
     'a file survives a partition, clock skew, a crash and a corrupt replica\n' +
     'The cluster has three masters, five chunk servers, and three replicas of every chunk. A client writes to a ' +
     'file. A primary is cut off from the masters, and because its clock is slow, it still trusts its lease after ' +
-    'another server takes over. Then the leading master crashes and a replica is corrupted. At the end, the client ' +
+    'another server takes over. Then the Raft leader crashes and a replica is corrupted. At the end, the client ' +
     'must read back everything it wrote.',
   duration: RUN_MICROS,
   rules: {

@@ -59,7 +59,7 @@ const REPORTS: readonly (readonly [Scenario, title: string, source: string])[] =
   [etcd2025, 'An old reply lets etcd serve a stale read', 'https://github.com/etcd-io/etcd/issues/20418'],
 ];
 
-/** Limits stories to the programs' notes and whatever the node's own narrator says. */
+/** Keeps a failure report's timeline short by showing only `probe.note()` output and the sentences from `own`. */
 function briefNarrator(own: Narrator = {}): Narrator {
   return {
     isRoutine: () => true,

@@ -23,7 +23,7 @@ const member = (remembersLeaving: boolean) =>
     },
   });
 
-/** A candidate that becomes primary with its own vote plus the third member's. */
+/** One of two candidates in a three-node group. It becomes primary if the third node, `member`, votes for it. */
 const server = program({
   start(node: Node<Message>) {
     node.after(node.name === 'server1' ? '200ms' : '900ms', 'stand');

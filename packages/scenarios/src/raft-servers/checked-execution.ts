@@ -1,6 +1,6 @@
 /**
- * Executes a machine's operations in the simulator, and throws on any operation that Raft can't safely replicate. These
- * checks copy the entire state, so real servers skip them.
+ * Runs the user's state machine in the simulator, and throws on any operation that Raft can't safely replicate. These
+ * checks copy the entire state, so they are skipped on real hosts.
  */
 import { ContractError, copyData, type Typed } from '@barksim/authoring/protocols';
 import { describeOperation, findDifference } from './difference.ts';
@@ -31,7 +31,7 @@ export const executeChecked: Execute = (machine, state, operation) => {
   );
 };
 
-/** Executes an operation and adds advice to any exception, keeping the stack trace that points into the machine. */
+/** Executes an operation and adds advice to any exception, keeping the stack trace that points into the user's code. */
 function executeOrExplain(machine: Machine, state: object, operation: Typed): unknown {
   try {
     return execute(machine, state, operation);

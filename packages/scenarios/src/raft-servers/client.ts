@@ -103,7 +103,7 @@ function begin(setup: ClientSetup, state: MachineClientState, given: Typed, host
     );
   if ('f' in operation)
     throw new ContractError(
-      `the operation '${operation.type}' has a field named \`f\`, which is reserved for the history. Rename the field`,
+      `the operation '${operation.type}' has a field named \`f\`, but barksim reserves that name. Rename the field`,
     );
   const { type: f, ...fields } = operation;
   state.sequence += 1;

@@ -1,4 +1,4 @@
-/** The Raft kit for `raftServers`. Its stories also show each operation and what it changed. */
+/** The Raft checks for `raftServers`, and the report text that shows each operation and what it changed. */
 import type { Check, Micros } from '@barksim/authoring';
 import type { NarratedEvent, Narrator, Sentence, Typed } from '@barksim/authoring/protocols';
 import { raftKit, type RaftView } from '@barksim/authoring/raft';
@@ -11,7 +11,7 @@ export function machineKit(group: string, electionTimeout: Micros): Check {
   return raftKit({ group, ...raftViews, view, describe, electionTimeout });
 }
 
-/** Returns the kit's view of a server. Raft indexes its arrays by node id, but the kit uses positions in the group. */
+/** Returns a server's state for `raftKit`, re-indexing per-node arrays from node ids to positions in the group. */
 function view(state: RaftState): RaftView {
   const { firstNode = 0 } = state.options;
   if (firstNode === 0) return raftViews.view(state);

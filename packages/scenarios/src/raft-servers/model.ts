@@ -1,4 +1,4 @@
-/** Turns a machine into a model for history checks, so the cluster must behave like a single copy of the machine. */
+/** Turns the user's state machine into the sequential model that the linearizability checker compares results with. */
 import { copyData, IMPOSSIBLE, isPending, type Specification } from '@barksim/authoring/protocols';
 import { describeData, findDifference, toOrderedText } from './difference.ts';
 import { execute, isRead, typesOf, type Machine } from './machine.ts';

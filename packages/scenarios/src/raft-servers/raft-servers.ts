@@ -1,4 +1,4 @@
-/** Replicates a machine with the built-in Raft. Provides servers and clients for both scenarios and real hosts. */
+/** Replicates a state machine with the built-in Raft. Provides servers and clients for scenarios and real hosts. */
 import type { Check, NodeId } from '@barksim/authoring';
 import {
   checkOverrides,
@@ -24,7 +24,7 @@ import { machineKit, machineNarrator } from './machine-kit.ts';
 import { modelOf } from './model.ts';
 import { replicasAgree } from './replicas-agree.ts';
 
-/** The Raft options that work without a special client or an operator. */
+/** The Raft options that `raftServers` lets users set. */
 const RAFT_OPTION_NAMES = [
   'electionTimeoutMinMicros',
   'electionTimeoutMaxMicros',
@@ -44,7 +44,7 @@ export interface RaftServersOptions extends Partial<Pick<RaftOptions, (typeof RA
 /** The program for a group of servers. Each server keeps your machine's state in `state.machine`. */
 export interface RaftServers<State, Operation extends Typed> extends PlacedProgram {
   createProgram(...args: Parameters<PlacedProgram['createProgram']>): NodeProgram<RaftState<State>, any, any, unknown>;
-  /** Add this to the scenario's `checks` to get Raft's properties, faults that target leaders, and stories. */
+  /** Add this to `checks` to verify Raft's invariants, aim faults at leaders, and get reports in Raft's terms. */
   readonly kit: Check;
   /** Returns a client program that sends operations from `draw`. Use `linearizable()` to check their results. */
   clients(draw: DrawOperation<Operation>): RaftClients;

@@ -23,7 +23,7 @@ const client = makeKeyValueClient();
 
 export const serverKit: Check = raftKit({ group: 'n', ...raftViews, ...raftStory });
 
-/** Base options for `defineScenario`. Each scenario adds a name and draws its own settings and faults. */
+/** Base options for `defineScenario`. Each scenario adds a name and its own settings and faults. */
 export const raftCluster: ClusterOptions<RaftSettings> = {
   nodes: raftNodes,
   network: (settings) => settings.network,
@@ -38,7 +38,7 @@ export function raftChecks(settings: RaftSettings): Check[] {
   return [serverKit, observer(observeExtensions(), RAFT_HARMS), ...raftDeadlines(settings)];
 }
 
-/** Returns the standard Raft checks plus an optional liveness phase at the end of the run. */
+/** Returns the standard Raft checks, plus an opt-in check that a majority makes progress while the rest stay faulty. */
 export function raftChecksWithLiveness(settings: RaftSettings): Check[] {
   return [...raftChecks(settings), liveness(raftLiveness(settings))];
 }
@@ -69,8 +69,8 @@ export function raftNodes({ raft, clientCount, operators, clocks, capacity, ...s
 }
 
 /**
- * Returns an observer factory for the properties that the Raft kit doesn't cover. `testerCount` is the number of extra
- * clients that run their own program. Their node ids come after the regular clients.
+ * Returns a factory for the checks that `raftKit` doesn't include. `testerCount` is the number of extra clients that
+ * run their own program. Their node ids come after the regular clients.
  */
 export function observeExtensions(testerCount = 0): CreateObserver<RaftSettings> {
   return (view, report, { settings, liveness, onlyHarm }) => {

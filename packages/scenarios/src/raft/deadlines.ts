@@ -54,7 +54,7 @@ export function findSilentClient(view: WorldView, clients: readonly NodeId[], bo
 }
 
 /**
- * Returns the time after which the leader must not change: the end of the last fault plus half the progress bound.
+ * Returns the time after which the leader must not change: the end of the last fault plus half `progressBoundMicros`.
  * Returns Infinity if a heartbeat could miss the election timeout, or if clients or operators can force a new leader.
  */
 export function stableFromMicros(settings: RaftSettings): Micros {

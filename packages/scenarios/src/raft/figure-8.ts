@@ -30,10 +30,10 @@ export const raftFigure8: Scenario = defineScenario({
   ...raftCluster,
   name: 'raft/figure-8',
   description:
-    'each leader is cut off at its first commit, and only harm is checked (Raft paper, figure 8)\n' +
+    'each leader is cut off at its first commit, to provoke data loss (Raft paper, figure 8)\n' +
     'At the same moment, the previous leader rejoins with entries that no other server has. Later leaders may ' +
     'replicate or overwrite them, so counting replicas is not enough to commit an entry from an earlier term ' +
-    '(§5.4.2). Each message carries one entry. If a rule is broken, the run continues until a committed entry is ' +
+    '(§5.4.2). Each message carries one entry. A run ignores internal rules and continues until a committed entry is ' +
     'lost.',
   rules: { expectedCoverage: ['trigger/raft/first-commit', 'raft/log-truncated', 'raft/leader-to-follower'] },
   faults: {

@@ -24,7 +24,7 @@ interface PhaseStart {
   readonly commitIndex: number;
 }
 
-/** Returns the liveness phase options. The phase only runs when explicitly requested. */
+/** Returns the options for checking that a healed majority makes progress on its own. This is off by default. */
 export function raftLiveness({ raft: { clusterSize }, clientCount }: RaftSettings): LivenessOptions<RaftSettings> {
   return {
     within: BOUND_MICROS,
@@ -93,7 +93,7 @@ function findLaggingServer(view: WorldView, servers: readonly NodeId[], start: P
     const { commitIndex }: RaftState = view.stateOf(node);
     if (commitIndex > start.commitIndex) continue;
     const seen = `${view.nameOf(node)} has commit index ${commitIndex}`;
-    return `${seen}; the highest was ${start.commitIndex} when the phase began; ${describeTerms(view, servers)}`;
+    return `${seen}; the highest was ${start.commitIndex} when it was healed; ${describeTerms(view, servers)}`;
   }
   return undefined;
 }

@@ -1,4 +1,4 @@
-/** Settings for a Raft run. They are part of the plan, so they are saved in failure files. */
+/** Settings for a Raft run. They are saved in failure files, along with the faults. */
 import {
   DEFAULT_RAFT_OPTIONS,
   PLAIN_CLIENT,

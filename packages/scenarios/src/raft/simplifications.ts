@@ -1,4 +1,4 @@
-/** The ways in which the shrinker can simplify a Raft plan. Every property must still hold for the simplified plan. */
+/** Simpler settings to try when shrinking a failing Raft run. None may cause a correct Raft to fail a check. */
 import { MILLISECOND, SECOND } from '@barksim/authoring';
 import {
   lastFaultEndMicros,
@@ -14,9 +14,9 @@ import { RUN_MICROS, type RaftSettings } from './settings.ts';
 
 type RaftChange = SettingsChange<RaftSettings>;
 
-/** Minimum length of the fault period. A stuck client is only detected if the run outlasts the progress bound. */
+/** The earliest `quietFromMicros`. It is above 0 so that a stuck client can exceed `progressBoundMicros`. */
 const SHORTEST_BUSY_MICROS = 100 * MILLISECOND;
-/** A reduced progress bound that still allows for several of the longest election timeouts. */
+/** A reduced `progressBoundMicros` that still allows for several of the longest election timeouts. */
 const SHORT_BOUND_MICROS = 2 * SECOND;
 
 export const raftSimplifications: readonly Simplification<RaftSettings>[] = simplifySettings<RaftSettings>([
@@ -107,7 +107,7 @@ function atMostServers(count: number): RaftChange {
   };
 }
 
-/** Shortens the progress bound on a reliable network, where a correct cluster recovers much faster. */
+/** Shortens the recovery deadline on a reliable network, where a correct cluster recovers much faster. */
 function withShorterBound(settings: RaftSettings): RaftSettings | undefined {
   const { delay, lossPpm, duplicatePpm, reorderPpm } = settings.network.defaults;
   const isCalm = delay.kind === 'constant' && lossPpm + duplicatePpm + reorderPpm === 0;
@@ -136,9 +136,9 @@ function withoutTask(operator: number, removed: number): RaftChange {
 }
 
 /**
- * Starts the fault-free period earlier, but not before the last fault ends or within a second of the last membership
- * change. `share` is the fraction of the slack to keep. This only applies to failures during the fault-free period,
- * because the shrinker can't drop or delay individual messages there.
+ * Moves `quietFromMicros` toward the end of the last fault or membership change, keeping the fraction `share` of the
+ * gap. Does nothing if the run failed before `quietFromMicros`, because the shrinker can only drop or delay individual
+ * messages until that time.
  */
 function withEarlierQuiet(share: number): RaftChange {
   return (settings, { faults }, failedAtMicros) => {

@@ -1,6 +1,6 @@
 /**
  * A three-node cluster for `barksim explore`, in which nodes elect leaders and each leader commits its first entry. An
- * exhaustive search keeps no history, so the Raft kit checks each state on its own.
+ * exhaustive search keeps no history, so `raftKit` checks each state on its own.
  */
 import { defineScenario, group } from '@barksim/authoring';
 import { raftKit } from '@barksim/authoring/raft';

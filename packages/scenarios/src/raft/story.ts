@@ -1,4 +1,4 @@
-/** Extends the Raft kit's stories with commands, client replies and the features from the dissertation. */
+/** Describes the events that `raftKit` doesn't cover in failure reports, such as client replies and pre-votes. */
 import { formatMicros, type NodeId } from '@barksim/authoring';
 import type { NarratedEvent, Sentence } from '@barksim/authoring/protocols';
 import type { RaftKitOptions } from '@barksim/authoring/raft';
@@ -17,13 +17,13 @@ import {
 
 type RaftEvent = NarratedEvent<RaftState>;
 
-/** Adds a sentence to the story, prefixed with the node's name. */
+/** Adds a sentence to the failure report's timeline, prefixed with the node's name. */
 type Say = (importance: Sentence['importance'], text: string) => void;
 
 /** Number of empty heartbeats that count as a stall. A few are normal while the leader probes or waits for acks. */
 const MIN_HEARTBEATS = 3;
 
-/** Options for `raftKit`. */
+/** The `raftKit` options that describe this Raft's nodes, events and messages in failure reports. */
 export const raftStory = {
   describe({ isRetired, configuration, self }) {
     if (isRetired) return 'has lost its disk';

@@ -1,4 +1,4 @@
-/** The scenario for large campaigns. Each seed picks its own cluster, network, disks, clocks, workload and faults. */
+/** The main scenario for fuzzing Raft. Each seed picks its own cluster, network, disks, clocks, workload and faults. */
 import { defineScenario, liveness, type Check, type Scenario } from '@barksim/authoring';
 import {
   drawsTriggers,
@@ -22,14 +22,14 @@ import { drawSituations } from './swarm/draw-situations.ts';
 import { withRevealingClients, withTriggers } from './swarm/draw-triggers.ts';
 
 /**
- * How often a run borrows its plan from another scenario, in parts per million. Stale reads and bare-majority deadlocks
- * need a combination of workload, timeouts and faults that independent draws rarely produce.
+ * How often a run uses the settings and faults of `raft/lease-reads` or `raft/bare-majority`, in parts per million. The
+ * bugs that those scenarios target need combinations that independent random choices rarely produce.
  */
 const LEASE_READS_PPM = 120_000;
 const BARE_MAJORITY_PPM = 50_000;
 
 interface SwarmSettings extends RaftSettings {
-  /** The scenario that this run borrows its plan from, if any. */
+  /** The scenario whose settings and faults this run uses, if any. */
   readonly focus?: 'lease-reads' | 'bare-majority';
 }
 
@@ -58,7 +58,7 @@ function withFocus(focus: NonNullable<SwarmSettings['focus']>, { settings, fault
   return { settings: { ...settings, focus }, faults };
 }
 
-/** Returns the liveness check. It's off if the membership changes, since the healed majority might not be a quorum. */
+/** Returns the check that a healed majority makes progress. It's off if membership changes could alter the quorum. */
 function phaseOf(settings: SwarmSettings): Check {
   const mayHavePhase = settings.focus === undefined && settings.operators.length === 0;
   return liveness({ ...raftLiveness(settings), ppm: mayHavePhase ? PHASE_PPM : 0 });

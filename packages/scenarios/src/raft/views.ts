@@ -1,4 +1,4 @@
-/** Adapts the built-in Raft's state, disk and messages for the Raft kit. */
+/** Converts the built-in Raft's state, disk and messages to the form that `raftKit` checks. */
 import type { RaftKitOptions, RaftMessageView, RaftView } from '@barksim/authoring/raft';
 import {
   ENTRIES_LOG,
@@ -10,7 +10,7 @@ import {
   type RaftState,
 } from '@barksim/barkfs-nodes/raft';
 
-/** Options for `raftKit`. The group's node ids must start at 0. */
+/** The `raftKit` options that read this Raft's state, disk and messages. The servers' node ids must start at 0. */
 export const raftViews = {
   view: (state): RaftView<LogEntry> => ({
     term: state.currentTerm,

@@ -52,7 +52,7 @@ export function writeCheckpoint(
   else state.isCheckpointing = false;
 }
 
-/** Writes a replica's metadata to its cell. Returns false if the disk is full. */
+/** Writes a replica's metadata to disk, as of log index `upTo`. Returns false if the disk is full. */
 function writeCell(state: ChunkServerState, replica: StoredReplica, upTo: number, host: ChunkServerHost): boolean {
   const { handle } = replica;
   const isDeleted = !state.replicas.has(handle);
@@ -107,7 +107,7 @@ export function recoverReplicas(state: ChunkServerState, host: ChunkServerHost):
   return isReadable;
 }
 
-/** Reads a replica's cell. A corrupt cell is removed, and the replica is lost unless the log has its full history. */
+/** Reads a replica's checkpoint. Removes it if corrupt, which loses the replica unless the log can rebuild it. */
 function readCheckpoint(name: string, { disk, probe }: ChunkServerHost): ReplicaCheckpoint | undefined {
   let checkpoint: ReplicaCheckpoint | undefined;
   const cell = disk.cell<ReplicaCheckpoint>(name);

@@ -28,7 +28,7 @@ import { onVersionDurable, updateFiles } from './replica-store.ts';
 import { scrub, startScrub } from './scrubber.ts';
 import { continueVerification, onVerify } from './verification.ts';
 
-/** Written at the first boot, to detect a replaced disk. */
+/** The name of a marker written to disk at boot. If the marker is missing, the disk is new. */
 const FORMAT_CELL = 'format';
 
 /**

@@ -25,9 +25,9 @@ export interface ChunkServerRules {
   holdsLease(replica: Replica, version: number, now: Micros): boolean;
   /** Whether to request an extension for a lease that is in use (GFS §3.1). */
   wantsExtension(lease: HeldLease, now: Micros): boolean;
-  /** Whether to adopt a version. Versions never decrease. Even corrupt replicas adopt them, so they remain usable. */
+  /** Whether a replica may move to `version`. Corrupt replicas may too, so their intact blocks don't go stale. */
   mayAdopt(replica: Replica, version: number): boolean;
-  /** Whether to create an empty replica. If the replica has already been deleted, the request is stale. */
+  /** Whether to obey a command to create a replica. A delayed command must not bring back a deleted replica. */
   mayCreate(state: ChunkServerState, handle: ChunkHandle): boolean;
   /**
    * Whether a secondary should apply a mutation. The version must match, and the serial number must be higher than the
@@ -40,9 +40,7 @@ export interface ChunkServerRules {
   recordFits(replica: Replica, record: Payload, options: BarkfsOptions): boolean;
   /** Whether all secondaries have applied the mutation. */
   isComplete(mutation: MutationInFlight): boolean;
-  /**
-   * Whether the replica's version is recent enough. A strict read must also not see writes made under a later lease.
-   */
+  /** Whether a replica may serve a read that asks for `version`. With strict consistency, the versions must match. */
   mayServe(replica: Replica, version: number, options: BarkfsOptions): boolean;
   /** Verifies block-aligned data before it is sent to a client or another server (GFS §5.2). */
   blocksAreIntact(data: Payload, checksums: readonly number[], blockBytes: number): boolean;

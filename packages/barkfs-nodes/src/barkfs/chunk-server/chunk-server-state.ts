@@ -24,13 +24,13 @@ export interface ChunkServerState {
   /** The master that this server reports to, and when that master last replied or was chosen. */
   master: FollowedLeader;
   masterHeardAt: Micros;
-  /** The current session, or `NO_SESSION` (docs/internals/barkfs.md, Sessions). */
+  /** The id of this server's registration with the master, or `NO_SESSION` (docs/internals/barkfs.md, Sessions). */
   session: Micros;
   /** When the master accepted the session, on the master's clock. */
   acceptedAt: Micros;
   /** The highest term seen in any command from a master. */
   term: number;
-  /** Number of registrations since the last reply. */
+  /** Number of `register` messages sent since the master last accepted one. */
   registrationsSent: number;
   /** The server's replicas, in order of creation. */
   replicas: Map<ChunkHandle, Replica>;
@@ -38,7 +38,7 @@ export interface ChunkServerState {
   fileChanges: FileChange[];
   /** Index of the last log record that is durable, as far as the server knows. */
   durableIndex: number;
-  /** Index of the last log record that is reflected in the replicas' cells. */
+  /** Index of the last log record that the latest checkpoint includes. */
   checkpointedIndex: number;
   isCheckpointing: boolean;
   /** When the next checkpoint is due, no matter how short the log is. */
@@ -49,7 +49,7 @@ export interface ChunkServerState {
   inFlight: MutationInFlight[];
   clones: CloneInProgress[];
   cloneCount: number;
-  /** Pushed data whose mutation hasn't arrived yet, least recently used first. */
+  /** Data that clients sent ahead of their write or append requests, least recently used first. */
   pushed: PushedData[];
   /** Chunks that this server has mutated as primary since the last heartbeat. It asks to extend their leases. */
   inUse: Set<ChunkHandle>;
@@ -63,7 +63,7 @@ export interface ChunkServerState {
   fullUntil: Micros;
   /** Free space when a write last failed. The disk is reported as full until it has more than this. */
   freeBytesWhenFull: number;
-  /** Incremented whenever a replica or lease changes, so that observers can detect changes. */
+  /** Incremented whenever a replica or lease changes, so that checks know when to inspect the server again. */
   changeCount: number;
   /** Number of mutations applied. Each handler call applies at most one. */
   mutationCount: number;
@@ -77,7 +77,7 @@ export type FileChange = {
   readonly file: string;
 } & (
   | { readonly offset: number; readonly data: Payload }
-  /** Removes the file, and also this chunk's cell unless the handle is 0. */
+  /** Removes the file. Unless `deletes` is 0, also removes that chunk's checkpointed metadata. */
   | { readonly deletes: ChunkHandle }
 );
 
@@ -112,7 +112,7 @@ export interface HeldLease {
   requests: Map<number, RepliesOf<RecentReply | null>>;
   /** Whether a mutation has failed, in which case the replicas may differ. */
   hasFailed: boolean;
-  /** Replies to strict reads. Each is held back until the mutations up to `serial` are complete. */
+  /** Read replies that strict consistency holds back until all replicas have the mutations up to `serial`. */
   reads: { readonly client: NodeId; readonly serial: number; readonly reply: ReadReply }[];
 }
 
@@ -153,7 +153,7 @@ export interface CloneInProgress {
   version: number;
   /** The servers to copy from. Empty if the server is copying its own replica of a shared chunk. */
   readonly sources: readonly NodeId[];
-  /** Selects the source to ask for the next piece. */
+  /** The index in `sources`, modulo its length, of the server to ask for more data. */
   sourceCursor: number;
   /** Number of consecutive replies from sources that had no intact copy of the next block. */
   misses: number;
@@ -182,7 +182,7 @@ export interface Verification {
   corruptReplicas: number;
 }
 
-/** The last mutation that this server applied, for observers. */
+/** Describes the last mutation that this server applied. Only the simulation's checks read it. */
 export interface AppliedMutation {
   readonly handle: ChunkHandle;
   readonly version: number;

@@ -79,7 +79,7 @@ export function copyLocally(
   const origin = order.origin!;
   const earlier = state.clones.find((other) => other.handle === handle);
   if (earlier !== undefined) {
-    // Copying can take longer than the version round that started it. The next round then reuses the copy.
+    // The master may time out and retry with a higher version. The retry reuses the copy in progress.
     if (earlier.sources.length === 0) earlier.version = Math.max(earlier.version, version);
     return;
   }
@@ -125,7 +125,7 @@ export function continueClones(state: ChunkServerState, host: ChunkServerHost): 
   }
 }
 
-/** Loads the next piece of a copy, and then calls `sendPiece`. */
+/** Prefetches the part of a replica that another server wants to copy. `sendPiece` runs once it is loaded. */
 export function onPullChunk(
   state: ChunkServerState,
   request: PullRequest,
@@ -207,7 +207,7 @@ function storePiece(
   return true;
 }
 
-/** Replaces the old replica with the copy and notifies the master. */
+/** Installs a finished copy as the chunk's replica, replacing any stale or corrupt one, and notifies the master. */
 export function finishClone(state: ChunkServerState, number: number, host: ChunkServerHost): void {
   const clone = state.clones.find((other) => other.number === number);
   if (clone === undefined || !isReplaceable(state.replicas.get(clone.handle), clone.version)) return;

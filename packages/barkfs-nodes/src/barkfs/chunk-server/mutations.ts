@@ -90,7 +90,7 @@ interface PlannedMutation {
   readonly data: Payload;
 }
 
-/** Works out the mutation to apply for a request. Returns undefined if the pushed data is missing. */
+/** Decides what to write for a request, and where. Returns undefined if data that the client sent ahead is missing. */
 function planMutation(
   rules: ChunkServerRules,
   state: ChunkServerState,

@@ -13,7 +13,7 @@ import type {
 } from './chunk-server-state.ts';
 import { readIntactPart } from './replica-store.ts';
 
-/** Loads the data, and then calls `serveRead`. */
+/** Prefetches the range that a client wants to read. `serveRead` runs once it is loaded. */
 export function onRead(
   state: ChunkServerState,
   request: ChunkReadRequest,
@@ -57,7 +57,7 @@ export function serveRead(
   releaseReads(state, handle, replica.lease, host);
 }
 
-/** Replies to the strict reads whose data has reached all replicas (docs/internals/barkfs.md, Strict reads). */
+/** Sends the held-back read replies whose data has reached all replicas (docs/internals/barkfs.md, Strict reads). */
 export function releaseReads(
   state: ChunkServerState,
   handle: ChunkHandle,

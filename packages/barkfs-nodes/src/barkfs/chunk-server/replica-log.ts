@@ -50,7 +50,7 @@ export function handleOf(record: ReplicaRecord): ChunkHandle {
   return record.type === 'installed' ? record.replica.handle : record.handle;
 }
 
-/** The contents of a replica's cell. */
+/** A replica's metadata, as a checkpoint stores it on disk. */
 export interface ReplicaCheckpoint {
   readonly replica: StoredReplica;
   /** Index of the last log record that this checkpoint includes. */

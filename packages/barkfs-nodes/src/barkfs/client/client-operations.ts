@@ -1,4 +1,4 @@
-/** File operations and their results. The same types are recorded in the history. */
+/** File operations and their results. Simulated runs also use these types to record what each client did. */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { Payload } from '@barksim/authoring/protocols';
 import type { Attributes } from '../metadata/attributes.ts';
@@ -67,7 +67,7 @@ export interface ReadPiece {
   readonly length: number;
   /** The server that sent the data, or the last one if the data came from several replicas. */
   readonly server: NodeId;
-  /** Version and age of the cached location. */
+  /** The chunk version in the client's location cache at the time of the read, and the age of that cache entry. */
   readonly cachedVersion: number;
   readonly cacheAgeMicros: Micros;
   /** Version of the replica that served the read. If there were several, this is the lowest version. */
@@ -108,7 +108,7 @@ export type StatResult =
     }
   | { readonly kind: 'directory'; readonly attributes?: Attributes };
 
-/** The result of `list`. The names are sorted and exclude the hidden directory. */
+/** The result of `list`. The names are sorted and exclude `/.deleted`. */
 export interface ListResult {
   readonly names: readonly string[];
 }

@@ -15,7 +15,7 @@ export interface FileClientRules {
   mayUseLocation(cached: CachedChunk, operation: ActiveOperation, options: BarkfsOptions): boolean;
   /** Splits an operation into one piece per chunk (GFS §3.1). */
   planPieces(operation: ClientOperation, options: BarkfsOptions): PlannedPiece[];
-  /** Whether an appended record exceeds the limit (GFS §3.3). */
+  /** Whether the operation appends a record that is longer than `appendMaxBytes` (GFS §3.3). */
   recordIsTooLong(operation: ClientOperation, options: BarkfsOptions): boolean;
   /** Whether to request a lease at a higher version, because one of the current lease's replicas may have failed. */
   needsNewLease(operation: ActiveOperation): boolean;

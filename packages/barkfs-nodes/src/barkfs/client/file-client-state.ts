@@ -9,7 +9,7 @@ import type { ClientOperation, EndedOperation, MutationPiece, ReadPiece } from '
 export interface FileClientState {
   options: BarkfsOptions;
   caller: Caller<BarkfsMessage>;
-  /** The session with the masters, or 0 (docs/internals/barkfs.md, Retries). */
+  /** The id of the client's session with the masters, or 0 if none is open (docs/internals/barkfs.md, Retries). */
   session: number;
   /** Cached chunk locations, keyed by path and chunk index, oldest first. */
   cache: Map<string, CachedChunk>;
@@ -21,23 +21,23 @@ export interface FileClientState {
 }
 
 export interface CachedChunk extends ChunkLocation {
-  /** Number of the call that requested the location. */
+  /** The sequence number of the RPC that requested the location. */
   readonly call: number;
   /** When the client requested the location, on its monotonic clock. */
   readonly askedAt: Micros;
 }
 
-/** An operation in progress. It either has one pending call or is waiting to retry. */
+/** An operation in progress. It either has one pending RPC or is waiting to retry. */
 export interface ActiveOperation {
   readonly id: number;
   readonly operation: ClientOperation;
   /** The operation's path, or an empty string if it doesn't take one. */
   readonly path: string;
-  /** Calls with this number or higher were made after the operation began. */
+  /** RPCs with this sequence number or higher were sent after the operation began. */
   readonly firstCall: number;
   /** When the client gives up, on its monotonic clock. */
   readonly deadline: Micros;
-  /** The pending call's number, or 0. */
+  /** The pending RPC's sequence number, or 0 if there is none. */
   call: number;
   retryTimer: TimerId;
   /** The operation, split into one piece per chunk. An append has one piece, whose chunk isn't known at first. */
@@ -45,32 +45,32 @@ export interface ActiveOperation {
   position: number;
   /** The location used for the most recent call to a chunk server. */
   location: CachedChunk | null;
-  /** Number of failed attempts at the current piece. */
+  /** Number of failed attempts to read or write the current chunk. */
   failures: number;
   /** The error from the last failed attempt. */
   lastError: Errno;
-  /** Selects the replica for the next read. */
+  /** The index of the replica to read from next, modulo the number of replicas. */
   replicaCursor: number;
-  /** The highest chunk version at which the current piece failed on the primary, or 0. */
+  /** The highest version of the current chunk at which requests to the primary failed, or 0. */
   failedVersion: number;
   /** Number of changes that may have been applied, even though the operation hasn't succeeded. */
   changesInDoubt: number;
-  /** The file that the operation reads or writes, or 0 before the first piece. */
+  /** The file that the operation reads or writes, or 0 until its first chunk is located. */
   fileId: FileId;
   /** For `stat`: the file's status (null until the master replies) and its size. */
   file: FileStatus | null;
   size: number;
-  /** The data received so far, if a replica returned only part of the current piece. */
+  /** The data received so far, if a replica returned only part of the requested range. */
   partialRead: PartialRead | null;
   readData: Payload;
   readPieces: ReadPiece[];
   mutationPieces: MutationPiece[];
-  /** For `report`: the pieces that have arrived. */
+  /** For a `report` operation, the report's id and the text received so far. */
   report: { readonly id: string; readonly text: string } | null;
 }
 
 export interface PartialRead {
-  /** The rest of the piece must be read from this same chunk and version. */
+  /** The rest of the requested range must be read from this same chunk and version. */
   readonly handle: ChunkHandle;
   readonly version: number;
   /** The lowest version among the replicas that sent the data. */

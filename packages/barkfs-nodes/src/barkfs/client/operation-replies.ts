@@ -121,7 +121,7 @@ export function onCallFailed(rules: FileClientRules, state: FileClientState, cal
   onPieceFailed(rules, state, active, call, host);
 }
 
-/** Retries the current piece on another replica, or with a fresh location. */
+/** Retries a failed request for one chunk, either on another replica or after locating the chunk again. */
 function onPieceFailed(
   rules: FileClientRules,
   state: FileClientState,

@@ -186,7 +186,7 @@ export function restartOperation(
   advance(rules, state, active, host);
 }
 
-/** Asks the master for the replicas or for the primary. */
+/** Asks the master for a chunk's replicas (to read) or its primary (to write). */
 function locateChunk(state: FileClientState, active: ActiveOperation, piece: PlannedPiece, host: FileClientHost): void {
   const { index, after } = piece;
   const { path, failedVersion } = active;
@@ -253,7 +253,7 @@ function pushData(state: FileClientState, active: ActiveOperation, data: Payload
   }
 }
 
-/** Sends the current piece of a write or append to the primary. */
+/** Sends the current chunk's share of a write or append to that chunk's primary. */
 export function sendMutation(
   state: FileClientState,
   active: ActiveOperation,
@@ -280,7 +280,7 @@ export function sendMutation(
   active.call = startCall(state.caller, call, host);
 }
 
-/** Retries the current piece after a backoff, or gives up if the deadline has passed. */
+/** Retries the operation's current chunk after a backoff, or gives up if the deadline has passed. */
 export function retry(state: FileClientState, active: ActiveOperation, host: FileClientHost, failures = 1): void {
   active.failures += failures;
   active.replicaCursor += 1;

@@ -6,7 +6,7 @@ import type { OperatorOperation } from './client-operations.ts';
 import type { ActiveOperation, FileClientHost, FileClientState } from './file-client-state.ts';
 import { endOk } from './operation-ends.ts';
 
-/** Whether the nodes that the operation refers to have the right roles. */
+/** Whether the operation's `joining` node is a master, or its `server` is a chunk server. */
 export function hasValidNodes(operation: OperatorOperation, { masters, chunkServers }: BarkfsOptions): boolean {
   if (operation.f === 'replace-master') return masters.includes(operation.joining);
   return !('server' in operation) || chunkServers.includes(operation.server);

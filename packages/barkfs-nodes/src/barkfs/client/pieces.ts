@@ -1,4 +1,4 @@
-/** Steps through an operation's pieces and assembles the data that was read. */
+/** Steps through an operation's pieces (one per chunk) and assembles the data that was read. */
 import { joinPayloads, type Payload } from '@barksim/authoring/protocols';
 import { overlayBytes, zeroBytes } from '../bytes.ts';
 import type { FileId } from '../metadata/operations.ts';
@@ -24,7 +24,7 @@ export function addReadData(active: ActiveOperation, data: Payload, isLastChunk:
   nextPiece(active);
 }
 
-/** Whether the path now refers to a different file. On the first piece, records the file id to compare against. */
+/** Whether the path refers to a different file than it did for the operation's first chunk. Records that file's id. */
 export function isOtherFile(active: ActiveOperation, fileId: FileId): boolean {
   if (active.position === 0) active.fileId = active.file?.fileId ?? fileId;
   return active.fileId !== fileId;

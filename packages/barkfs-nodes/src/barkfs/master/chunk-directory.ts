@@ -81,7 +81,7 @@ export function onChunkRemoved(rules: MasterRules, master: MasterNode, handle: C
   updateNeed(rules, master, handle);
 }
 
-/** Updates the indexes for a chunk. Called when it is added or removed, or when its replicas or version change. */
+/** Re-evaluates whether a chunk has too few replicas, too many, or all in one rack. Call it after any change. */
 export function updateNeed(rules: MasterRules, master: MasterNode, handle: ChunkHandle): void {
   const { leading } = master;
   const coordination = leading.coordination.get(handle);

@@ -16,7 +16,7 @@ import type { ChunkCoordination, MasterHost, MasterNode, WaitingClient } from '.
 import { serverLoads } from './placement.ts';
 import { roundCandidates, startFence, startRound } from './version-rounds.ts';
 
-/** The maximum number of extra locations in a reply, to keep it small. */
+/** The maximum number of subsequent chunks whose locations are sent along with the requested one. */
 const MAX_FOLLOWING_CHUNKS = 16;
 
 export function onFindLocations(
@@ -213,8 +213,8 @@ export function replyToWaitingClients(
 }
 
 /**
- * Starts a version round for a new lease once the old lease has ended, excluding servers whose disks are full. If too
- * few replicas remain, writers wait for re-replication, or get an error if there is no space for it.
+ * Starts raising the chunk's version for a new lease, once the old lease has ended. Excludes servers with full disks.
+ * If too few replicas remain, writers wait for re-replication, or get an error if there is no space for it.
  */
 function requestLease(
   rules: MasterRules,

@@ -10,7 +10,7 @@ import type { MasterHost, MasterNode } from './master-state.ts';
 
 type ReportOf<Type extends ServerReport['type']> = Extract<ServerReport, { type: Type }>;
 
-/** Starts a session. The registration replaces what the master knew about the server's replicas. */
+/** Accepts a chunk server's registration, which replaces what the master knew about that server's replicas. */
 export function onRegister(
   rules: MasterRules,
   master: MasterNode,

@@ -101,7 +101,7 @@ export function onChangeApplied(
   }
 }
 
-/** Fences the chunks and blocks writers until the client retries its change (docs/internals/barkfs.md, Snapshots). */
+/** Revokes leases for a snapshot or truncate, and withholds new ones under `path` until the client retries it. */
 function revokeLeases(
   rules: MasterRules,
   master: MasterNode,

@@ -24,7 +24,7 @@ export function corruptCurrentReplicas({ replicas }: ChunkCoordination, chunk: C
   return usableReplicas(replicas, chunk).filter((replica) => isCorrupt(replica) && replica.version >= chunk.version);
 }
 
-/** Returns the servers with corrupt current replicas, provided that every block is intact on at least one. */
+/** Returns the servers whose corrupt replicas can be combined into an intact copy, or an empty array if they can't. */
 export function assemblySources(coordination: ChunkCoordination, chunk: ChunkMetadata): NodeId[] {
   const replicas = corruptCurrentReplicas(coordination, chunk);
   return corruptOnAll(replicas).length > 0 ? [] : replicas.map(({ server }) => server);

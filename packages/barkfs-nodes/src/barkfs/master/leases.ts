@@ -1,4 +1,4 @@
-/** Grants and extends leases (docs/internals/barkfs.md, Leases). A fence revokes them (`version-rounds.ts`). */
+/** Grants and extends leases (docs/internals/barkfs.md, Leases). To revoke one, see `startFence`. */
 import type { NodeId } from '@barksim/authoring';
 import { NO_SERVER, type ChunkVersion, type HeldLeaseReport } from '../messages.ts';
 import type { ChunkMetadata } from '../metadata/master-metadata.ts';
@@ -33,7 +33,7 @@ export function grantLease(
   sendLease(master, coordination, host);
 }
 
-/** Resends the grant until the primary confirms it. */
+/** Resends `grant-lease` if the primary hasn't confirmed its lease yet. */
 export function checkLease(master: MasterNode, coordination: ChunkCoordination, host: MasterHost): void {
   const chunk = master.machine.chunks.get(coordination.handle);
   if (chunk !== undefined && currentLease(coordination, chunk)?.confirmed === false)

@@ -33,8 +33,8 @@ export function currentServers(rules: MasterRules, coordination: ChunkCoordinati
 }
 
 /**
- * Returns the servers with reserve replicas. These are stale only because they missed a fence that too few servers
- * adopted. They still have all acknowledged writes, so they take over if no current replica is left.
+ * Returns the servers with reserve replicas, which missed a version change but no acknowledged write. The master falls
+ * back on them if no current replica is left.
  */
 export function reserveServers({ replicas }: ChunkCoordination, { settledVersion, version }: ChunkMetadata): NodeId[] {
   return replicas

@@ -35,11 +35,11 @@ export interface MasterRules {
   replicaIsCurrent(replica: KnownReplica, chunk: ChunkMetadata): boolean;
   /** Returns a version that has never been proposed before (docs/internals/barkfs.md, Versions). */
   nextVersion(chunk: ChunkMetadata): number;
-  /** Whether every replica in the round has persisted the proposed version, so that it can become current. */
+  /** Whether every replica that was sent the proposed version has persisted it, so that it can become current. */
   roundIsComplete(round: VersionRound): boolean;
   /** Whether `count` replicas are enough to allow writes. HDFS calls this limit `dfs.namenode.replication.min`. */
   hasEnoughReplicas(count: number, chunk: ChunkMetadata, options: BarkfsOptions): boolean;
-  /** Whether older replicas can be dropped once `count` replicas are fenced. The chunk must survive losing a disk. */
+  /** Whether `count` replicas at a new version are enough to stop keeping the older replicas as a fallback. */
   fenceSettles(count: number, chunk: ChunkMetadata, options: BarkfsOptions): boolean;
   /** Returns the master's expiry time for a lease granted or extended now (docs/internals/barkfs.md, Clocks). */
   leaseExpiry(now: Micros, options: BarkfsOptions): Micros;
@@ -55,11 +55,11 @@ export interface MasterRules {
   ): boolean;
   /** Chooses a primary from the current replicas, preferring the previous primary. */
   choosePrimary(replicas: readonly NodeId[], previous: NodeId, random: RandomStream): NodeId;
-  /** Narrows down the candidates, preferring those that aren't draining and that add a second rack (GFS §4.2). */
+  /** Filters servers for a new replica, preferring those that aren't draining and that add a second rack (GFS §4.2). */
   suitableServers(candidates: readonly ServerLoad[], holders: readonly ServerLoad[]): readonly ServerLoad[];
   /** Whether moving a replica would improve the balance, rather than just reverse the imbalance (GFS §4.3). */
   isWorthMoving(from: ServerLoad, to: ServerLoad, options: BarkfsOptions): boolean;
-  /** Whether all replicas in a round must have identical data (docs/internals/barkfs.md, Strict reads). */
+  /** Whether replicas must have identical data to share a new version (docs/internals/barkfs.md, Strict reads). */
   needsEqualReplicas(options: BarkfsOptions): boolean;
   /**
    * Whether the chunk must be fenced before it is cloned, because a primary might still be writing to it

@@ -92,8 +92,8 @@ export interface LiveServer {
 }
 
 /**
- * Version changes that aren't in the log yet. They accumulate while the previous batch is being committed, so many
- * rounds can share one log entry.
+ * Chunk version changes that aren't in the log yet. They accumulate while the previous batch is being committed, so
+ * many changes can share one log entry.
  */
 export interface VersionBatch {
   granting: ProposedVersion[];
@@ -138,10 +138,10 @@ export interface GrantedLease {
 
 export interface VersionRound {
   readonly version: number;
-  /** Whether the round grants a lease or only blocks writes (docs/internals/barkfs.md, Versions). */
+  /** Whether the new version comes with a lease or only blocks writes (docs/internals/barkfs.md, Versions). */
   readonly purpose: 'lease' | 'fence';
   readonly servers: readonly NodeId[];
-  /** Whether corrupt replicas are enough to settle the new version, because the chunk has permanently lost a block. */
+  /** Whether to accept the new version as final even with only corrupt replicas, because a block is lost for good. */
   readonly settlesRemains: boolean;
   adopted: NodeId[];
   /** The checksum of each replica in `adopted`. */
@@ -162,7 +162,7 @@ export interface ActiveClone {
   readonly startedAt: Micros;
 }
 
-/** A writer that is waiting for a primary, or a reader that is waiting for a fence. */
+/** A writer that is waiting for a primary, or a reader that is waiting for writes to the chunk to be blocked. */
 export interface WaitingClient {
   readonly client: NodeId;
   readonly request: number;

@@ -14,7 +14,7 @@ import { startFence } from './version-rounds.ts';
 /** Between ticks, a scan stops after skipping this many chunks. Otherwise, every clone would cost a full scan. */
 const MAX_SKIPPED_CHUNKS = 200;
 
-/** Starts clones and fences for chunks with too few or too many replicas, up to `maxClones`. */
+/** Clones under-replicated chunks, up to `maxClones` at a time, and starts removing excess replicas. */
 export function replicateChunks(
   rules: MasterRules,
   master: MasterNode,
@@ -61,7 +61,7 @@ function* chunksByUrgency({ leading, machine }: MasterNode): Generator<ChunkCoor
   for (const handle of leading.moves) yield leading.coordination.get(handle)!;
 }
 
-/** Counts the chunks that are being cloned, or fenced for a clone. */
+/** Counts the chunks that are being cloned, or whose writes are being blocked so that they can be. */
 function countRepairs({ leading }: MasterNode): number {
   let repairs = 0;
   for (const handle of leading.busy) {
@@ -89,8 +89,8 @@ function saturatedServers({ leading, options }: MasterNode): Set<NodeId> {
 }
 
 /**
- * Uses a fence to make excess replicas stale, which gets them deleted. Deleting one directly would be unsafe, because
- * it could be the last good replica by the time the command arrives.
+ * Raises the version on only the replicas to keep, so the excess ones go stale and get deleted. Deleting one directly
+ * would be unsafe, because it could be the last good replica by the time the command arrives.
  */
 function fenceExcessReplicas(rules: MasterRules, master: MasterNode, host: MasterHost): void {
   for (const handle of master.leading.surplus) {
@@ -103,7 +103,7 @@ function fenceExcessReplicas(rules: MasterRules, master: MasterNode, host: Maste
   }
 }
 
-/** Starts cloning a chunk, or fences it first if necessary. Returns false if the chunk has to wait. */
+/** Starts cloning a chunk, or first blocks writes to it if necessary. Returns false if the chunk has to wait. */
 function replicateChunk(
   rules: MasterRules,
   master: MasterNode,

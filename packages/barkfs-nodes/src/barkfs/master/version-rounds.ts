@@ -20,8 +20,8 @@ import type { ChunkCoordination, KnownReplica, MasterHost, MasterNode, VersionRo
 import { chooseServers, loadOf, serverLoads } from './placement.ts';
 
 /**
- * Returns the servers for a round, up to the replication goal: those with current replicas or, failing that, reserve
- * replicas. If the chunk has no replicas yet, chooses new servers.
+ * Returns the servers that should get the chunk's next version, up to the replication goal: those with current replicas
+ * or, failing that, `reserveServers`. If the chunk has no replicas yet, chooses new servers.
  */
 export function roundCandidates(
   rules: MasterRules,
@@ -124,7 +124,7 @@ export function onVersionsApplied(
   }
 }
 
-/** Asks the replicas to adopt the version. */
+/** Asks a chunk's replicas to persist a proposed version, now that the proposal is committed. */
 function onVersionProposed(
   master: MasterNode,
   handle: ChunkHandle,
@@ -158,7 +158,7 @@ function sendAdoptVersion(
   }
 }
 
-/** Records a replica's ack, and completes the round if it was the last one. */
+/** Records that a replica has persisted the proposed version. Once all have, the version can become current. */
 export function onVersionAdopted(
   rules: MasterRules,
   master: MasterNode,
@@ -183,7 +183,7 @@ export function onVersionAdopted(
   if (rules.roundIsComplete(round)) completeRound(rules, master, coordination, round, host);
 }
 
-/** Grants the version. If the replicas must be identical but aren't, restarts the round with an identical subset. */
+/** Queues the proposed version to become current. If replicas must match but don't, retries with a matching subset. */
 function completeRound(
   rules: MasterRules,
   master: MasterNode,
@@ -235,7 +235,7 @@ function bestEqualGroup(coordination: ChunkCoordination, { adopted, digests }: V
   });
 }
 
-/** Finishes a round once its version is current, and grants the lease if it was a lease round. */
+/** Finishes a version change once it is committed, and grants a lease if that was its purpose. */
 function onVersionGranted(
   rules: MasterRules,
   master: MasterNode,
@@ -261,7 +261,7 @@ function onVersionGranted(
   host.probe.sometimes(round.purpose === 'lease' ? 'barkfs/version-raised' : 'barkfs/fenced');
 }
 
-/** Resends unacknowledged requests. Restarts the round without any replicas that time out or can't take part. */
+/** Resends unacknowledged `adopt-version` commands, or starts over without replicas that are slow or unusable. */
 export function checkRound(
   rules: MasterRules,
   master: MasterNode,
@@ -281,7 +281,7 @@ export function checkRound(
   shrinkRound(rules, master, coordination, { servers: areAllUsable ? round.adopted : usable }, host);
 }
 
-/** Abandons the round, and starts another one with some of its servers. */
+/** Abandons the version change in progress, and starts another one with a subset of its servers. */
 function shrinkRound(
   rules: MasterRules,
   master: MasterNode,
@@ -302,8 +302,8 @@ function shrinkRound(
 }
 
 /**
- * Whether the server can still take part in the round. Creating a replica requires free space, and a corrupt replica
- * can only take part in fencing an existing chunk.
+ * Whether the server can still accept the proposed version. Creating a replica requires free space. A corrupt replica
+ * qualifies only if the chunk already exists and the version comes without a lease.
  */
 function mayStillAdopt({ leading, machine }: MasterNode, coordination: ChunkCoordination, server: NodeId): boolean {
   const replica = findReplica(coordination, server);

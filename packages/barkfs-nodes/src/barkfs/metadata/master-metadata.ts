@@ -35,7 +35,7 @@ export interface ChunkMetadata {
    * all acknowledged writes (docs/internals/barkfs.md, Versions).
    */
   settledVersion: number;
-  /** Whether a primary may write at the current version. False after a fence. */
+  /** Whether a primary may write at the current version. False if the version was raised to revoke a lease. */
   isLeased: boolean;
   /** Number of files that contain this chunk, plus the number of copies that use it as their origin. */
   references: number;
@@ -62,7 +62,7 @@ export interface MasterMetadata {
   /** The paths in each non-empty directory, oldest first. */
   children: Map<string, Set<string>>;
   files: Map<FileId, FileMetadata>;
-  /** Files in the hidden directory, in order of deletion. They expire at their `keepUntilWall`. */
+  /** The files in `/.deleted`, in order of deletion. They expire at their `keepUntilWall`. */
   deletedFiles: Set<FileId>;
   chunks: Map<ChunkHandle, ChunkMetadata>;
   /** Chunk servers whose replicas are being moved elsewhere. */

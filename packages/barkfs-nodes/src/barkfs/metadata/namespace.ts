@@ -94,7 +94,7 @@ function refusePlace(metadata: MasterMetadata, path: string): Errno | undefined 
   return parent.kind === 'file' ? 'ENOTDIR' : undefined;
 }
 
-/** Deletes an entry. A file is moved to the hidden directory, or removed if it is already there (GFS §4.4). */
+/** Deletes an entry. A file is moved to `/.deleted`, or permanently removed if it is already there (GFS §4.4). */
 function deleteEntry(
   metadata: MasterMetadata,
   path: string,
@@ -117,7 +117,7 @@ function deleteEntry(
   return DONE;
 }
 
-/** Moves a file to the hidden directory, where it stays until it expires. */
+/** Moves a file to `/.deleted`, where it stays until it expires. */
 function hideFile(metadata: MasterMetadata, path: string, fileId: FileId, keepUntilWall: Micros): void {
   setEntry(metadata, hiddenPath(fileId), metadata.namespace.get(path)!);
   removeEntry(metadata, path);
@@ -141,7 +141,7 @@ function restoreFile(metadata: MasterMetadata, path: string): NamespaceResult {
   return DONE;
 }
 
-/** Truncates a file by replacing it with a new one, so that clients notice. The two share their leading chunks. */
+/** Truncates a file by replacing it, so that clients see a new file id. Both files share the chunks before the cut. */
 function truncateFile(
   metadata: MasterMetadata,
   path: string,

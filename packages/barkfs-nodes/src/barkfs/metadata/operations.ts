@@ -99,7 +99,7 @@ export type NamespaceResult =
   | { readonly errno: Errno }
   /** For a snapshot that sets `withCount`, `count` is the number of files and directories created. */
   | { readonly done: true; readonly count?: number }
-  /** Reply to `list`. The names are sorted and exclude the hidden directory. */
+  /** Reply to `list`. The names are sorted and exclude `/.deleted`. */
   | { readonly names: readonly string[] }
   /** Reply to `stat`. The master doesn't know file sizes. `chunkCount` excludes trailing unwritten chunks. */
   | (WithAttributes & {
@@ -176,9 +176,9 @@ export interface ProposedVersion {
 export interface GrantedVersion {
   readonly handle: ChunkHandle;
   readonly version: number;
-  /** Whether the version comes with a lease. False for a fence, which only blocks writes. */
+  /** Whether the version comes with a lease. If not, it was raised only to block writes. */
   readonly isLeased: boolean;
-  /** Whether enough servers adopted the version. False for a fence with fewer than `minReplicas` servers. */
+  /** Whether enough servers adopted the version that older replicas are no longer needed as a fallback. */
   readonly isSettled: boolean;
 }
 
@@ -186,7 +186,7 @@ export type OperationResult =
   | { readonly kind: 'session-opened'; readonly session: number }
   | { readonly kind: 'session-closed' }
   | { readonly kind: 'namespace'; readonly result: NamespaceResult; readonly removedChunks: readonly ChunkHandle[] }
-  /** The change has to wait until these chunks are fenced. */
+  /** The change has to wait until the leases on these chunks are revoked. */
   | { readonly kind: 'leases-held'; readonly leased: readonly ChunkHandle[] }
   | { readonly kind: 'drain-set' }
   | { readonly kind: 'orphans-purged' }

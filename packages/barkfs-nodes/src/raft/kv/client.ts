@@ -41,7 +41,7 @@ export interface KeyValueClientState {
   sequence: number;
   /** Whether the client is opening its session. */
   isOpening: boolean;
-  /** The operation in progress (null if idle) and its id in the history. */
+  /** The operation in progress (null if idle) and its id in `host.history`. */
   command: KeyValueCommand | null;
   operation: OperationId;
   /** Number of attempts, not counting redirects. */

@@ -1,4 +1,4 @@
-/** A key-value store replicated by Raft. It consists of just a state machine, with no leader program. */
+/** A key-value store, implemented as a state machine for Raft to replicate. */
 import type { RaftService } from '../service.ts';
 import type { StateMachine } from '../state-machine.ts';
 import type { KeyValueCommand, KeyValueResult } from './operation.ts';

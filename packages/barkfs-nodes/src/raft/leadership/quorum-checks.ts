@@ -8,7 +8,7 @@ import { NOBODY } from '../messages.ts';
 import type { RaftState } from '../state.ts';
 import type { RaftHost } from '../storage.ts';
 
-/** Starts a new CheckQuorum period: clears the contacts and sets the next deadline. */
+/** Starts a new CheckQuorum period: forgets which peers have replied, and sets the next deadline. */
 export function beginQuorumChecks(state: RaftState, host: RaftHost): void {
   for (let node = 0; node < state.options.clusterSize; node += 1) state.contacts[node] = node === state.self;
   state.quorumCheckAtMicros = host.clock.monotonic() + state.options.electionTimeoutMaxMicros;

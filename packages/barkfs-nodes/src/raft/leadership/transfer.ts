@@ -6,7 +6,7 @@ import { NOBODY } from '../messages.ts';
 import type { RaftState } from '../state.ts';
 import type { RaftHost } from '../storage.ts';
 
-/** Starts a transfer. The leader cannot use its lease again in this term. */
+/** Starts a leadership transfer. This disables lease reads for the rest of the term. */
 export function onTransferLeadership(
   core: RaftCore,
   state: RaftState,
@@ -20,7 +20,7 @@ export function onTransferLeadership(
   completeTransferIfCaughtUp(core, state, host);
 }
 
-/** Asks the target to start an election. Called again for each ack, in case the request was lost. */
+/** Tells the intended leader to start an election once it has caught up. Repeats on each ack, in case of loss. */
 export function completeTransferIfCaughtUp(core: RaftCore, state: RaftState, host: RaftHost): void {
   if (!core.rules.isReadyToLead(state, state.transferTarget)) return;
   host.send(state.transferTarget, {

@@ -39,8 +39,8 @@ export function onChangeRequest(
 }
 
 /**
- * Takes the next step toward the membership in `aims`, if possible, on behalf of the service's leader program. All
- * voter changes go into one joint configuration. Returns true once the requested membership is committed.
+ * Takes the next step toward the membership that `aims` describes, if possible. All voter changes go into one joint
+ * configuration. Returns true once that membership is committed.
  */
 export function approachAims(core: RaftCore, state: RaftState, aims: readonly ChangeStep[], host: RaftHost): boolean {
   const next = nextStep(state.configuration, aims, true);

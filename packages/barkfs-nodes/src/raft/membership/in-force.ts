@@ -9,7 +9,7 @@ import type { RaftHost } from '../storage.ts';
 import type { Configuration } from './configuration.ts';
 import { isJoint, isVoter, membersOf, votersOnly } from './configuration.ts';
 
-/** Returns the initial configuration. Spare nodes start with it too, although they aren't members. */
+/** Returns the cluster's initial configuration, in which all nodes but the last `spareCount` are voters. */
 export function firstConfiguration({
   firstNode = 0,
   clusterSize,
@@ -45,7 +45,7 @@ export function onLogTruncated(core: RaftCore, state: RaftState, index: number):
   updateConfiguration(core, state);
 }
 
-/** Handles a committed configuration entry. The leader reports it to the operator. */
+/** Handles a committed configuration entry. The leader notifies the node that requested the change. */
 export function applyConfiguration(
   core: RaftCore,
   state: RaftState,
@@ -93,7 +93,7 @@ function updateConfiguration(core: RaftCore, state: RaftState): void {
   if (state.role === 'leader') updateMembers(core, state, before);
 }
 
-/** Resets the progress of newly added nodes and the membership epoch of removed ones. */
+/** Starts tracking replication to newly added nodes, and stops tracking removed ones. */
 function updateMembers(core: RaftCore, state: RaftState, before: readonly number[]): void {
   // End a leadership transfer to a node that is no longer a voter.
   if (before.includes(state.transferTarget) && !isVoter(state.configuration, state.transferTarget))

@@ -33,7 +33,7 @@ export function majorityIndex(voters: readonly NodeId[], matchIndex: readonly nu
   return best;
 }
 
-/** Returns the highest index that majorities of both sets have reached. */
+/** Returns the highest index that a majority has reached. A joint configuration needs both old and new majorities. */
 export function jointIndex(configuration: Configuration, matchIndex: readonly number[]): number {
   const incoming = majorityIndex(configuration.voters, matchIndex);
   if (configuration.outgoing.length === 0) return incoming;
@@ -56,7 +56,7 @@ export function majorityVote(voters: readonly NodeId[], votes: readonly (boolean
   return count - refused >= needed ? 'pending' : 'lost';
 }
 
-/** Returns the result of an election that needs both sets of voters. */
+/** Returns the result of an election. A joint configuration needs majorities of both the old and new voters. */
 export function jointVote(configuration: Configuration, votes: readonly (boolean | undefined)[]): VoteResult {
   const incoming = majorityVote(configuration.voters, votes);
   const outgoing = majorityVote(configuration.outgoing, votes);

@@ -31,7 +31,7 @@ export interface TaskOutcome {
 
 export interface OperatorState {
   readonly options: OperatorOptions;
-  /** Current or next task, and its deadline. The deadline is 0 between tasks. */
+  /** The index of the current or next membership change in `options.tasks`, and its deadline (0 while idle). */
   task: number;
   untilMicros: Micros;
   /** The task's goals, with `'leader'` resolved to a node id. */

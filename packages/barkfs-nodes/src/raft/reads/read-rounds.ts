@@ -16,7 +16,7 @@ import { moveToTerm } from '../roles.ts';
 import type { PendingRead, RaftState } from '../state.ts';
 import type { RaftHost } from '../storage.ts';
 
-/** Resets the acks and the lease when a node becomes leader. `readRound` isn't reset. */
+/** Clears the leadership confirmations and the read lease when a node becomes leader. */
 export function beginReadRounds(state: RaftState): void {
   for (let node = 0; node < state.options.clusterSize; node += 1) state.answeredRounds[node] = 0;
   state.leaseRound = 0;
@@ -73,7 +73,7 @@ function addRead(core: RaftCore, state: RaftState, read: PendingRead): boolean {
   return true;
 }
 
-/** Whether any pending read is waiting for a round that has already started. */
+/** Whether any pending read is waiting for a leadership check that has already started. */
 function isRoundInProgress(state: RaftState): boolean {
   for (let i = 0; i < state.pendingReads.length; i += 1)
     if (state.pendingReads[i]!.round <= state.readRound) return true;
@@ -108,7 +108,7 @@ export function onReadRoundReply(
   confirmReads(core, state, host);
 }
 
-/** Serves the reads whose round is confirmed. If any reads remain, starts a round unless one is in progress. */
+/** Serves the reads for which a majority has confirmed leadership. Starts another check for the rest if needed. */
 function confirmReads(core: RaftCore, state: RaftState, host: RaftHost): void {
   const confirmed = core.rules.confirmedRound(state);
   if (state.leaseRound !== 0 && state.leaseRound <= confirmed) {

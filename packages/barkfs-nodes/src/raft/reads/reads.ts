@@ -1,4 +1,4 @@
-/** Handles reads that bypass the log (dissertation 6.4), and responds to the leader's read rounds. */
+/** Handles reads that bypass the log (dissertation 6.4), and the leadership checks that they require. */
 import type { NodeId } from '@barksim/authoring';
 import { requestReadIndex } from './follower-reads.ts';
 import type { RaftCore } from '../core.ts';
@@ -26,7 +26,7 @@ export function onReadRequest(
   }
 }
 
-/** Responds to a read round. Like a heartbeat, the round resets the election timer (§5.2). */
+/** Replies to a leader that is checking whether it still leads. Like a heartbeat, this resets the election timer. */
 export function onReadRound(
   core: RaftCore,
   state: RaftState,

@@ -24,7 +24,7 @@ import type { RaftState } from '../state.ts';
 import type { RaftHost } from '../storage.ts';
 import { ENTRIES_LOG } from '../storage.ts';
 
-/** The cell that stores the index and term of the last entry that a node in repair mode may have acknowledged. */
+/** The disk key for the index and term of the last entry that the node may have acknowledged and then lost. */
 export const REPAIR_CELL = 'raft/repair';
 
 interface Repair {
@@ -55,7 +55,7 @@ export function lastReadable(core: RaftCore, state: RaftState, host: RaftHost): 
   return firstUnreadable - 1;
 }
 
-/** Enters repair mode, or raises the repair target if the newly lost entry is more up to date (§5.4.1). */
+/** Records the last lost entry, which the node must catch up to, unless it has already lost a later one (§5.4.1). */
 function beginRepair(state: RaftState, index: number, term: number, host: RaftHost): void {
   if (term < state.repairTerm || (term === state.repairTerm && index <= state.repairIndex)) return;
   state.repairIndex = index;
@@ -99,7 +99,7 @@ export function reportLostEntries(
   });
 }
 
-/** Ends the repair if it is complete. Called when the commit index moves, and after a boot from a snapshot. */
+/** Lets a node that lost log entries vote again, if it has caught up. Called at boot and after each commit. */
 export function endRepairIfDone(core: RaftCore, state: RaftState, host: RaftHost): void {
   if (!core.rules.isRepaired(state)) return;
   state.repairIndex = 0;
@@ -109,7 +109,7 @@ export function endRepairIfDone(core: RaftCore, state: RaftState, host: RaftHost
 }
 
 /**
- * Rewrites all cells and log records in place at boot. Messages that wait for durability then also wait for this data.
+ * Rewrites all persistent state in place at boot. Messages that wait for durability then also wait for this data.
  *
  * Data that reads back correctly may exist only in the page cache, if the process died before syncing or an earlier
  * sync failed (Rebello et al., Can Applications Recover from fsync Failures?, USENIX ATC 2020).

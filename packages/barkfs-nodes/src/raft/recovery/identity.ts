@@ -14,7 +14,7 @@ import type { RaftCore } from '../core.ts';
 import { readSealed, writeSealed } from '../sealed-cell.ts';
 import type { RaftHost } from '../storage.ts';
 
-/** The cell that stores the node's id. */
+/** The disk key under which the node's id is stored. */
 export const IDENTITY_CELL = 'raft/identity';
 
 export interface Identity {

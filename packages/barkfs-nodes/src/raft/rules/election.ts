@@ -57,8 +57,8 @@ export function isElected(state: RaftState): boolean {
 }
 
 /**
- * Whether the marked nodes are a quorum. A joint configuration needs a majority of both sets of voters (dissertation
- * 4.3).
+ * Whether the ids for which `nodes` is true form a quorum. A joint configuration needs a majority of both sets of
+ * voters (dissertation 4.3).
  */
 export function isQuorum(state: RaftState, nodes: readonly boolean[]): boolean {
   return jointVote(state.configuration, nodes) === 'won';

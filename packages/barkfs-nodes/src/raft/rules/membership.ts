@@ -114,8 +114,8 @@ export function leaderStepsDown(state: RaftState): boolean {
 }
 
 /**
- * Whether a reply belongs to the peer's current membership epoch. A node that was removed and added again may have lost
- * entries that it acknowledged before.
+ * Whether the peer has been a member continuously since it sent a reply. A node that was removed and added again may
+ * have lost entries that it acknowledged before.
  */
 export function isOfCurrentEpoch(state: RaftState, peer: NodeId, memberSession: number): boolean {
   return memberSession === state.memberSession[peer] && memberSession !== NOT_A_MEMBER;

@@ -13,12 +13,12 @@ export function isOwnDisk(identity: NodeId | undefined, self: NodeId): boolean {
   return identity === self;
 }
 
-/** Whether a cell's checksum matches its contents. See `sealed-cell.ts`. */
+/** Whether the checksum stored with a value matches the one computed from it. See `sealed-cell.ts`. */
 export function isSealIntact(seal: number, expected: number): boolean {
   return seal === expected;
 }
 
-/** Whether the node may vote and start elections. It can't in repair mode, as it may have lost acked entries. */
+/** Whether the node may vote and start elections. It can't while it may be missing entries that it acknowledged. */
 export function hasIntactLog(state: RaftState): boolean {
   return state.repairIndex === 0;
 }

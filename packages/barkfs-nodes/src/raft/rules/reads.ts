@@ -26,22 +26,22 @@ export function mayServeReads(state: RaftState): boolean {
 }
 
 /**
- * Returns the round that a new read has to wait for. That round must start after the read arrives, because replies to
- * an earlier round may be outdated (6.4, step 3; etcd #20418).
+ * Returns the number of the leadership check that a new read must wait for. The check must start after the read
+ * arrives, because earlier confirmations may be outdated (6.4, step 3; etcd #20418).
  */
 export function roundOfRead(state: RaftState): number {
   return state.readRound + 1;
 }
 
 /**
- * Returns the round that the node confirms, or 0. A node that has moved to a later term does not confirm the round. Its
- * reply carries the new term, and a restarted leader may reuse the round number in that term.
+ * Returns the `round` to echo in reply to a leadership check, or 0 if the check is from an older term. The reply
+ * carries the current term, so a restarted and re-elected leader could otherwise mistake it for a new confirmation.
  */
 export function roundToConfirm(state: RaftState, asked: ReadRound): number {
   return asked.term === state.currentTerm ? asked.round : NO_ROUND;
 }
 
-/** Returns the last round that a majority has confirmed (6.4, step 3). */
+/** Returns the number of the latest leadership check that a majority has confirmed (6.4, step 3). */
 export function confirmedRound(state: RaftState): number {
   return jointIndex(state.configuration, state.answeredRounds);
 }
@@ -50,15 +50,15 @@ export function isReadConfirmed(read: PendingRead, confirmed: number): boolean {
   return read.round <= confirmed;
 }
 
-/** Classifies a reply to a read round: it reveals a later term, confirms the round, or is outdated. */
+/** Classifies a reply to a leadership check: it reveals a later term, confirms the leader, or is outdated. */
 export function meaningOfRoundReply(state: RaftState, reply: ReadRoundReply): 'later-term' | 'confirmed' | 'old' {
   if (reply.term > state.currentTerm) return 'later-term';
   return reply.term === state.currentTerm && state.role === 'leader' ? 'confirmed' : 'old';
 }
 
 /**
- * Returns the length of a lease, counted from the start of its round. Voters that confirmed the round do not elect
- * another leader within the minimum election timeout. The lease is shorter, since their clocks may run faster (6.4.1).
+ * Returns how long a read lease lasts, counted from when the leader asked for confirmation. Voters that confirm won't
+ * elect another leader for one minimum election timeout. The lease is shorter, since their clocks may run fast (6.4.1).
  */
 export function leaseMicros(options: RaftOptions): Micros {
   return Math.floor(((options.electionTimeoutMinMicros - 1) * MILLION) / (MILLION + options.clockDriftBoundPpm));

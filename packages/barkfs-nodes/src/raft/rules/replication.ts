@@ -9,7 +9,7 @@ export function isStaleLeader(state: RaftState, term: number): boolean {
   return term < state.currentTerm;
 }
 
-/** The consistency check (§5.3). Compacted entries are committed, so every later leader has them. */
+/** Whether the log matches the leader's at `prevLogIndex` (§5.3). Compacted entries are committed, so they match. */
 export function previousEntryMatches(state: RaftState, prevLogIndex: number, prevLogTerm: number): boolean {
   return prevLogIndex < state.baseIndex || termAt(state, prevLogIndex) === prevLogTerm;
 }

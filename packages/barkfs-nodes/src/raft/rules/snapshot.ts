@@ -35,7 +35,7 @@ export function sessionsForSnapshot(state: RaftState): ClientSession[] {
 
 /**
  * Returns the last index that may be compacted. This keeps `trailingEntries` entries, plus any applied during the
- * current event, so that observers can see them.
+ * current event, because the simulation's checks read those after the event.
  */
 export function compactionIndex(state: RaftState, appliedBefore: number): number {
   return Math.min(state.snapshotIndex - state.options.trailingEntries, appliedBefore);

@@ -1,7 +1,7 @@
 /**
- * Splits a large snapshot across several cells, so that the node can handle other events while writing it (dissertation
- * 5.1.1). The head, which holds the rest of the snapshot, is written last, once all pieces are durable. If the node
- * crashes before then, it uses the previous snapshot.
+ * Writes a large snapshot to disk in pieces, so that the node can handle other events in between (dissertation 5.1.1).
+ * The `SnapshotHead` is written last, once all pieces are durable. If the node crashes before then, it uses the
+ * previous snapshot.
  */
 import { DiskError, type Disk } from '@barksim/authoring/protocols';
 import type { Snapshot } from '../messages.ts';

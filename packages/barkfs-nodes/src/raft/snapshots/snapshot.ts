@@ -38,7 +38,7 @@ export function takeSnapshotIfDue(core: RaftCore, state: RaftState, host: RaftHo
   continueSnapshot(state, snapshot.lastIndex, 0, host);
 }
 
-/** Writes the next piece of the snapshot up to `index`, or its head if all pieces are durable. */
+/** Writes the next piece of a large snapshot, or finishes the snapshot once all its pieces are durable. */
 export function continueSnapshot(state: RaftState, index: number, durablePieces: number, host: RaftHost): void {
   const split = state.unfinishedSnapshot;
   if (split?.head.lastIndex !== index) return;

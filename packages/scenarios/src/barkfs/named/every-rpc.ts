@@ -37,7 +37,7 @@ const MESSAGES: readonly (readonly [BarkfsMessage['type'], readonly NodeId[]])[]
   ['mutation-reply', CLIENT],
 ];
 
-/** One round per message and fault. The client is never crashed, because it would restart its script. */
+/** Two cases per message type: drop it, or crash its receiver. The client isn't crashed, as it would start over. */
 const ROUNDS = MESSAGES.flatMap(([type, nodes]) =>
   (nodes === CLIENT ? [false] : [false, true]).map((crashes) => ({ type, nodes, crashes })),
 );

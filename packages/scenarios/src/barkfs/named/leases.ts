@@ -6,7 +6,7 @@ import { between, underLoad } from './under-load.ts';
 export const barkfsLeaderLost = underLoad({
   name: 'barkfs/leader-lost',
   description:
-    'the leading master crashes while granting a lease\n' +
+    'the Raft leader crashes while granting a lease\n' +
     'The leader crashes after replicas have adopted a version, or after the primary has accepted its lease. The next ' +
     'leader must not mistake good replicas for stale ones or appoint a second primary.',
   // With a leader lease, the master handles a report as soon as it arrives, within the same event.

@@ -91,7 +91,7 @@ const operator: AnyProgram = {
   },
 };
 
-/** A replacement master. It has no identity and ignores the cluster until it restarts with the backup on its disk. */
+/** A replacement master. It ignores the cluster until it restarts with the backup on its disk. */
 const newMaster: AnyProgram = {
   ...master,
   messageTypes: [...master.messageTypes, 'backup'],
@@ -171,7 +171,7 @@ export const barkfsRestore: Scenario = defineScenario({
   ],
 });
 
-/** Draws the crashes around the restore. At most one chunk server is down at a time. */
+/** Picks random crashes before and after the restore. At most one chunk server is down at a time. */
 function drawFaults(random: RandomStream): Fault[] {
   const crash = (nodes: readonly NodeId[], at: number): Fault => ({
     kind: 'crash',

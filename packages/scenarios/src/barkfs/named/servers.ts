@@ -32,7 +32,7 @@ export const barkfsDecommission = underLoad({
   name: 'barkfs/decommission',
   description:
     'a chunk server is drained and shut down while clients write\n' +
-    'Each chunk has a single replica, so any chunk left behind is lost. The leading master crashes while an operator ' +
+    'Each chunk has a single replica, so any chunk left behind is lost. The Raft leader crashes while an operator ' +
     'is draining a server. The next leader must finish the job, including chunks that are being written.',
   chunkServerCount: 3,
   options: { replicationGoal: 1 },

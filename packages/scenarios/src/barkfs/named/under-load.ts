@@ -26,7 +26,7 @@ export interface UnderLoad extends Pick<Scenario, 'name' | 'description' | 'expe
   readonly workload?: Partial<RandomWorkload>;
   /** A script for an additional client to run. */
   readonly script?: (options: BarkfsOptions) => ScriptStep[];
-  /** Draws the faults. Except for permanent ones, they must end within the first 10 seconds. */
+  /** Generates a run's faults. Except for permanent ones, they must end within the first 10 seconds. */
   readonly faults: (random: RandomStream, options: BarkfsOptions) => Fault[];
   /** An additional check for this scenario. */
   readonly check?: (options: BarkfsOptions) => Check;
@@ -100,7 +100,7 @@ export function underLoad({
   });
 }
 
-/** Draws a time between two bounds given in milliseconds, and returns it in microseconds. */
+/** Picks a random time between two bounds given in milliseconds, and returns it in microseconds. */
 export function between(random: RandomStream, minMillis: number, maxMillis: number): Micros {
   return random.int(minMillis, maxMillis) * MILLISECOND;
 }

@@ -1,4 +1,4 @@
-/** Shared wording for messages, files and nodes in BarkFS stories. */
+/** Shared wording for messages, files and nodes in BarkFS failure reports. */
 import type {
   BarkfsMessage,
   ChunkVersion,
@@ -25,7 +25,7 @@ export function counted(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
 
-/** Turns facts into sentences about a node. */
+/** Completes each sentence by putting the node's name in front of it. */
 export function aboutNode(node: string, facts: readonly Fact[]): Sentence[] {
   return facts.map(([importance, text]) => ({ text: `${node} ${text}`, importance }));
 }
@@ -38,7 +38,7 @@ export function listChunks(chunks: readonly string[]): string {
   return chunks.join('; ') || 'no chunks';
 }
 
-/** Message types that are worth mentioning in a story when they are lost. */
+/** Message types that are worth mentioning in a failure report when they are lost. */
 const IMPORTANT: readonly BarkfsMessage['type'][] = [
   'register',
   'read',
@@ -51,7 +51,7 @@ const IMPORTANT: readonly BarkfsMessage['type'][] = [
   'mutation-reply',
 ];
 
-/** Readable message names, shared by all BarkFS narrators. */
+/** Names BarkFS messages in failure reports, and says which ones are too routine to mention. */
 export const messageNames: Pick<Narrator<unknown, BarkfsMessage>, 'message' | 'isRoutine'> = {
   message: nameMessage,
   isRoutine: ({ type }) => !IMPORTANT.includes(type),

@@ -20,7 +20,7 @@ import { checkRest } from './rest-checks.ts';
 import { checkConduct } from './server-conduct-checks.ts';
 import { checkServer, onServerAbort, onServerBoot } from './server-checks.ts';
 
-/** The part of a plan that the properties need. */
+/** Describes a run's faults, which determine the guarantees that can be checked. */
 export interface PlannedFaults {
   readonly faults: readonly Fault[];
   /** When the last fault ends, or null if some nodes stay faulty. */

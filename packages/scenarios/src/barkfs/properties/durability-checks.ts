@@ -72,7 +72,7 @@ export function checkFenceKeepsReplicas(
   const names = servers.map((server) => context.view.nameOf(server)).join(', ');
   context.report.violation(
     REDUNDANCY,
-    `a fence leaves chunk ${chunk.handle} on at least ${least} disks`,
+    `a version change leaves chunk ${chunk.handle} on at least ${least} disks`,
     `version ${chunk.version} invalidates every replica except those on ${names}`,
     servers,
   );
@@ -212,7 +212,7 @@ export function recordDamage(context: ObserverContext, server: NodeId, handle: C
   }
 }
 
-/** Records any disk damage that occurred between a replica's ack and the end of the version round. */
+/** Records any disk damage that a replica suffered after it acknowledged a version but before that became current. */
 export function recordDamageSinceAdoption(context: ObserverContext, server: NodeId, handle: ChunkHandle): void {
   const isReplacedDisk = context.view.bootCountOf(server) > 1 && serverStateOf(context, server).diskWasEmpty;
   if (isReplacedDisk && readDurableReplica(context.view, server, handle) === undefined) {
@@ -227,7 +227,7 @@ export function recordCorruption(context: ObserverContext, server: NodeId, handl
   if (stored !== undefined && !isIntact(stored, context.options)) recordDamage(context, server, handle);
 }
 
-/** Records in the ledger that a server has cloned the chunk's current version. */
+/** Records that a server now holds an undamaged copy of the chunk's current version. */
 export function recordClone(context: ObserverContext, server: NodeId, handle: ChunkHandle, version: number): void {
   const ledger = context.state.ledgers.get(handle);
   if (ledger === undefined || version !== chunkOf(context, handle)?.version) return;

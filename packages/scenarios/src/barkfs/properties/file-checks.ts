@@ -129,7 +129,7 @@ export function recordChunksOf(context: ObserverContext, fileId: FileId): void {
   }
 }
 
-/** Checks that a chunk exists if and only if a file or copy refers to it, and that its reference count is correct. */
+/** Checks that a chunk exists exactly when a file or another chunk refers to it, and checks its reference count. */
 export function checkReferences(
   { report, view }: ObserverContext,
   master: NodeId,

@@ -49,7 +49,7 @@ export function checkHistory(context: ObserverContext): void {
   state.fileNames = dropExpiredNames(state.fileNames, options, view.nowMicros);
 }
 
-/** Checks the version that served the read, and the age of the cached location. */
+/** Checks that a read used an unexpired chunk location, and a replica at least as new as that location's version. */
 function checkRead(context: ObserverContext, record: OperationRecord, result: ReadResult): void {
   for (const piece of result.pieces) {
     if (piece.servedVersion < piece.cachedVersion) {
@@ -112,7 +112,7 @@ function checkWrittenData(context: ObserverContext, record: OperationRecord, { p
   );
 }
 
-/** Returns the chunk's original file. Shared chunks never change, so no other file can have written to it. */
+/** Returns the file that a chunk was created for. Only that file can have written to it, as sharing freezes it. */
 function ownerOf(context: ObserverContext, handle: ChunkHandle): FileId | undefined {
   const [first] = ledgerOf(context, handle).files.keys();
   return first;

@@ -125,7 +125,7 @@ function checkApplied(context: ObserverContext, node: NodeId, index: number, ent
   }
 }
 
-/** Applies an operation to the observer's metadata. `proposer` is undefined if a later leader committed it. */
+/** Applies a log entry to the expected metadata. `proposer` is undefined if a later leader committed the entry. */
 function onAppliedOperation(context: ObserverContext, operation: MasterOperation, proposer: NodeId | undefined): void {
   const { state } = context;
   if ('wall' in operation) state.logTimeWall = Math.max(state.logTimeWall, operation.wall);
@@ -205,7 +205,7 @@ function onVersions(context: ObserverContext, operation: OperationOf<'versions'>
   for (const before of chunksBefore) onVersionGranted(context, before);
 }
 
-/** Records which servers hold a new version. If too few adopted it, the earlier holders stay in the ledger too. */
+/** Records which servers hold a new chunk version. If there are too few, the earlier holders still count too. */
 function onVersionGranted(
   context: ObserverContext,
   before: Pick<ChunkMetadata, 'handle' | 'fileId' | 'origin' | 'version'>,

@@ -123,7 +123,7 @@ function checkHeartbeatIsNew(
   report.violation(OLD_MESSAGES_IGNORED, 'a master ignores old heartbeats', seen, [master, server]);
 }
 
-/** Checks that clients get the current version. */
+/** Checks that the master tells clients a chunk's current version, and never points them to a removed chunk. */
 function checkReportedVersion(context: ObserverContext, handle: ChunkHandle, version: number): void {
   const chunk = chunkOf(context, handle);
   if (chunk === undefined) {

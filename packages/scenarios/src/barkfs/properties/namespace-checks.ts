@@ -35,7 +35,7 @@ interface NamespaceOperation extends Operation {
 }
 
 const MAX_SEARCH_STEPS = 300_000;
-/** Orders the observer's `compare` operation after every completed operation. */
+/** A history position after every client operation, at which the model is compared with the master's namespace. */
 const AFTER_ALL = Number.MAX_SAFE_INTEGER;
 
 const QUERIES: readonly string[] = ['list', 'stat'];
@@ -81,7 +81,7 @@ export function checkNamespace(context: ObserverContext): void {
     .map((operation) => ({ ...operation, isCarriedOver: true }));
 }
 
-/** Checks the remaining operations against each other if the observer has lost track of the master's metadata. */
+/** Checks that the remaining operations are linearizable, if diverging metadata stopped the periodic checks. */
 export function checkFinalNamespace(context: ObserverContext): void {
   const { state, view } = context;
   if (state.knowsMetadata) return;

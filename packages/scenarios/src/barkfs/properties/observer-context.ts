@@ -62,7 +62,7 @@ export interface WatchedServer {
 export interface FileAppends {
   /** The `returnedOrder` of each append to this file, in ascending order. */
   returnedOrders: number[];
-  /** For each of those appends, the highest record position so far. */
+  /** For each entry in `returnedOrders`, the highest file position that any append had returned by then. */
   furthest: number[];
 }
 
@@ -88,11 +88,11 @@ export interface ObserverState {
   changeTimes: Map<FileId, Micros[]>;
   /** The serial number that the primary assigned to each request, by `client:request:handle@version`. */
   serials: Map<string, number>;
-  /** The highest `firstOpen` that any chunk server has received from each client session. */
+  /** For each client session, the request number below which the client has said that all requests are finished. */
   firstOpen: Map<number, number>;
   /** The data from every write and append that a primary applied. */
   appliedData: Set<Bytes>;
-  /** The first piece of data from every failed write and append. */
+  /** For every failed write and append, the data that was meant for its first chunk. */
   failedData: Set<Bytes>;
   /** The `sentAt` time of the last heartbeat that a master replied to, by `master:server`. */
   heartbeats: Map<string, Micros>;
@@ -106,7 +106,7 @@ export interface ObserverState {
   fileNames: FileName[];
   /** The expected metadata, reflecting every operation that any master has applied. */
   metadata: MasterMetadata;
-  /** Becomes false if a master's metadata diverges, since its file ids and handles may no longer match ours. */
+  /** False once a master's metadata differs from `metadata`, since file ids and handles may then no longer match. */
   knowsMetadata: boolean;
   /** When each removed chunk was dropped from the metadata. */
   removedChunks: Map<ChunkHandle, Micros>;
@@ -164,8 +164,8 @@ export function chunkOf(context: ObserverContext, handle: ChunkHandle): ChunkMet
 }
 
 /**
- * Returns a chunk's ledger. If the chunk is a copy with no replicas yet, its ledger is rebuilt from the source's on
- * each call, to include late acks.
+ * Returns the record of a chunk's mutations. For a copy-on-write chunk with no replicas yet, it is rebuilt from the
+ * source chunk's on each call, to include late acks.
  */
 export function ledgerOf(context: ObserverContext, handle: ChunkHandle): ChunkLedger {
   let ledger = context.state.ledgers.get(handle);

@@ -29,7 +29,7 @@ import { mayHaveCorruptReplicas } from './models/excuses.ts';
 import { CORRUPTION_FOUND, REPLACEMENT_COMMITTED, REPORTS_TRUE, REQUESTS_ANSWERED } from './property-names.ts';
 import { isIntact, readReplica } from './models/replica-view.ts';
 
-/** The time limit for a verification. Runs have few replicas, so a healthy server finishes much sooner. */
+/** The time limit for a `verify` operation. Runs have few replicas, so a healthy server finishes much sooner. */
 const VERIFICATION_BOUND_MICROS = 2 * SECOND;
 
 interface OperatorObserverState {

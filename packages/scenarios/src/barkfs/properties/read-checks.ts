@@ -86,7 +86,7 @@ function recordSeen(context: ObserverContext, ledger: ChunkLedger, data: Bytes, 
   }
 }
 
-/** Whether faults have hit every guaranteed replica. A repair may then keep only some blocks of a failed write. */
+/** Whether all of a chunk's replicas may be damaged. A copy merged from them may hold only part of a failed write. */
 function mayBeAssembled(context: ObserverContext, { handle }: ChunkLedger): boolean {
   const chunk = chunkOf(context, handle);
   return chunk === undefined || requiredCopies(context.view, context.options, chunk) <= 0;
@@ -109,7 +109,7 @@ export function checkStat(context: ObserverContext, record: OperationRecord, res
     violation(`the size of ${path} is between ${least} and ${greatest} bytes`, `${result.size} bytes`);
 }
 
-/** Whether the operation's path could have referred to this file. Hidden paths aren't tracked, so they always pass. */
+/** Whether the operation's path could have referred to this file. Always true for paths in `/.deleted`. */
 function hadPath({ state, options }: ObserverContext, record: OperationRecord, fileId: FileId): boolean {
   return (
     isHidden(record.operation.path) ||

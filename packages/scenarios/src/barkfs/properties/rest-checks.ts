@@ -72,7 +72,7 @@ function checkScrubbed(context: ObserverContext, server: NodeId, restMicros: Mic
   report.violation(CORRUPTION_FOUND, 'chunk servers find corrupt replicas that nobody reads', seen, [server]);
 }
 
-/** Checks the balance within each rack. Moves between racks aren't required, as they could reduce rack diversity. */
+/** Checks that servers in a rack have similar replica counts. Racks may differ, since chunks must span two. */
 function checkBalance(context: ObserverContext): void {
   const { view, options, state, report } = context;
   const active = activeServers(view, options, state.metadata);

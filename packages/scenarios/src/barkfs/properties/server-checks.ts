@@ -1,7 +1,4 @@
-/**
- * Checks chunk servers: one primary per chunk, the order of mutations, versions, and deletions. Adds mutations to the
- * ledger.
- */
+/** Checks chunk servers for duplicate primaries, out-of-order mutations, decreasing versions and wrong deletions. */
 import { isCorrupt, type AppliedMutation, type ChunkHandle, type ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
 import {
@@ -76,7 +73,7 @@ export function onServerBoot(context: ObserverContext, server: NodeId): void {
   }
 }
 
-/** Adds a primary's mutation to the ledger, or checks that a secondary's mutation matches the primary's. */
+/** Records a primary's mutation, or checks that a secondary's mutation matches the primary's. */
 function recordMutation(
   context: ObserverContext,
   server: NodeId,

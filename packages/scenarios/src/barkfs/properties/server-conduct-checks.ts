@@ -1,6 +1,6 @@
 /**
- * Checks how a chunk server responds to each message. Retries and timeouts mask most of these mistakes, so clients
- * would only notice a delay.
+ * Checks that a chunk server responds correctly to each message. Other checks rarely catch a missing response, because
+ * retries and timeouts turn it into a mere delay.
  */
 import type { BarkfsMessage, ChunkServerState, ServerOrder } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
@@ -17,7 +17,7 @@ interface Step<Message = BarkfsMessage> {
   readonly sent: readonly SentMessage[];
 }
 
-/** Checks a server's response to the current event. Must run before `checkServer`, which updates the watched state. */
+/** Checks a server's response to this event. Must run before `checkServer` overwrites the server's previous state. */
 export function checkConduct(context: ObserverContext, server: NodeId, sent: readonly SentMessage[]): void {
   const { handled, handledFrom: from, nowMicros } = context.view;
   const state = serverStateOf(context, server);
@@ -77,7 +77,7 @@ function checkIgnored(context: ObserverContext, { server, from, message, sent }:
   if (isSame && !sent.some((each) => each.from === server)) return;
   report.violation(
     OLD_MESSAGES_IGNORED,
-    'a chunk server ignores orders from other sessions and deposed leaders',
+    'a chunk server ignores commands from other sessions and deposed leaders',
     `${view.nameOf(server)} acted on ${message.type} from session ${message.session}, term ${message.term}`,
     [server, from],
   );
@@ -110,7 +110,7 @@ function checkReadsReleased(context: ObserverContext, server: NodeId): void {
   }
 }
 
-/** Checks that a clone's target requests the next piece, unless it is being throttled. */
+/** Checks that a server that is copying a chunk requests more data, unless it has hit the bandwidth limit. */
 function checkCloneContinues(context: ObserverContext, step: Step<MessageOf<'chunk-copy'>>): void {
   const now = context.view.monotonicClockOf(step.server);
   const state = serverStateOf(context, step.server);

@@ -109,7 +109,7 @@ function drawTornLog({ random, at, until }: FaultDrawing, servers: readonly Node
   ];
 }
 
-/** Corrupts several replicas or one cell on a server. Cells are only read at boot, so that case adds a restart. */
+/** Corrupts a server's replica data or its metadata. Metadata is only read at boot, so that case adds a restart. */
 function drawChunkRot({ random, at, until }: FaultDrawing, chunkServers: readonly NodeId[]): Fault[] {
   const node = random.pick(chunkServers);
   if (random.chance(250_000))

@@ -9,11 +9,11 @@ import { QUIET_FROM_MICROS } from './draw-settings.ts';
 
 /** Probability that a run has an operator, in parts per million. */
 export const OPERATOR_PPM = 300_000;
-/** Probability that the first master being replaced crashes permanently. */
+/** Probability that the first master to be replaced crashes permanently, in parts per million. */
 const MASTER_LOSS_PPM = 400_000;
 /** Probability that a chunk server starts late, as if it had just been added. */
 const NEW_SERVER_PPM = 300_000;
-/** Probability that a replica becomes corrupt shortly before the first verification. */
+/** Probability that a replica becomes corrupt shortly before the operator's first `fsck`. */
 const CORRUPTION_PPM = 400_000;
 
 export const OPERATOR_COVERAGE: readonly string[] = [
@@ -51,8 +51,8 @@ function drawStart(random: RandomStream): Micros {
 }
 
 /**
- * Draws one replacement per spare master. The second may remove the master that the first adds, in which case it fails
- * if it runs too early.
+ * Picks a master for each spare to replace. The second spare may be assigned to replace the first, which fails if the
+ * first hasn't joined yet.
  */
 function drawReplacements(random: RandomStream, masters: readonly NodeId[], voterCount: number): OperatorTask[] {
   const voters = masters.slice(0, voterCount);

@@ -109,7 +109,7 @@ function drawWorkload(random: RandomStream, client: number, chunkBytes: number):
   };
 }
 
-/** Draws the read mode. Lease reads require CheckQuorum, because an isolated leader never steps down without it. */
+/** Picks how the masters serve reads. Lease reads always come with CheckQuorum, which they need for safety. */
 function drawReadMode(random: RandomStream): Pick<RaftOptions, 'readMode' | 'checkQuorum'> {
   return random.chance(500_000)
     ? { readMode: 'lease', checkQuorum: true }

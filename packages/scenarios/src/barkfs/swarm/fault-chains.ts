@@ -8,7 +8,7 @@ import { REPLICA_FILE_PREFIX } from '@barksim/barkfs-nodes/barkfs';
 import { changeWorkloads, clusterOptions, type BarkfsSettings } from '../settings.ts';
 import { QUIET_FROM_MICROS } from './draw-settings.ts';
 
-/** Probability that a run has fault chains, in parts per million. */
+/** Probability that a run hits one chunk server with several faults in quick succession, in parts per million. */
 export const CHAIN_PPM = 200_000;
 
 interface Target {
@@ -19,7 +19,7 @@ interface Target {
 
 type DrawLink = (target: Target, window: { readonly at: Micros; readonly until: Micros }) => Fault;
 
-/** Choices for a chain's first fault, which leaves work unfinished. It lasts until the second or third fault. */
+/** Faults that keep a chunk server from finishing its work before it is restarted. */
 const OBSTACLES: readonly DrawLink[] = [
   ({ server }, window) => ({ kind: 'sync-hangs', nodes: [server], ...window }),
   ({ server }, window) => ({ kind: 'stalled-disk', nodes: [server], ...window }),
@@ -28,7 +28,7 @@ const OBSTACLES: readonly DrawLink[] = [
   ({ server, masters }, window) => ({ kind: 'one-way-partition', from: [server], to: masters, ...window }),
 ];
 
-/** Choices for a chain's third fault, which interrupts recovery from the second. */
+/** Power losses that interrupt a chunk server while it is recovering from a restart. */
 const INTERRUPTIONS: readonly DrawLink[] = [
   ({ server }, window) => ({ kind: 'crash', nodes: [server], ...window }),
   ({ server, random }, window) => ({
@@ -41,7 +41,7 @@ const INTERRUPTIONS: readonly DrawLink[] = [
   }),
 ];
 
-/** Adds fault chains to a plan. Drops its outages and disk faults, which would use up the damage budget. */
+/** Replaces a plan's faults, other than link and clock faults, with back-to-back faults on one chunk server. */
 export function withFaultChains(random: RandomStream, plan: Plan<BarkfsSettings>): Plan<BarkfsSettings> {
   const busy = changeWorkloads(plan.settings, { pauseMaxMicros: 40 * MILLISECOND });
   // Scrub often so that the server finds corrupt replicas quickly.

@@ -24,7 +24,7 @@ const BUSY_FILES: Partial<RandomWorkload> = {
   pauseMaxMicros: 100 * MILLISECOND,
 };
 
-/** Timeouts that make clients ask for a new primary before the master declares the old one dead and fences it off. */
+/** Timeouts that make clients ask for a new primary before the master declares the old one dead. */
 const TIMEOUTS: Partial<BarkfsOptions> = {
   mutationTimeoutMicros: 100 * MILLISECOND,
   requestTimeoutMicros: 150 * MILLISECOND,

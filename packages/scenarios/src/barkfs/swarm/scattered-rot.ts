@@ -20,12 +20,12 @@ export const SCATTERED_ROT_COVERAGE: readonly string[] = [
 ];
 
 /**
- * The highest chunk handle to corrupt. This workload never removes chunks, so faults can target the first few by
- * handle, and a lost chunk is still there to explain errors at the end of the run.
+ * The highest chunk handle to corrupt. Handles count up from 1, and these runs never delete files, so the first few are
+ * likely to exist.
  */
 const LAST_HANDLE = 8;
 
-/** Adds scattered bit rot to a plan. Drops its other disk faults, which would destroy entire replicas. */
+/** Adds bit flips in every replica of a few chunks. Drops other disk faults, which would destroy entire replicas. */
 export function withScatteredRot(random: RandomStream, plan: Plan<BarkfsSettings>): Plan<BarkfsSettings> {
   const reading = changeWorkloads(plan.settings, {
     weights: { ...DEFAULT_WEIGHTS, read: 16, delete: 0, rename: 0, truncate: 0, snapshot: random.pick([0, 0, 1]) },

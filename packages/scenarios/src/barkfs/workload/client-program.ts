@@ -116,7 +116,7 @@ export function makeFileClientProgram(rules?: FileClientRules): FileClientProgra
 
 const NEXT: WorkloadTimer = { type: 'next-operation' };
 
-/** Records the outcomes and schedules the next operations. */
+/** Records the outcome of each finished operation, and schedules another operation in its place. */
 function record(state: WorkloadState, ended: readonly EndedOperation[], host: WorkloadHost): void {
   const { workload } = state.options;
   for (const operation of ended) {

@@ -50,7 +50,7 @@ export interface RandomWorkload {
   /** Files that clients only append to. */
   readonly appendedPaths: readonly string[];
   readonly directories: readonly string[];
-  /** Limits the offsets of reads and writes, in chunks. */
+  /** Reads and writes start within this many chunks of the beginning of a file. */
   readonly writeSpanChunks: number;
   readonly pauseMinMicros: Micros;
   readonly pauseMaxMicros: Micros;

@@ -1,4 +1,4 @@
-/** Known bugs that need a chain of faults on one chunk server. */
+/** Known bugs that only show up after several faults in a row on one chunk server. */
 import { wrapHost } from '@barksim/authoring/protocols';
 import { DURABILITY, REDUNDANCY, LIVE_CHUNKS_KEPT, REPLICAS_STAY_INTACT } from '../properties/property-names.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
@@ -6,7 +6,7 @@ import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 export const chainBugs: readonly PlantedBarkfsBug[] = [
   barkfsBug({
     id: 'CH1',
-    summary: 'a delayed order to delete a corrupt replica deletes its repaired replacement',
+    summary: 'a delayed command to delete a corrupt replica deletes its repaired replacement',
     source: 'a textbook mutation of GFS §5.2',
     expectedProperties: [LIVE_CHUNKS_KEPT],
     needs: ['bit-rot', 'a replay after the repair'],

@@ -1,4 +1,4 @@
-/** A master wrapper for bugs that can't be expressed by replacing a rule. */
+/** Injects bugs in which the master assumes that a command succeeded. */
 import type { LiveServer, MasterProgram, ServerOrder, ServerReport } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
 import { wrapHost } from '@barksim/authoring/protocols';

@@ -25,7 +25,7 @@ export const garbageBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'G2',
-    summary: 'the master forgets a replica as soon as it orders its deletion, even though the order may be lost',
+    summary: 'the master forgets a replica as soon as it requests its deletion, although the request may be lost',
     source: 'a textbook mutation of GFS §4.4',
     expectedProperties: [GARBAGE_DELETED],
     needs: ['loss or crash'],
@@ -65,7 +65,7 @@ export const garbageBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'B17',
-    summary: 'the order to delete a stale replica carries a version that the chunk server rejects',
+    summary: 'the command to delete a stale replica carries a version that the chunk server rejects',
     source: 'HDFS-16664',
     expectedProperties: [GARBAGE_DELETED, COMES_TO_REST],
     needs: ['crash or partition'],

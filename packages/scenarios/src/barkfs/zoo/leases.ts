@@ -40,7 +40,7 @@ export const leaseBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'P3',
-    summary: 'the previous primary gets the lease again even though it was left out of the round',
+    summary: 'the previous primary gets the lease again even though its replica missed the new version',
     source: 'a textbook mutation of GFS §3.1',
     expectedProperties: [NO_STALE_PARTICIPATION, USABLE_AGAIN, CORE_CONVERGES],
     needs: ['crash or partition'],

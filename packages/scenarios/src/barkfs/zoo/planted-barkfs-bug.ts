@@ -1,4 +1,4 @@
-/** Defines a known bug from GFS-like systems by replacing one rule or wrapping one program. */
+/** Defines a known bug from GFS-like systems as a change to one of the BarkFS programs. */
 import type { AnyProgram, PlantedBug } from '@barksim/authoring/protocols';
 import { makeBarkfsPrograms, type ProgramChanges } from '../programs.ts';
 

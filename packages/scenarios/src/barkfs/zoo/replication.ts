@@ -44,7 +44,7 @@ export const replicationBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'D4',
-    summary: 'a clone counts as a replica as soon as it is ordered',
+    summary: 'a clone counts as a replica as soon as it is requested',
     source: 'a textbook mutation of GFS §4.3',
     expectedProperties: [
       REPLICATION_RESTORED,

@@ -64,7 +64,7 @@ export const snapshotBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'W1',
-    summary: 'a primary keeps its lease after adopting a fence version',
+    summary: 'a primary keeps its lease after the master raises the version to revoke it',
     source: 'a textbook mutation of GFS §3.4',
     expectedProperties: [SNAPSHOT_ISOLATION, UNIQUE_PRIMARY, REPLICA_ORDER, USABLE_AGAIN],
     needs: [],

@@ -85,7 +85,7 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'B01',
-    summary: "a delayed order rolls back a replica's version",
+    summary: "a delayed command rolls back a replica's version",
     source: 'HDFS-7065',
     expectedProperties: [VERSION_MONOTONIC],
     needs: ['delay or duplication'],

@@ -25,7 +25,7 @@ import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 export const versionBugs: readonly PlantedBarkfsBug[] = [
   barkfsBug({
     id: 'V1',
-    summary: 'after an abandoned round, the master keeps proposing the same version, which is always rejected',
+    summary: 'after a failed version change, the master keeps proposing the same version, which is always rejected',
     source: 'HDFS-1231',
     expectedProperties: [USABLE_AGAIN, REPLICATION_RESTORED, CORE_CONVERGES, DRAINED, PLACEMENT],
     needs: ['crash or partition'],
@@ -92,7 +92,7 @@ export const versionBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'B49',
-    summary: 'the master trusts a higher version reported by a chunk server even though its round was abandoned',
+    summary: 'the master trusts a higher version reported by a chunk server even though it never became current',
     source: 'GFS §4.5',
     expectedProperties: [READ_FRESHNESS, LIVE_CHUNKS_KEPT, MASTERS_AGREE, METADATA_FOLLOWS_LOG, NO_STALE_PARTICIPATION],
     needs: ['crash or partition'],
@@ -110,7 +110,7 @@ export const versionBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'V7',
-    summary: 'a fence that reaches one replica invalidates all the others, so one disk failure loses the chunk',
+    summary: 'a version that reaches one replica invalidates the others, so one disk failure loses the chunk',
     source: 'an earlier version of BarkFS',
     expectedProperties: [DURABILITY, REDUNDANCY],
     needs: ['crash or partition'],

@@ -35,7 +35,7 @@ type MessageCheck<Type extends RaftMessage['type']> = (
   message: Extract<RaftMessage, { readonly type: Type }>,
 ) => void;
 
-/** Checks to run after a tracked node handles a message, by message type. See `ExtensionObserver.onSend`. */
+/** Checks to run after a node handles a message, by message type. */
 const MESSAGE_CHECKS: { readonly [Type in RareType]?: readonly MessageCheck<Type>[] } = {
   'change-request': [checkChangeRequest],
   'snapshot-chunk-reply': [checkNextChunk],

@@ -1,5 +1,5 @@
 /**
- * Checks the properties that the Raft kit doesn't cover: pre-votes, leases, sessions, transfers, membership and
+ * Checks the properties that `raftKit` doesn't cover: pre-votes, leases, sessions, transfers, membership and
  * efficiency. After each event, it compares the node's state with its previous state and checks whatever changed.
  *
  * The frequent checks are hard-coded here for speed. To add a property, see `check-lists.ts`.
@@ -64,7 +64,7 @@ export interface ExtensionOptions {
   readonly catchUpMicros: Micros;
 }
 
-/** Number of commits between cleanups of the observer's committed log. */
+/** How often, in commits, the observer trims its copy of the committed log. */
 const COMMITS_PER_CLEANUP = 256;
 
 /**
@@ -100,7 +100,7 @@ export class ExtensionObserver implements Observer {
   #store: ReferenceStore;
   /** The latest term in which a candidate has asked for votes. */
   #latestTerm = 0;
-  /** The last committed index at the previous cleanup. */
+  /** The last committed index when `#cleanUp` last ran. */
   #cleanedUpAt = 0;
   /** Whether faults are scheduled to stop but haven't yet. */
   #awaitsQuiet: boolean;
@@ -195,7 +195,7 @@ export class ExtensionObserver implements Observer {
     if (sent.hasRefusedChange) checkRefusal(event);
   }
 
-  /** Runs the extra checks for tracked nodes, and for leaders whose CheckQuorum deadline just changed. */
+  /** Runs the checks that a node's `trackedFor` flags turn on, and those due when its CheckQuorum deadline changes. */
   #onTrackedEvent(event: RaftEvent): void {
     const { node, state, before } = event;
     if ((before.trackedFor & TRACK_QUORUM) !== 0 || state.quorumCheckAtMicros !== before.quorumCheckAtMicros)
@@ -378,7 +378,7 @@ export class ExtensionObserver implements Observer {
     this.#applies.checkSnapshot(node, state, this.#table);
   }
 
-  /** Checks the final stores. Also checks liveness, provided the nodes had time to catch up after the last fault. */
+  /** Checks each node's final key-value data, and liveness if there was time to catch up after the last fault. */
   atTheEnd(): void {
     for (let node = 0; node < this.#clusterSize; node += 1)
       if (this.#view.isUp(node)) this.#applies.checkFinalStore(node, this.#view.stateOf(node), this.#table);

@@ -1,7 +1,7 @@
 /**
- * The observer for runs that check only for harm (violations that users would notice). `ExtensionObserver` relies on
- * the committed log, which can't be trusted once an internal invariant is violated, so here it only reports those
- * invariants. The harm checks make no assumptions about the nodes.
+ * The checks for runs with `onlyHarm`, which continue past broken invariants to look for user-visible failures.
+ * `ExtensionObserver` still records broken invariants, but it can't judge results after one. So this file compares the
+ * nodes' values and checks linearizability itself, without assuming that the nodes follow Raft.
  */
 import type { Harms, Observer, OperationRecord, Reporter, WorldView } from '@barksim/authoring/protocols';
 import type { NodeId } from '@barksim/authoring';
@@ -11,14 +11,14 @@ import { ExtensionObserver, type ExtensionOptions } from './extension-observer.t
 import { LINEARIZABLE, READ_FRESHNESS, VALUES_AGREE } from './property-names.ts';
 import { digestOfStore } from './reference/reference-store.ts';
 
-/** Properties whose violations users would notice, in addition to those that the Raft kit defines. */
+/** Properties whose violations users would notice, in addition to those that `raftKit` defines. */
 export const RAFT_HARMS: Harms = {
   [VALUES_AGREE]: 'disagreement',
   [LINEARIZABLE]: 'impossible-result',
   [READ_FRESHNESS]: 'impossible-result',
 };
 
-/** A digest of the store on the first node to apply a given index. */
+/** A hash of the key-value data on the first node to apply a given log index. */
 interface AppliedStore {
   readonly node: NodeId;
   readonly eventIndex: number;

@@ -11,7 +11,7 @@ import type { ExtensionOptions } from './extension-observer.ts';
 /** This many consecutive rejections or snapshots count as a livelock if they span half of `catchUpMicros`. */
 const LIVELOCK_REPETITIONS = 20;
 
-/** Slack in the log length limit, for no-op and configuration entries from several leaders. */
+/** Extra entries allowed over the log length limit, since leaders also append no-op and configuration entries. */
 const EXTRA_LOG_ENTRIES = 100;
 
 interface Repetition {
@@ -68,7 +68,7 @@ export class LivenessChecks {
     this.memory.snapshots[node]!.count = 0;
   }
 
-  /** Counts a rejection, unless the rejected leader is in a different term. */
+  /** Counts a follower's rejection of AppendEntries, unless the follower and leader are in different terms. */
   #onRejected(from: NodeId, to: NodeId, term: number): void {
     if ((this.#view.stateOf(to) as RaftState).currentTerm === term)
       this.#onRepeated(this.memory.rejections[from]!, from, 'rejected entries');

@@ -11,9 +11,9 @@ export const PRE_ELECTED = 'raft/S1q-pre-elected-by-quorum';
 export const PRE_VOTE_TERM_DURABLE = 'raft/S18-pre-vote-term-durable';
 /** A node that truncates its log in memory also truncates it on disk (§5.3). */
 export const TRUNCATED_ON_DISK = 'raft/S18-truncated-on-disk';
-/** After applying an entry, a node's values and client sessions match the reference store (figure 3). */
+/** After applying an entry, a node's values and client sessions match a reference implementation's (figure 3). */
 export const STORES_AGREE = 'raft/S5-stores-agree';
-/** Nodes with the same applied index have the same values. This is used in runs that check only harm. */
+/** Nodes with the same applied index have the same values. Checked in runs that look only for user-visible failures. */
 export const VALUES_AGREE = 'raft/S5-values-agree';
 /** A node adopts a candidate's later term, unless it has just heard from a leader (§5.1, chapter 4.2.3). */
 export const CANDIDATES_HEARD = 'raft/S16-candidates-heard';
@@ -53,7 +53,7 @@ export const READ_FRESHNESS = 'raft/C3-read-freshness';
 export const READS_UP_TO_DATE = 'raft/C3-reads-up-to-date';
 /** A leader serves a read that bypasses the log only with a quorum's confirmation or a valid lease (chapter 6.4). */
 export const READS_CONFIRMED = 'raft/C3-reads-confirmed';
-/** A node only confirms read rounds that the leader has already started in the same term (chapter 6.4). */
+/** A node confirms a leader for reads only if that leader asked it to in the same term (chapter 6.4). */
 export const ROUNDS_OF_THIS_TERM = 'raft/C3-rounds-of-this-term';
 /** No other node becomes leader while a leader holds a lease (chapter 6.4.1). */
 export const LEASE_EXCLUSIVE = 'raft/C3-lease-exclusive';
@@ -65,13 +65,13 @@ export const READS_WITHIN_LEASE = 'raft/C3-reads-within-lease';
 /** At the end of the run, every running node's store matches the entries it has applied (chapter 6.3). */
 export const DURABILITY = 'raft/C4-durability';
 
-/** Once faults have stopped, a leader is elected within the progress bound (chapter 3.9). */
+/** Once faults have stopped, a leader is elected within `progressBoundMicros` (chapter 3.9). */
 export const LEADER_ELECTED = 'raft/L1-leader-elected';
 /**
  * A voter refuses a candidate in the same term only if it already voted or its log is more up to date (§5.2, §5.4.1).
  */
 export const VOTES_REFUSED_FOR_CAUSE = 'raft/L1-votes-refused-for-cause';
-/** A leader transfers leadership only to a node whose durable log is complete (chapter 3.10). */
+/** A leader transfers leadership only to a node that has durably stored the leader's whole log (chapter 3.10). */
 export const TRANSFER_TARGET_CAUGHT_UP = 'raft/L1-transfer-target-caught-up';
 /** An up-to-date follower starts an election as soon as its leader sends TimeoutNow (chapter 3.10). */
 export const TRANSFER_TARGET_STANDS = 'raft/L1-transfer-target-stands';
@@ -119,7 +119,7 @@ export const SESSIONS_REFUSED_FOR_CAUSE = 'raft/L3-sessions-refused-for-cause';
 export const READS_SERVED = 'raft/L3-reads-served';
 /** A leader confirmed by a quorum takes a lease and serves reads immediately until it expires (chapter 6.4.1). */
 export const LEASES_USED = 'raft/L3-leases-used';
-/** Once faults have stopped, every client gets a reply within the progress bound. */
+/** Once faults have stopped, every client gets a reply within `progressBoundMicros`. */
 export const PROGRESS = 'raft/L3-progress';
 /** Once faults have stopped, no follower keeps rejecting entries or receiving snapshots without making progress. */
 export const NO_LIVELOCK = 'raft/L4-no-livelock';
@@ -152,7 +152,7 @@ export const CHANGES_REFUSED_FOR_CAUSE = 'raft/L6-changes-refused-for-cause';
 export const CHANGES_TOLD = 'raft/L6-changes-told';
 /** Once faults have stopped, a leader leaves a joint configuration that has auto-leave enabled (chapter 4.3). */
 export const JOINT_LEFT = 'raft/L6-joint-left';
-/** A new voter is at most one replication window behind the leader (chapter 4.2.1). */
+/** A new voter is at most `maxInflightEntries` entries behind the leader (chapter 4.2.1). */
 export const NEW_VOTER_CAUGHT_UP = 'raft/L6-new-voter-caught-up';
 /** A leader respects its limits on batch size and on entries and messages in flight (etcd's Inflights). */
 export const BOUNDED_WINDOW = 'raft/L7-bounded-window';

@@ -108,7 +108,7 @@ function serversOf({ raft }: RaftSettings): number[] {
   return Array.from({ length: raft.clusterSize }, (_, node) => node);
 }
 
-/** Corrupts a cell or a log entry. A corrupt entry is paired with a crash, because nodes only read the log at boot. */
+/** Corrupts Raft metadata or a log entry. The latter comes with a crash, because nodes only read the log at boot. */
 function drawRotInCellOrLog(drawing: FaultDrawing, drawDefault: Parameters<DrawFaults>[1]): readonly Fault[] {
   const { random, cluster, at, until } = drawing;
   if (random.chance(400_000)) return drawDefault(drawing).map((fault) => ({ ...fault, cellPrefix: 'raft/' }) as Fault);
@@ -128,7 +128,7 @@ function drawRotInCellOrLog(drawing: FaultDrawing, drawDefault: Parameters<DrawF
   ];
 }
 
-/** Misdirects a node's cell reads, and crashes the node because it only reads cells at boot. */
+/** Makes a node read the wrong data for its term, snapshot or id, and crashes it so that it rereads them at boot. */
 function drawMisdirectedCells({ random, cluster, at, until }: FaultDrawing): readonly Fault[] {
   const nodes = [random.pick(cluster.servers)];
   const prefix = random.pick([HARD_STATE_CELL, SNAPSHOT_CELL, IDENTITY_CELL]);

@@ -146,7 +146,7 @@ const CONTENDING_CLIENT = {
   retryMaxMicros: 100 * MILLISECOND,
 };
 
-/** Draws the election and read options, and how often clients send direct reads or request a leadership transfer. */
+/** Picks election and read options, and how often clients bypass the log or request a leadership transfer. */
 function drawElections(random: RandomStream, settings: RaftSettings): RaftSettings {
   const preVote = random.chance(500_000);
   const checkQuorum = random.chance(500_000);
@@ -165,7 +165,7 @@ function drawElections(random: RandomStream, settings: RaftSettings): RaftSettin
   return { ...settings, client, raft: { ...settings.raft, preVote, checkQuorum, readMode, followerReads } };
 }
 
-/** Replication windows up to these sizes (in entries) drain slowly, so the leader's queue has to be shorter. */
+/** With this few entries in flight per follower, commits are slow, so `maxUncommittedEntries` has to be lower. */
 const NARROW_WINDOW = 2;
 const MEDIUM_WINDOW = 8;
 const MEDIUM_QUEUE = 200;

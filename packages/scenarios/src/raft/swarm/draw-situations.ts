@@ -1,4 +1,4 @@
-/** Picks from the Raft kit's situations, plus two for this Raft's extensions: client sessions and operators. */
+/** Picks ready-made fault sequences: those from `raftSituations`, plus client restarts and lost disks. */
 import { MILLISECOND, type Fault, type NodeId, type RandomStream } from '@barksim/authoring';
 import { drawSeries, pickSituations, type RandomStreams, type Situation } from '@barksim/authoring/protocols';
 import { raftSituations } from '@barksim/authoring/raft';
@@ -9,7 +9,7 @@ const EXTENSION_SITUATIONS: readonly Situation<RaftSettings>[] = [
   { name: 'lost-disks', ppm: 200_000, draw: drawLostDisk },
 ];
 
-/** These keep the kit's rates, because they are short and many bugs need a leader change. */
+/** The fault sequences that `withSwarmRate` doesn't make rarer. They are short, and many bugs need a leader change. */
 const LEADER_ISOLATIONS = ['raft/isolated-leader', 'raft/deaf-leader'];
 
 export function drawSituations(streams: RandomStreams, settings: RaftSettings): Fault[] {
@@ -20,7 +20,7 @@ export function drawSituations(streams: RandomStreams, settings: RaftSettings): 
   return pickSituations(streams, [...fromKit.map(withSwarmRate), ...EXTENSION_SITUATIONS], settings).flat();
 }
 
-/** Makes a situation rarer. The swarm has many other faults, and the cluster needs time to make progress in between. */
+/** Makes a fault sequence rarer. Runs have many other faults, and the cluster needs time to make progress. */
 function withSwarmRate(situation: Situation<RaftSettings>): Situation<RaftSettings> {
   if (LEADER_ISOLATIONS.includes(situation.name)) return situation;
   return { ...situation, ppm: Math.floor(situation.ppm / 4), most: 1 };

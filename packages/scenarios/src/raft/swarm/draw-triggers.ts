@@ -1,7 +1,4 @@
-/**
- * Draws runs with event-triggered faults, and adjusts their clients and operators to expose lost writes and similar
- * harm.
- */
+/** Generates runs with event-triggered faults, and tunes their clients and operators to expose lost writes. */
 import { MILLISECOND, SECOND, type Micros, type RandomStream } from '@barksim/authoring';
 import { drawTriggers, type DrawPurpose, type Plan } from '@barksim/authoring/protocols';
 import { raftMoments } from '@barksim/authoring/raft';
@@ -9,7 +6,7 @@ import type { OperatorTask } from '@barksim/barkfs-nodes/raft';
 import { FAULTS_END_MICROS, RUN_MICROS, type RaftSettings } from '../settings.ts';
 import { FIRST_TASK_MICROS } from './draw-membership.ts';
 
-/** Adds triggers to a plan. Half the time it also drops the timed faults, which often interfere with triggers. */
+/** Adds event-triggered faults to a plan. Half of the runs drop their timed faults, which often interfere. */
 export function withTriggers(
   random: RandomStream,
   plan: Plan<RaftSettings>,
@@ -25,13 +22,13 @@ export function withTriggers(
   return { settings, faults: random.chance(500_000) ? plan.faults : [], triggers };
 }
 
-/** Adjusts the workload for a run with triggers, usually making it lighter and more likely to reveal a lost write. */
+/** Adjusts the workload for event-triggered faults, usually making it lighter and likelier to reveal a lost write. */
 export function withRevealingClients(random: RandomStream, settings: RaftSettings): RaftSettings {
   const light = random.chance(800_000) ? withLessWork(random, settings) : settings;
   return random.chance(700_000) ? withoutOverwrites(light) : light;
 }
 
-/** Reduces the cluster size and load. Triggers mostly follow elections, so this yields more faults per event. */
+/** Reduces the cluster size and load. Faults are mostly triggered by elections, so a cheaper run still gets many. */
 function withLessWork(random: RandomStream, { raft, client, clientCount, ...settings }: RaftSettings): RaftSettings {
   return {
     ...settings,

@@ -88,7 +88,7 @@ export const durabilityBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'F8',
-    summary: 'a reply to a read round is sent before its term is durable',
+    summary: 'a follower confirms its leader for a read before the term is durable',
     source: 'a textbook mutation of figure 2',
     expectedProperties: ['raft/durable-term'],
     needs: ['crash', 'disk'],

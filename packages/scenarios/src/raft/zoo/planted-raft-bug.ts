@@ -1,4 +1,4 @@
-/** A known Raft bug: the correct protocol with one rule replaced, or with its program wrapped. */
+/** Defines a known Raft bug by replacing one function in `RaftRules` or by wrapping the node's handlers. */
 import type { AnyProgram, PlantedBug } from '@barksim/authoring/protocols';
 import {
   correctClientRules,
@@ -29,9 +29,9 @@ export type RaftBugNeed =
 
 export interface PlantedRaftBug extends PlantedBug {
   readonly needs: readonly RaftBugNeed[];
-  /** The faulty rule, if the bug is in the server. */
+  /** Buggy replacements for functions in `correctRaftRules`, if the bug is in the server. */
   readonly rules?: Partial<RaftRules>;
-  /** The faulty rule, if the bug is in the client. */
+  /** Buggy replacements for functions in `correctClientRules`, if the bug is in the client. */
   readonly clientRules?: Partial<KeyValueClientRules>;
   /** Wraps the server's program, for bugs that can't be expressed by replacing a rule. See `wrappers.ts`. */
   readonly wrap?: RaftWrapper;

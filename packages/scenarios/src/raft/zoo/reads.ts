@@ -26,7 +26,7 @@ export const readBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'Q3',
-    summary: 'a read is confirmed by a round that started before it',
+    summary: 'a read relies on a leadership check that started before it arrived',
     source: 'etcd #20418, fixed in #21399',
     expectedProperties: [LINEARIZABLE, READ_FRESHNESS, READS_WITHIN_LEASE, READS_UP_TO_DATE, READS_CONFIRMED],
     needs: ['clock', 'partition'],
@@ -63,7 +63,7 @@ export const readBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'Q11',
-    summary: 'a reply from a later term confirms a read round',
+    summary: 'a reply from a later term counts as confirming the leader for a read',
     source: 'hashicorp/raft #666',
     expectedProperties: [LINEARIZABLE, READ_FRESHNESS, 'raft/later-term-adopted', READS_CONFIRMED, LEADS_WITH_QUORUM],
     needs: ['partition'],
@@ -82,7 +82,7 @@ export const readBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'Q14',
-    summary: 'a node that has moved to a later term confirms a read round from the earlier term',
+    summary: 'a node that has moved to a later term confirms a leadership check from the earlier term',
     source: 'a real bug in our Raft',
     // LINEARIZABLE would fail in about one in 6,000 seeds.
     expectedProperties: [ROUNDS_OF_THIS_TERM, LEASE_EXCLUSIVE, READS_CONFIRMED],

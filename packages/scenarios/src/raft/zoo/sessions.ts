@@ -106,7 +106,7 @@ export const sessionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'X12',
-    summary: "log time goes backward if the new leader's clock is behind",
+    summary: "the session expiry clock goes backward if the new leader's clock is behind",
     source: 'dissertation 6.3; a variant of X3',
     expectedProperties: [STORES_AGREE, SNAPSHOT_SOUND, EXACTLY_ONCE],
     needs: ['sessions', 'clock'],

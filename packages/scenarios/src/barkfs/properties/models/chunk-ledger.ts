@@ -43,7 +43,7 @@ export interface ChunkLedger {
   acknowledgedData: Bytes;
   /** When the current version was granted. */
   grantedAtMicros: Micros;
-  /** The servers that received the settled version or a later one, through a version round or a clone. */
+  /** The servers that were given the chunk at its `settledVersion` or later, so should have all acknowledged data. */
   members: NodeId[];
   /** The servers in `members` that later lost their replica to a disk fault. */
   damaged: NodeId[];
@@ -65,7 +65,7 @@ export function newLedger(handle: ChunkHandle): ChunkLedger {
   };
 }
 
-/** Builds the ledger for a copied chunk from the copied part of each mutation, zero-padded to `minLength`. */
+/** Derives a copied chunk's mutations from its source's, cut off at `copiedBytes` and zero-padded to `minLength`. */
 export function copyLedger(
   handle: ChunkHandle,
   source: ChunkLedger,
@@ -137,7 +137,7 @@ export function addMutation(
   });
 }
 
-/** Adds and returns a separate entry for the part of a mutation that falls in the block containing `position`. */
+/** Records and returns one checksum block of a mutation as its own entry, so it can be acknowledged separately. */
 export function addBlockOf(
   ledger: ChunkLedger,
   mutation: LedgerMutation,

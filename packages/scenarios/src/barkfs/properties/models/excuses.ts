@@ -37,7 +37,7 @@ export function countFlips(view: WorldView, server: NodeId, file: string): numbe
   ).length;
 }
 
-/** Whether enough servers are down or had disk faults to make every guaranteed replica unavailable. */
+/** Whether at least as many servers are down or had disk faults as BarkFS promises copies of the chunk. */
 export function mayBeUnavailable(view: WorldView, options: BarkfsOptions, chunk: ChunkMetadata): boolean {
   const faulty = options.chunkServers.filter((server) => !view.isUp(server) || mayHaveCorruptReplicas(view, server));
   return faulty.length >= promisedCopies(options, chunk);

@@ -11,7 +11,7 @@ export interface FileName {
   untilMicros: Micros | null;
 }
 
-/** Updates the names after the namespace has changed. */
+/** Updates the record of which file each path refers to, after a namespace change. */
 export function updateFileNames(names: FileName[], { namespace }: MasterMetadata, nowMicros: Micros): void {
   const named = new Set<string>();
   for (const name of names) {
@@ -33,7 +33,7 @@ function maxLocationAgeMicros({ consistency, cacheTimeoutMicros, maxDriftPpm }: 
   return Math.ceil(cacheTimeoutMicros * (1 + (2 * maxDriftPpm) / 1_000_000));
 }
 
-/** Drops names that are too old to be in any client's cache. Call this only while no operation is in progress. */
+/** Drops path-to-file mappings too old to be in any client's cache. Call this only while clients are idle. */
 export function dropExpiredNames(names: readonly FileName[], options: BarkfsOptions, nowMicros: Micros): FileName[] {
   return names.filter(
     ({ untilMicros }) => untilMicros === null || untilMicros >= nowMicros - maxLocationAgeMicros(options),

@@ -14,7 +14,7 @@ import { readDurableReplica, readReplica } from './replica-view.ts';
 
 /**
  * Lists the corrupt blocks in each replica on `servers`, skipping replicas that may have missed acknowledged writes. A
- * replica that only missed a fence still counts if its checksums match a current replica's.
+ * stale replica still counts if the chunk isn't leased and its checksums match a current replica's.
  */
 export function inspectReplicas(
   view: WorldView,

@@ -1,4 +1,4 @@
-/** Reads replicas from a chunk server's disk the way recovery does: from the log plus each replica's cell and file. */
+/** Reads replicas from a chunk server's disk the way recovery does, by replaying its log on top of its checkpoint. */
 import {
   applyRecord,
   blockChecksums,

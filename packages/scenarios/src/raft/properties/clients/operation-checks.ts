@@ -25,7 +25,7 @@ import { copyEffect, effectOf } from '../reference/reference-store.ts';
 import type { KeyWrites } from '../reference/write-history.ts';
 import { indexOfRead, removeWritesBefore } from '../reference/write-history.ts';
 
-/** The history is discarded each time this many operations have ended. */
+/** To bound memory, the recorded operations are discarded each time this many have finished. */
 const OPERATIONS_PER_CUT = 256;
 
 /** Step limit for a linearization search. Beyond it, the verdict is `unknown`. */
@@ -124,7 +124,7 @@ export class OperationChecks {
     if (ended.length >= OPERATIONS_PER_CUT) this.#cut(store);
   }
 
-  /** Falls back to a search. Reads are also checked for staleness, in case the search runs out of steps. */
+  /** Searches for a linearization when log order doesn't explain a result. Also checks a read for staleness. */
   #onUnproven(record: OperationRecord, store: ReferenceStore): void {
     this.#search();
     const command: KeyValueCommand = record.operation;

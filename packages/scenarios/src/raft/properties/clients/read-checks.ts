@@ -20,7 +20,7 @@ import { READS_CONFIRMED, READS_UP_TO_DATE, ROUNDS_OF_THIS_TERM } from '../prope
 import type { RaftEvent } from '../observed/raft-event.ts';
 import { isAwaitedRead } from '../observed/sent-messages.ts';
 
-/** Number of read rounds remembered per leader. Reads that depend on older rounds aren't checked. */
+/** Number of leadership checks (`ReadRound`) remembered per leader. Reads that rely on older ones aren't verified. */
 const ROUNDS_KEPT = 32;
 const MILLION = 1_000_000;
 
@@ -31,13 +31,13 @@ interface StartedRound {
   readonly atMicros: Micros;
 }
 
-/** A leader's read rounds, from the most recent term in which it handled reads. */
+/** The leadership checks (`ReadRound`) that a leader started in the most recent term in which it handled reads. */
 interface LeaderRounds {
   term: number;
   started: StartedRound[];
-  /** Whether older rounds from this term have been discarded. */
+  /** Whether older entries have been dropped from `started` during this term. */
   isIncomplete: boolean;
-  /** The latest round that each voter has replied to. */
+  /** The highest `ReadRound.round` that each voter has replied to. */
   replied: number[];
   /** The log index of the leader's configuration, and the time it last changed during this term. */
   configurationIndex: number;
@@ -76,7 +76,7 @@ export class ReadChecks {
     rounds.isIncomplete = true;
   }
 
-  /** Records a reply and checks that its round has already started. Otherwise it could confirm a future round. */
+  /** Records a leadership confirmation, and checks that the leader has actually asked for it in this term. */
   onRoundReply(voter: NodeId, leader: NodeId, { term, round }: ReadRoundReply): void {
     const rounds = this.memory.rounds[leader]!;
     if (round === 0 || term < rounds.term) return;
@@ -120,7 +120,7 @@ export class ReadChecks {
     }
   }
 
-  /** Returns the leader's first read round in a term, or undefined if there is no record of it. */
+  /** Returns the first `ReadRound` that a leader sent in a term, or undefined if there is no record of it. */
   firstRoundOf(leader: NodeId, term: number): StartedRound | undefined {
     const rounds = this.memory.rounds[leader]!;
     return rounds.term === term && !rounds.isIncomplete ? rounds.started[0] : undefined;
@@ -155,8 +155,8 @@ export class ReadChecks {
   }
 
   /**
-   * Checks that a quorum confirmed the leader before it served a read. A reply also confirms all earlier rounds, so
-   * only the first eligible round needs checking.
+   * Checks that a quorum confirmed the leader before it served a read. A reply to a `ReadRound` also confirms all
+   * earlier ones, so this only looks at the oldest one that is recent enough for the read.
    */
   #checkConfirmed(leader: NodeId, client: NodeId, state: RaftState): void {
     const voters = voterSetsOf(state.configuration);
@@ -192,7 +192,7 @@ function noRounds(term: number, clusterSize: number): LeaderRounds {
   return { term, started: [], isIncomplete: false, replied, configurationIndex: -1, configuredAtMicros: -Infinity };
 }
 
-/** Returns the leader plus every node from which it has received a reply to this round or a later one. */
+/** Returns a bit set of the leader and the nodes that it knows confirmed its leadership in `round` or later. */
 function confirmedBy({ replied }: LeaderRounds, leader: NodeId, round: number, { answeredRounds }: RaftState): number {
   let set = 1 << leader;
   for (let voter = 0; voter < replied.length; voter += 1) {

@@ -194,7 +194,7 @@ export class ReadDutyChecks {
     );
   }
 
-  /** Checks that a lease starts once a quorum replies to the term's first round. Skipped after a membership change. */
+  /** Checks that a read lease starts once a quorum first confirms the leader. Skipped after a membership change. */
   #checkLeaseStarts(leader: NodeId, state: RaftState): void {
     const first = this.#reads.firstRoundOf(leader, state.currentTerm);
     if (first === undefined || termAt(state, state.configurationIndex) === state.currentTerm) return;
@@ -222,7 +222,7 @@ function isSameRead(one: Read, other: Read): boolean {
   return one.client === other.client && one.session === other.session && one.sequence === other.sequence;
 }
 
-/** Returns the nodes from which the leader has received a reply to this round or a later one. */
+/** Returns a bit set of the nodes that the leader knows confirmed its leadership in `round` or later. */
 function confirmedBy({ answeredRounds }: RaftState, round: number): number {
   let set = 0;
   for (let voter = 0; voter < answeredRounds.length; voter += 1) if (answeredRounds[voter]! >= round) set |= 1 << voter;

@@ -35,8 +35,8 @@ function isAwaited({ client, session, sequence }: LogEntry, view: WorldView): bo
 }
 
 /**
- * Checks that sessions reported as expired are closed in the reference store, which must have caught up with the node.
- * The store may be ahead, because a closed session never reopens.
+ * Checks that each session a node reports as expired is also closed in `store`, the checker's own copy of the state.
+ * `store` must have applied at least as many entries as the node. More is fine, because sessions never reopen.
  */
 export function checkExpiredSessions({ node, sent, view, report }: RaftEvent, store: ReferenceStore): void {
   for (const { client, session } of sent.expiredSessions) {

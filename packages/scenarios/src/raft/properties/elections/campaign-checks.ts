@@ -34,7 +34,7 @@ import {
 import { messageOf } from '../observed/raft-event.ts';
 import type { WatchedNode } from '../observed/watched-node.ts';
 
-/** Number of terms kept in each list. Paused nodes may still handle messages from earlier terms. */
+/** How many terms with a leadership transfer to remember per node. A paused node may handle a message much later. */
 const TERMS_KEPT = 16;
 
 /** A node's most recent attempts to become leader. */
@@ -54,7 +54,7 @@ interface Campaign {
 }
 
 export class CampaignChecks {
-  /** Indexed by candidate. */
+  /** Each node's latest election attempts, indexed by node id. */
   memory: Campaign[] = [];
   readonly #view: WorldView;
   readonly #report: Reporter;
@@ -114,7 +114,7 @@ export class CampaignChecks {
     );
   }
 
-  /** Checks that a node's term is durable before it sends a pre-vote message. The Raft kit covers other messages. */
+  /** Checks that a node's term is durable before it sends a pre-vote message. `raftKit` checks other messages. */
   #checkTermIsDurable(node: NodeId, term: number): void {
     const durable = durableTerm(this.#view, node);
     if (durable >= term || hadDiskFault(this.#view, node)) return;
@@ -161,8 +161,8 @@ export class CampaignChecks {
   }
 
   /**
-   * Checks that a voter in the candidate's term had a reason to refuse. Skipped once this term or a later one has a
-   * leader, because that leader may have truncated the voter's log since the refusal.
+   * Checks that a voter in the candidate's term had a reason to deny its vote. Skipped once this term or a later one
+   * has a leader, because that leader may have truncated the voter's log in the meantime.
    */
   onVoteRefused(voter: NodeId, candidate: NodeId, term: number): void {
     const hardState = durableHardState(this.#view, voter);

@@ -22,14 +22,14 @@ import { TRACK_QUORUM } from '../observed/watched-node.ts';
 interface QuorumContact {
   /** Nodes whose reply may count toward a quorum. */
   heard: number;
-  /** Nodes whose reply the leader must count, because it belongs to their current membership epoch. */
+  /** Nodes whose reply the leader must count, because they have been members ever since sending it. */
   counted: number;
   /** Log index of the configuration in which the nodes in `counted` formed a quorum, or -1. */
   quorumOf: number;
 }
 
 export class QuorumContactChecks {
-  /** Indexed by node. */
+  /** The peers that each node has heard from, indexed by node id. */
   memory: QuorumContact[] = [];
   readonly #view: WorldView;
   readonly #report: Reporter;
@@ -42,7 +42,7 @@ export class QuorumContactChecks {
     for (let node = 0; node < clusterSize; node += 1) this.memory.push({ heard: 0, counted: 0, quorumOf: -1 });
   }
 
-  /** Counts and checks replies. Called after each event on a tracked node, and when a CheckQuorum deadline changes. */
+  /** Counts the replies that a candidate or leader receives, and checks that it reacts correctly to them. */
   afterEvent(node: NodeId, watched: WatchedNode, state: RaftState): void {
     const { role, currentTerm, quorumCheckAtMicros } = state;
     if (role !== 'leader') {
@@ -62,7 +62,7 @@ export class QuorumContactChecks {
     this.#resetContact(node, 1 << node);
   }
 
-  /** Starts or stops tracking a running node when its term, vote, role or leader changes. */
+  /** Starts or stops counting the replies that a node receives, depending on its new role. */
   onRoleChange(node: NodeId, watched: WatchedNode, state: RaftState): void {
     if (state.role === 'pre-candidate') {
       setTracked(watched, true);

@@ -13,7 +13,7 @@ import {
 import type { RaftEvent } from '../observed/raft-event.ts';
 import { watchedLastIndex } from '../observed/watched-node.ts';
 
-/** Checks that the target has caught up when the leader sends TimeoutNow. Its log can only grow within the term. */
+/** Checks that a leader only sends TimeoutNow to a node whose durable log has caught up with its own. */
 export function checkTargetIsUpToDate(
   leader: NodeId,
   target: NodeId,

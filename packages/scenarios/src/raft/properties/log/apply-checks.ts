@@ -1,4 +1,4 @@
-/** Compares each node's store with the reference store at the same applied index (figure 3, §7; dissertation 6.3). */
+/** Compares each node's key-value data with a reference implementation's at the same log index (figure 3, §7). */
 import type { KeyValueState, RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/protocols';
@@ -35,13 +35,13 @@ export class ApplyChecks {
     else this.#compareChanges(node, before, state, table);
   }
 
-  /** Brings the reference store up to the node's applied index. */
+  /** Applies committed entries to the reference key-value store until it has caught up with the node. */
   advanceReference(state: RaftState, table: CommittedLog, store: ReferenceStore): void {
     const last = Math.min(state.lastApplied, table.lastCommitted);
     while (store.lastApplied < last) applyToReference(store, table, this.#clusterSize);
   }
 
-  /** Checks a node's entire store after it installs a snapshot or boots from one. */
+  /** Checks all of a node's values and client sessions after it installs a snapshot or boots from one. */
   checkSnapshot(node: NodeId, state: RaftState, table: CommittedLog): void {
     const row = rowAt(table, state.lastApplied);
     if (row === undefined) return;
@@ -55,7 +55,7 @@ export class ApplyChecks {
     );
   }
 
-  /** Checks a node's entire store at the end of the run. */
+  /** Checks all of a node's values and client sessions at the end of the run. */
   checkFinalStore(node: NodeId, state: RaftState, table: CommittedLog): void {
     const row = rowAt(table, state.lastApplied);
     if (row === undefined || row.digest === digestOfStore(state.machine, state.sessions)) return;

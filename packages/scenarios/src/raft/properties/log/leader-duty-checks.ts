@@ -15,22 +15,22 @@ import {
 } from '../property-names.ts';
 import type { RaftEvent } from '../observed/raft-event.ts';
 
-/** A leader's current heartbeat interval. Node sets are bit sets. */
+/** Tracks which members a leader has contacted since its last heartbeat. `members` and `sent` are bit sets. */
 interface HeartbeatInterval {
   term: number;
   heartbeatTimer: number;
-  /** Number of intervals seen in this term. The first few may be incomplete. */
+  /** Number of heartbeat intervals seen in this term. */
   count: number;
   /** The members at the start of the interval, and the nodes that were sent a message since. */
   members: number;
   sent: number;
 }
 
-/** Number of intervals to skip at the start of a term. */
+/** Number of initial heartbeat intervals that aren't checked, because some of their messages may be unrecorded. */
 const INCOMPLETE_INTERVALS = 3;
 
 export class LeaderDutyChecks {
-  /** Indexed by leader. */
+  /** Each leader's current heartbeat interval, indexed by node id. */
   memory: HeartbeatInterval[] = [];
   readonly #view: WorldView;
   readonly #report: Reporter;
@@ -67,7 +67,7 @@ export class LeaderDutyChecks {
     );
   }
 
-  /** Checks the interval that just ended and starts the next. A new heartbeat timer marks the boundary. */
+  /** Checks that the leader contacted every member since its previous heartbeat, and starts a new interval. */
   #startInterval(leader: NodeId, interval: HeartbeatInterval, state: RaftState): void {
     const members = otherMembers(leader, state);
     interval.count = interval.term === state.currentTerm ? interval.count + 1 : 1;

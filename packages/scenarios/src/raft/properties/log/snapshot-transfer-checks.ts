@@ -4,7 +4,7 @@ import type { NodeId } from '@barksim/authoring';
 import { SNAPSHOT_MODE_ENDS, TRANSFER_FOLLOWS_ANSWERS } from '../property-names.ts';
 import type { RaftEvent } from '../observed/raft-event.ts';
 
-/** Checks that the leader continues from the requested offset. A restarted follower asks to start over. */
+/** Checks that the leader sends the snapshot chunk that a follower asks for, even if that means starting over. */
 export function checkNextChunk({ node, state, view, report }: RaftEvent, reply: SnapshotChunkReply): void {
   const follower = view.handledFrom;
   const outgoing = state.outgoing[follower] ?? null;
@@ -35,7 +35,7 @@ export function checkEntriesAfterSnapshot({ node, state, view, report }: RaftEve
   );
 }
 
-/** Whether the reply matches the leader's term and the follower's current membership epoch. */
+/** Whether the reply is from the leader's term, and its sender has been a member ever since sending it. */
 function isCurrentReply(
   { term, memberSession }: SnapshotReply | SnapshotChunkReply,
   follower: NodeId,

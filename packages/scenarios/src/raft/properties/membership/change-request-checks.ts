@@ -82,7 +82,7 @@ function isValidChange({ configuration }: RaftState, request: ChangeRequest): bo
   return voters.length > 0 && (request.joint || votersThatDiffer(configuration.voters, voters) <= 1);
 }
 
-/** Whether each new voter is a learner that is at most one replication window behind. */
+/** Whether each new voter is a learner that is at most `maxInflightEntries` behind the leader. */
 function haveCaughtUp(state: RaftState, { steps }: ChangeRequest): boolean {
   const { configuration, matchIndex, options } = state;
   return steps.every(({ kind, node }) => {

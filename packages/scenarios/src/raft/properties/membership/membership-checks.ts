@@ -40,7 +40,7 @@ interface ConfigurationEntry extends LoggedConfiguration {
 interface NodeMembership {
   /** The configuration entries in the node's log, in log order. */
   entries: ConfigurationEntry[];
-  /** The last log entry that was read. */
+  /** The index and term of the last log entry that was scanned for configurations. */
   readIndex: number;
   readTerm: number;
   baseIndex: number;
@@ -107,7 +107,7 @@ export class MembershipChecks {
     if (state.snapshotIndex > known.snapshotIndex) this.#checkSnapshot(node, known);
   }
 
-  /** Reads the log of a node whose handler was aborted. Its configuration may not match the log yet. */
+  /** Scans a node's log for configurations after a fault interrupted its handler. Its state isn't checked. */
   onAbort(node: NodeId, watched: WatchedNode, state: RaftState): void {
     this.#readLog(this.memory.nodes[node]!, watched, state);
   }
@@ -228,7 +228,7 @@ export class MembershipChecks {
 
   /**
    * Checks that both majorities have stored a joint configuration that the leader committed and exited within one
-   * event. The Raft kit misses this case, because it accepts a quorum from either before or after the event.
+   * event. `raftKit` misses this case, because it only sees the configurations from before and after the event.
    */
   #checkJointIsDurable(leader: NodeId, joint: LoggedConfiguration): void {
     const view = this.#view;
@@ -259,8 +259,8 @@ export class MembershipChecks {
   }
 
   /**
-   * Checks that a new voter is at most one replication window behind (dissertation 4.2.1). Skipped if the voter has
-   * moved to a later term.
+   * Checks that a new voter is at most `maxInflightEntries` behind the leader (dissertation 4.2.1). Skipped if the
+   * voter has moved to a later term.
    */
   #checkNewVoter(leader: NodeId, voter: NodeId, index: number, state: RaftState): void {
     if (voter === leader || hasLostDisk(this.#view, voter) || isInRepair(this.#view, voter)) return;

@@ -42,7 +42,7 @@ export function lastDurableIndex(view: WorldView, node: NodeId): number {
   return Math.max(view.durableDiskOf(node).logLastIndex(ENTRIES_LOG), durableSnapshot(view, node)?.lastIndex ?? 0);
 }
 
-/** Whether the node lost its disk, judging by its identity cell. Raft treats such a node as permanently crashed. */
+/** Whether the node's disk was wiped, so it no longer holds the node's id. Such a node never rejoins the cluster. */
 export function hasLostDisk(view: WorldView, node: NodeId): boolean {
   return view.durableDiskOf(node).readCell(IDENTITY_CELL) === undefined;
 }

@@ -44,7 +44,7 @@ export class SentMessages {
     this.by = from;
   }
 
-  /** Adds any other message. `firstClient` is the node id of the first client. */
+  /** Records a message other than AppendEntries. `firstClient` is the node id of the first client. */
   add(from: NodeId, to: NodeId, message: RaftMessage, firstClient: NodeId, view: WorldView): void {
     switch (message.type) {
       case 'install-snapshot':

@@ -3,9 +3,9 @@ import { CONFIGURATION, type LogEntry, type RaftRole, type RaftState } from '@ba
 import type { Micros, NodeId } from '@barksim/authoring';
 import { setOf } from './node-sets.ts';
 
-/** Set while a reply could decide whether the node wins an election or remains leader. */
+/** A flag for `trackedFor`, set while a reply could decide whether the node wins an election or remains leader. */
 export const TRACK_QUORUM = 1;
-/** Set once the node is sent a type of request that has its own checks, or once faults have stopped. */
+/** A flag for `trackedFor` that turns on per-message checks. Set by uncommon requests, or once faults have stopped. */
 export const TRACK_MESSAGES = 2;
 
 /** A node's last observed state. Fields compared after every event come first, to keep them adjacent in memory. */
@@ -28,7 +28,7 @@ export interface WatchedNode {
   baseIndex: number;
   votedFor: number;
   role: RaftRole;
-  /** The configuration in use. Node sets are bit sets. */
+  /** The log index of the node's active configuration, and its new and old voters as bit sets. */
   configurationIndex: number;
   voters: number;
   outgoing: number;
@@ -75,7 +75,7 @@ export function newWatchedNode(): WatchedNode {
   };
 }
 
-/** Copies a node's state after a boot or an aborted handler, leaving the message summary unchanged. */
+/** Copies a node's state into `watched` after a boot, or after a fault interrupted its handler. */
 export function watchState(watched: WatchedNode, state: RaftState): void {
   watchRole(watched, state);
   watchLog(watched, state);
@@ -118,7 +118,7 @@ export function isOrdinaryStep(watched: WatchedNode, { log, baseIndex, configura
   return true;
 }
 
-/** Whether there is a gap among the new entries. The Raft kit reports gaps, and the checks here can't handle them. */
+/** Whether there is a gap among the new log entries. `raftKit` reports gaps, and the checks here can't handle them. */
 export function hasHole(watched: WatchedNode, { log }: RaftState): boolean {
   for (let position = log.length - 1; position >= 0; position -= 1) {
     if (log[position] === undefined) return true;

@@ -1,6 +1,6 @@
 /**
- * The committed entries, each with its effect on the reference store. The Raft kit checks that all nodes agree on them.
- * To keep memory bounded, entries are discarded once every node has them in a durable snapshot.
+ * The committed entries, each with its expected effect on the key-value store. To keep memory bounded, entries are
+ * discarded once every node has them in a durable snapshot.
  */
 import type { LogEntry, RaftState } from '@barksim/barkfs-nodes/raft';
 
@@ -13,9 +13,9 @@ export interface LogRow {
   valueAfter: number;
   /** False for no-ops, duplicates, and operations from expired sessions. */
   tookEffect: boolean;
-  /** Digest of the reference store after the entry. */
+  /** A hash of the expected values and client sessions after this entry. */
   digest: number;
-  /** Digest of the open sessions and of the log time, or 0 if sessions never expire. */
+  /** A hash of the open sessions and the latest entry timestamp, or 0 if sessions never expire. */
   expiryDigest: number;
 }
 

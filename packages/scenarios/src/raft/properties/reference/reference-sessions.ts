@@ -25,7 +25,7 @@ export function isOpen({ open }: ReferenceSessions, client: NodeId, session: num
   return open.some((each) => each.client === client && each.session === session);
 }
 
-/** Advances the log time to the entry's timestamp and returns the sessions that expire as a result. */
+/** Advances the session clock to the entry's timestamp, and returns the sessions that expire as a result. */
 export function advanceLogTime(sessions: ReferenceSessions, entry: LogEntry): OpenSession[] {
   if (entry.stampMicros > sessions.logTimeMicros) sessions.logTimeMicros = entry.stampMicros;
   const { sessionTimeoutMicros } = sessions.bounds;

@@ -16,7 +16,7 @@ import { recordWrite } from './write-history.ts';
 export interface LastEffect {
   session: number;
   sequence: number;
-  /** Log index. */
+  /** The operation's index in the Raft log. */
   index: number;
   result: unknown;
   /** This operation's contribution to the store's digest. */
@@ -29,9 +29,9 @@ export interface ReferenceStore {
   writes: KeyWrites[];
   /** Each key's contribution to the store's digest. */
   valueDigests: number[];
-  /** Indexed by client number. */
+  /** Each client's last executed operation, indexed by zero-based client number. */
   effects: LastEffect[];
-  /** Null if sessions never expire. */
+  /** The open client sessions, or null if sessions never expire. */
   sessions: ReferenceSessions | null;
   digest: number;
 }
@@ -103,7 +103,7 @@ function isAdmitted(store: ReferenceStore, sessions: ReferenceSessions, row: Log
   return mayExecute;
 }
 
-/** Reduces a client's digest to its session number, which is all a node keeps after opening or closing a session. */
+/** Removes a client's last result from the store's hash, since nodes drop it when a session opens or closes. */
 function forgetEffect(store: ReferenceStore, client: number): void {
   const effect = effectOf(store, client);
   const digest = digestSession(client, { session: effect.session, sequence: 0, result: null });
@@ -111,7 +111,7 @@ function forgetEffect(store: ReferenceStore, client: number): void {
   effect.digest = digest;
 }
 
-/** Hashes the open sessions and the log time. Never returns 0, which is reserved for sessions that can't expire. */
+/** Hashes the session expiry state. Never returns 0, which is reserved to mean that sessions can't expire. */
 export function digestOfExpiry(expiry: SessionExpiry): number {
   let digest = mixNumber(1, expiry.logTimeMicros);
   for (const { client, session, usedAtMicros } of expiry.open)

@@ -8,7 +8,7 @@
 
 /** The writes to one key, oldest first. */
 export interface KeyWrites {
-  /** Log indices. */
+  /** The log index of each write in `values`. */
   readonly indices: number[];
   readonly values: number[];
 }
