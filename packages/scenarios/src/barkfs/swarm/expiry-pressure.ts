@@ -1,6 +1,6 @@
 /** Generates runs in which clients delete and restore files just as they are about to expire. */
-import { MILLISECOND, SECOND, type Fault, type RandomStream } from '@barksim/authoring';
-import type { Plan } from '@barksim/authoring/protocols';
+import { MILLISECOND, SECOND, type RandomStream } from '@barksim/authoring';
+import { drawSeries, type Plan } from '@barksim/authoring/protocols';
 import { changeWorkloads, clusterOptions, type BarkfsSettings } from '../settings.ts';
 import { DEFAULT_WEIGHTS } from '../workload/workload.ts';
 import { QUIET_FROM_MICROS } from './draw-settings.ts';
@@ -19,11 +19,12 @@ export function withExpiryPressure(random: RandomStream, plan: Plan<BarkfsSettin
     pauseMaxMicros: 60 * MILLISECOND,
   });
   const nodes = clusterOptions(settings).masters;
-  const faults: Fault[] = [...plan.faults];
-  for (let at = SECOND; at < QUIET_FROM_MICROS - SECOND; at += random.int(300, 500) * MILLISECOND)
-    faults.push({ kind: 'stalled-disk', nodes, at, until: at + 200 * MILLISECOND });
+  const times = { first: SECOND, gap: [300, 500, MILLISECOND], endMicros: QUIET_FROM_MICROS - SECOND } as const;
+  const stalls = drawSeries(random, times, ({ at }) => [
+    { kind: 'stalled-disk', nodes, at, until: at + 200 * MILLISECOND },
+  ]);
   return {
     settings: { ...settings, options: { ...settings.options, deletedFileRetentionMicros: 100 * MILLISECOND } },
-    faults: faults.sort((left, right) => left.at - right.at),
+    faults: [...plan.faults, ...stalls].sort((left, right) => left.at - right.at),
   };
 }

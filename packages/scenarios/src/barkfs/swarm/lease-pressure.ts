@@ -3,8 +3,8 @@
  * deleted, and a chunk's next lease usually goes to the same primary.
  */
 import type { BarkfsOptions } from '@barksim/barkfs-nodes/barkfs';
-import { MILLISECOND, SECOND, type Fault, type Micros, type RandomStream } from '@barksim/authoring';
-import { findFaultDefinition, type Plan } from '@barksim/authoring/protocols';
+import { MILLISECOND, SECOND, type Fault, type RandomStream } from '@barksim/authoring';
+import { drawSeries, findFaultDefinition, type Plan } from '@barksim/authoring/protocols';
 import { changeWorkloads, clusterOptions, type BarkfsSettings } from '../settings.ts';
 import type { RandomWorkload } from '../workload/workload.ts';
 import { QUIET_FROM_MICROS } from './draw-settings.ts';
@@ -56,27 +56,23 @@ function withBusyLeases(random: RandomStream, settings: BarkfsSettings): BarkfsS
 }
 
 /** Takes out each successive primary for longer than its lease. */
-function drawPrimaryFaults(random: RandomStream, options: BarkfsOptions): Fault[] {
-  const faults: Fault[] = [];
-  for (let at = random.int(SECOND / 2, SECOND); at < QUIET_FROM_MICROS - SECOND;) {
-    const until = Math.min(at + options.leaseMicros + random.int(400, 800) * MILLISECOND, QUIET_FROM_MICROS);
-    faults.push(drawPrimaryFault(random, options, { at, until }));
-    at = until + random.int(0, 150 * MILLISECOND);
-  }
-  return faults;
-}
-
-function drawPrimaryFault(
-  random: RandomStream,
-  { masters }: BarkfsOptions,
-  window: { readonly at: Micros; readonly until: Micros },
-): Fault {
-  return random.pick<Fault>([
-    // Clients and secondaries still reach the primary.
-    { kind: 'partition', groups: [['primary'], masters], ...window },
-    // The master extends the lease, but the primary never finds out.
-    { kind: 'one-way-partition', from: masters, to: ['primary'], ...window },
-    { kind: 'pause', nodes: ['primary'], ...window },
-    { kind: 'kill', nodes: ['primary'], ...window },
+function drawPrimaryFaults(random: RandomStream, { masters, leaseMicros }: BarkfsOptions): Fault[] {
+  const leaseMillis = leaseMicros / MILLISECOND;
+  const times = {
+    first: [SECOND / 2, SECOND],
+    length: [leaseMillis + 400, leaseMillis + 800, MILLISECOND],
+    gap: [0, 150 * MILLISECOND],
+    startsBeforeMicros: QUIET_FROM_MICROS - SECOND,
+    endMicros: QUIET_FROM_MICROS,
+  } as const;
+  return drawSeries(random, times, (window) => [
+    random.pick<Fault>([
+      // Clients and secondaries still reach the primary.
+      { kind: 'partition', groups: [['primary'], masters], ...window },
+      // The master extends the lease, but the primary never finds out.
+      { kind: 'one-way-partition', from: masters, to: ['primary'], ...window },
+      { kind: 'pause', nodes: ['primary'], ...window },
+      { kind: 'kill', nodes: ['primary'], ...window },
+    ]),
   ]);
 }
