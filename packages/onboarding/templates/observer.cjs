@@ -6,6 +6,7 @@ const channels = require('node:diagnostics_channel');
 const fs = require('node:fs');
 const http = require('node:http');
 const net = require('node:net');
+const { isNativeError } = require('node:util').types;
 const { sometimes } = require('barksim/inside');
 
 /** The time between `listen` and the first request. */
@@ -195,6 +196,12 @@ async function tryRoutes(server) {
   }
 }
 
+function reportErrorCodes(...values) {
+  for (const value of values) if (isNativeError(value) && value.code) report('errorCodes', String(value.code));
+}
+
+process.on('uncaughtExceptionMonitor', reportErrorCodes);
+for (const method of ['error', 'log']) before(console, method, reportErrorCodes);
 watchVariables();
 before(fs, 'readFileSync', watchFile);
 before(fs.promises, 'readFile', watchFile);

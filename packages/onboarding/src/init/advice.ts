@@ -2,7 +2,7 @@
 import { HIDDEN_FILE } from '@barksim/processes';
 import type { Gap } from '@barksim/sim-core';
 import { findManualBuild, findUnsupported, type Draft } from './draft.ts';
-import { failsMostly, listRateLimited, listUnreplayed, MISSING_MODULE, type DryRun } from './dry-run.ts';
+import { failsMostly, listRateLimited, listUnreplayed, type DryRun } from './dry-run.ts';
 import { mainDatabaseOf } from './find-servers.ts';
 import { findRecording } from './recording.ts';
 import { stubFileOf } from './service-scenario.ts';
@@ -22,7 +22,7 @@ const KNOWN_ERRORS = [
     hint: 'The service seems to require TLS. Turn that off with a variable, or pass `tls: true` to `postgresServer`.',
   },
   {
-    pattern: MISSING_MODULE,
+    pattern: /Cannot find (?:module|package)/,
     hint:
       'A module seems to be missing. Install your dependencies and run any code generation scripts. ' +
       'If the import only resolves after a build, point `nodeProcess` at the built file.',

@@ -37,6 +37,8 @@ interface Observations {
   readonly lateTables: Address[];
   /** Files that the service tried to read but didn't find. */
   readonly missingFiles: string[];
+  /** The `code` of each error that was uncaught or logged to the console. */
+  readonly errorCodes: string[];
   readonly ports: number[];
   /** Routes found in Express, Fastify or a file-based router, such as `GET /orders/:id`. */
   readonly routes: string[];
@@ -58,8 +60,6 @@ export interface DryRun extends Observations {
   /** Whether no write succeeded even though the `writes/succeed` rule is enabled. */
   readonly lacksWrites: boolean;
 }
-
-export const MISSING_MODULE = /Cannot find (?:module|package)/;
 
 const OBSERVED = 'observed ';
 const RUN_LIMIT_MILLIS = 300_000;
@@ -117,8 +117,8 @@ export function listRateLimited({ gaps, report }: DryRun): Gap[] {
   );
 }
 
-export function lacksModule({ hasBooted, output }: DryRun): boolean {
-  return !hasBooted && MISSING_MODULE.test(output.join());
+export function lacksModule({ hasBooted, errorCodes }: DryRun): boolean {
+  return !hasBooted && errorCodes.some((code) => code === 'MODULE_NOT_FOUND' || code === 'ERR_MODULE_NOT_FOUND');
 }
 
 async function withinLimit<Result>(scenario: Scenario, work: () => Result): Promise<Result> {
@@ -140,6 +140,7 @@ function observationsIn(coverage: object): Observations {
     tlsRequests: [],
     lateTables: [],
     missingFiles: [],
+    errorCodes: [],
     ports: [],
     routes: [],
     requests: [],

@@ -14,6 +14,7 @@ type Files = Record<string, string | object>;
 
 const SCENARIO = 'sim/service.sim.mjs';
 const WRITES: Seen = { ...answering({ 'POST /orders': 201 }), lacksWrites: false };
+const LACKS_MODULE: Seen = { ...stopped('Cannot find module'), errorCodes: ['MODULE_NOT_FOUND'] };
 
 function answering(statuses: Record<string, number>, port = 4000): Seen {
   const routes = Object.keys(statuses);
@@ -69,10 +70,7 @@ describe('the report', () => {
     'Yarn 1 runs the scripts': [{ 'yarn.lock': '', ...manifest([], { test: 'echo no test specified' }) }, {}],
     'each request fails': [{}, { ...answering({ 'GET /': 500 }), output: ['oops at a.js:1 at b.js:2 at c.js:3'] }],
     'a request crashes the service': [{}, { requests: ['GET /crash'], report: violation, output: ['TypeError'] }],
-    'a module is missing': [
-      { ...manifest([], { generate: 'codegen' }), '.env.example': 'PORT=8080' },
-      stopped('Cannot find module'),
-    ],
+    'a module is missing': [{ ...manifest([], { generate: 'codegen' }), '.env.example': 'PORT=8080' }, LACKS_MODULE],
     'the scenario cannot run': [{}, broken('no compiler')],
     'the service calls other hosts': [
       manifest(['amqplib']),
@@ -182,8 +180,7 @@ describe('the search for a scenario that starts', () => {
   const NUXT = manifest(['nuxt'], { start: 'nuxt start', build: 'codegen && nuxt build' });
 
   it('shows both the missing module and the output of a build script that fails', async () => {
-    const seen = (text: string): Seen =>
-      text.includes('cachedBuild') ? broken('no schema') : stopped('Cannot find module');
+    const seen = (text: string): Seen => (text.includes('cachedBuild') ? broken('no schema') : LACKS_MODULE);
     const { stdout } = await init(manifest([], { build: 'codegen' }), seen);
     expect(stdout).toMatch(/Cannot find module\s+no schema/);
   });
@@ -194,7 +191,7 @@ describe('the search for a scenario that starts', () => {
   });
 
   it.each([true, false])('keeps the build script only if it creates a missing module: %s', async (helps) => {
-    const seen = (text: string): Seen => (helps && text.includes('cachedBuild') ? {} : stopped('Cannot find module'));
+    const seen = (text: string): Seen => (helps && text.includes('cachedBuild') ? {} : LACKS_MODULE);
     await init(manifest([], { build: 'codegen' }), seen);
     expect(read(SCENARIO).includes("command: 'npm run build'")).toBe(helps);
   });

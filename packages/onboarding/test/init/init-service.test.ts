@@ -36,6 +36,17 @@ it('shows the error and writes only the scenario if the service fails to start',
   expect([...filesIn('.'), ...filesIn('sim')]).toEqual(['package.json', 'server.js', 'sim', 'service.sim.mjs']);
 });
 
+it.each([
+  "require('./generated.cjs');",
+  "import './generated.cjs';",
+  "import('./generated.cjs').catch(console.error);",
+])('runs the build script if a module is missing in %s', SLOW, async (code) => {
+  writeService(code, [], { build: 'cp template.cjs generated.cjs' });
+  writeProject({ 'template.cjs': LISTEN });
+  expect(await init('inconclusive')).toContain('listens on port 4000');
+  expect(read(SCENARIO)).toContain('npm run build');
+});
+
 it('does not write the example into a project that has code but no service', async () => {
   writeProject({ 'package.json': {}, 'lib/sum.js': '' });
   expect(await init('inconclusive')).toContain('init --example');

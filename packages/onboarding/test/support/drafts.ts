@@ -25,6 +25,7 @@ export function dryRunWith(fields: Partial<DryRun> = {}): DryRun {
     tlsRequests: [],
     lateTables: [],
     missingFiles: [],
+    errorCodes: [],
     ports: [4000],
     routes: [],
     requests: [],
