@@ -158,6 +158,7 @@ class SearchView implements WorldView {
   isUp = (): boolean => true;
   isPaused = (): boolean => false;
   queueLengthOf = (): number => 0;
+  lastTimerDelayOf = (): Micros => 0;
   readonly startedFaults = [];
   bootCountOf = (): number => 1;
   diskOf = (node: NodeId): Disk => new SearchDisk(this.#states.snapshotOf(this.#shown[node]!).disk);

@@ -199,6 +199,10 @@ class FakeView implements WorldView {
     return !this.#cluster.down.has(node);
   }
 
+  lastTimerDelayOf(): number {
+    return 0;
+  }
+
   isPaused(): boolean {
     return false;
   }

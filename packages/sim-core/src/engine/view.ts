@@ -1,7 +1,7 @@
 /** Implements `WorldView`, which observers, roles and deadlines receive. */
 import type { Disk } from '../disk/disk.ts';
 import type { DurableView } from '../disk/durable-image.ts';
-import { MESSAGE } from '../events/event-kind.ts';
+import { MESSAGE, TIMER } from '../events/event-kind.ts';
 import type { AnyFault } from '../values/fault-data.ts';
 import type { History } from '../history/history.ts';
 import type { NodeId } from '../values/ids.ts';
@@ -59,6 +59,12 @@ export class View implements WorldView {
 
   queueLengthOf(node: NodeId): number {
     return this.#node(node).work.length;
+  }
+
+  lastTimerDelayOf(node: NodeId): Micros {
+    const { parked, work, timerReleaseMicros } = this.#node(node);
+    const isWaiting = work.holds(TIMER) || parked.some(({ kind }) => kind === TIMER);
+    return isWaiting ? this.nowMicros : Math.min(timerReleaseMicros, this.nowMicros);
   }
 
   bootCountOf(node: NodeId): number {

@@ -29,6 +29,8 @@ export interface WorldView {
   isPaused(node: NodeId): boolean;
   /** Returns how many events are waiting for one of the node's workers. */
   queueLengthOf(node: NodeId): number;
+  /** Returns the latest virtual time at which a due timer was waiting because the node was paused or busy, or 0. */
+  lastTimerDelayOf(node: NodeId): Micros;
   /** Number of boots so far, including the first one. */
   bootCountOf(node: NodeId): number;
   /** The disk as the node sees it, including unsynced writes. */

@@ -4,7 +4,7 @@
  *
  * If none of these can apply, the node is open (`SimNode.isOpen`) and skips the checks.
  */
-import { MESSAGE, RELEASE, WORK } from '../../events/event-kind.ts';
+import { MESSAGE, RELEASE, TIMER, WORK } from '../../events/event-kind.ts';
 import type { EventQueue } from '../../events/event-queue.ts';
 import type { NodeId, Typed } from '../../values/ids.ts';
 import type { Network } from '../../network/network.ts';
@@ -160,6 +160,7 @@ export class Admission {
     const event = node.work.end(queue.source, queue.ticket);
     if (event === undefined) return false;
     this.startWork(node);
+    if (event.kind === TIMER) node.timerReleaseMicros = this.#world.nowMicros;
     queue.kind = event.kind;
     queue.source = event.source;
     queue.code = event.code;
@@ -172,6 +173,7 @@ export class Admission {
   deliverParked(node: SimNode, events: readonly ParkedEvent[], atMicros = this.#world.nowMicros): void {
     const { queue } = this.#world;
     for (const { kind, source, code, ticket, payload, origin = queue.origin } of events) {
+      if (kind === TIMER) node.timerReleaseMicros = atMicros;
       queue.resumeExchange(origin, () => queue.push(atMicros, 0, kind, node.id, source, code, ticket, payload));
     }
   }

@@ -70,6 +70,8 @@ export class SimNode {
   stalledUntilMicros: Micros = 0;
   /** Events that arrived during a pause. */
   parked: ParkedEvent[] = [];
+  /** When a deferred timer was last released, or 0. */
+  timerReleaseMicros: Micros = 0;
   /** Whether events reach their handlers immediately. Otherwise `admission.ts` decides. */
   isOpen = true;
   readonly work: WorkQueue;
@@ -194,6 +196,7 @@ export class SimNode {
       downFor: [...this.downFor],
       awaitsBoot: this.awaitsBoot,
       parked: [...this.parked],
+      timerReleaseMicros: this.timerReleaseMicros,
       work: this.work.save(),
       stuckEvents: [...this.stuckEvents],
       late: this.late.save(),
@@ -216,6 +219,7 @@ export class SimNode {
     this.downFor = [...saved.downFor];
     this.awaitsBoot = saved.awaitsBoot;
     this.parked = [...saved.parked];
+    this.timerReleaseMicros = saved.timerReleaseMicros;
     this.work.load(saved.work);
     this.stuckEvents = [...saved.stuckEvents];
     this.late.load(saved.late);
@@ -239,6 +243,7 @@ export interface NodeSave {
   readonly downFor: readonly string[];
   readonly awaitsBoot: boolean;
   readonly parked: readonly ParkedEvent[];
+  readonly timerReleaseMicros: Micros;
   readonly work: WorkSave;
   readonly stuckEvents: readonly StuckEvent[];
   readonly late: LateMessagesSave;

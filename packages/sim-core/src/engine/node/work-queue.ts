@@ -82,6 +82,11 @@ export class WorkQueue {
     return this.#waiting.length;
   }
 
+  /** Whether an event of this kind is queued or in service. */
+  holds(kind: number): boolean {
+    return [...this.#served, ...this.#waiting].some((event) => event?.kind === kind);
+  }
+
   /** Removes the effects of all faults. */
   restore(): void {
     this.slowMicros = 0;

@@ -5,8 +5,8 @@
  * candidate.
  */
 import type { RaftTimer } from '@barksim/barkfs-nodes/raft';
-import type { Micros, NodeId } from '@barksim/authoring';
-import { targetsOf, type WorldView } from '@barksim/authoring/protocols';
+import type { NodeId } from '@barksim/authoring';
+import type { WorldView } from '@barksim/authoring/protocols';
 import type { MembershipChecks } from '../membership/membership-checks.ts';
 import { STANDS_AFTER_SILENCE, STANDS_IN_TIME } from '../property-names.ts';
 import type { RaftEvent } from '../observed/raft-event.ts';
@@ -54,7 +54,7 @@ export function checkElectionAfterTimeout(
  * Checks that a follower isn't overdue to start an election. Called when it refuses a vote or replies to a pre-vote.
  *
  * On a paused or slow node, the timeout can wait behind any number of other events. So the node must stay overdue for
- * a quarter of the timeout while it runs at full speed. The check is skipped if CheckQuorum and PreVote are both off,
+ * a quarter of the timeout while no timer is delayed. The check is skipped if CheckQuorum and PreVote are both off,
  * because nodes then don't record leader contact.
  */
 export function checkElectionNotOverdue(
@@ -67,7 +67,7 @@ export function checkElectionNotOverdue(
   const tolerance = Math.floor(electionTimeoutMaxMicros / 4);
   if (silence <= electionTimeoutMaxMicros + tolerance) {
     before.overdueSinceMicros = 0;
-  } else if (before.overdueSinceMicros === 0 || wasStalledSince(view, node, before.overdueSinceMicros)) {
+  } else if (before.overdueSinceMicros === 0 || view.lastTimerDelayOf(node) > before.overdueSinceMicros) {
     before.overdueSinceMicros = view.nowMicros;
   } else if (view.nowMicros - before.overdueSinceMicros > tolerance) {
     report.violation(
@@ -78,12 +78,4 @@ export function checkElectionNotOverdue(
       [node],
     );
   }
-}
-
-function wasStalledSince({ startedFaults }: WorldView, node: NodeId, sinceMicros: Micros): boolean {
-  return startedFaults.some((fault) => {
-    const wasPaused = fault.kind === 'pause' && fault.at >= sinceMicros;
-    const wasSlow = fault.kind === 'slow-node' && (fault.until ?? Infinity) > sinceMicros;
-    return (wasPaused || wasSlow) && targetsOf(fault).includes(node);
-  });
 }
