@@ -1,5 +1,5 @@
 /** Parses and validates the durations in scenario options. */
-import { ContractError, MILLISECOND, parseMicros, type Micros, type TimeUnit } from '@barksim/sim-core';
+import { parseMicros, type Micros, type TimeUnit } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
 
 /** A duration such as `'500ms'`, `'2s'`, `'5m'`, `'1h'` or `'30d'`, or an integer number of microseconds. */
@@ -14,17 +14,6 @@ export const DURATION = s.satisfying((duration) => {
 export function toMicros(duration: Duration, name: string): Micros {
   s.checkValue(duration, DURATION, name);
   return parseDuration(duration);
-}
-
-/** A smaller number was probably meant as milliseconds or seconds. */
-const MIN_NUMERIC_LIMIT: Micros = 100 * MILLISECOND;
-
-/** Like `toMicros`, for a recovery time limit. Also rejects a number that is probably in the wrong unit. */
-export function limitToMicros(limit: Duration, name: string): Micros {
-  const micros = toMicros(limit, name);
-  if (typeof limit === 'number' && limit < MIN_NUMERIC_LIMIT)
-    throw new ContractError(`${name} is ${limit} microseconds: expected a unit, as in '${limit}ms'`);
-  return micros;
 }
 
 function parseDuration(duration: Duration): Micros {

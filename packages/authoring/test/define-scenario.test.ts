@@ -1,4 +1,12 @@
-import { ContractError, learnAndDraw, MILLISECOND, runSeed, type RunReport, type Scenario } from '@barksim/sim-core';
+import {
+  ContractError,
+  learnAndDraw,
+  MILLISECOND,
+  runSeed,
+  type RunReport,
+  type Scenario,
+  type TraceLine,
+} from '@barksim/sim-core';
 import { listenToPreparations } from '@barksim/sim-core/internal';
 import { scriptNode } from '@barksim/sim-core/testing';
 import { describe, expect, it } from 'vitest';
@@ -203,7 +211,6 @@ describe('a scenario gives a clear message', () => {
   });
 
   it.each<[string, object]>([
-    ['returned `value` instead of `result`', { answers: { answer: ({ id }: any) => ({ id, value: 'a' }) } }],
     ["`answers.answer` didn't return an object", { answers: { answer() {} } }],
     ["`request` didn't return a pair", { request: (request: unknown) => request }],
     ["there is a handler for 'anwser'", { answers: { anwser() {} } }],
@@ -215,9 +222,29 @@ describe('a scenario gives a clear message', () => {
     expect(() => runSeed(defineScenario({ name: 'x', nodes: { store, client }, faults: [] }), '1')).toThrow(message);
   });
 
-  it('for a short time limit without a unit', () => {
-    expect(() => progress({ within: 5000 })).toThrow("is 5000 microseconds: expected a unit, as in '5000ms'");
-    expect(() => progress({ within: '5ms' })).not.toThrow();
+  function runStore(answer: (message: any) => any, within: number, trace?: (line: TraceLine) => void): RunReport {
+    const reply = (_state: unknown, { id }: any, from: number, node: Node<any>) =>
+      node.send(from, { type: 'answer', id });
+    const store = program({ start: () => ({}), on: { get: reply, put: reply } });
+    const client = storeClients<any>({ request: (request) => [0, request], answers: { answer } });
+    const scenario = defineScenario({
+      name: 'x',
+      nodes: { store, client },
+      faults: [],
+      checks: [progress({ within })],
+    });
+    return runSeed(scenario, '1', trace && { trace });
+  }
+
+  it('for a reply with `value` but no `result`, which is valid and only gets a note', () => {
+    const notes = new Set<unknown>();
+    const trace = ({ kind, data }: TraceLine) => kind === 'note' && notes.add(data);
+    expect(runStore(({ id }) => ({ id, value: 'a' }), 2_000 * MILLISECOND, trace).verdict).toBe('pass');
+    expect([...notes]).toEqual(['records null, because `answers.answer` returned `value` but no `result`']);
+  });
+
+  it('for a short numeric time limit, which is valid and appears with its unit in a violation', () => {
+    expect(runStore(() => ({ id: -1 }), 50 * MILLISECOND).violations[0]!.expected).toContain('within 0.050000s');
   });
 
   it('for a short delay without a unit', () => {

@@ -110,8 +110,6 @@ const PAUSE_PPM = 20_000;
 /** The maximum normal think time. After a burst, it is multiplied by the mean burst length. */
 const THINK_MILLIS = 20;
 
-const TYPES_WITH_RESULT = new Set(['get', 'read', 'cas', 'dequeue', 'txn']);
-
 const readyMadeStarts = new WeakSet<object>();
 
 /** Whether the program came from `createClient`, or reuses the `start` function of one that did. */
@@ -183,8 +181,10 @@ export function createClient<Request extends ClientRequest, Message extends Type
     } else if (outcome === 'refused') {
       end(state, node, () => node.history.fail(state.recordId, 'refused'));
     } else {
-      if (result === null && hasMisnamedResult(answer, state.current))
-        refuseResult(`answers.${type}`, 'returned `value` instead of `result`: expected { id, result }');
+      // This is valid, but may explain a failure. A write's reply often echoes the request's `value`.
+      const ignoresValue = 'value' in answer && !('result' in answer) && !('value' in state.current);
+      if (ignoresValue)
+        node.probe.note(() => `records null, because \`answers.${type}\` returned \`value\` but no \`result\``);
       state.last = { request: state.current, result };
       end(state, node, () => node.history.ok(state.recordId, result));
     }
@@ -222,11 +222,6 @@ export function createClient<Request extends ClientRequest, Message extends Type
       retry,
     },
   }) as Program<ClientState, Message>;
-}
-
-/** A missing `result` alone is valid, because it stands for null. A write's reply may also echo its `value`. */
-function hasMisnamedResult(answer: Answer, { type }: ClientRequest): boolean {
-  return 'value' in answer && Boolean(answer.value) && !('result' in answer) && TYPES_WITH_RESULT.has(type);
 }
 
 function refuseResult(option: string, problem: string): never {

@@ -114,7 +114,7 @@ describe('exit status 2', () => {
     ["node.send(undefined, { type: 'ping' })", '', /message sent to undefined: expected a node id/],
     ['node.send(0, undefined)', '', /the message is undefined: expected an object/],
     ["node.send(0, { type: 'pign' })", '', /unknown message type 'pign', .*; there is a handler for 'ping'/],
-    ['', 'recoversWithin: 30000', /`recoversWithin` is 30000 microseconds: expected a unit/],
+    ['', "recoversWithin: 'soon'", /`recoversWithin` .*is "soon"; expected a duration/],
     ['', "checks: [progress({ timeout: '5s' })]", /mjs: unknown option 'timeout' of progress\(\); expected within/],
     ['', 'invariants: []', /unknown option 'invariants'/],
     ...[
