@@ -1,6 +1,23 @@
 /** Gives protocols the same option validation and error messages as barksim's own functions. */
 import * as s from '@barksim/sim-core/schema';
 
+/** Builds and checks schemas for a protocol's options, as in `schema.checkValue(size, schema.integer(1), 'size')`. */
+export const schema = {
+  anything: s.anything,
+  callable: s.callable,
+  checkOptions: s.checkOptions,
+  checkValue: s.checkValue,
+  fields: s.fields,
+  findProblem: s.findProblem,
+  integer: s.integer,
+  listOf: s.listOf,
+  nonEmpty: s.nonEmpty,
+  object: s.object,
+  oneOf: s.oneOf,
+  recordOf: s.recordOf,
+  satisfying: s.satisfying,
+};
+
 /**
  * Throws ContractError unless each option has a default and is of the same type. If the default is a non-negative
  * integer, the option must be one too. `owner` tells the user where the options were passed.

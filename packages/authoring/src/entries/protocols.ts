@@ -4,7 +4,7 @@
 export type { AnyProgram, Host, NodeProgram, Typed } from '@barksim/sim-core';
 export { ContractError, copyData, STATE_MACHINE, withWrappedHost, wrapHost } from '@barksim/sim-core';
 export type { Groups, PlacedProgram } from '../groups.ts';
-export { checkOverrides } from '../check-overrides.ts';
+export { checkOverrides, schema } from '../check-overrides.ts';
 
 // Disks and bytes
 export { DiskError, type Disk, type Log, type Payload } from '@barksim/sim-core';
@@ -31,6 +31,7 @@ export type { OnceHeader, RepliesOf, ReplyTable } from '../rpc/reply-table.ts';
 export type { DurableView, Observer, OperationRecord, Reporter, WorldView } from '@barksim/sim-core';
 export type { Harm, Harms } from '@barksim/sim-core';
 export type { Holder, HeldItem, NarratedEvent, Narrator, Sentence } from '@barksim/sim-core';
+export { counted } from '@barksim/sim-core';
 export { contradictionOf } from '../checks/history-properties.ts';
 export type { CreateObserver } from '../checks/observers.ts';
 export type { LivenessCore } from '@barksim/sim-core';

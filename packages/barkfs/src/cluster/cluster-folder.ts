@@ -12,6 +12,7 @@ import {
   type ClusterNode,
   type Credentials,
 } from 'barksim/host';
+import { schema as s } from 'barksim/protocols';
 
 const WATCH_MILLIS = 500;
 
@@ -36,6 +37,10 @@ export interface BarkfsCluster {
   readonly options?: Partial<BarkfsOptions>;
 }
 
+const ID = s.satisfying((id) => id !== undefined, "the cluster id from label.json on any node's disk");
+const NODE = s.fields({ role: s.oneOf(ROLES) }, {}, s.anything);
+const CLUSTER = s.fields({ id: ID, nodes: s.listOf(NODE) }, {}, s.anything);
+
 export function clusterFileOf(folder: string): string {
   return path.join(folder, 'cluster.json');
 }
@@ -47,10 +52,10 @@ export function readCluster(folder: string): BarkfsCluster {
       `there is no cluster in ${folder}. Start one with \`barkfs up\`, or specify its folder with --dir`,
     );
   const cluster = readClusterFile(file) as BarkfsCluster;
-  if (cluster.id === undefined)
-    throw new SetupError(`${file} has no "id": expected the cluster id from label.json on any node's disk`);
+  const problem = s.findProblem(cluster, CLUSTER);
+  if (problem !== undefined) throw new SetupError(`cannot use the cluster file ${file}: ${problem}`);
   const roles = cluster.nodes.map(({ role }) => role).filter((role, position, all) => role !== all[position - 1]);
-  if (roles.slice(0, ROLES.length).join() !== ROLES.join() || roles.some((role) => !ROLES.includes(role)))
+  if (roles.slice(0, ROLES.length).join() !== ROLES.join())
     throw new SetupError(`the nodes in ${file} have the roles ${roles.join(', ')}: expected ${ROLES.join(', ')} first`);
   for (const { role, http } of cluster.nodes) if (role === 'gateway') parseAddress(http ?? '');
   return cluster;

@@ -69,7 +69,6 @@ function describeOtherField(name: string, value: unknown, show: (value: unknown)
 
 function explainField({ name, type, description: meaning }: FaultField, value: unknown): string {
   if (type === 'flag') return value === true ? meaning : `whether ${meaning}: no`;
-  if (name === 'driftPpm') return describeDrift(Number(value));
   if (type.endsWith('ppm')) return `${meaning}: ${describeShare(Number(value))}`;
   if (type.endsWith('micros')) return `${meaning}: ${describeLength(Number(value))}`;
   if (type === 'delay') return `${meaning}: ${describeDelay(value as DelayShape)}`;
@@ -84,10 +83,6 @@ function describeDelay(delay: DelayShape): string {
   const [least, most] =
     delay.kind === 'bimodal' ? [delay.fastMinMicros, delay.slowMaxMicros] : [delay.minMicros, delay.maxMicros];
   return `${describeLength(least)} to ${describeLength(most)}, ${delay.kind}`;
-}
-
-function describeDrift(ppm: number): string {
-  return `the clocks run ${describeShare(Math.abs(ppm))} ${ppm < 0 ? 'slower' : 'faster'}`;
 }
 
 function describeShare(ppm: number): string {

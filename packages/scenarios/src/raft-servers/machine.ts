@@ -1,5 +1,5 @@
 /** A state machine that users write for `raftServers`: an initial state, and a function for each type of operation. */
-import { ContractError, copyData, type Typed } from '@barksim/authoring/protocols';
+import { ContractError, copyData, schema as s, type Typed } from '@barksim/authoring/protocols';
 import type { StateMachine } from '@barksim/barkfs-nodes/raft';
 
 /**
@@ -22,26 +22,20 @@ export type OperationTable<State, Operation extends Typed> = {
 /** Executes an operation against a state and returns the result. */
 export type Execute = (machine: Machine, state: object, operation: Typed) => unknown;
 
-const EXAMPLE = '{ initial: { count: 0 }, apply: { add: (state, { amount }) => (state.count += amount) } }';
+const HANDLERS = 'a function for each operation, such as { add: (state, { amount }) => (state.count += amount) }';
+const TABLE = s.recordOf(s.callable(), HANDLERS);
+const STATE = s.satisfying((state) => typeof state === 'object' && state !== null, 'an object, such as { count: 0 }');
+const MACHINE = s.object<Machine>(
+  { initial: STATE, apply: s.nonEmpty(TABLE, HANDLERS), read: TABLE },
+  { required: ['initial', 'apply'] },
+);
 
 /** Throws a ContractError if the machine definition is invalid. */
 export function checkMachine(machine: Machine): void {
-  const invalid = (problem: string): ContractError =>
-    new ContractError(`invalid machine passed to raftServers(): ${problem}. A machine looks like this: ${EXAMPLE}`);
-  const { initial, apply, read = {}, ...unknown } = machine ?? {};
-  if (Object.keys(unknown).length > 0) throw invalid(`unknown field \`${Object.keys(unknown)[0]}\``);
-  if (typeof initial !== 'object' || initial === null) throw invalid('`initial` must be an object');
-  copyData(initial, 'initial');
-  if (!isTable(apply) || Object.keys(apply).length === 0) throw invalid('`apply` must map operations to functions');
-  if (!isTable(read)) throw invalid('`read` must map operations to functions');
-  const both = Object.keys(read).find((type) => Object.hasOwn(apply, type));
-  if (both !== undefined) throw invalid(`'${both}' is in both \`apply\` and \`read\``);
-}
-
-function isTable(table: unknown): boolean {
-  return (
-    typeof table === 'object' && table !== null && Object.values(table).every((each) => typeof each === 'function')
-  );
+  s.checkOptions(machine, MACHINE, 'raftServers()');
+  copyData(machine.initial, 'initial');
+  const both = Object.keys(machine.apply).find((type) => isRead(machine, type));
+  if (both !== undefined) throw new ContractError(`'${both}' is in both \`apply\` and \`read\`: remove one of them`);
 }
 
 export function typesOf({ apply, read }: Machine): string[] {

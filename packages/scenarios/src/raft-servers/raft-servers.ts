@@ -3,6 +3,7 @@ import type { Check, NodeId } from '@barksim/authoring';
 import {
   checkOverrides,
   ContractError,
+  schema as s,
   STATE_MACHINE,
   type AnyProgram,
   type NodeProgram,
@@ -115,10 +116,7 @@ export function raftServers<State extends object, Operation extends Typed = any>
       return serverProgram(groups[group]!, executeChecked);
     },
     clients(draw) {
-      if (typeof draw !== 'function')
-        throw new ContractError(
-          "invalid argument to clients(): expected a function such as (random) => ({ type: 'add' })",
-        );
+      s.checkValue(draw, s.callable("a function such as (random) => ({ type: 'add' })"), 'the argument to clients()');
       return {
         ...placement,
         records: modelOf(machine),
@@ -143,7 +141,6 @@ function pickOptions(given: RaftServersOptions): Partial<RaftOptions> {
 }
 
 function firstIds(count: number): NodeId[] {
-  if (!Number.isInteger(count) || count < 1)
-    throw new ContractError(`the number of servers is ${count}: expected a positive integer, such as 3`);
+  s.checkValue(count, s.integer(1), 'the number of servers');
   return Array.from({ length: count }, (_, id) => id);
 }

@@ -7,8 +7,8 @@ import {
   type Replica,
 } from '@barksim/barkfs-nodes/barkfs';
 import type { Micros, NodeId } from '@barksim/authoring';
-import type { NarratedEvent, Narrator } from '@barksim/authoring/protocols';
-import { aboutNode, chunkAt, counted, listChunks, messageNames, namesOf, type Fact } from './words.ts';
+import { counted, type NarratedEvent, type Narrator } from '@barksim/authoring/protocols';
+import { aboutNode, chunkAt, listChunks, messageNames, namesOf, type Fact } from './words.ts';
 
 type ServerEvent = NarratedEvent<ChunkServerState>;
 

@@ -8,8 +8,8 @@ import {
   type MasterState,
   type NamespaceRequest,
 } from '@barksim/barkfs-nodes/barkfs';
-import type { NarratedEvent, Narrator } from '@barksim/authoring/protocols';
-import { aboutNode, chunkAt, counted, listChunks, messageNames, namesOf, type Fact } from './words.ts';
+import { counted, type NarratedEvent, type Narrator } from '@barksim/authoring/protocols';
+import { aboutNode, chunkAt, listChunks, messageNames, namesOf, type Fact } from './words.ts';
 
 type MasterEvent = NarratedEvent<MasterState>;
 

@@ -21,10 +21,6 @@ export function chunkAt({ handle, version }: ChunkVersion): string {
   return `chunk ${handle} at version ${version}`;
 }
 
-export function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
-}
-
 /** Completes each sentence by putting the node's name in front of it. */
 export function aboutNode(node: string, facts: readonly Fact[]): Sentence[] {
   return facts.map(([importance, text]) => ({ text: `${node} ${text}`, importance }));
