@@ -70,6 +70,28 @@ test('damage to synced data is reported, not mistaken for a torn write', async (
   expect(() => openDisk(directory)).toThrow('is corrupt at byte 0');
 });
 
+test('writes survive a restart after garbage collection has moved a corrupt value', async () => {
+  const directory = temporaryDirectory();
+  let disk = openDisk(directory, 300);
+  disk.cell('a').write('damaged');
+  disk.log('a').append('x'.repeat(700));
+  await durable(disk);
+  await disk.close();
+  damage(directory, 'damaged');
+  disk = openDisk(directory, 300);
+  disk.log('a').compactTo(2);
+  const beforeCollection = disk.position;
+  await durable(disk);
+  expect(disk.position).toBeGreaterThan(beforeCollection);
+  disk.log('a').append('later');
+  disk.barrier();
+  await disk.close();
+  disk = openDisk(directory, 300);
+  expect(disk.log('a').get(2)).toBe('later');
+  expect(() => disk.cell('a').read()).toThrow("ECORRUPT on read of cell 'a'");
+  await disk.close();
+});
+
 test('a group of writes waits for one sync of each file and directory that it changes', async () => {
   const directory = temporaryDirectory();
   const disk = openDisk(directory);

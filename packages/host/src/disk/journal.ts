@@ -111,11 +111,12 @@ export class Journal<Head> {
   }
 
   /** Appends an entry. A failed append has no effect, because the next one overwrites its bytes. */
-  append(head: Head, body: readonly Uint8Array[] = [], checksum = checksumOf(body)): Place {
+  append(head: Head, body: readonly Uint8Array[] = []): Place {
     let segment = this.#segments.at(-1)!;
     if (segment.end - segment.start >= this.#segmentBytes) segment = this.#openSegment(segment.end);
     const text = JSON.stringify(head);
     const bodyBytes = totalBytes(body);
+    const checksum = checksumOf(body);
     const front = Buffer.allocUnsafe(PREFIX_BYTES + Buffer.byteLength(text));
     front.writeUInt32LE(front.write(text, PREFIX_BYTES), 4);
     front.writeUInt32LE(bodyBytes, 8);
@@ -127,20 +128,20 @@ export class Journal<Head> {
     return place;
   }
 
-  /** Copies an entry's body to the end of the journal, keeping its checksum so that corruption is still detected. */
+  /**
+   * Copies an entry's body to the end of the journal. A corrupt body is left out. Otherwise, recovery could mistake the
+   * copy for a torn write and discard all later entries.
+   */
   copy(head: Head, place: Place): Place {
-    return this.append(head, [this.#readUnverified(place)], place.checksum);
+    const body = this.read(place);
+    return this.append(head, body === undefined ? [] : [body]);
   }
 
   /** Returns the body, or undefined if it is corrupt. */
-  read(place: Place): Buffer | undefined {
-    const body = this.#readUnverified(place);
-    return checksumOf([body]) === place.checksum ? body : undefined;
-  }
-
-  #readUnverified({ position, bytes, bodyBytes }: Place): Buffer {
+  read({ position, bytes, bodyBytes, checksum }: Place): Buffer | undefined {
     const { descriptor, start } = this.#segments.findLast((segment) => segment.start <= position)!;
-    return readAt(descriptor, position - start + bytes - bodyBytes, bodyBytes);
+    const body = readAt(descriptor, position - start + bytes - bodyBytes, bodyBytes);
+    return checksumOf([body]) === checksum ? body : undefined;
   }
 
   async sync(): Promise<void> {

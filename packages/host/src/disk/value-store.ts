@@ -130,7 +130,9 @@ export class ValueStore {
     for (const values of [this.#cells, ...Array.from(this.#indexes.values(), ({ records }) => records)]) {
       for (const stored of values.values()) {
         if (stored.place.position >= position) continue;
-        stored.place = this.#journal.copy(stored.change, stored.place);
+        const place = this.#journal.copy(stored.change, stored.place);
+        this.liveBytes += place.bytes - stored.place.bytes;
+        stored.place = place;
         this.#onWrite(stored.place.bytes);
       }
     }
@@ -145,7 +147,9 @@ export class ValueStore {
   #read(stored: Stored | undefined, subject: string): unknown {
     if (stored?.cached !== undefined) return stored.cached;
     const body = stored && withDiskErrors('read', subject, () => this.#journal.read(stored.place));
-    if (stored === undefined || body === undefined) throw new DiskError('ECORRUPT', 'read', subject);
+    // An encoded value is never empty, so an empty body is the copy of a corrupt one.
+    if (stored === undefined || body === undefined || body.length === 0)
+      throw new DiskError('ECORRUPT', 'read', subject);
     const value = decode(body);
     if (stored.place.bytes <= MAX_CACHED_BYTES) stored.cached = value;
     return value;
