@@ -45,7 +45,7 @@ export function findUnanswered(watched: WatchedProcess, surroundings: Surroundin
 /**
  * Whether the process still owes a response. It may abandon a request when the client disconnects, with two exceptions:
  * the request stayed open long after the faults ended, or it arrived after they ended and the process hasn't responded
- * to anything since.
+ * to anything since, although clients kept waiting or trying for at least `IDLE`.
  */
 function isStillOwed(
   request: IncomingRequest,
@@ -56,7 +56,9 @@ function isStillOwed(
   if (broken === undefined) return true;
   if (broken.atMicros - Math.max(writtenMicros, faultsEndMicros) >= LONG_WAIT_MICROS) return true;
   const hasStoppedAnswering = writtenMicros > Math.max(faultsEndMicros, requests.lastAnswerMicros);
-  return broken.isByClient && status === undefined && hasStoppedAnswering;
+  // Silence after the last client has left proves nothing, because there is nobody to respond to.
+  const observedMicros = requests.lastEndedMicros - writtenMicros;
+  return broken.isByClient && status === undefined && hasStoppedAnswering && observedMicros >= IDLE;
 }
 
 function describeSilence(request: IncomingRequest, waitedMicros: Micros, watched: WatchedProcess): ProcessSuspicion {

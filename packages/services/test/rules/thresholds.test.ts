@@ -65,6 +65,20 @@ describe('process/answers', () => {
   });
 
   it.each([
+    [[5], false],
+    [[5, 5.8], false],
+    [[5, 6], true],
+  ])('clients that arrive at %j s and leave after 100 ms show that the server hangs: %s', (arrivals, isSuspected) => {
+    const shop = new ScriptedProcess();
+    for (const seconds of arrivals) {
+      const { loseClient } = shop.at(seconds).receive();
+      shop.at(seconds + 0.1);
+      loseClient();
+    }
+    expect(unansweredAt(shop, 100).length > 0).toBe(isSuspected);
+  });
+
+  it.each([
     [5, 'It is waiting for its call GET bank/rates (shop.js:7). Give'],
     [4, 'If it is waiting for a pooled connection'],
   ])('explains a request that arrived at 5 s, given a call made at %i s: %s', (seconds, reason) => {
