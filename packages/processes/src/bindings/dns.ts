@@ -3,6 +3,7 @@ import dns from 'node:dns';
 import { promisify } from 'node:util';
 import { imitateMembers } from '../confinement/imitate.ts';
 import { denyMembers } from '../confinement/modules.ts';
+import type { Guest } from '../guest/guest.ts';
 import { required } from '../node-internals/private-parts.ts';
 
 type Functions = Record<string, (...args: any[]) => any>;
@@ -19,12 +20,29 @@ function functionsOf(resolver: Resolver): Functions {
   return functions;
 }
 
-export function createDns(): typeof dns {
+/** Returns `dns.lookup` with the guest's default result order. Node.js stores that setting globally. */
+export function createLookup(guest: Pick<Guest, 'dnsOrder'>): typeof dns.lookup {
+  function lookup(...args: unknown[]): unknown {
+    const realOrder = dns.getDefaultResultOrder();
+    dns.setDefaultResultOrder(guest.dnsOrder);
+    try {
+      return Reflect.apply(dns.lookup, dns, args);
+    } finally {
+      dns.setDefaultResultOrder(realOrder);
+    }
+  }
+  // `promisify` reads the names of the results from a symbol.
+  for (const key of Object.getOwnPropertySymbols(dns.lookup))
+    Object.defineProperty(lookup, key, Object.getOwnPropertyDescriptor(dns.lookup, key)!);
+  return lookup as typeof dns.lookup;
+}
+
+export function createDns(guest: Pick<Guest, 'dnsOrder'>): typeof dns {
   // Node's default resolver is global, so each simulated process needs its own.
   const resolver = new dns.Resolver() as Resolver;
   const promised = new dns.promises.Resolver() as Resolver;
   promised._handle = required('dns.Resolver._handle', resolver._handle);
-  let order = 'verbatim';
+  const lookup = createLookup(guest);
   const shared = {
     /** Switches to a new handle, because queries in flight keep using the old servers. */
     setServers(servers: readonly string[]) {
@@ -32,27 +50,26 @@ export function createDns(): typeof dns {
       next.setServers(servers);
       resolver._handle = promised._handle = next._handle;
     },
-    // The order is only stored. Simulated lookups always list IPv4 addresses first.
     setDefaultResultOrder(given: Parameters<typeof dns.setDefaultResultOrder>[0]) {
       // Let Node.js throw its own error for an invalid order.
       if (!['verbatim', 'ipv4first', 'ipv6first'].includes(given)) dns.setDefaultResultOrder(given);
-      order = given;
+      guest.dnsOrder = given;
     },
-    getDefaultResultOrder: () => order,
+    getDefaultResultOrder: () => guest.dnsOrder,
   };
   // Node's promise-based functions may still hold references to the real binding.
-  const lookup = promisify(dns.lookup);
   const promises = {
     ...dns.promises,
     ...functionsOf(promised),
     ...shared,
-    lookup,
+    lookup: promisify(lookup),
     lookupService: promisify(dns.lookupService),
   };
   return {
     ...dns,
     ...functionsOf(resolver),
     ...shared,
+    lookup,
     promises: denyMembers('dns/promises', imitateMembers(promises, dns.promises)),
   } as unknown as typeof dns;
 }

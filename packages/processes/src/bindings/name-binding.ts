@@ -18,9 +18,10 @@ interface Request {
 
 type Server = readonly [address: string, port: number];
 
-export const nameBinding = binding<{ ChannelWrap: { prototype: object } }>(
+export const nameBinding = binding<{ ChannelWrap: { prototype: object }; DNS_ORDER_IPV6_FIRST: number }>(
   'cares_wrap',
   'ChannelWrap',
+  'DNS_ORDER_IPV6_FIRST',
   'getaddrinfo',
   'getnameinfo',
 );
@@ -40,7 +41,7 @@ function answer(request: Request, failure: string | number, results: readonly un
   else process.nextTick(() => request.oncomplete(...(results as [null])));
 }
 
-function getaddrinfo(request: Request, name: string, family: number, hints: number): number {
+function getaddrinfo(request: Request, name: string, family: number, hints: number, order: number): number {
   const hostNames = new HostNames(currentGuest());
   const all = family === 6 && name === 'localhost' ? ['::1'] : hostNames.find(name);
   if (all.length === 0) currentGuest().listener.onUnknownHost?.(name);
@@ -49,6 +50,7 @@ function getaddrinfo(request: Request, name: string, family: number, hints: numb
   const addresses = [...all, ...hostNames.ipv6Of(all)]
     .map((address) => (isMapped && isIP(address) === 4 ? `::ffff:${address}` : address))
     .filter((address) => family === 0 || isIP(address) === family);
+  if (order === nameBinding.DNS_ORDER_IPV6_FIRST) addresses.sort((left, right) => isIP(right) - isIP(left));
   const results = addresses.length > 0 ? [null, addresses] : [errnoOf('ENOTFOUND')];
   if (name === 'localhost') process.nextTick(() => request.oncomplete(...(results as [null])));
   else answer(request, errnoOf('EAI_AGAIN'), results, RESOLVER_TIMEOUT_MILLIS);

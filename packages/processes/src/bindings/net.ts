@@ -9,6 +9,7 @@ import type { SharedAddress } from '../guest/ipc/cluster-member.ts';
 import { assumeMembers, binding, findSymbol, required } from '../node-internals/private-parts.ts';
 import { stackUnlessSkipped } from '../source-positions.ts';
 import { callableClass } from './callable-class.ts';
+import { createLookup } from './dns.ts';
 import type { HandleContext } from './handles/base-handle.ts';
 import { ConnectionHandle } from './handles/connection-handle.ts';
 import { ListeningHandle } from './handles/listening-handle.ts';
@@ -76,6 +77,7 @@ export function createNet(context: HandleContext): SimulatedNet {
   const { guest } = context;
   const adoptHandle = findAdoption(context);
   const settings = createSettings();
+  const defaultLookup = createLookup(guest);
 
   /** Makes sure that the socket has a simulated handle, because Node.js would otherwise create a real one. */
   function renewHandle(socket: net.Socket): void {
@@ -93,11 +95,12 @@ export function createNet(context: HandleContext): SimulatedNet {
   }
 
   function chooseLookup(socket: net.Socket, options: any, isAutomatic: boolean): unknown {
-    const { family, localAddress, lookup, autoSelectFamilyAttemptTimeout: millis } = options;
+    const { family, localAddress, autoSelectFamilyAttemptTimeout: millis } = options;
+    const lookup = options.lookup ?? defaultLookup;
     const hasOneFamily = [4, 6, 'IPv4', 'IPv6'].includes(family) || Boolean(localAddress);
-    if (!isAutomatic || hasOneFamily || typeof (lookup ?? lookUpAll) !== 'function') return lookup;
+    if (!isAutomatic || hasOneFamily || typeof lookup !== 'function') return lookup;
     const attemptMillis = Math.max(10, millis ?? settings.getDefaultAutoSelectFamilyAttemptTimeout!());
-    return lookUpAll({ guest, socket, attemptMillis }, lookup ?? undefined);
+    return lookUpAll({ guest, socket, attemptMillis }, lookup);
   }
 
   // This class can't have private members, because accepted sockets get its prototype without being constructed by it.

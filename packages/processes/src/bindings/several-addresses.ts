@@ -5,7 +5,7 @@
  *
  * Assumes that Node.js calls the handle's `connect` or `connect6` right after the lookup.
  */
-import dns, { type LookupAddress } from 'node:dns';
+import type { LookupAddress } from 'node:dns';
 import { isIP, type BlockList, type LookupFunction, type Socket } from 'node:net';
 import { getSystemErrorName } from 'node:util';
 import { networkError } from '../errors/system-error.ts';
@@ -33,7 +33,7 @@ function sortAddresses(found: readonly LookupAddress[]): LookupAddress[] {
 }
 
 /** Returns a `lookup` function that makes the socket try all of the host's addresses. */
-export function lookUpAll(attempts: Attempts, lookup: LookupFunction = dns.lookup as LookupFunction): LookupFunction {
+export function lookUpAll(attempts: Attempts, lookup: LookupFunction): LookupFunction {
   const { socket } = attempts;
   return (host, options, callback) =>
     lookup(host, { ...options, all: true }, (error, result) => {

@@ -23,11 +23,11 @@ const ASSERT = `
   throws`;
 
 const DNS: Classification = {
-  passed: 'Resolver lookup lookupService',
+  passed: 'Resolver lookupService',
   simulated: `
     getDefaultResultOrder getServers promises resolve resolve4 resolve6 resolveAny resolveCaa resolveCname resolveMx
     resolveNaptr resolveNs resolvePtr resolveSoa resolveSrv resolveTlsa resolveTxt reverse setDefaultResultOrder
-    setServers`,
+    setServers lookup`,
 };
 
 const PATH = `

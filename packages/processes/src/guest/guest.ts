@@ -118,6 +118,8 @@ export class Guest {
   catchInDomain: ((error: unknown, rejected?: object) => boolean) | undefined = undefined;
   /** The permission bits to clear on new files. Only the main thread's value is used. */
   umask: number;
+  /** Set by `dns.setDefaultResultOrder`. Each thread has its own value. */
+  dnsOrder: 'verbatim' | 'ipv4first' | 'ipv6first' = 'verbatim';
   /** Whether this guest's code is on the call stack. */
   isRunning = false;
   /** The uncaught error that killed the process, if any. `error` is `thrown` with its source location added. */

@@ -83,7 +83,7 @@ export class BuiltinModules {
       console: () => guest.console,
       crypto: () => createCrypto(guest),
       dgram: () => imitateMembers(createDgram(handles), dgram),
-      dns: () => createDns(),
+      dns: () => createDns(guest),
       'dns/promises': () => get('dns').promises,
       domain: () => createDomainModule(guest, get('async_hooks')),
       fs: () => createFs(guest),

@@ -125,6 +125,25 @@ it('a slow reader still receives data that arrived before a reset', async () => 
   expect(await shownWith(fault, client, server)).toEqual(['reply', 'ECONNRESET']);
 });
 
+it('ipv6first changes the order in which lookups and sockets use the addresses of a dual-stack host', async () => {
+  const client = `const dns = await import('node:dns/promises');
+    const familyWith = async (options) => (await dns.lookup('server', options)).family;
+    show([await familyWith({ order: 'ipv6first' }), await familyWith({})]);
+    dns.setDefaultResultOrder('ipv6first');
+    show([await familyWith({}), await familyWith({ order: 'verbatim' }), await familyWith({ verbatim: false })]);
+    await once(net.connect(80, 'server').resume().end(), 'connect');
+    const [{ errors }] = await once(net.connect(81, 'server'), 'error');
+    show(errors.map(({ code }) => code));
+    const [{ code }] = await once(net.connect({ port: 80, host: 'server', autoSelectFamily: false }), 'error');
+    show(code);`;
+  expect(await shownWith({ kind: 'dual-stack', nodes: ['client'], ...WINDOW }, client)).toEqual([
+    [6, 4],
+    [6, 4, 4],
+    ['ENETUNREACH', 'ECONNREFUSED'],
+    'ENETUNREACH',
+  ]);
+});
+
 it('a dual-stack host is reachable, and a failure throws an AggregateError with no message', async () => {
   const client = `const dns = await import('node:dns/promises');
     show((await dns.lookup('server', { all: true })).map(({ family }) => family));

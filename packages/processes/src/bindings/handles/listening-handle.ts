@@ -4,7 +4,11 @@ import type { GuestHandle } from '../../guest/guest.ts';
 import type { Port } from '../../tcp/segment.ts';
 import { BaseHandle, type AddressOutput, type HandleContext } from './base-handle.ts';
 import { ConnectionHandle } from './connection-handle.ts';
-import { createSocketFile, findSocketFile, removeSocketFile } from './socket-files.ts';
+import { chmodSocketFile, createSocketFile, findSocketFile, removeSocketFile } from './socket-files.ts';
+
+/** libuv's flags for `fchmod`. */
+const UV_READABLE = 1;
+const UV_WRITABLE = 2;
 
 export class ListeningHandle extends BaseHandle implements GuestHandle {
   /** Set by Node's `net`. */
@@ -70,9 +74,11 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
     return 0;
   }
 
-  /** Does nothing, because Unix socket permissions aren't simulated. */
-  fchmod(): number {
-    return 0;
+  /** Applies a Unix socket's `readableAll` and `writableAll` options. */
+  fchmod(flags: number): number {
+    const readable = (flags & UV_READABLE) === 0 ? 0 : 0o444;
+    const writable = (flags & UV_WRITABLE) === 0 ? 0 : 0o222;
+    return chmodSocketFile(this.#context.guest, String(this.#port), readable | writable);
   }
 
   close(callback?: () => void): void {

@@ -1,10 +1,14 @@
 /** Unix socket files. A server removes its file when it closes, but not when its process is killed. */
+import process from 'node:process';
 import { errnoOf } from '../../errors/system-error.ts';
 import type { Guest } from '../../guest/guest.ts';
 import { systemCallsOf } from '../fs/system-calls.ts';
 
 /** libuv reports a missing directory as `EACCES`. */
 const BIND_ERRORS: Readonly<Record<string, string>> = { EEXIST: 'EADDRINUSE', ENOENT: 'EACCES' };
+
+/** Before version 1.51, libuv added to a socket file's permissions instead (libuv/libuv#4749). */
+const REPLACES_PERMISSIONS = Number(process.versions.uv.split('.')[1]) >= 51;
 
 /** Creates a socket file. Returns its canonical path, or an errno. */
 export function createSocketFile(guest: Guest, path: string): string | number {
@@ -15,6 +19,13 @@ export function createSocketFile(guest: Guest, path: string): string | number {
 /** Returns the canonical path of a socket file, or an errno. */
 export function findSocketFile(guest: Guest, path: string): string | number {
   return isAbstract(path) ? path : errnoFrom(() => systemCallsOf(guest).realpath(path) as string);
+}
+
+/** Changes a socket file's permissions. Returns 0 or an errno. */
+export function chmodSocketFile(guest: Guest, path: string, permissions: number): number {
+  if (isAbstract(path)) return errnoOf('ENOENT');
+  const call = REPLACES_PERMISSIONS ? 'chmod' : 'addPermissions';
+  return errnoFrom(() => void systemCallsOf(guest)[call](path, permissions)) ?? 0;
 }
 
 export function removeSocketFile(guest: Guest, path: string): void {

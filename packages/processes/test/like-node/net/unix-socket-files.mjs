@@ -31,3 +31,10 @@ fs.linkSync('socket', 'stale');
 await once(server.close(), 'close');
 show(fs.readdirSync('.'));
 for (const path of ['socket', 'stale']) await connect(path);
+
+process.umask(0o077);
+for (const options of [{}, { readableAll: true }, { writableAll: true }, { readableAll: true, writableAll: true }]) {
+  await once(server.listen({ path: 'shared', ...options }), 'listening');
+  show(options, fs.statSync('shared').mode.toString(8));
+  await once(server.close(), 'close');
+}
