@@ -4,8 +4,9 @@ import vm from 'node:vm';
 import { TraceModel } from '@paulirish/trace_engine';
 import { XMLParser, XMLValidator } from 'fast-xml-parser';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { failureOf, runSeed, type Scenario } from '@barksim/sim-core';
+import { failureOf, HOUR, runSeed, type Scenario } from '@barksim/sim-core';
 import { exportFailure, type ExportFormat } from '../src/index.ts';
+import { MAX_EVENTS } from '../src/story/facts/facts.ts';
 import { relayScenario } from './support/relay-scenario.ts';
 
 const MODES = [
@@ -63,6 +64,13 @@ describe('JSON lines', () => {
     expect(indexes).toEqual([...indexes].sort((a, b) => a - b));
     if (isComplete) expect(indexes).toEqual(indexes.map((_, position) => position + 1));
     expect(events.every(({ text }, at) => at === events.length - 1 || text.length > 0)).toBe(true);
+  });
+
+  it('start at the first event of a whole run, even if it is longer than a story covers', () => {
+    const scenario = { ...relayScenario(1_200), durationMicros: HOUR, draw: () => ({ settings: {}, faults: [] }) };
+    const lines = exportAs('jsonl', true, scenario).split('\n');
+    expect(lines.length).toBeGreaterThan(MAX_EVENTS + 100);
+    expect(JSON.parse(lines[0]!).i).toBe(1);
   });
 });
 

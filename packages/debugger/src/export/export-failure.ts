@@ -32,8 +32,8 @@ export interface ExportOptions {
 
 /** Returns the contents of the exported file. */
 export function exportFailure(scenario: Scenario, failure: Failure, { format, isComplete }: ExportOptions): string {
-  const options = { ...failure, ...(isComplete === true && { maxEvents: MAX_EXPORTED_EVENTS }) };
-  const { narration, chosenEvents } = buildStory(modelForStory(scenario, failure), options);
+  const maxEvents = isComplete === true ? MAX_EXPORTED_EVENTS : undefined;
+  const { narration, chosenEvents } = buildStory(modelForStory(scenario, failure), { ...failure, maxEvents });
   const allEvents = narration.describeEvents();
   return FORMATS[format]({ failure, events: isComplete === true ? allEvents : chosenEvents(), allEvents });
 }

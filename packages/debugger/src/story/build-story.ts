@@ -74,7 +74,10 @@ function orProblem(
 }
 
 /** Options for building a story. `foundIn` is set if the run was shrunk. */
-export type StoryOptions = Pick<Failure, 'foundIn'>;
+export interface StoryOptions extends Pick<Failure, 'foundIn'> {
+  /** How many events before the violation to narrate. Default: as many as the story needs. */
+  readonly maxEvents?: number | undefined;
+}
 
 export interface BuiltStory {
   readonly story: LinkedStory;
@@ -85,11 +88,11 @@ export interface BuiltStory {
 }
 
 /** Builds the story and its narration. The run must have a violation. */
-export function buildStory(model: RunModel, { foundIn }: StoryOptions = {}): BuiltStory {
+export function buildStory(model: RunModel, options: StoryOptions = {}): BuiltStory {
   const { timeline, nodes } = model;
   const violation = model.violation!;
   const { eventIndex, atMicros } = violation;
-  const maxEvents = countCoveredEvents(model);
+  const { foundIn, maxEvents = countCoveredEvents(model) } = options;
   const narration = model.narrate(eventIndex - maxEvents, eventIndex, { withAccesses: timeline.hasCheckpoints });
   const { events, ending } = narration;
   const steps = new Steps(model, narration);
