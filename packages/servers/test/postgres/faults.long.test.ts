@@ -122,7 +122,7 @@ it.each([
   ['lose-reply', '1'],
   ['fail', '0'],
 ] as const)('gives the client the same error for %s at COMMIT, with %s rows committed', async (action, count) => {
-  const call = 'COMMIT of INSERT payment to db';
+  const call = 'COMMIT (after INSERT payment) to db';
   const printed = await printedBy(
     `const a = await connect();
     for (const sql of ['begin', 'insert into payment default values', 'commit']) print(await ask(a, sql));

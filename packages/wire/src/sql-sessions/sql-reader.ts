@@ -83,7 +83,7 @@ export class SqlReader implements ProtocolReader {
     if (isAlone || verb === 'BEGIN') this.#firstWrite = undefined;
     if (isWrite) this.#firstWrite ??= name;
     return verb === 'COMMIT' && this.#firstWrite !== undefined
-      ? this.#createCall(statement, batch, `COMMIT of ${this.#firstWrite}`, true)
+      ? this.#createCall(statement, batch, `COMMIT (after ${this.#firstWrite})`, true)
       : this.#createCall(statement, batch, name, isWrite && isAlone && this.#conversation.isAutocommit);
   }
 

@@ -40,7 +40,7 @@ describe.each(Object.entries(CAPTURES))('%s', (_name, turns) => {
     const commits = eventsOf(steps).flatMap((event) =>
       event.type === 'call' && event.call.isCommit ? event.call.kind : [],
     );
-    expect(commits).toEqual(['COMMIT of INSERT t to peer', 'DELETE t to peer']);
+    expect(commits).toEqual(['COMMIT (after INSERT t) to peer', 'DELETE t to peer']);
   });
 
   it('finds sensitive column values and the password hash', () => {

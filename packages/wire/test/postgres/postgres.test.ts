@@ -106,7 +106,7 @@ it('names a COMMIT after the first write of its transaction, and marks the calls
     'BEGIN to peer',
     'INSERT payment to peer',
     'DELETE item to peer',
-    'COMMIT of INSERT payment to peer!',
+    'COMMIT (after INSERT payment) to peer!',
   ]);
 });
 

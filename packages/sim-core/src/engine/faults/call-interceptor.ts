@@ -275,15 +275,9 @@ export class CallInterceptor {
   }
 }
 
-/** Formats a call for display, turning `COMMIT of INSERT to db` into `COMMIT (after INSERT) to db`. */
-function describeCallKind(kind: string): string {
-  return kind.replace(/^COMMIT of (.+) to /, 'COMMIT (after $1) to ');
-}
-
 /** Describes a call fault as a phrase that follows the caller's name, such as `is killed right after COMMIT`. */
 export function describeCallFault(fact: CallFaultFact): string {
-  const { action, medium, durationMicros, awaits, receiver } = fact;
-  const call = describeCallKind(fact.kind);
+  const { kind: call, action, medium, durationMicros, awaits, receiver } = fact;
   const kind = receiver === undefined ? call : `${call} (node ${receiver})`;
   const duration = formatMicros(durationMicros);
   const after = `right after ${medium === 'proxied' || medium === 'stream' ? 'the reply to ' : ''}${kind}`;
@@ -308,7 +302,7 @@ export function describeCallFault(fact: CallFaultFact): string {
     case 'delay-reply':
       return `sends ${kind} and gets the reply ${duration} late`;
     case 'hold': {
-      const competitor = awaits === fact.kind ? 'another such call' : awaits && describeCallKind(awaits);
+      const competitor = awaits === call ? 'another such call' : awaits;
       return `sends ${kind}, which is held back until ${competitor} is sent (timeout: ${duration})`;
     }
     case 'pause':
