@@ -3,7 +3,7 @@ import { findDenials, namesIn, refusalOf } from '../confinement/classification.t
 import { GLOBALS } from '../confinement/globals.ts';
 import { findCurrentGlobals } from '../guest/current-guest.ts';
 
-const WAYS_OUT: Readonly<Record<string, string>> = {
+const ADVICE: Readonly<Record<string, string>> = {
   PerformanceMark: 'use `performance.mark`',
 };
 
@@ -14,7 +14,7 @@ export function denyGlobals(): () => void {
   const refusals = new Map<string, unknown>();
   for (const denial of findDenials(globalThis, GLOBALS)) {
     const { name } = denial;
-    refusals.set(name, refusalOf(`the global ${name}`, { ...denial, advice: WAYS_OUT[name] ?? denial.advice }));
+    refusals.set(name, refusalOf(`the global ${name}`, { ...denial, advice: ADVICE[name] ?? denial.advice }));
   }
   // Make `localStorage` behave as it does in Node.js without `--localstorage-file`.
   if ('localStorage' in globalThis) refusals.set('localStorage', undefined);
