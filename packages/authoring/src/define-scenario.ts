@@ -14,7 +14,8 @@ import {
   type RandomStreams,
   type Scenario,
 } from '@barksim/sim-core';
-import { declareOrigins, Mask } from '@barksim/wire';
+import { maskValuesWith } from '@barksim/sim-core/schema';
+import { declareOrigins, Mask, maskOption } from '@barksim/wire';
 import { SpecBuilder } from './build-spec.ts';
 import type { RunRules } from './checks/property.ts';
 import { ALL_CHECKS, Definition, type Sample } from './definition.ts';
@@ -27,6 +28,9 @@ import type { ScenarioOptions } from './scenario-options.ts';
 import { endFaultsEarlier, fewerNodes, startPhaseEarlier } from './simplifications.ts';
 
 const SHORT_PROFILING_RUN: Micros = 2 * SECOND;
+
+// Set this on load, because `nodeProcess()` and the like check their options before `defineScenario` is called.
+maskValuesWith(maskOption);
 
 /**
  * Defines a scenario that you can run with `simTest`, `assertHolds` or the command line. Throws ScenarioError if an

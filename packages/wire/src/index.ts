@@ -23,7 +23,7 @@ export { isUpgradeResponse, readHeader } from './http/head.ts';
 export { MessageReader } from './http/message-reader.ts';
 export * from './calls/reply-outcome.ts';
 export { spellingsOf, type Secret } from './masks/known-values.ts';
-export { Mask, maskPrivateValues, maskText, maskVariable } from './masks/mask.ts';
+export { Mask, maskOption, maskPrivateValues, maskText, maskVariable } from './masks/mask.ts';
 export { declareOrigins, privateValues, rereadEnvironment, resetOrigins } from './masks/origins.ts';
 export { findTokens, findValues } from './masks/places.ts';
 export type { Payload, Protocol } from './protocol.ts';

@@ -4,6 +4,7 @@
  * `less-work.ts`).
  */
 import type { CallFault, Plan } from '@barksim/sim-core';
+import { standsFor } from '@barksim/sim-core/internal';
 import { changePlan, firstFailing, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
 
 const SEEDS_PER_FAULT = 3;
@@ -33,7 +34,7 @@ export function* replaceFaultsByOne(start: FailingRun, { draw }: StageContext): 
   const hits = affectedCalls.map(({ position }) => (plan.faults[position] as CallFault).call);
   // Prefer the most recently hit calls, then faults without a duration, which are easier to explain.
   const rankOf = ({ fault }: TargetedFault): number =>
-    -2 * hits.lastIndexOf(fault.call) + (fault.durationMicros === undefined ? 0 : 1);
+    -2 * hits.findLastIndex((hit) => standsFor(hit, fault.call!)) + (fault.durationMicros === undefined ? 0 : 1);
   const targeted = targetedFaultsFor(plan, draw(DRAWN_PLANS)).sort((left, right) => rankOf(left) - rankOf(right));
   const candidates = targeted.slice(0, MAX_TARGETED_FAULTS).map(({ fault: { count: _count, ...fault }, drawn }) => {
     const { faultsEndMicros = drawn.faultsEndMicros } = plan;

@@ -120,8 +120,9 @@ export class TrialSearch {
     const schedule = { mode: 'fault', order: [0, 0], waitMicros: RECOVER_MICROS, fault, how } as const;
     const report = this.#moveFault(schedule, this.#search([schedule]));
     if (report.violations.length > 0) return report;
-    if (fault.kind === 'call-fault' && report.affectedCalls.length === 0)
-      throw new NoResult(`the repeated request makes no call that writes, not even ${fault.call}`, report);
+    const masked = report.plan.faults.find((each) => each.kind === 'call-fault');
+    if (masked !== undefined && report.affectedCalls.length === 0)
+      throw new NoResult(`the repeated request makes no call that writes, not even ${masked.call}`, report);
     this.#checkEffect([0], RECOVER_MICROS);
     return report;
   }

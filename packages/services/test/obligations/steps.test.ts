@@ -1,7 +1,8 @@
 /** Tests the `steps/succeed` and `writes/succeed` rules with handwritten steps. */
 import { expect, it } from 'vitest';
 import { findRunGaps, firstSeeds, runCampaign, verdictOf } from '@barksim/fuzzer';
-import { callFromEventLoop, NO_FAULTS, runSeed, type Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, NO_FAULTS, runSeed, Timeline, type Scenario } from '@barksim/sim-core';
+import { faultStatuses } from '@barksim/sim-core/internal';
 import { sampled, SLOW } from '../../../../testing/test-kit.ts';
 import * as scenarios from '../fixtures/steps/board.sim.ts';
 
@@ -100,3 +101,22 @@ it("masks the secrets in a failed run's plan, which still replays", async () => 
   const replayed = await callFromEventLoop(() => runSeed(scenarios.secretCall, '1', { plan }));
   expect(replayed).toMatchObject({ verdict, fingerprint, plan });
 });
+
+it("masks the secrets in a passing run's faults, in its report and in the debugger", () =>
+  callFromEventLoop(() => {
+    const scenario = scenarios.secretCall;
+    const fault = {
+      kind: 'call-fault',
+      nodes: [1],
+      call: 'POST board/opensesame',
+      action: 'delay',
+      durationMicros: 1_000,
+      at: 100_000,
+    } as const;
+    const plan = { ...runSeed(scenario, '1').plan, faults: [fault] };
+    const report = runSeed(scenario, '1', { plan });
+    expect(report).toMatchObject({ verdict: 'pass', affectedCalls: [{ position: 0 }] });
+    expect(runSeed(scenario, '1', { plan: report.plan }).fingerprint).toBe(report.fingerprint);
+    const timeline = new Timeline(scenario, '1', { plan });
+    expect(JSON.stringify([report, timeline.plan, faultStatuses(timeline.worldAt(1))])).not.toContain('opensesame');
+  }));

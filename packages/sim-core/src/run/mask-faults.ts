@@ -1,4 +1,4 @@
-/** Redacts credentials, such as a token in a URL path, from a run's faults before they are saved in a failure file. */
+/** Redacts credentials, such as a token in a URL path, from a run's faults before they are shown or saved. */
 import type { Fault } from '../faults/fault.ts';
 import { maskName } from '../trace/masked-names.ts';
 import type { Secrets } from '../trace/secrets.ts';
@@ -20,7 +20,7 @@ export function maskFaults({ plan, faultsFired }: RunFaults, secrets: Secrets): 
   };
 }
 
-function maskFault(fault: Fault, { mask }: Secrets): Fault {
+export function maskFault(fault: Fault, { mask }: Secrets): Fault {
   if (fault.kind !== 'call-fault') return fault;
   const call = fault.call && maskName(fault.call, mask);
   const awaits = fault.awaits && maskName(fault.awaits, mask);

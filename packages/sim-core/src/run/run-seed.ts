@@ -362,7 +362,7 @@ function reportRun(
     ...(hasFailed && { fingerprintsAt: findings.fingerprints }),
     strict: world.strict,
     coverage: Object.fromEntries([...coverage, ...networkCoverage(world.network), ...faultCoverage(faults, coverage)]),
-    ...(hasFailed ? maskFaults(runFaults, world.secrets) : runFaults),
+    ...maskFaults(runFaults, world.secrets),
     faultOutcomes: (scenario.declaredFaults?.written ?? []).map((_, position) => faults.outcomeOf(position)),
     affectedCalls: faults.calls.affectedCalls,
     unmatchedInterventions: plan.interventions === undefined ? [] : (world.interventions?.unmatched ?? []),

@@ -16,6 +16,7 @@ import { ImmerRunner, type StateChange } from '../engine/handlers/immer-runner.t
 import type { World, WorldOptions } from '../engine/world.ts';
 import type { BrokenRule } from '../properties/harm.ts';
 import type { ReportedViolation, Violation } from '../properties/observer.ts';
+import { maskFaults } from '../run/mask-faults.ts';
 import { execute, reportExceptions, reportViolation, resolvedPlan, runSeed } from '../run/run-seed.ts';
 import type { RunOptions } from '../run/run.ts';
 import type { Plan, Scenario } from '../run/scenario.ts';
@@ -143,7 +144,8 @@ export class Timeline {
         this.#hashes.push(hashOf(world));
         ending = world.firstViolation;
       }
-      this.plan = resolvedPlan(this.#source.plan, world);
+      const plan = resolvedPlan(this.#source.plan, world);
+      this.plan = maskFaults({ plan, faultsFired: [] }, world.secrets).plan;
       this.totalEvents = world.eventCount;
       this.endMicros = world.nowMicros;
       const [violation] = world.findings.violations;

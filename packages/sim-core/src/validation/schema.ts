@@ -20,6 +20,16 @@ const MAX_SHOWN_LENGTH = 40;
 /** If there are more choices than this, an error with a "did you mean" suggestion doesn't list them. */
 const MAX_LISTED_CHOICES = 10;
 
+/** Masks the credentials in a string. `name` is the key that holds it, or empty. */
+type MaskValue = (name: string, text: string) => string;
+
+let maskValue: MaskValue = (_name, text) => text;
+
+/** Sets the mask for the values that messages quote. The engine itself doesn't know what a credential looks like. */
+export function maskValuesWith(mask: MaskValue): void {
+  maskValue = mask;
+}
+
 function open(schema: Schema): v.GenericSchema<any> {
   return schema as v.GenericSchema<any>;
 }
@@ -214,7 +224,8 @@ export function findProblem(value: unknown, schema: Schema, { owner, root = '' }
   if (isUnknownKey(issue))
     return owner ? `unknown option '${path}' of ${owner}; ${message}` : `${path} is not a known field; ${message}`;
   const subject = owner ? `${path ? `\`${path}\`` : 'the options argument'} of ${owner}` : path || 'it';
-  const found = isInvalidKey ? `has the key ${show(last.key)}` : `is ${show(last ? last.value : value)}`;
+  const name = keys.findLast((key) => typeof key === 'string');
+  const found = isInvalidKey ? `has the key ${show(last.key)}` : `is ${show(last ? last.value : value, name)}`;
   return `${subject} ${found}; expected ${message}`;
 }
 
@@ -232,17 +243,30 @@ function isUnknownKey({ type, expected }: v.GenericIssue): boolean {
   return type === 'strict_object' && expected === 'never';
 }
 
-function show(value: unknown): string {
+/** Quotes a value. It is masked first, because a truncated credential may no longer be recognizable. */
+function show(value: unknown, name = ''): string {
   if (value === undefined) return 'missing';
-  if (typeof value === 'number') return String(value);
+  if (typeof value === 'number') return maskValue(name, String(value));
   const type = Object.prototype.toString.call(value).slice('[object '.length, -1);
   if (typeof value === 'function') return 'a function';
   if (!['Object', 'Array', 'String', 'Boolean', 'Null'].includes(type)) return `of type ${type}`;
   try {
-    const json = JSON.stringify(value, (_key, part) => (typeof part === 'function' ? '[function]' : part));
+    const json = toMaskedJson(value, name);
     return json.length <= MAX_SHOWN_LENGTH ? json : `${json.slice(0, MAX_SHOWN_LENGTH - 3)}...`;
   } catch {
     // The value is cyclic or contains a bigint.
     return `of type ${type}`;
   }
+}
+
+function toMaskedJson(value: unknown, rootName: string): string {
+  let name = rootName;
+  const json = JSON.stringify(value, (key, part) => {
+    // A list's items go by the list's name.
+    if (/\D/.test(key)) name = key;
+    if (typeof part === 'function') return '[function]';
+    return typeof part === 'string' ? maskValue(name, part) : part;
+  });
+  // Some credentials are only recognizable by the item before them, as in `['--password', '…']`.
+  return maskValue('', json);
 }

@@ -144,6 +144,15 @@ export function maskVariable(name: string, value: string): string {
   return withStars(value, [...spans, ...findPrivateValues(value)]);
 }
 
+/** Masks the value of an option, which may be a variable's value or a whole `NAME=value` assignment. */
+export function maskOption(name: string, value: string): string {
+  const masked = maskVariable(name, value).replace(
+    /^(\w+)=(.*)/s,
+    (_assignment, variable: string, text: string) => `${variable}=${maskVariable(variable, text)}`,
+  );
+  return maskText(masked);
+}
+
 /** Masks secrets from `.env` or the shell in any serialized output. Skips numbers, as masking would break JSON. */
 export function maskPrivateValues(text: string): string {
   const spans = findPrivateValues(text).filter((span) => !/^\d+(\.\d+)?$/.test(text.slice(...span)));
