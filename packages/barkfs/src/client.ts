@@ -90,7 +90,7 @@ export class BarkfsClient {
     return (await this.#entries(remote, '0'))[0]!;
   }
 
-  /** Returns the entries of a directory, or the file itself. */
+  /** Lists a directory. If `remote` is a file, returns only that file's entry. */
   async list(remote: string): Promise<RemoteEntry[]> {
     const entries = await this.#entries(remote, '1');
     return entries[0]!.kind === 'file' ? entries : entries.slice(1);
@@ -100,7 +100,7 @@ export class BarkfsClient {
     return (await json(await this.get(`${OWN_DIRECTORY}/status`))) as ClusterStatus;
   }
 
-  /** Runs one step of an operator command. Requires the `operate` permission. */
+  /** Sends an administrative request, such as draining a chunk server. Requires the `operate` permission. */
   async operate<Result = unknown>(operation: OperatorRequest): Promise<Result> {
     return (await json(await this.#request('POST', OPERATOR_PATH, {}, JSON.stringify(operation)))) as Result;
   }

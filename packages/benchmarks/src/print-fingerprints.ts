@@ -1,6 +1,6 @@
 /**
- * Prints every scenario's strict fingerprints for a few seeds, one per line. `npm run compare-nodes` checks that the
- * output is the same on every Node.js version.
+ * Runs a few seeds of every scenario in strict mode and prints each run's fingerprint. `npm run compare-nodes` checks
+ * that the output is the same on every Node.js version.
  */
 import { runSeed, SECOND } from '@barksim/sim-core';
 import { scenarios } from '@barksim/scenarios';

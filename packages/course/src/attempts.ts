@@ -17,7 +17,7 @@ export interface WrongSolution {
   readonly name: string;
   /** The contents of the file that the learner edits. */
   readonly text: string;
-  /** The property that it violates. */
+  /** The name of the property that this solution violates. */
   readonly violates: string;
 }
 
@@ -30,7 +30,7 @@ export function wrongSolutionsOf(exercise: Exercise): WrongSolution[] {
   });
 }
 
-/** Applies a mistake's `INSTEAD OF` line replacements, which are used when the hole is an entire program. */
+/** Applies the `INSTEAD OF` blocks from a file in `wrong/`. Each one replaces a line of the correct solution. */
 function withLinesOf(solution: string, mistake: string): string {
   let text = solution;
   for (const [, line, replacement] of mistake.matchAll(/^\/\/ INSTEAD OF (.*)\n([^]*?)^\/\/ END$/gm)) {

@@ -13,12 +13,12 @@ import { withoutHoles } from './holes.ts';
 const EXERCISES = new URL('../exercises/', import.meta.url);
 const BORROWED = /^( *)\/\/< ([^\s:]+)(?:: (.*))?\n/gm;
 
-/** Reads one of an exercise's files and expands any borrowed code. */
+/** Reads one of an exercise's files and expands its `//<` lines, which include code from other exercises. */
 export function readExerciseFile({ name }: { readonly name: string }, file: string): string {
   return read(`${name}/${file}`);
 }
 
-/** Lists an exercise's source files: the one with the holes, the scenario, and any provided code. */
+/** Lists an exercise's source files: the one that the learner edits, the scenario, and any provided code. */
 export function exercisePrograms({ name }: { readonly name: string }): string[] {
   return fs.readdirSync(new URL(`${name}/`, EXERCISES)).filter((file) => file.endsWith('.ts'));
 }

@@ -5,7 +5,7 @@
 const HOLE = /^( *)\/\/ HOLE (\d+)(.*)\n([^]*?)^ *\/\/ END \2$/gm;
 const GIVEN = /^( *)\/\/\|(?: |$)/;
 
-/** Replaces the contents of each hole with the result of `textOf`. */
+/** Replaces the code between each pair of `// HOLE` and `// END` markers with the result of `textOf`. */
 function fill(solution: string, textOf: (number: string, text: string) => string): string {
   return solution.replace(HOLE, (_hole, indent: string, number: string, question: string, text: string) =>
     [`${indent}// HOLE ${number}${question}\n`, textOf(number, text), `${indent}// END ${number}`].join(''),
@@ -31,12 +31,12 @@ export function solutionOf(solution: string): string {
   return fill(solution, (_number, text) => linesOf(text, (line) => !GIVEN.test(line)));
 }
 
-/** Returns the solution as ordinary code, without hole markers. */
+/** Returns the solution as ordinary code, without `// HOLE` and `// END` markers. */
 export function withoutHoles(solution: string): string {
   return solutionOf(solution).replace(HOLE, (_hole, _indent, _number, _question, text: string) => text.slice(0, -1));
 }
 
-/** Builds a wrong solution for tests by overriding the holes that `other` defines. */
+/** Builds a wrong solution for tests, by replacing `// HOLE` sections with the same-numbered ones from `other`. */
 export function withHolesOf(solution: string, other: string): string {
   const texts = new Map(Array.from(other.matchAll(HOLE), ([, , number, , text]) => [number!, text!]));
   return fill(solutionOf(solution), (number, text) => texts.get(number) ?? text);

@@ -1,9 +1,9 @@
-/** The course's exercises, in order. Their files are in `exercises/`. */
+/** An exercise in the course. Its files are in `exercises/`. */
 export interface Exercise {
   /** The exercise's directory name. */
   readonly name: string;
   readonly title: string;
-  /** The file with the holes. */
+  /** The file that the learner edits. */
   readonly file: string;
   readonly hints: readonly string[];
   /** The message shown once the exercise is solved. */
@@ -80,8 +80,8 @@ export const LADDER: readonly Exercise[] = [
     title: 'Calls that survive a crash',
     file: 'numbers.ts',
     hints: [
-      'Holes 1 and 3: keep the whole book in one cell. If the number is in one cell and the answers are in ' +
-        'another, a crash can leave them out of sync.',
+      'Holes 1 and 3: save the last number and the answers in a single disk write. If you write them ' +
+        'separately, a crash can leave them out of sync.',
       'Hole 2: a client that retries must get the same number, so the server has to keep its last answer to each ' +
         'client: `state.answers[client] = { request, number: state.last }`.',
       'Holes 2 and 3: a retry may arrive while the original request is still being written to disk, so both ' +
@@ -99,7 +99,7 @@ export const LADDER: readonly Exercise[] = [
       'Hole 2: suppose the client retries and the swap changes nothing. Look at `current`. Who holds the lock?',
       'Hole 1: suppose the client releases the lock and acquires it again. Then a duplicate of its old message ' +
         'arrives: "clear the register if it holds client1".',
-      "With a new mark for each visit, an old duplicate can't release the lock, but it can still acquire it. The " +
+      "If each acquisition writes a unique mark, an old duplicate can't release the lock, but can still take it. The " +
         'client can recognize its own old marks and put them in `state.expected`.',
     ],
     afterwards:
@@ -144,7 +144,7 @@ export const LADDER: readonly Exercise[] = [
     title: 'Causal chat',
     file: 'chat.ts',
     hints: [
-      'Hole 1: `state.clock` counts the posts shown so far from each member. You can send it along with the ' + 'post.',
+      'Hole 1: `state.clock` counts the posts shown so far from each member. You can send it along with the post.',
       'Hole 2: add the post to `state.waiting`. Then show any waiting post for which `canShow` is true, and ' +
         'repeat, because showing one post may unblock another.',
       'Hole 3: compare the two clocks element by element. The post has to wait if any of its counts is higher ' +
@@ -259,7 +259,7 @@ export const LADDER: readonly Exercise[] = [
     title: 'BarkFS, replicated',
     file: 'master.ts',
     hints: [
-      'Hole 1: an answer is a promise, and the leader can only make it once a majority knows about it. So ' +
+      'Hole 1: an answer must survive a change of leader, so a majority has to store the command first. ' +
         '`request` should add the command to the log, and `execute` should answer.',
       'Hole 2: a new leader has to know about every lease, so all masters must call `handle`. Pass `atMicros` so ' +
         'that they all use the same time. Only the leader needs to answer.',
@@ -283,7 +283,7 @@ export const LADDER: readonly Exercise[] = [
         "each round, so that you can ignore stale replies. Use a timer to resend the current round's message.",
       "A version can be a counter, set to one more than the highest you've seen. Two writes may pick the same " +
         'count, even on the same server, so add the client and request id to break ties.',
-      'A reply in round 2 is a promise, so it needs `node.sendWhenDurable`. Also, a `put` that arrives twice must ' +
+      'A reply in round 2 confirms that the copy is on disk, so use `node.sendWhenDurable`. A duplicate `put` must ' +
         'not get a second version. Remember each client\'s last id, as in "Calls that survive a crash".',
     ],
     afterwards:

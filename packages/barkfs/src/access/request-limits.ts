@@ -3,7 +3,7 @@ import { HttpError } from '../http-error.ts';
 import { DEFAULT_REQUESTS_PER_SECOND, type Grant } from './tokens.ts';
 import { Turns } from '../turns.ts';
 
-/** Limits memory use, since each transfer buffers a few pieces of its file. */
+/** The maximum number of concurrent requests per token. This bounds memory use, since each transfer buffers data. */
 export const MAX_REQUESTS_IN_PROGRESS = 64;
 
 interface Usage {
@@ -15,12 +15,10 @@ interface Usage {
 export class RequestLimits {
   readonly #usage = new Map<string, Usage>();
   readonly #copies = new Turns();
-  /** For each token, the time at which its past tree copies stop counting against its rate limit. */
+  /** For each token, the time at which its past directory copies stop counting against its rate limit. */
   readonly #copiesPaidAtMillis = new Map<string, number>();
 
-  /**
-   * Admits a request and returns a function to call when it finishes. Throws HttpError if the token is over a limit.
-   */
+  /** Admits a request, or throws HttpError if its token is over a limit. Returns a function to call when it ends. */
   admit({ name, requestsPerSecond = DEFAULT_REQUESTS_PER_SECOND }: Grant, nowMillis: number): () => void {
     const usage = this.#usage.get(name) ?? { credit: requestsPerSecond, atMillis: nowMillis, inProgress: 0 };
     this.#usage.set(name, usage);
@@ -37,8 +35,8 @@ export class RequestLimits {
   }
 
   /**
-   * Rate-limits tree copies. `copy` returns the number of entries it copied, and each counts as one request against the
-   * token's later copies. Throws HttpError if the token is over its limit.
+   * Rate-limits recursive directory copies. `copy` returns how many entries it copied. The token's next copy is
+   * rejected with an HttpError until enough time has passed for that many requests.
    */
   copyTree(grant: Grant, clockMillis: () => number, copy: () => Promise<number>): Promise<void> {
     const { name, requestsPerSecond = DEFAULT_REQUESTS_PER_SECOND } = grant;

@@ -48,7 +48,7 @@ export class TokenFile {
     return this.#grants;
   }
 
-  /** Creates a token for the grant and returns it. */
+  /** Creates and returns a token with the given permissions and limits. */
   add(grant: Grant): string {
     if (this.list().some(({ name }) => name === grant.name))
       throw new SetupError(`the token "${grant.name}" already exists. Choose another name, or revoke it first`);
@@ -64,9 +64,7 @@ export class TokenFile {
     this.#save(others);
   }
 
-  /**
-   * Returns the grant for an Authorization header. Accepts a bearer token, or Basic auth with the token as password.
-   */
+  /** Looks up the token in an Authorization header, which is either a bearer token or a Basic auth password. */
   authenticate(authorization = ''): Grant {
     const [scheme, value = ''] = authorization.split(' ');
     const token = /^basic$/i.test(scheme!)

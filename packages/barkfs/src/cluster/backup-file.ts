@@ -10,7 +10,7 @@ const FORMAT = 'barkfs-backup/1';
 interface Header {
   readonly format: string;
   readonly cluster: string;
-  /** The revision of `cluster.json`. */
+  /** The revision of `cluster.json` when the backup was taken (see `revisionOf`). */
   readonly revision: number;
   readonly time: string;
   readonly sha256: string;
@@ -25,7 +25,7 @@ export function writeBackup(file: string, cluster: Pick<BarkfsCluster, 'id' | 'n
   replaceFile(file, `${JSON.stringify(header)}\n${body}\n`);
 }
 
-/** Throws SetupError unless the file is an intact backup of this cluster. */
+/** Reads a backup. Throws SetupError if the file is damaged or doesn't match this cluster. */
 export function readBackup(file: string, cluster: Pick<BarkfsCluster, 'id' | 'nodes'>): MetadataBackup {
   const refuse = (reason: string): never => {
     throw new SetupError(`cannot restore ${file}: ${reason}. Nothing was changed`);

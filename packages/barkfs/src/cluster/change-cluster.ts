@@ -23,7 +23,7 @@ export function readChangeableCluster(folder: string): BarkfsCluster {
   return cluster;
 }
 
-/** Returns a node's ID. Throws SetupError if the node is unknown, was removed or doesn't have one of the roles. */
+/** Returns a node's ID. Throws SetupError if the node is unknown or removed, or if its role isn't in `roles`. */
 export function idOfPresent(cluster: BarkfsCluster, name: string, ...roles: readonly Role[]): number {
   const candidates = roles.flatMap((role) => presentNodes(cluster, role));
   const node = candidates.find((other) => other.name === name);

@@ -10,7 +10,7 @@ import { nodeOptionsOf } from './node-options.ts';
 export const NAME_PREFIXES = { master: 'm', chunkserver: 'cs', gateway: 'g' };
 
 export interface NewCluster extends Omit<BarkfsCluster, 'id' | 'nodes'> {
-  /** The host of each node. */
+  /** The hosts for each role. One node is created per entry. */
   readonly hosts: Readonly<Record<Role, readonly string[]>>;
   /** The first of a range of consecutive ports, used for WebDAV, then node-to-node traffic, then metrics. */
   readonly port: number;

@@ -184,7 +184,7 @@ const LOG_END = { ...TERM, lastLogIndex: integer, lastLogTerm: integer };
 const MEMBER = { ...TERM, memberSession: integer };
 const SNAPSHOT_END = { lastIndex: natural, lastTerm: integer };
 
-/** Raft's own client and operator messages are omitted, because BarkFS nodes never send them. */
+/** Validation rules for Raft messages. Raft's client and operator messages are omitted: BarkFS never sends them. */
 const RAFT_RULES: Readonly<Partial<Record<RaftMessage['type'], Rule>>> = {
   'request-vote': [MASTERS, LOG_END],
   vote: [MASTERS, { ...TERM, granted: flag }],
@@ -226,7 +226,7 @@ const RAFT_RULES: Readonly<Partial<Record<RaftMessage['type'], Rule>>> = {
 
 const RULES = new Map<unknown, Rule>(Object.entries({ ...BARKFS_RULES, ...RAFT_RULES }));
 
-/** Returns the `refusalOf` option for a node whose role is `receiver`. */
+/** Creates a validator for messages sent to the `receiver` role. It returns the reason if a message is invalid. */
 export function messageFilterOf(
   { nodes }: Pick<BarkfsCluster, 'nodes'>,
   receiver: Role,

@@ -47,7 +47,7 @@ const REAL_OPTIONS: Partial<BarkfsOptions> = {
 export interface ServerPrograms {
   readonly master: AnyProgram;
   readonly chunkServer: AnyProgram;
-  /** The known bug that the programs contain, if any. It is recorded in capture files. */
+  /** The name of the bug deliberately planted in these programs, if any. It is recorded in capture files. */
   readonly bug?: string;
 }
 
@@ -88,7 +88,7 @@ export function nodeOptionsOf(
 export function masterOptionsOf({ nodes, capture, options = {} }: BarkfsCluster): MasterOptions {
   const idsOf = (role: Role): number[] => nodes.flatMap((node, id) => (node.role === role ? [id] : []));
   const masters = idsOf('master').filter((id) => nodes[id]!.isRemoved !== true);
-  // Removed chunk servers keep their positions in `racks`.
+  // Include removed chunk servers, so that the others keep their indexes in `racks`.
   const defaults = makeBarkfsOptions({ masters, chunkServers: idsOf('chunkserver') }, REAL_OPTIONS);
   try {
     checkOverrides(options, defaults, 'cluster.json');
@@ -106,7 +106,7 @@ export function masterOptionsOf({ nodes, capture, options = {} }: BarkfsCluster)
     electionTimeoutMaxMicros: 1_500 * MILLISECOND,
     heartbeatMicros: 150 * MILLISECOND,
     readMode: 'lease',
-    // Entries that accumulate while a follower is syncing are then sent as one batch.
+    // With one message in flight, entries that accumulate while a follower is syncing are sent as one batch.
     maxInflightMessages: 1,
     maxEntriesPerMessage: 256,
     maxInflightEntries: 2_048,

@@ -23,7 +23,7 @@ const FAILED_READS = {
   'barkfs/unreadable-data': 'a replica is unreadable. Check this disk',
 };
 
-/** The program events that are logged as warnings. */
+/** Log messages for the node events that count as warnings, keyed by event name. */
 export const WARNINGS = {
   ...FAILED_READS,
   'barkfs/corrupt-replica-reported': 'a chunk server has a corrupt replica',
@@ -32,7 +32,7 @@ export const WARNINGS = {
   'raft/retired-without-disk': 'this master lost its disk, so it is retired and no longer counts toward a majority',
 };
 
-/** The program events that are logged for information only. */
+/** Log messages for purely informational node events, keyed by event name. */
 export const NOTICES = {
   'raft/service-led': 'this master became the leader',
   'barkfs/master-replaced': 'a master was replaced',
@@ -52,12 +52,12 @@ export interface LeaderStatus {
   readonly registered: readonly NodeId[];
   readonly voters: readonly NodeId[];
   readonly draining: readonly NodeId[];
-  /** The number of chunks kept after a restore although they belong to no file. Null if orphans aren't being kept. */
+  /** The number of orphaned chunks (chunks that no file uses) kept after a restore. Null if orphans aren't kept. */
   readonly orphans: number | null;
   readonly counts: Readonly<
     Record<'files' | 'chunks' | 'underReplicated' | 'unavailable' | 'repairs' | 'leases', number>
   >;
-  /** The chunks that need attention, then the newest ones. */
+  /** Up to `MAX_LISTED_CHUNKS` chunks: unhealthy ones first, then leased ones, then the newest. */
   readonly chunks: readonly ChunkStatus[];
 }
 

@@ -16,7 +16,7 @@ export const USAGE_STATUS = 2;
 /** The restart delay doubles with each consecutive failure, up to this multiple of `restartMillis`. */
 const MAX_BACKOFF_FACTOR = 4;
 const MIN_BACKOFF_MILLIS = 250;
-/** How long a node must run to count as recovered. With a full disk, it can start but fail on its first write. */
+/** How long a node must stay up to count as recovered. Starting isn't enough: a full disk only fails on a write. */
 const RECOVERY_MILLIS = 5_000;
 const PID_RETRY_MILLIS = 1_000;
 

@@ -118,7 +118,7 @@ async function checkAddress(address: string): Promise<void> {
   server.close();
 }
 
-/** Whether the first gateway, a chunk server and a majority of the masters would remain without these nodes. */
+/** Whether the first gateway, a chunk server and a majority of masters are still up if the named nodes are down. */
 function canServeWithout(cluster: BarkfsCluster, names: readonly string[]): boolean {
   const left = { ...cluster, nodes: cluster.nodes.filter(({ name }) => !names.includes(name)) };
   return (

@@ -10,7 +10,7 @@ export class ByteWindow {
     this.#freeBytes = bytes;
   }
 
-  /** Runs `work` once the window has room. Waiting calls start in FIFO order. */
+  /** Runs `work` once the bytes in flight are below the limit. Waiting calls start in FIFO order. */
   async use(bytes: number, work: () => Promise<unknown>): Promise<void> {
     await new Promise<void>((start) => {
       this.#waiting.push({ bytes, start });

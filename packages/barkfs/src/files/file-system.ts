@@ -1,6 +1,4 @@
-/**
- * Builds whole-file and tree operations on top of BarkFS. Data is streamed, so memory use doesn't depend on file size.
- */
+/** Whole-file and directory operations on BarkFS. Data is streamed, so memory use doesn't depend on file size. */
 import { randomUUID } from 'node:crypto';
 import { posix } from 'node:path';
 import type { BarkfsOptions, ChangeCondition, ListResult, ReadResult, StatResult } from 'barkfs/nodes';
@@ -27,7 +25,7 @@ const SHORT_SIZE_TIMEOUT_MICROS = 0.5e6;
 
 type SizedEntry = StatResult & { readonly path: string };
 export type FileEntry = Extract<SizedEntry, { kind: 'file' }>;
-/** A file or directory. A file's size can be missing, because only the chunk servers know it. */
+/** A file or directory. A file's size is undefined if no chunk server reported it, as masters don't track sizes. */
 export type Entry = Exclude<SizedEntry, FileEntry> | (Omit<FileEntry, 'size'> & { readonly size: number | undefined });
 
 export interface FileStart {
@@ -38,7 +36,7 @@ export interface FileStart {
 
 export class FileSystem {
   readonly run: RunOperation;
-  /** Serializes this gateway's requests that check a path and then replace it. */
+  /** Per-path mutexes that keep this gateway's requests from racing between checking a path and replacing it. */
   readonly turns = new Turns();
   readonly #pieceBytes: number;
   readonly #sizeTimeoutMicros: number;
@@ -53,7 +51,7 @@ export class FileSystem {
   ) {
     this.#sizeTimeoutMicros = Math.ceil(operationTimeoutMicros * SIZE_TIMEOUT_SHARE);
     this.run = run;
-    // The pieces in flight span at most two chunks, because a write must not skip a chunk.
+    // Size the concurrent writes so that together they span at most two chunks. A write must not skip a chunk.
     this.#pieceBytes = Math.min(MAX_PIECE_BYTES, Math.floor(chunkBytes / PARALLEL_PIECES));
     this.#uploads = `${OWN_DIRECTORY}/${gateway}`;
   }
@@ -94,7 +92,7 @@ export class FileSystem {
     return entries.filter((entry) => entry !== undefined);
   }
 
-  /** Reads the first piece of a file in a single operation. Returns undefined for a directory. */
+  /** Reads up to `#pieceBytes` from the start of a file in a single operation. Returns undefined for a directory. */
   async readStart(path: string): Promise<FileStart | undefined> {
     const read = this.run<ReadResult>({ f: 'read', path, offset: 0, length: this.#pieceBytes });
     const result = await read.catch(ignoring(405));
@@ -125,8 +123,8 @@ export class FileSystem {
   }
 
   /**
-   * Calls `work` with a temporary path to write to and then rename to `to`, so that readers never see a partial result.
-   * On failure, deletes the temporary path and replaces it with `to` in the error message.
+   * Calls `work` with a temporary path, which it must write and then rename to `to`, so that readers never see a
+   * partial result. On failure, deletes the temporary path and rewrites the error message to refer to `to`.
    */
   async withTemporary(to: string, work: (path: string) => Promise<unknown>): Promise<void> {
     const path = `${this.#uploads}/${randomUUID().slice(-12)}`;

@@ -10,7 +10,7 @@ export type RunOperation = <Result = unknown>(operation: ClientOperation) => Pro
 const ERRORS: Readonly<Record<string, readonly [status: number, text: string]>> = {
   ECANCELED: [412, 'precondition failed'],
   ENOENT: [404, 'no such file or directory'],
-  EEXIST: [405, 'it exists'],
+  EEXIST: [405, 'already exists'],
   EISDIR: [405, 'it is a directory'],
   ENOTDIR: [409, 'not a directory'],
   ENOTEMPTY: [409, 'the directory is not empty'],

@@ -16,7 +16,7 @@ export class Connections {
     this.#maxCount = maxCount;
   }
 
-  /** Tracks a connection. At the limit, evicts an unauthenticated one, then an idle one, or else drops the new one. */
+  /** Tracks a connection. At the limit, closes an unauthenticated or idle one, or the new one if all are busy. */
   add(socket: Socket): void {
     if (this.#open.size >= this.#maxCount) {
       const open = [...this.#open];
@@ -31,9 +31,7 @@ export class Connections {
     socket.once('close', () => this.#open.get(key)?.socket === socket && this.#open.delete(key));
   }
 
-  /**
-   * Protects an authenticated request's connection from eviction. Call the returned function when the response ends.
-   */
+  /** Protects an authenticated request's connection from eviction until the returned function is called. */
   protect(socket: Socket): () => void {
     const connection = this.#open.get(keyOf(socket));
     if (connection === undefined) return () => undefined;

@@ -9,7 +9,7 @@ import { authorize } from '../access/tokens.ts';
 export const OPERATOR_PATH = `${OWN_DIRECTORY}/operate`;
 const MAX_BODY_BYTES = 16 * 1_024;
 
-/** An operation that an operator can request. `delete` only accepts the hidden path of an already deleted file. */
+/** An operation that an operator can request. `delete` only purges already deleted files, at `/.deleted/<id>`. */
 export type OperatorRequest = OperatorOperation | { readonly f: 'undelete' | 'delete'; readonly path: string };
 
 type Fields = Readonly<Record<string, (value: any) => boolean>>;

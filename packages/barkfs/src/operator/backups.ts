@@ -1,4 +1,4 @@
-/** `barkfs backup` and `restore`. */
+/** The `barkfs backup` and `barkfs restore` commands, which save and recover the masters' metadata. */
 import fs from 'node:fs';
 import { dirname } from 'node:path';
 import { formatRestoredMaster, type MetadataBackup, type ReportResult } from 'barkfs/nodes';
@@ -62,7 +62,7 @@ async function requireLostMasters(client: BarkfsClient, isForced: boolean): Prom
   );
 }
 
-/** Adds any upload directories that the backup is missing, because a running gateway won't create its own again. */
+/** Adds each gateway's upload directory to the backup if it is missing. A running gateway wouldn't recreate it. */
 function withUploadDirectories(backup: MetadataBackup, cluster: BarkfsCluster): MetadataBackup {
   const paths = [OWN_DIRECTORY, ...presentNodes(cluster, 'gateway').map(({ name }) => `${OWN_DIRECTORY}/${name}`)];
   const missing = paths.filter((path) => !backup.namespace.some(([known]) => known === path));

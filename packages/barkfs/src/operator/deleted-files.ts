@@ -1,4 +1,4 @@
-/** `barkfs undelete` and `purge`. */
+/** The `barkfs undelete` and `barkfs purge` commands, which restore or permanently remove deleted files. */
 import { posix } from 'node:path';
 import { hiddenPath, type DeletedFile, type ReportResult } from 'barkfs/nodes';
 import type { BarkfsClient } from '../client.ts';

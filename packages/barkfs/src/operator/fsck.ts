@@ -1,4 +1,4 @@
-/** `barkfs fsck`. */
+/** The `barkfs fsck` command, which checks a running cluster for corrupt or lost data. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ReportResult, VerifyResult } from 'barkfs/nodes';
 import type { BarkfsClient } from '../client.ts';

@@ -1,4 +1,4 @@
-/** `barkfs add`, `replace`, `drain` and `remove`. */
+/** The commands that change a cluster's membership: `barkfs add`, `replace`, `drain` and `remove`. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DrainResult } from 'barkfs/nodes';
 import { SetupError } from 'barksim/host';

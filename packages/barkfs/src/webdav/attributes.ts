@@ -13,7 +13,7 @@ export const MODIFIED = 'modified';
 /** The supported hash algorithms. Each hash is stored in an attribute with the same name. */
 const HASHES = ['MD5', 'SHA1'];
 
-/** Returns the name of the attribute that stores a property. The attribute's value is the whole XML element. */
+/** Returns the name of the BarkFS attribute that stores a WebDAV property, in the form `{namespace}name`. */
 export function attributeNameOf({ namespaceURI, localName }: Element): string {
   return `{${namespaceURI ?? ''}}${localName}`;
 }

@@ -7,10 +7,10 @@ import { modifiedSecondsOf } from './attributes.ts';
 import { headerOf, type Exchange } from './exchange.ts';
 import type { Lock } from './locks.ts';
 
-/** Limits the lists in an `If` header, because each one can require a query to the masters. */
+/** The maximum number of condition lists in an `If` header. Each list can require a query to the masters. */
 const MAX_IF_LISTS = 64;
 
-/** Gateways never change a file in place, so its id identifies its content. */
+/** Returns a file's ETag, which is its ID. Gateways never modify a file in place, so new content has a new ID. */
 export function etagOf(entry: Entry | FileStart | undefined): string | undefined {
   return entry !== undefined && 'fileId' in entry ? `"${entry.fileId}"` : undefined;
 }
@@ -28,7 +28,7 @@ export function changedSince(header: string | undefined, entry: Entry | undefine
   return modifiedSecondsOf(entry) * 1_000 > sinceMillis;
 }
 
-/** Whether `If-Match` is satisfied or, if that header is absent, `If-Unmodified-Since`. */
+/** Whether the entry satisfies the request's `If-Match` header, falling back to `If-Unmodified-Since`. */
 export function isExpected(exchange: Exchange, entry: Entry | undefined): boolean {
   return (
     namesEntry(headerOf(exchange, 'if-match'), entry) ??

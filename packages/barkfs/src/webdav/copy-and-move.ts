@@ -47,7 +47,7 @@ export async function copyOrMove(exchange: Exchange): Promise<void> {
 export function refuseExisting(path: string): (error: unknown) => never {
   return (error) => {
     ignoring(405)(error);
-    throw new HttpError(412, `${path}: it exists`);
+    throw new HttpError(412, `${path}: already exists`);
   };
 }
 

@@ -8,13 +8,13 @@ import { encodePath, isWithin } from '../files/paths.ts';
 import { element, textNode } from './xml.ts';
 
 const MAX_LOCKS_PER_CLIENT = 1_000;
-/** This limit is low because a listing repeats a directory's locks for every entry. */
+/** The maximum number of shared locks on a path. It is low because a listing repeats them for every entry. */
 const MAX_SHARED_LOCKS = 32;
 const MAX_OWNER_LENGTH = 1_024;
 
 export interface Lock {
   readonly token: string;
-  /** Name of the client's grant. No other client can use the lock. */
+  /** The name of the access token that created the lock. Requests with any other token can't use the lock. */
   readonly client: string;
   readonly owner: string;
   readonly path: string;

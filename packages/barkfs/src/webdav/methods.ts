@@ -14,7 +14,7 @@ import { element, elementsIn, textIn } from './xml.ts';
 
 const MAX_LOCK_SECONDS = 3_600;
 
-/** Each permission applies to the request path. COPY and MOVE also require `write` on the destination. */
+/** Each method's handler and the permission it needs. COPY and MOVE also need `write` on the destination. */
 const METHODS: Readonly<Record<string, readonly [Permission, (exchange: Exchange) => Promise<void> | void]>> = {
   GET: ['read', download],
   HEAD: ['read', download],
@@ -47,7 +47,7 @@ export async function serveWebdav(exchange: Exchange): Promise<void> {
 async function makeDirectory(exchange: Exchange): Promise<void> {
   const { files, path } = exchange;
   if (Number(headerOf(exchange, 'content-length')) > 0) throw new HttpError(415, 'expected a request without a body');
-  if (path === '/') throw new HttpError(405, '/: it exists');
+  if (path === '/') throw new HttpError(405, '/: already exists');
   await checkConditions(exchange, path);
   await files.run({ f: 'mkdir', path }).catch(refuseOrphan(path));
   reply(exchange, 201);

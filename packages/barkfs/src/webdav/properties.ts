@@ -18,9 +18,9 @@ import { headerOf, replyWithXml, xmlOf, type Exchange } from './exchange.ts';
 import { describeLock, describeLockKind, type Locks } from './locks.ts';
 import { childrenOf, element, elementsIn, emptyCopy, emptyElement, serialize } from './xml.ts';
 
-/** Browsers never execute this content type, so an uploaded file can't steal the token of a user who opens it. */
+/** The content type of all downloads. Browsers never execute it, so an uploaded file can't steal a user's token. */
 export const CONTENT_TYPE = 'application/octet-stream';
-/** Limits the response size, since every requested name and namespace is repeated for each entry. */
+/** The maximum number of properties per request. The response repeats each one for every directory entry. */
 const MAX_PROPERTIES = 128;
 const MAX_NAMES_LENGTH = 8 * 1_024;
 /** The size limit for client-defined properties. Leaves room for the next upload's modification time and hashes. */
@@ -32,7 +32,7 @@ const CHECKSUMS = `{${OWNCLOUD}}checksums`;
 /** The property that ownCloud clients use to set a file's modification time. */
 const SET_TIME = '{DAV:}lastmodified';
 
-/** The properties that the gateway computes. Each returns its content, or undefined if the entry does not have it. */
+/** Getters for the WebDAV properties that the gateway computes. Undefined means that the entry has no value. */
 const LIVE_PROPERTIES: Readonly<Record<string, (entry: Entry, locks: Locks) => string | undefined>> = {
   resourcetype: ({ kind }) => (kind === 'file' ? '' : element('collection')),
   supportedlock: () => SUPPORTED_LOCKS,

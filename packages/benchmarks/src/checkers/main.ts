@@ -3,7 +3,7 @@
  *
  *     node packages/benchmarks/dist/checkers/main.js [folder with Porcupine's histories and verdicts.json]
  *
- * Each figure is the lowest CPU time over several runs. It includes building a violation's witness, but not reading the
+ * Each figure is the lowest CPU time over several runs. It includes building a counterexample, but not reading the
  * file. The last row measures the first run in a new process.
  */
 import { spawnSync } from 'node:child_process';
@@ -59,7 +59,7 @@ function measure(runs: number, run: () => void): number {
   return Math.min(...Array.from({ length: runs }, () => processorMillis(run)));
 }
 
-/** Measures Porcupine's corpus. Returns rows for the etcd total, two etcd histories and each key-value history. */
+/** Times barksim on Porcupine's test histories. The etcd histories are summed, and only two get their own row. */
 function corpusRows(folder: string): Row[] {
   const verdicts = join(folder, 'verdicts.json');
   if (!existsSync(verdicts)) {
@@ -80,7 +80,7 @@ function corpusRows(folder: string): Row[] {
   const etcd = rows.filter(({ data }) => isEtcd(data));
   const porcupineMillis = etcd.reduce((sum, row) => sum + (row.porcupineMillis as number), 0);
   const ourMillis = etcd.reduce((sum, row) => sum + row.ourMillis, 0);
-  const total = { data: `${etcd.length} etcd histories, sum of the minima`, porcupineMillis, ourMillis };
+  const total = { data: `${etcd.length} etcd histories, sum of best times`, porcupineMillis, ourMillis };
   return [total, ...rows.filter(({ data }) => !isEtcd(data) || /_00[27]\.log$/.test(data))];
 }
 

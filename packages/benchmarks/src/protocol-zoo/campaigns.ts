@@ -22,7 +22,7 @@ export interface Find {
   readonly property: string;
   /** The seed or search step that found the violation. */
   readonly origin: string;
-  /** The total CPU time that the search had used by then. */
+  /** The total CPU time that the search had used when it found the violation. */
   readonly processorSeconds: number;
 }
 
@@ -56,7 +56,7 @@ export async function fuzz(
   }
 }
 
-/** Runs the three steps in docs/internals/protocol-zoo.md until one finds harm or the CPU budget runs out. */
+/** Fuzzes a planted bug until it causes a user-visible failure or the CPU budget runs out. */
 export async function search(
   checkout: string,
   bug: Variant,

@@ -1,4 +1,4 @@
-/** Lists the zoo's protocols and their bugs, and plants a bug in a copy of a protocol. */
+/** Lists the benchmark's protocols and their bugs, and plants a bug in a copy of a protocol. */
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -16,7 +16,7 @@ export interface Protocol {
   readonly project: string;
   /** The scenario's name on the command line. */
   readonly scenario: string;
-  /** The file that bugs edit, relative to the project. Protocols with the same file share their bugs. */
+  /** The file that bugs are planted in, relative to the project. Protocols with the same file share their bugs. */
   readonly source: string;
 }
 
@@ -42,11 +42,11 @@ export interface Variant {
 export interface ProtocolBug extends Required<Variant> {
   /** Starts with the protocol's name, as in `isr/shrinks-early`. */
   readonly name: string;
-  /** The set that the bug belongs to. barksim must never be tuned on bugs in a held-out set. */
+  /** Whether barksim may be tuned on this bug (`tuning`) or only evaluated on it (`held-out`). */
   readonly set: (typeof SETS)[number];
   readonly mistake: string;
   readonly isMissingCode: boolean;
-  /** An extra edit for Node.js processes that calls `wrongIf(condition)` where the planted code makes its decision. */
+  /** For Node.js programs, an extra edit that inserts `wrongIf(condition)` to log when the bug takes effect. */
   readonly witness?: readonly [planted: string, witnessed: string];
 }
 
@@ -60,7 +60,7 @@ export function readBugs(): ProtocolBug[] {
   });
 }
 
-/** Returns the edited source. Throws unless each edit applies exactly once. */
+/** Returns the protocol's source with the bug planted. Throws unless each edit matches exactly once. */
 export function sourceOf({ protocol: { project, source }, edits = [] }: Variant): string {
   let text = fs.readFileSync(path.join(THIS_CHECKOUT, project, source), 'utf8');
   for (const [right, wrong] of edits) {
@@ -72,7 +72,7 @@ export function sourceOf({ protocol: { project, source }, edits = [] }: Variant)
   return text;
 }
 
-/** Writes the variant's project to a new or empty directory, linked to the barksim package in `checkout`. */
+/** Copies the protocol's project to `directory`, plants the bug and links the copy to barksim in `checkout`. */
 export function plant(variant: Variant, directory: string, checkout = THIS_CHECKOUT): void {
   const { project, source } = variant.protocol;
   copyProject(path.join(THIS_CHECKOUT, project), directory, checkout);

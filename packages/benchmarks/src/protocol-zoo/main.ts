@@ -1,4 +1,4 @@
-/** `npm run zoo:protocols`: measures the CPU time needed to find a violation, and then harm, for each protocol bug. */
+/** `npm run zoo:protocols`: for each planted bug, times the search for any violation and for a user-visible one. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { THIS_CHECKOUT } from '../project-copy.ts';

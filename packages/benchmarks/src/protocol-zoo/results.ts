@@ -1,4 +1,4 @@
-/** Formats the protocol zoo's results. */
+/** Formats the results of `npm run zoo:protocols`. */
 import { markdown } from '../script.ts';
 import type { Campaign, Search } from './campaigns.ts';
 import { SETS, type ProtocolBug } from './catalog.ts';
@@ -25,7 +25,7 @@ export function describeCampaign({ verdict, failures, seedsRun, processorSeconds
   return [figures, ...failures.map(({ seed, property }) => `seed ${seed} (${property})`)].join('; ');
 }
 
-/** Returns one table per set, showing each search's time and the totals. */
+/** Formats the search times and totals, with one table for the tuning bugs and one for the held-out bugs. */
 export function describeResults(results: readonly BugResult[]): string {
   return SETS.flatMap((set) => {
     const ofSet = results.filter(({ bug }) => bug.set === set);

@@ -1,4 +1,4 @@
-/** Runs the scenarios in a copy of their project, using the CLI from any barksim build. */
+/** Searches for a published bug by running any barksim build's CLI in a temporary project. */
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -15,7 +15,7 @@ const SAMPLE_MILLIS = 500;
 
 export interface Finding {
   readonly seed: string;
-  /** The property and the message. */
+  /** The violation, formatted as `PROPERTY: MESSAGE`. */
   readonly text: string;
   readonly file: string;
 }
@@ -52,7 +52,7 @@ interface Report {
   readonly nondeterministic?: unknown;
 }
 
-/** Creates a temporary project, which is kept for replays. `barksim` is the path to a built package. */
+/** Creates a project in the temp folder, where it stays so that failures can be replayed. `barksim` is a path. */
 export function createProject(barksim: string): string {
   const project = fs.mkdtempSync(path.join(os.tmpdir(), 'published-bugs-'));
   fs.cpSync(SOURCE, project, { recursive: true, dereference: true });
@@ -103,10 +103,7 @@ async function fuzz(cwd: string, scenario: string, args: readonly string[]): Pro
   return report;
 }
 
-/**
- * Returns the result of `work` and its CPU seconds. It polls because the servers' CPU time can't be read after barksim
- * exits.
- */
+/** Returns the result of `work` and its CPU seconds. Polls, since a server's CPU time is lost once barksim exits. */
 async function measure<T>(work: () => Promise<T>): Promise<[T, number]> {
   const startSeconds = treeSeconds();
   let seconds = 0;

@@ -4,10 +4,10 @@ import type { Program } from './programs.ts';
 export interface PublishedBug {
   readonly name: string;
   readonly scenario: string;
-  /** The same test, with a version or a setting that does not have the bug. */
+  /** A control scenario, which runs the same test with a version or setting that doesn't have the bug. */
   readonly control?: string;
   readonly programs: readonly Program[];
-  /** Identifies the bug's violations, which are formatted as `PROPERTY: MESSAGE`. */
+  /** Matches the violations that this bug causes. They are formatted as `PROPERTY: MESSAGE`. */
   readonly symptom: RegExp;
   /** Whether the search may miss this bug without failing the command. */
   readonly isStretchGoal?: boolean;

@@ -1,4 +1,4 @@
-/** Measures how much CPU time the default faults need to find published cluster bugs, and runs their controls. */
+/** Measures the CPU time that barksim needs to rediscover published bugs in etcd, ZooKeeper and other systems. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { THIS_CHECKOUT } from '../project-copy.ts';
@@ -8,7 +8,7 @@ import { BUGS, type PublishedBug } from './catalog.ts';
 import { install } from './programs.ts';
 
 const USAGE = `usage: node packages/benchmarks/dist/published-bugs/main.js [NAME...] [options]
-  --minutes N      CPU minutes per search, not counting the control (default: 30)
+  --minutes N      CPU minutes per search, not counting the bug-free control run (default: 30)
   --seeds N        maximum number of seeds per search
   --first-seed N   the seed to start from (default: 0)
   --barksim PATH   a built checkout, its barksim package, or that package's bundle (default: this checkout)
@@ -55,7 +55,7 @@ async function measureAll(): Promise<void> {
   console.log(`\n${markdown(HEAD, rows).join('\n')}`);
 }
 
-/** Searches for a bug, runs its control and returns the table cells. Sets the exit status as barksim would. */
+/** Searches for a bug, runs its bug-free control scenario and returns a table row. Also sets the exit status. */
 async function measure(bug: PublishedBug, project: string, out: string): Promise<string[]> {
   const shared = { project, out, firstSeed, bug };
   const { found, seeds, processorSeconds, others } = await search(bug.scenario, { ...shared, maxSeeds, maxSeconds });

@@ -18,7 +18,7 @@ import type { Job, Message, SeedResult } from './runner.ts';
 const SCENARIOS = new URL('../../real-servers/', import.meta.url);
 const SUFFIX = '.sim.mjs';
 const RUNNER = [process.execPath, fileURLToPath(new URL('runner.js', import.meta.url))];
-/** A shared cache, because both processes need the same images and `nobody` has no cache folder of its own. */
+/** The cache for server disk images. Both runner processes share it, so that they start from identical data. */
 const CACHE = fileURLToPath(new URL('../../node_modules/.cache/real-servers', import.meta.url));
 const LIKE_DOCKER = path.join(CACHE, `like-docker-${process.pid}`);
 const NOBODY = 65_534;
@@ -62,7 +62,7 @@ function prepareCache(): void {
   if (IS_ROOT) fs.chownSync(CACHE, NOBODY, NOBODY);
 }
 
-/** Runs a scenario's seeds in both processes and returns its table row. */
+/** Runs each of a scenario's seeds in two separate processes and returns a table row that compares the results. */
 async function compare(name: string): Promise<string[]> {
   const url = new URL(name + SUFFIX, SCENARIOS).href;
   const comparison = new Comparison();

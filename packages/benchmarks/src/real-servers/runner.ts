@@ -12,7 +12,7 @@ export interface Job {
 
 export interface SeedResult {
   readonly seed: number;
-  /** The fingerprint, and a hash of each server recording. */
+  /** The run's fingerprint, and a hash of each server's recorded replies. */
   readonly digests: Readonly<Record<string, string>>;
   readonly verdict: RunReport['verdict'];
   readonly virtualSeconds: number;
@@ -29,7 +29,7 @@ const BOOT_SEEDS = [1, 2, 3];
 const { url, seeds, measuresBoot } = JSON.parse(process.argv[2]!) as Job;
 const scenario: Scenario = (await import(url)).default;
 
-// This first run builds the images and the profile. It is strict, because campaigns need strict runs to work too.
+// An untimed warm-up run builds the disk images and profiles the scenario. It also checks that strict mode works.
 await runSeed(scenario, '0', { strict: true });
 send({ type: 'prepared' });
 send({ type: 'time', of: 'seed', seconds: await measure(seeds, runAndReport) });

@@ -38,7 +38,7 @@ export function killDrill(repeats: number): Promise<void> {
 }
 
 async function copyInAndOut(source: string, folder: string, repeat: number): Promise<string> {
-  // After 6 s, a server counts as dead and its chunks are copied. After 1 s, the master usually hasn't noticed.
+  // A 6 s outage makes the master declare the server dead and copy its chunks. A 1 s outage usually goes unnoticed.
   const options = ['--restart-after', repeat % 4 === 2 ? '6' : '1'];
   const cluster = await startBarkfs(path.join(folder, 'cluster'), options);
   const { url, token } = cluster.client.connection;

@@ -1,4 +1,4 @@
-/** Starts a local cluster with `barkfs up`, for drills. */
+/** Starts a local cluster with `barkfs up`, for the end-to-end tests in `npm run drill`. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';

@@ -1,4 +1,4 @@
-/** `npm run drill`: long BarkFS drills with real processes, on Linux. docs/real/drills.md describes them. */
+/** `npm run drill`: long end-to-end tests of BarkFS with real processes, on Linux. See docs/real/drills.md. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';

@@ -4,7 +4,7 @@ import { barkfsZoo, makeBarkfsPrograms } from '@barksim/scenarios';
 import { runCommandLine } from 'barkfs';
 import * as bundled from 'barksim/protocols';
 
-// The known bugs live outside the bundle, so make the bundle's `DiskError` pass their `instanceof` checks.
+// The host throws the bundled copy of `DiskError`, but the buggy programs check `instanceof` with the unbundled one.
 Object.setPrototypeOf(bundled.DiskError.prototype, DiskError.prototype);
 
 const bug = barkfsZoo.find(({ id }) => id === 'C5')!;

@@ -15,10 +15,10 @@ import { BARKFS, inTemporaryFolder, startBarkfs, until } from './local-barkfs.ts
 const run = promisify(execFile);
 
 const CLIENTS = 2;
-/** Large enough for the first file to span two chunks. */
+/** The size of the first upload, chosen so that it spans two chunks. */
 const FIRST_FILE_BYTES = 20_000_000;
 const MAX_FILE_BYTES = 200_000;
-/** Limits the write rate. Otherwise, each replacement would have much more data to move than the one before. */
+/** The pause between uploads. Without it, each server replacement would have far more data to move than the last. */
 const PAUSE_MILLIS = 100;
 
 interface Load {

@@ -1,4 +1,4 @@
-/** Runs the service zoo's scenarios through the CLI, as a user would. */
+/** Fuzzes the deliberately buggy services in `service-zoo/` through the CLI, as a user would. */
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -42,7 +42,7 @@ interface Report {
 
 const PG = fileURLToPath(new URL('../../node_modules/pg', import.meta.url));
 
-/** Runs campaigns in a temporary copy of the zoo, so that they don't leave files in the repository. */
+/** Runs campaigns in a temporary copy of `service-zoo/`, so that they don't leave files in the repository. */
 export class Campaigns {
   readonly #directory = fs.mkdtempSync(path.join(os.tmpdir(), 'service-zoo-'));
   readonly #workers: number;
@@ -53,7 +53,7 @@ export class Campaigns {
     fs.symlinkSync(PG, path.join(this.#directory, 'node_modules', 'pg'), 'junction');
   }
 
-  /** Runs up to `limit` seeds, starting at `first`, until one violates an expected property. */
+  /** Runs up to `limit` seeds, starting at `first`, until one violates a property that the bug should break. */
   search({ name, properties }: ServiceBug, first: number, limit: number): Search {
     const others: Alarm[] = [];
     let seeds = 0;

@@ -11,7 +11,7 @@ export interface ServiceBug {
   readonly mistake: string;
   /** The bug counts as found when any of these properties is violated. */
   readonly properties: readonly string[];
-  /** The public report, or kind of report, that the bug is modeled on, in Markdown. */
+  /** The real-world bug report, or class of bugs, that this bug is modeled on. May contain Markdown. */
   readonly source: string;
   /** Whether the bug shows up even in the fault-free run, where timing and packet sizes still vary. */
   readonly needsNoFault?: boolean;

@@ -43,7 +43,7 @@ const hasFalseAlarm = Object.values(controls).some(({ alarms }) => alarms.length
 if (broken.length > 0) process.exitCode = 3;
 else if (hasMiss || hasFalseAlarm) process.exitCode = 1;
 
-/** Searches for the bug and runs its control. Returns false if a campaign cannot run. */
+/** Searches for the bug and tests the fixed version for false alarms. Returns false if a campaign cannot run. */
 function measure(bug: ServiceBug): boolean {
   const { name, control } = bug;
   try {

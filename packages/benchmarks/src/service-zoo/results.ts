@@ -51,7 +51,7 @@ export function describeControl(campaign: Campaign): string {
   return alarms.length === 0 ? figures : `${figures}: ${describeAlarms(alarms)}`;
 }
 
-/** Summarizes how many bugs were found, using each bug's median search. */
+/** Summarizes how many bugs were found. If a bug was searched for several times, uses the median seed count. */
 export function describeShares(searchesByBug: readonly (readonly Search[])[]): string {
   const medians = searchesByBug.map(median);
   const found = (limit: number): number => medians.filter(({ seed, seeds }) => seed !== null && seeds <= limit).length;

@@ -8,9 +8,9 @@ import { runTimed } from '../timed-command.ts';
 export interface Campaign {
   readonly scenario: string;
   readonly seeds: number;
-  /** The project that defines the scenario, unless it is built in. Each checkout uses its own copy if it has one. */
+  /** The project that defines the scenario, relative to the repository root. Omitted for built-in scenarios. */
   readonly project?: string;
-  /** A known bug and a seed that exposes it. Only that seed runs, so this mostly measures building the report. */
+  /** A known bug and a seed that exposes it. If set, only that seed runs, to time building the failure report. */
   readonly failing?: { readonly bug: string; readonly seed: number };
   /**
    * The commit that `npm run bench` compares against. It is pinned so that small slowdowns add up and eventually fail.

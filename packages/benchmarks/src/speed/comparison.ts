@@ -6,7 +6,7 @@ import { markdown } from '../script.ts';
 import { median } from '../stopwatch.ts';
 import type { Cost } from './campaigns.ts';
 
-/** The highest ratio that passes. */
+/** The highest acceptable CPU time per event, as a multiple of the baseline's. */
 const LIMIT = 1.1;
 /** The comparison stops once passing samples outnumber failing ones by this margin, or vice versa. */
 const DECISIVE_LEAD = 5;
@@ -28,7 +28,7 @@ export function ratioOf({ ours, theirs }: Turn): number {
   return ours.processorSeconds / ours.events / (theirs.processorSeconds / theirs.events);
 }
 
-/** Takes an odd number of samples. More are needed when results conflict, as on a noisy machine or near the limit. */
+/** Times both checkouts repeatedly until the result is clear, and returns an odd number of samples. */
 export function takeTurns(
   runOurs: () => Cost,
   runTheirs: () => Cost,
@@ -51,7 +51,7 @@ export function isTooSlow({ turns }: Comparison): boolean {
   return median(turns.map(ratioOf)) > LIMIT;
 }
 
-/** Returns a table and its notes, in Markdown. */
+/** Formats the comparisons as a Markdown table, followed by explanatory notes. */
 export function describeComparisons(comparisons: readonly Comparison[]): string {
   const head = ['scenario', 'commit', 'commit (s)', 'checkout (s)', 'ratio', 'range', 'turns', 'verdict'];
   const rows = comparisons.map((comparison) => {

@@ -15,7 +15,7 @@ const OPTIONS = {
   help: { type: 'boolean' },
 } as const;
 
-/** The size of the untimed campaign that warms up the system's caches. */
+/** The number of seeds to run untimed first, to warm up the system's caches. */
 const WARM_UP_SEEDS = 5;
 
 const { values, positionals } = readArguments({ options: OPTIONS, allowPositionals: true }, USAGE);

@@ -1,4 +1,4 @@
-/** `npm run zoo:stories`: measures how often a story shows the planted mistake, and compares that with the docs. */
+/** `npm run zoo:stories`: measures how often a failure report shows the event in which a planted bug took effect. */
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -18,7 +18,7 @@ const OPTIONS = { write: { type: 'boolean', default: false } } as const;
 
 const { values: options, positionals } = readArguments({ options: OPTIONS, allowPositionals: true }, USAGE);
 const groups = Object.entries(MISTAKES);
-/** Held-out groups show only totals, so that nobody tunes barksim on their bugs. */
+/** Whether a group of bugs is reserved for evaluation. We only print its totals, so nobody tunes barksim on it. */
 const isHeldOut = (group: string): boolean => group.startsWith('held-out');
 const shownMistakes = groups.flatMap(([group, mistakes]) => (isHeldOut(group) ? [] : mistakes));
 const known = [...groups.map(([group]) => group.toLowerCase()), ...shownMistakes.map(({ name }) => name)];
@@ -34,7 +34,7 @@ function fail(message: string): void {
 
 function measure(name: string, run: PlantedRun): Verdict {
   const failure = explainRun(run);
-  if (!showsFocus(failure.story!)) fail(`${name}: the story does not include a focus event`);
+  if (!showsFocus(failure.story!)) fail(`${name}: the report does not highlight any event as the likely cause`);
   return judge(run, failure);
 }
 

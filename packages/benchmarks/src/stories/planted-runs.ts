@@ -20,7 +20,7 @@ export interface StateMachineRun extends StoredRun {
 
 export interface ProcessRun extends StoredRun {
   readonly scenario: Scenario;
-  /** The same scenario with programs that print a line at each wrong decision. */
+  /** The same scenario, instrumented to print a line whenever the planted bug takes effect. */
   readonly witnessed: Scenario;
 }
 
@@ -28,7 +28,7 @@ export type PlantedRun = StateMachineRun | ProcessRun;
 
 export interface Mistake {
   readonly name: string;
-  /** Writes the programs into `folder`. Returns undefined if no failing run is known. */
+  /** Loads a failing run, using `folder` for generated source files. Returns undefined if no such run is known. */
   load(folder: string): PlantedRun | Promise<PlantedRun | undefined>;
 }
 

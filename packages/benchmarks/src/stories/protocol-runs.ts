@@ -16,12 +16,12 @@ const RUNS_FILE = new URL('../../golden/protocol-runs.json', import.meta.url);
 const SEARCH_SECONDS = 15;
 
 type Form = 'found' | 'shrunk';
-/** Null if the search found no failure. */
+/** A bug's failing run before and after shrinking, or null if the search found no failure. */
 type StoredRuns = Readonly<Record<Form, StoredRun>> | null;
 
 const storedRuns = readJson<Record<string, StoredRuns>>(RUNS_FILE);
 
-/** Lists the bugs in a set. Skips the Go Raft bugs, which aren't instrumented to report their wrong decisions. */
+/** Lists the tuning or held-out bugs. Skips the Go bugs, because we can't detect when they take effect. */
 export function protocolBugs(set: ProtocolBug['set'], form: Form): Mistake[] {
   return readBugs()
     .filter((bug) => bug.set === set && !bug.protocol.source.endsWith('.go'))

@@ -1,4 +1,4 @@
-/** Summarizes the verdicts for a group of stories. */
+/** Summarizes how well the failure reports explain a group of planted bugs. */
 import { markdownRow } from '../script.ts';
 import { median } from '../stopwatch.ts';
 import type { Verdict } from './wrong-events.ts';
@@ -6,7 +6,7 @@ import type { Verdict } from './wrong-events.ts';
 export interface Score {
   /** The row for the table in docs/internals/stories.md. */
   readonly row: string;
-  /** The names of the planted mistakes that don't appear in their stories, one per line. */
+  /** The names of the bugs whose failure reports omit the root cause, one per line. */
   readonly misses: string;
   readonly medianLines: number;
 }

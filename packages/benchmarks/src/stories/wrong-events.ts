@@ -1,4 +1,4 @@
-/** Measures whether a planted bug's story shows an event in which the planted code made a wrong decision. */
+/** Checks whether a failure report shows an event in which the planted bug took effect. */
 import { isDeepStrictEqual } from 'node:util';
 import { withStory } from '@barksim/debugger';
 import {
@@ -15,18 +15,18 @@ import { loadWorld, saveWorld, WorldSource } from '@barksim/sim-core/internal';
 import type { PlantedRun, ProcessRun, StateMachineRun } from './planted-runs.ts';
 
 const WITNESS_LINE = 'the planted code decides wrongly';
-/** Source code that replaces `wrongIf` in a bug's witness. */
+/** The source code to substitute for `wrongIf` in bugs.json. It logs a line when the bug takes effect. */
 export const WRONG_IF = `((isWrong) => isWrong && console.log('${WITNESS_LINE}'))`;
 
 export interface Verdict {
   readonly lines: number;
-  /** Whether the story includes an event in which the planted code made a wrong decision. */
+  /** Whether the failure report includes an event in which the planted bug took effect. */
   readonly isShown: boolean;
-  /** Whether the planted code made a wrong decision in the event that the story highlights. */
+  /** Whether the planted bug took effect in the event that the report highlights as the likely cause. */
   readonly isInFocus: boolean;
 }
 
-/** Executes a run and returns its failure, including the story. Throws if the run passes. */
+/** Executes a run and returns its failure, along with the events that explain it. Throws if the run passes. */
 export function explainRun({ scenario, seed, options = {}, foundIn }: PlantedRun): Failure {
   const failure = failureOf(scenario, runSeed(scenario, seed, options), options);
   if (failure === undefined)
@@ -34,7 +34,7 @@ export function explainRun({ scenario, seed, options = {}, foundIn }: PlantedRun
   return withStory(scenario, { ...failure, ...(foundIn && { foundIn }) });
 }
 
-/** Whether the story has a focus event and includes it in its lines. */
+/** Whether the report lists an event that it highlights as the likely cause. */
 export function showsFocus({ lines, focus }: Story): boolean {
   return lines.some(({ eventIndex }) => eventIndex === focus?.eventIndex);
 }
@@ -47,7 +47,7 @@ export function judge(run: PlantedRun, failure: Failure): Verdict {
   return { lines: lines.length, isShown, isInFocus };
 }
 
-/** A process's state can't be loaded into another program, so the planted code itself reports its wrong decisions. */
+/** Replays a run with logging added to the bug. Returns a predicate for the events in which the bug took effect. */
 function askWitness({ witnessed, seed }: ProcessRun, failure: Failure): (index: number) => boolean {
   const wrongEvents = new Set<number>();
   function trace({ i, data }: TraceLine): void {
@@ -55,7 +55,7 @@ function askWitness({ witnessed, seed }: ProcessRun, failure: Failure): (index: 
   }
   const { fingerprint } = runSeed(witnessed, seed, { ...replayOptions(failure), trace });
   if (fingerprint !== failure.fingerprint || wrongEvents.size === 0)
-    throw new Error(`${witnessed.name}, seed ${seed}: the witness changed the run or never fired; fix it in bugs.json`);
+    throw new Error(`${witnessed.name}, seed ${seed}: the "witness" edit in bugs.json changed the run or never logged`);
   return (index) => wrongEvents.has(index);
 }
 

@@ -11,7 +11,7 @@ export function savedRates(): Map<string, number> {
   return new Map(Object.entries(saved).map(([id, { seed }]) => [id, seed + 1]));
 }
 
-/** Returns whether the search got worse, along with a Markdown report. */
+/** Returns whether the bugs have become harder to find, along with a Markdown report. */
 export function compareRates(
   saved: ReadonlyMap<string, number>,
   bugs: readonly { readonly id: string; readonly medianSeeds: number }[],

@@ -1,4 +1,4 @@
-/** `npm run zoo:harm`: measures how many events it takes to find harm, starting from a known bug's failing seed. */
+/** `npm run zoo:harm`: counts the events needed to get from a known bug's failing seed to a user-visible failure. */
 import { BranchingSearch, hasHarm } from '@barksim/fuzzer';
 import { findScenario } from '@barksim/scenarios';
 import { runSeed, type Harm, type Plan, type RunOptions, type RunReport } from '@barksim/sim-core';
@@ -9,7 +9,7 @@ const USAGE = `usage: npm run zoo:harm -- [BUG ...] [options]
   --events N   maximum number of events per search (default: 3000000)
   --name TEXT  random seed for the search; each value gives different runs
   --save       save the runs in packages/scenarios/test/golden/known-harm.json
-By default, searches every bug that can cause harm. Fails if a bug listed as harmless turns out to cause harm.`;
+By default, searches every bug that can cause user-visible harm. Fails if a bug listed as harmless causes any.`;
 
 const OPTIONS = {
   events: { type: 'string', default: '3000000' },
@@ -34,7 +34,7 @@ const bugs = positionals.length > 0 ? chooseNames('bug', positionals, Object.key
 
 let foundCount = 0;
 for (const bug of bugs) {
-  // A test checks that known-harm.json lists exactly the bugs that harmless-bugs.ts doesn't.
+  // Every bug is listed in either known-harm.json or harmless-bugs.ts. A test enforces this.
   const isHarmless = !Object.hasOwn(readHarms(), bug);
   const found = search(bug);
   console.log(`${bug}: ${found === undefined ? 'no harm' : `${found.harm} after ${found.events} events`}`);
@@ -67,7 +67,7 @@ function search(bug: string): SavedHarm | undefined {
   return undefined;
 }
 
-/** Saves a search result. If nothing was found, keeps the previously saved run as long as it still causes harm. */
+/** Saves a search result. If nothing was found, keeps the old run if it still ends in a user-visible failure. */
 function save(bug: string, found: SavedHarm | undefined): void {
   const earlier = readHarms()[bug];
   const kept = earlier && hasHarm(run(bug, earlier.seed, { plan: earlier.plan })) ? { ...earlier, events: null } : null;

@@ -27,7 +27,7 @@ const OPTIONS = {
   json: { type: 'boolean', default: false },
 } as const;
 
-/** The name suffix of the scenarios to search with. Raft and BarkFS have one each. */
+/** Bugs are searched for in the scenarios with this suffix: `raft/swarm` and `barkfs/swarm`. */
 const SWARM = '/swarm';
 const SEARCHES_PER_PROGRESS_LINE = 25;
 

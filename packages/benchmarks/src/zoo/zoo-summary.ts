@@ -6,7 +6,7 @@ import type { SearchResult } from './search.ts';
 export interface BugSummary {
   readonly scenario: string;
   readonly bug: PlantedBug;
-  /** One result per repeat. */
+  /** The result of each search for this bug. There are `--repeats` of them. */
   readonly searches: readonly SearchResult[];
   readonly foundIn: number;
   readonly medianSeeds: number;
@@ -26,7 +26,7 @@ export interface ZooSummary {
   readonly foundNever: number;
   /** Number of bugs that violated an unexpected property first, in at least one search. */
   readonly misjudged: number;
-  /** The median across all searches. */
+  /** The median number of seeds needed to find a bug, across all searches. */
   readonly medianSeeds: number;
   readonly medianEvents: number;
   /** The percentage of searches that found their bug within each seed count. */
@@ -75,7 +75,7 @@ function seedsToFind({ outcome, seedsRun }: SearchResult): number {
   return outcome === 'found' ? seedsRun : Infinity;
 }
 
-/** Returns the expected property that found the bug. If none did, returns the first expected property. */
+/** Returns the property whose violation exposed the bug, falling back to the first one that the bug should break. */
 export function expectedPropertyOf({ search, outcome, property }: SearchResult): string {
   return outcome === 'found' ? property! : search.bug.expectedProperties[0]!;
 }

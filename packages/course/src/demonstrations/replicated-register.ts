@@ -17,7 +17,7 @@ type Message =
   | { readonly type: 'copy' | 'write'; readonly task: number; readonly copy: Copy }
   | { readonly type: 'written'; readonly task: number };
 
-/** A request in progress: first it reads the copies, then it writes the latest one or the new value. */
+/** A request in progress. It reads from a quorum, then writes back the newest value (get) or a new one (put). */
 interface Task {
   readonly client: NodeId;
   readonly request: StoreRequest;

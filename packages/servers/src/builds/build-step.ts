@@ -15,7 +15,7 @@ export interface BuildStep {
   readonly sql?: Readonly<Record<string, string | readonly string[]>>;
 }
 
-/** A step with absolute paths. */
+/** A `BuildStep` whose paths have been made absolute. */
 export interface PlacedStep {
   readonly command: string | undefined;
   readonly env: Readonly<Record<string, string>>;

@@ -70,7 +70,7 @@ async function runCommand(copy: ProjectCopy, { step }: BuildJob, lastSeconds?: n
   const own = { ...DEFAULT_VARIABLES, HOME: process.env['HOME'], PATH: searchPathOf(cwd), PWD: cwd, ...step.env };
   const env = {
     ...confineCommand(own, { directory, project: step.cwd, writable: [directory], isUserCommand: true }),
-    // Use record mode with no servers, so that a bundler's workers can reach each other but nothing else.
+    // `record` mode only allows connections within the command's process tree, which a bundler's workers need.
     BARKSIM_CONFINE_MODE: 'record',
     BARKSIM_CONFINE_SOCKET: directory,
   };
@@ -101,7 +101,7 @@ async function runCommand(copy: ProjectCopy, { step }: BuildJob, lastSeconds?: n
   throw new Error(`\`${step.command}\` ${outcome}. ${limits}${describeOutput(output)}`);
 }
 
-/** The bundler may put shared code into this module, so importing it must have no side effects. */
+/** Runs the build job from stdin. This isn't top-level code, because other bundled modules may import this one. */
 export default async function main(): Promise<void> {
   const { job, parent } = (await json(process.stdin)) as { job: BuildJob; parent: number };
   setInterval(() => isRunning(parent) || process.exit(1), PARENT_CHECK_MILLIS).unref();

@@ -22,13 +22,13 @@ interface ActionManifest {
 
 /** The manifests written by `next build` and, since version 16, by `next dev`. */
 const MANIFESTS = ['.next/server', '.next/dev/server'].map((folder) => `${folder}/server-reference-manifest.json`);
-/** An action id ends with a SHA-1 hash. Since version 15, it starts with a byte that describes the parameters. */
+/** The length of the SHA-1 hash that ends a server action's id. Since Next.js 15, one more byte precedes it. */
 const HASH_LENGTH = 40;
 const HASH = /(?<![\da-f])([\da-f]{2})?([\da-f]{40})(?![\da-f])/g;
 /** The names that the compiler gives to functions with their own `'use server'`. */
 const INLINE_NAMES = Array.from({ length: 50 }, (_, at) => [`$$ACTION_${at}`, `$$RSC_SERVER_ACTION_${at}`]).flat();
 const GOOGLE_FONTS = /(?<=['"])next\/font\/google(?=['"])/g;
-/** The stand-in font module. Its name is as long as the original's, so column numbers don't change. */
+/** The stub that replaces `next/font/google`. Both names have the same length, so column numbers don't change. */
 const NO_FONTS = 'next/font/absent';
 
 /** Patches to append to Next.js modules, for settings that have no flag. Incompatible patches are ignored. */
@@ -85,7 +85,7 @@ export function removeLeftovers(copy: ProjectCopy, app: string): void {
 
 /**
  * Returns the server actions that Next.js compiled in a folder. Their ids depend on a random key and the folder's path,
- * so a recording would only match one build. Older manifests don't list action names, so we find them by hashing every
+ * so recorded requests only match one build. Older manifests don't list action names, so we find them by hashing every
  * word in the sources.
  */
 export function findActions(app: string): ServerActions {

@@ -14,7 +14,7 @@ import { CACHES, isSqliteFile, listNames, SQLITE_SUFFIXES, type ProjectCopy } fr
 import { removeTree } from '../supervised/server-directory.ts';
 import type { BuildJob } from './build-step.ts';
 
-/** The manifest is written last, so it marks a build as complete. */
+/** The file that lists a build's outputs. It is written last, so it also marks the build as complete. */
 const MANIFEST = 'outputs.json';
 
 type Edit = (text: string) => string;
@@ -55,8 +55,8 @@ export function watchChanges(top: string): () => string[] {
 }
 
 /**
- * Pairs the copy's paths with their simulated equivalents, because tools write absolute paths into their outputs. The
- * redundant dot distinguishes a simulated path from a route such as `/app`.
+ * Pairs the project copy's paths with their simulated equivalents, because tools write absolute paths into their
+ * outputs. Simulated paths are spelled like `/./app`, so that they can't be confused with a URL path such as `/app`.
  */
 function pathsOf(copy: ProjectCopy, root: string, packageDirectory: string): [string, string][] {
   return [
@@ -121,7 +121,7 @@ function copyTree(from: string, to: string, edit: Edit): string[] {
   return [to];
 }
 
-/** Links the project's files next to the outputs, including any that were added after the build. */
+/** Symlinks the project's current files into the cached build, so that the build's outputs can import them. */
 export function linkProject(build: BuildOutputs): void {
   const { root, mirror } = build;
   const outputs = new Set(build.outputs);

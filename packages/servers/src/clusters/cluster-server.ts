@@ -24,7 +24,7 @@ export interface ClusterOptions extends Partial<PortOptions>, Pick<InstallationO
 
 export interface ClusterRecipe {
   readonly product: Product;
-  /** The main port. */
+  /** The port that clients connect to. */
   readonly port: number;
   /** Settings that users can't change, because the simulation depends on them. */
   readonly fixedSettings: readonly string[];
@@ -34,10 +34,10 @@ export interface ClusterRecipe {
 }
 
 export const CLUSTER_OPTIONS = s.object<ClusterOptions>({ ...SERVER_OPTIONS, settings: s.anObject('values by name') });
-/** Go's default, since both servers are written in Go. */
+/** The TCP keep-alive time. This is Go's default, since etcd and NATS are both written in Go. */
 const KEEP_ALIVE_MILLIS = 15_000;
 const HEAD_START_MICROS = 5 * SECOND;
-/** Allows any member to be lost, as long as the others still form a majority. */
+/** Lets faults permanently remove any one member of a cluster of three or more, since a majority remains. */
 const WITH_MAJORITY: ReplicatedProgram = {
   listReplaceable: (group, { roster }) => (roster.groups[group]!.length > 2 ? roster.groups[group]! : []),
 };
@@ -64,7 +64,7 @@ export function clusterServer(recipe: ClusterRecipe, options: ClusterOptions, ba
   return Object.assign(server, { ready: { port } }, WITH_MAJORITY);
 }
 
-/** Only the first boot waits for the cluster. After a restart, clients may reach a member that is catching up. */
+/** Keeps clients out until a member's health checks pass. This only applies to its first boot, not to restarts. */
 function waitingForCluster({ healthChecksOf }: ClusterRecipe): CreateProtocol {
   return (link, { place }, previous) => {
     if (previous !== undefined) return {};

@@ -54,8 +54,8 @@ export function natsServer(options: NatsOptions = {}): NodeProcess {
 }
 
 /**
- * Checks the routes as well as the health endpoint. JetStream may elect a leader before all members are connected, and
- * NATS drops messages between unconnected members.
+ * Checks that a member is healthy and connected to all its peers. JetStream may elect a leader before all members are
+ * connected, and NATS drops messages between unconnected members.
  */
 function healthChecksOf({ peers }: ServerPlace): HealthCheck[] {
   const hasAllRoutes = (reply: string): boolean =>

@@ -1,4 +1,4 @@
-/** Sets up the `native/confine` library, which keeps a command away from the user's files and databases. */
+/** Sandboxes a command with the `native/confine` library, so that it can't modify the user's files or databases. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -11,19 +11,19 @@ import { inTemporaryFolder } from '../supervised/server-directory.ts';
 const SHARED_MEMORY = '/dev/shm';
 
 export interface Confinement {
-  /** A temporary folder for the library and the command's temporary files. */
+  /** A temporary folder for the sandbox library and the command's temporary files. */
   readonly directory: string;
   /** The real path of the project folder. */
   readonly project: string;
   /** The real paths of up to two more folders that the command may write to. */
   readonly writable: readonly string[];
-  /** False for the database clients that barksim runs itself, which don't require Landlock. */
+  /** Whether the user supplied the command. If so, the sandbox requires Linux's Landlock security module. */
   readonly isUserCommand: boolean;
 }
 
 /**
- * Returns `env` plus the variables that confine a command. The caller adds the mode-specific variables. The first
- * program must be dynamically linked, like the shell. Throws ScenarioError if this machine can't confine commands.
+ * Returns `env` plus the variables that sandbox a command. The caller must add `BARKSIM_CONFINE_MODE`. The command must
+ * start with a dynamically linked program, such as a shell. Throws ScenarioError if sandboxing is unavailable.
  */
 export function confineCommand(env: NodeJS.ProcessEnv, confinement: Confinement): NodeJS.ProcessEnv {
   const { project, writable, isUserCommand } = confinement;
@@ -50,7 +50,7 @@ export function confineCommand(env: NodeJS.ProcessEnv, confinement: Confinement)
 }
 
 /**
- * Wraps a command in a shell, so that the library is loaded even if the program is statically linked. Throws
+ * Wraps a command in a shell, so that the sandbox library is loaded even if the program is statically linked. Throws
  * ScenarioError if the shell can't find the program.
  */
 export function throughShell(command: readonly string[], env: NodeJS.ProcessEnv): string[] {
@@ -60,7 +60,7 @@ export function throughShell(command: readonly string[], env: NodeJS.ProcessEnv)
   throw new ScenarioError(`unknown command '${command[0]}': ${expected}`, undefined);
 }
 
-/** Returns the variables that preload the library. LD_PRELOAD doesn't support paths with spaces. */
+/** Returns the variables that preload the sandbox library. LD_PRELOAD doesn't support paths with spaces. */
 function preloading(directory: string, env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   if (!directory.includes(' ')) return { LD_PRELOAD: path.join(directory, LIBRARY) };
   return { LD_PRELOAD: LIBRARY, LD_LIBRARY_PATH: [directory, env['LD_LIBRARY_PATH']].filter(Boolean).join(':') };

@@ -4,7 +4,7 @@
  */
 import fs from 'node:fs';
 
-// The command's tests may replace these functions later.
+// Keep the original functions, because the user's tests may mock `fs` later.
 const { readdirSync, lstatSync } = fs;
 
 /** Matches installed packages, git history, and the files that SQLite changes even on a read or rollback. */

@@ -24,10 +24,10 @@ const SQLITE_HEADER = 'SQLite format 3\0';
 export const SQLITE_SUFFIXES = ['-wal', '-shm', '-journal'];
 /** Matches git history, installed packages and the kernel's virtual file systems. */
 const LINKED = /\/\.git$|\/node_modules\/(?:@[^/]+\/[^/]+|(?!@|\.bin$)[^/]+)$|^\/(?:proc|sys|dev(?!\/shm))(?:\/|$)/;
-/** Tools write to these folders, which start empty. */
+/** Matches the cache folders that tools keep in `node_modules`. They start out empty in the copy. */
 export const CACHES = /\/node_modules\/\.(?:cache|tmp|vite[\w-]*)$/;
 
-/** Tools that write into installed packages or reject symlinks out of the project, by type of command. */
+/** Tools that need a real copy of `node_modules`, because they write to it or reject symlinks out of the project. */
 const NEEDS_OWN_PACKAGES = { migration: ['prisma'], any: ['prisma', 'next', 'nuxt', 'svelte'] };
 
 interface CopyOptions {
@@ -43,7 +43,7 @@ export class ProjectCopy {
   readonly #outer = createServerDirectory();
   /** Maps the real path of each mirrored folder to whether its contents were copied. */
   readonly #folders = new Map<string, boolean>();
-  /** The real paths of the project's own links. */
+  /** The original paths of the symlinks found in the project. */
   readonly #links: string[] = [];
   readonly #options: CopyOptions;
   #entryCount = 0;
@@ -250,7 +250,7 @@ function foldersAbove(file: string): string[] {
   return parent === file ? [] : [parent, ...foldersAbove(parent)];
 }
 
-/** Unlike `existsSync`, this is true for a dangling link. */
+/** Whether a path exists. Unlike `existsSync`, this is also true for a dangling symlink. */
 function isPresent(file: string): boolean {
   try {
     return fs.lstatSync(file, { throwIfNoEntry: false }) !== undefined;

@@ -22,7 +22,7 @@ export function describeOutput(output: string): string {
   return ` Its output${omission}:${quoteLines(shown)}`;
 }
 
-/** Describes the wait for `stopAfter`. Shows the last lines verbatim, so the user can pick a string from them. */
+/** Formats a notice that the command hasn't printed its `stopAfter` string yet, quoting its latest output. */
 export function describeWait(stopAfter: string, output: string): string {
   const lines = stripVTControlCharacters(output)
     .match(/[^\r\n]+/g)

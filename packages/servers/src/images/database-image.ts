@@ -1,4 +1,4 @@
-/** Builds a database image by applying the user's migration and files to an empty server. */
+/** Builds a database image (its initial data directory) by running the user's migrations on an empty server. */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
@@ -20,16 +20,16 @@ import type { MigrationJob, MigrationResult, MigrationStep } from './migration.t
 import type { DatabaseOptions, Migration } from './database-options.ts';
 import { listFiles } from './sql-files.ts';
 
-/** Describes how to build a server's image. */
+/** Describes how to build a database server's initial data directory. */
 export interface ImageRecipe {
   readonly product: Product;
   /** The program that calls `buildImage`. */
   readonly builder: URL;
   /** The server's port in the scenario. */
   readonly port: number;
-  /** Environment variables for the steps, such as `DATABASE_URL`. They point to `MIGRATION_PORT` on 127.0.0.1. */
+  /** Environment variables, such as `DATABASE_URL`, that point migration commands to `127.0.0.1:MIGRATION_PORT`. */
   readonly variables: Readonly<Record<string, string>>;
-  /** The files that the image depends on, in addition to those visible to `migrate`. */
+  /** The files to include in the image's cache key, in addition to those that the `migrate` command can read. */
   readonly files: Iterable<string>;
   /** Additional plain data that the image depends on. It is passed to the builder's `MigrationProtocol`. */
   readonly data?: unknown;
@@ -40,7 +40,7 @@ export interface ImageRecipe {
   listSteps(installation: Installation, migration: readonly MigrationStep[]): readonly MigrationStep[];
 }
 
-/** Returns a database's setup. Paths in the recipe and the options are relative to `base`. */
+/** Describes how to build and launch a database server. Paths in `recipe` and `options` are relative to `base`. */
 export function describeDatabase(recipe: ImageRecipe, options: DatabaseOptions, base: string): ServerSetup {
   const { product, port, variables, data } = recipe;
   const { version, binary, user, database, migrate, settings } = options;
@@ -106,7 +106,7 @@ function stepOf(migrate: Migration, base: string): MigrationStep {
   return { name: `\`${command}\``, args: ['/bin/sh', '-c', command], env, sources, stopAfter };
 }
 
-/** Builds and returns the packed image. Migrations are asynchronous, so this uses a child process. */
+/** Runs the migrations and returns the packed data directory. Uses a child process so that it can be synchronous. */
 function runMigration(builder: URL, job: MigrationJob): Buffer {
   const { status, signal, output } = spawnSync(process.execPath, [fileURLToPath(builder)], {
     input: v8.serialize(job),

@@ -24,7 +24,7 @@ export interface SqlOptions extends DatabaseOptions {
   readonly sql?: string | readonly string[];
   /** Queries that must return no rows after each commit. A query is skipped while a client has its table locked. */
   readonly always?: SqlChecks;
-  /** Queries that must return no rows at the end of a run. Without `duration`, the run waits until they pass. */
+  /** Queries that must return no rows in the end. A run with no `duration` continues until they pass. */
   readonly eventually?: SqlChecks;
 }
 
@@ -39,7 +39,7 @@ export interface Migration {
   readonly command: string;
   /** Files and directories the command needs that are hidden by default, such as git-ignored files. */
   readonly inputs?: readonly string[];
-  /** Extra environment variables, usually the same as your service's. Any host name reaches this server on `port`. */
+  /** Extra environment variables. You can reuse your service's database URL: any host name leads to this server. */
   readonly env?: Readonly<Record<string, string>>;
   /** The working directory, such as `packages/db`. It doesn't affect how `inputs` are resolved. */
   readonly cwd?: string;

@@ -23,18 +23,18 @@ const LOCK_FILES = [
   ...['.package-lock.json', '.pnpm/lock.yaml', '.yarn-integrity'].map((name) => `node_modules/${name}`),
 ];
 const TOOL_OUTPUT = /\/\.(?:next|nuxt|output|svelte-kit)$|\.(?:log|tsbuildinfo)$/;
-/** Folders that barksim writes to. They only count next to a `package.json`, since elsewhere they may be routes. */
+/** Matches folders that don't affect a build if they're next to a `package.json`. Elsewhere, they may hold source. */
 const OWN_FOLDER = /\/(?:sim|\.barksim|barksim-failures|\.github)$/;
 const SCENARIO = /\.sim\.[cm]?[jt]s$/;
 /** For larger files, only the size and modification time are hashed. */
 const MAX_HASHED_BYTES = 4 << 20;
 const SHOWN_FILES = 12;
 
-/** Where a command runs, and the hidden files that it needs. All paths are absolute. */
+/** A command's working directory, and the normally hidden (e.g. git-ignored) files it needs, as absolute paths. */
 export interface Sources {
   readonly cwd: string;
   readonly inputs: readonly string[] | undefined;
-  /** The scenario's package, which a migration can also see. */
+  /** The root of the package that defines the scenario. A migration can read it even if it runs elsewhere. */
   readonly base?: string;
 }
 

@@ -51,13 +51,13 @@ export interface MigrationStep {
   readonly env?: Readonly<Record<string, string>> | undefined;
   /** Data to write to stdin. Default: none. */
   readonly input?: string | Uint8Array;
-  /** Set for a user's command, which runs in a copy of these files and is announced with a progress message. */
+  /** The project files that the command may read. Only set for the user's own command, which runs in a copy. */
   readonly sources?: Sources;
   /** Once the command prints this string, it is killed and counts as successful. */
   readonly stopAfter?: string | undefined;
 }
 
-/** The server being migrated, and the socket that the steps connect to. */
+/** The server being migrated, and the socket that migration commands connect to. */
 interface Target extends Pick<MigrationProtocol, 'follow' | 'decrypt'> {
   readonly server: LiveServer;
   readonly listener: net.Server;
@@ -68,13 +68,11 @@ export const MIGRATION_PORT = '1';
 const SOCKET = 'migration';
 const PARENT_CHECK_MILLIS = 500;
 const RESULT_FD = 3;
-/** The wall-clock limit for a connected but idle command. A command that forgets to close its pool never exits. */
+/** How long a command may leave its connections idle before it is killed. It probably forgot to close its pool. */
 const MAX_IDLE_SECONDS = 40;
-/** The limit for a silent command that isn't connected (such as a compiler) or is waiting for a statement. */
+/** How long a command may go without output while it is disconnected or waiting for a statement to finish. */
 const MAX_SILENT_SECONDS = 300;
-/**
- * The total time limit with `stopAfter`. An idle timeout wouldn't work, since a service may be polling or compiling.
- */
+/** How long a service may take to print `stopAfter`. This isn't an idle timeout, since it may keep polling. */
 const MAX_SERVICE_SECONDS = 300;
 /** The interval between notices that we are still waiting for `stopAfter`. */
 const NOTICE_SECONDS = 20;
@@ -212,7 +210,7 @@ function printNotice(text: string): void {
   console.error(maskText(text));
 }
 
-/** Returns advice for a command that never connected. */
+/** Returns advice for a migration command that never connected to the database. */
 function adviseOn(output: string): string {
   if (/https:\/\/[^]*\b(?:EAI_AGAIN|ENOTFOUND|EACCES)\b/.test(output))
     return (

@@ -53,8 +53,8 @@ export function listSqlAroundCommand(base: string, { migrate, sql }: SqlOptions)
 }
 
 /**
- * Lists the SQL files to run. A directory without Prisma migrations is returned as a single entry if it contains a
- * multi-file Prisma schema, or a single-file schema and no SQL.
+ * Lists the SQL files to run for a path. Returns the directory itself if its SQL must be generated from a Prisma
+ * schema: that is, if it has no Prisma migrations, and either has no SQL files or has a multi-file schema.
  */
 export function listSqlFiles(base: string, name: string): string[] {
   const all = listFiles(base, name).filter((file) => !DOWN_FOLDER.test(path.posix.relative(name, file)));

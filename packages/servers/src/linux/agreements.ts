@@ -2,7 +2,7 @@
 import type { DeviceHost } from '@barksim/services/internal';
 import { ContractError } from '@barksim/sim-core';
 
-/** The first line printed for a given key. */
+/** The first output line that captured a given `key`. Later lines with that key must agree with it. */
 interface Claim {
   readonly node: string;
   readonly value: string;
@@ -11,10 +11,10 @@ interface Claim {
 
 export class Agreements {
   readonly #patterns: readonly (readonly [name: string, pattern: RegExp])[];
-  /** Each run's claims, indexed by group, check and key. */
+  /** For each run, the first matching line for each combination of node group, check name and captured key. */
   readonly #claims = new WeakMap<object, Map<string, Claim>>();
 
-  /** Throws ContractError unless each pattern's named groups are `key` and, optionally, `value`. */
+  /** Throws ContractError unless each pattern has a capture group named `key`, and no other named one but `value`. */
   constructor(patterns: Readonly<Record<string, RegExp>>) {
     this.#patterns = Object.entries(patterns).map(([name, pattern]) => [name, readPattern(name, pattern)]);
   }

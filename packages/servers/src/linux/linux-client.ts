@@ -55,9 +55,7 @@ class PrintedHistory {
       throw new ScenarioError(`${this.#host.name} prints ${line}: expected ${expected}`, undefined);
   }
 
-  /**
-   * Records an event. Like the methods below, it returns a description of the expected input if the event is invalid.
-   */
+  /** Adds a printed event to the history. If the event is invalid, returns a description of what was expected. */
   #read(line: string): string | undefined {
     if (!line.includes('"process"') || !line.includes('"type"')) return undefined;
     const event = parseObject(line);

@@ -14,7 +14,7 @@ export interface LinuxProgramOptions {
   readonly command: string;
   /** Command-line arguments. The program runs in `/data`, so use absolute paths for project files. */
   readonly args?: readonly string[] | ((place: ServerPlace) => readonly string[]);
-  /** Environment variables. The program sees no others, except `PATH`, `TZ`, `LC_ALL` and one for assertions. */
+  /** Environment variables. Nothing else is set except `PATH`, `TZ`, `LC_ALL` and `ANTITHESIS_SDK_LOCAL_OUTPUT`. */
   readonly env?: Environment | ((place: ServerPlace) => Environment);
   /** Files to create in the working directory, `/data`, at the start of a run. Maps relative paths to contents. */
   readonly files?: Readonly<Record<string, string>> | ((place: ServerPlace) => Readonly<Record<string, string>>);
@@ -47,7 +47,7 @@ export function callerOf(callee: Function): Caller {
   return { base: baseDirectoryOf(callee), locate: rememberCaller(callee) };
 }
 
-/** Returns a function that creates the setup lazily. Throws ContractError if a relative `command` doesn't exist. */
+/** Returns a factory for the program's `ServerSetup`. Throws ContractError if a relative `command` doesn't exist. */
 export function describeProgram(
   options: LinuxProgramOptions,
   access: Pick<Launch, 'port' | 'hasStreams'>,
@@ -90,10 +90,7 @@ function launchAt(
   return { ...launch, digest };
 }
 
-/**
- * Replaces the path of a project file with its hash, which is the same in every checkout. Other arguments are returned
- * unchanged.
- */
+/** Returns an argument's cache key: the content hash if it is a project file's path, or else the argument itself. */
 function identify(word: string, base: string): string {
   return isProjectFile(base, word) ? hashOfFile(word) : word;
 }

@@ -33,7 +33,7 @@ export interface LinuxServerOptions extends LinuxProgramOptions, Pick<ProcessOpt
   readonly raftView?: ReadRaftView;
 }
 
-/** The maximum start delay. A test only waits for ports that open within ten seconds. */
+/** The longest that `stagger` may delay a node's start. A test only waits ten seconds for ports to open. */
 const MAX_DELAY_MICROS = 9 * SECOND;
 
 /** Matches an uncaught error in a background thread, which doesn't end the process in Rust, Java or Python. */
@@ -103,7 +103,7 @@ function protocolOf({ agree = {}, stagger, raftView }: LinuxServerOptions): Crea
   };
 }
 
-/** Reports only a warning, because the sole evidence is a log line's wording and the program may recover. */
+/** Warns that a background thread crashed. It isn't a violation, since we only infer it from a log line. */
 function warnOfFailedThread(host: DeviceHost, line: string): void {
   const subject = 'has a thread that ends with an error';
   const seen = `${host.name} prints ${line}`;

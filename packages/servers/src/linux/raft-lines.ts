@@ -3,10 +3,10 @@ import type { RaftView } from '@barksim/authoring/raft';
 import type { DeviceHost } from '@barksim/services/internal';
 import { ScenarioError } from '@barksim/sim-core';
 
-/** See the `raftView` option of `linuxServer`. */
+/** Derives a node's Raft state from a line of its output. See the `raftView` option of `linuxServer`. */
 export type ReadRaftView = (line: string, previous: RaftView | undefined) => RaftView | null | undefined;
 
-/** The pattern isn't anchored, because a logger may add a prefix. */
+/** Matches a line that reports Raft state. It isn't anchored, because a logger may add a prefix. */
 const RAFT_LINE = /(?<![\w/-])barksim-raft (.*)/;
 
 /** Tracks a node's Raft state during one boot. */
@@ -23,7 +23,7 @@ export class RaftLines {
     this.#readView = readView;
   }
 
-  /** Returns whether the line is meant only for barksim. Throws ScenarioError if the line cannot be read. */
+  /** Updates the Raft state from a line of output. Returns true if it was a valid `barksim-raft` line. */
   read(line: string): boolean {
     const json = RAFT_LINE.exec(line)?.[1];
     const view = json === undefined ? this.#map(line) : this.#parse(json);
@@ -34,7 +34,7 @@ export class RaftLines {
     return json !== undefined;
   }
 
-  /** One binary may serve scenarios with and without `raftKit`, so this is only a warning. */
+  /** Warns that nothing checks the printed Raft state. It isn't an error, since other scenarios may check it. */
   #warnOfMissingKit(): void {
     this.#host.report({
       rule: 'process/has-kit',

@@ -12,16 +12,16 @@ export const SDK_ENVIRONMENT: Readonly<Record<string, string>> = { ANTITHESIS_SD
 interface Assertion {
   readonly assert_type: 'always' | 'sometimes' | 'reachability';
   readonly message: string;
-  /** False for a catalog entry, which only declares that the assertion exists. */
+  /** Whether the assertion was evaluated. If false, the line only declares that the assertion exists. */
   readonly hit: boolean;
-  /** False for `Unreachable` and `AlwaysOrUnreachable`. */
+  /** Whether the program is expected to reach the assertion. False for `Unreachable` and `AlwaysOrUnreachable`. */
   readonly must_hit: boolean;
   readonly condition: boolean;
   readonly location?: { readonly file?: string; readonly begin_line?: number } | null;
   readonly details?: unknown;
 }
 
-/** Checks the assertion on a line. Ignores all other lines, such as SDK events and guidance. */
+/** Checks the Antithesis SDK assertion in a line of output. Ignores lines that don't contain one. */
 export function checkAssertion({ name, probe }: Pick<DeviceHost, 'name' | 'probe'>, line: string): void {
   const assertion = readAssertion(line);
   if (assertion === undefined) return;

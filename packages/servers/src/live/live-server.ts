@@ -30,12 +30,9 @@ export interface Tap {
  */
 export type LiveClock = 'wall' | 'virtual';
 
-/**
- * Each clock has its own seed. Images are built on the virtual clock, and reusing their seed would generate duplicate
- * ids.
- */
+/** The server's random seed for each clock mode. They differ, or new random ids would repeat the migration's. */
 const SEEDS: Readonly<Record<LiveClock, number>> = { virtual: 0, wall: 1 };
-/** Node.js timers overflow after 24 days. */
+/** The longest timer delay to use, because Node.js timers overflow after 24 days. */
 const MAX_DELAY_MICROS = 3_600 * SECOND;
 
 export function wallMillis(): number {

@@ -1,4 +1,4 @@
-/** Describes how to start a real server as a `LiveServer`. This is stored in the node's `live` field. */
+/** Describes how to start a node's server outside the simulation. This is stored in the node's `live` field. */
 import path from 'node:path';
 import type { PreparedServer } from '../supervised/launch.ts';
 
@@ -11,7 +11,7 @@ export interface LiveDatabaseSetup {
   /** The user name. Only set for MongoDB, which checks passwords. */
   readonly user?: string | undefined;
   readonly password?: string | undefined;
-  /** Builds the image without the given `sql` or `documents` files, which must be absolute paths. */
+  /** Builds the initial data, skipping the given `sql` or `documents` files, which must be absolute paths. */
   prepare(skippedFiles: readonly string[]): PreparedServer;
 }
 

@@ -5,7 +5,7 @@ import { offerTls } from '../process/postgres-tls.ts';
 
 let context: Promise<SecureContext | undefined> | undefined;
 
-/** Calls `offerTls` with the mail server's self-signed certificate. */
+/** Lets a PostgreSQL client upgrade to TLS. Borrows the self-signed certificate from the `smtp-server` package. */
 export async function offerLiveTls(client: net.Socket, serve: (plain: net.Socket) => void): Promise<void> {
   context ??= import('smtp-server').then(({ SMTPServer }) => new SMTPServer({ logger: false }).secureContext.get('*'));
   offerTls(

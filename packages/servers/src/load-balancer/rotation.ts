@@ -1,9 +1,9 @@
-/** Chooses the instance for each request. */
+/** Chooses a backend instance for each request, round-robin. */
 import { lookup } from 'node:dns/promises';
 import net from 'node:net';
 
 const CONNECT_TIMEOUT_MILLIS = 1_000;
-/** After a failed connection attempt, an instance is tried last for this long. */
+/** How long an instance stays at the back of the rotation after a failed connection attempt. */
 const PENALTY_MILLIS = 1_000;
 
 export class Rotation {

@@ -15,7 +15,7 @@ import type { Workload } from './workloads.ts';
 
 /** How long replicas have to converge after the last fault, as in Maelstrom. */
 export const SETTLING_MICROS: Micros = 10 * SECOND;
-/** Values start high because stories search for them in messages and logs, where small numbers appear by chance. */
+/** The first value that clients write. It is large so that reports can search logs for it without false matches. */
 const FIRST_VALUE = 70_000;
 /** When clients send their first request. Most programs have replied to `init` by then. */
 const START_MICROS: Micros = 50 * MILLISECOND;

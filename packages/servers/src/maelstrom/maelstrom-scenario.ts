@@ -89,8 +89,8 @@ export function maelstromScenario(options: MaelstromOptions): Scenario {
 }
 
 /**
- * Treats every file as part of the project, so that changing the program invalidates its recordings even if it is in
- * `~/go/bin`. This is safe because the user supplies the program again for a replay.
+ * Describes how to launch the program. It is treated as a project file wherever it is installed, so that rebuilding it
+ * invalidates any output recorded in failure files.
  */
 function setupOf(program: LinuxProgramOptions): ServerSetup {
   const caller = { base: process.cwd(), locate: () => undefined };

@@ -7,7 +7,7 @@ import type { Introduce } from './program-node.ts';
 import { ERROR_CODES, type Body } from './protocol.ts';
 
 interface Operation {
-  /** Returns the fields to send and the fields to record in the history. `unique` differs for every request. */
+  /** Generates a request's fields, and the fields to record in the history. `unique` differs for every request. */
   readonly draw?: (random: RandomStream, unique: number, nowMicros: Micros) => [request: Body, recorded: Body];
   /** Describes a valid reply. */
   readonly reply: string;
@@ -19,33 +19,30 @@ interface Operation {
 
 export interface Workload {
   readonly nodeCount: number;
-  /** Default: 1. */
+  /** The number of clients that talk to each node. Default: 1. */
   readonly clientsPerNode?: number;
-  /** Whether a node may reject all requests. If so, its clients try other nodes once the faults have ended. */
+  /** Whether non-leaders may reject all requests. If so, clients try other nodes once the faults have ended. */
   readonly mayHaveLeader?: true;
   /** Whether every request must succeed until the first fault. */
   readonly neverFails?: true;
   /** The operations, keyed by request type. */
   readonly operations: Readonly<Record<string, Operation>>;
-  /** Default: 5 s, as in Maelstrom. */
+  /** How long a client waits for a reply. Default: 5 s, as in Maelstrom. */
   readonly timeoutMicros?: Micros;
   /** How long to send requests and inject faults. Default: 10 s. */
   readonly loadMicros?: Micros;
   readonly introduce?: Introduce;
   readonly checks?: readonly Check[];
-  /**
-   * Checks one last read on each node, for workloads that allow stale reads. A finding's `seen` text is printed after
-   * the node name.
-   */
+  /** For eventually consistent workloads, checks one final read on each node against all the writes. */
   readonly finalRead?: {
     readonly name: string;
     check(result: any, writes: readonly OperationRecord[]): Finding | undefined;
   };
 }
 
-/** The range of values is small, so that compare-and-set often succeeds. */
+/** The largest random value. It is small so that compare-and-set often succeeds. */
 const MAX_VALUE = 4;
-/** The clients move on to a new key after this time, so that open operations do not slow the checker down. */
+/** How often clients switch to a new key, so that timed-out operations don't pile up and slow down the checker. */
 const KEY_MICROS: Micros = 10 * SECOND;
 
 const keyAt = (nowMicros: Micros): number => Math.floor(nowMicros / KEY_MICROS);

@@ -3,7 +3,7 @@ import type { Row } from '@barksim/services/internal';
 import { asText, isDocument, scalarText, type BsonDocument, type BsonValue } from '@barksim/wire/mongo';
 import type { Monitor } from './monitor.ts';
 
-/** Skips views and system collections. Returns the reason as a string if the documents can't be read right now. */
+/** Reads all documents, except from views and system collections. On failure, returns the reason as a string. */
 export function readCollections(monitor: Monitor, database: string): Map<string, BsonDocument[]> | string {
   const listed = monitor.list(database, { listCollections: 1, nameOnly: true, filter: { type: { $ne: 'view' } } });
   if (typeof listed === 'string') return listed;

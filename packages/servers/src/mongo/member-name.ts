@@ -1,6 +1,6 @@
 /**
- * Drivers connect to the members listed by `hello`, regardless of their URL. An image must work for any node name, so
- * it lists a loopback address, which the relay replaces with the node's name.
+ * Rewrites the replica set member's address in MongoDB's `hello` replies, because drivers connect to that address. The
+ * stored one is loopback, so that the same data directory works for any node name.
  */
 import { Framer } from '@barksim/wire';
 import { findMessageEnd, readMessage, replaceReply } from '@barksim/wire/mongo';

@@ -9,7 +9,7 @@ import { parseQuery, type Aggregation } from './shell-query.ts';
 /** Error codes for a shutdown, a step-down, a killed query or a dropped collection. */
 const UNAVAILABLE = new Set([91, 134, 175, 189, 246, 10_107, 11_600, 11_601, 11_602, 13_435, 13_436]);
 
-/** Throws ContractError if a query is invalid. */
+/** Parses each check's MongoDB query. Throws ContractError if one is invalid. */
 export function checkQueriesOf(checks: MongoChecks = {}): Record<string, CheckQuery<Aggregation>> {
   return Object.fromEntries(Object.entries(checks).map(([name, text]) => [name, checkQueryOf(text)]));
 }
@@ -23,8 +23,8 @@ function checkQueryOf(text: string): CheckQuery<Aggregation> {
 
 export class CheckReader {
   /**
-   * Whether clients wait for the journal. If so, checks see a write at the moment it is acknowledged, so a violation is
-   * attributed to the write that caused it.
+   * Whether checks use the `majority` read concern. It follows the clients' write concern, so that checks see a write
+   * when it is acknowledged and can blame the right write for a violation.
    */
   isMajority: boolean;
   /** Whether each collection and field that the checks read has ever existed. Keys look like `the field jobs.due`. */

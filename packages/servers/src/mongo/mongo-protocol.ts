@@ -26,19 +26,19 @@ export interface WatchedMongo extends CheckedServer<Aggregation> {
   readonly isReplicaSet: boolean;
 }
 
-/** How often the monitor polls old transactions, which the server may abort without notice. */
+/** How often barksim asks which transactions are still open, because the server may abort one without notice. */
 const SWEEP_MICROS: Micros = SECOND;
 const OPEN_TRANSACTIONS = [
   { $currentOp: { allUsers: true, idleSessions: true } },
   { $project: { lsid: 1, txnNumber: '$transaction.parameters.txnNumber' } },
 ];
-/** How long the monitor waits for a reply. Long queries take virtual time because they often read the clock. */
+/** How long barksim waits for its own queries. Each clock read advances virtual time, so they aren't instant. */
 const MONITOR_TIMEOUT_MICROS: Micros = 20 * MILLISECOND;
 /** The server's internal databases. */
 const SYSTEM_DATABASES = ['config', 'local'];
 
 export class MongoProtocol implements Protocol {
-  /** A commit may wait for several syncs. */
+  /** The maximum duration of a disk sync. It is short because one commit may wait for several syncs. */
   readonly maxSyncMicros = 4 * MILLISECOND;
   readonly waitsForClient = true;
   readonly headStartMicros = 3 * SECOND;
@@ -67,8 +67,8 @@ export class MongoProtocol implements Protocol {
   }
 
   /**
-   * Timer slack lets the server's many polling threads wake up together. It is disabled during a command, which may
-   * sleep many times.
+   * How late the server's timers may fire, which lets its many polling threads wake up together. It is 0 while a
+   * command is running, because a command may sleep many times and the delays would add up.
    */
   get timerSlackMicros(): Micros {
     return this.isServing() ? 0 : 500 * MILLISECOND;
@@ -162,7 +162,7 @@ export class MongoProtocol implements Protocol {
     return session;
   }
 
-  /** Starts tracking a command and returns its session. `own` is the connection's session. */
+  /** Starts tracking a command. Returns its transaction's session, or `own` (the connection's) if there is none. */
   #begin(command: MongoCommand, own: MongoSession): MongoSession {
     const { role, collection, database, transaction, body } = command;
     if (collection !== '' && !SYSTEM_DATABASES.includes(database)) this.watch.checks.usedDatabases.add(database);

@@ -17,7 +17,7 @@ export const ONE_BATCH = { batchSize: 1_000_000 };
 export interface MonitorOptions {
   /** Advances the server's clock until `isDone` returns true. If omitted, replies must be immediate. */
   readonly waitUntil?: (isDone: () => boolean) => unknown;
-  /** Called with the value of each secret field. */
+  /** Called with the value of each sensitive field, such as a password, so that reports can redact it. */
   readonly onSecret?: (value: string) => void;
 }
 

@@ -1,4 +1,4 @@
-/** The `database/names-exist` rule. It only warns, because a check may look for a field that only a bug writes. */
+/** Warns if a check reads a collection or field that never exists. That may be a typo, or a field only bugs write. */
 import type { EndRule } from '@barksim/authoring/internal';
 import { WARNING_MICROS } from '@barksim/services/internal';
 import { findRelay } from '../relay/real-server.ts';

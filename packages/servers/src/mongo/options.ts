@@ -7,7 +7,7 @@ import { DATABASE_OPTIONS, type DatabaseOptions } from '../images/database-optio
 export type MongoChecks = Readonly<Record<string, string>>;
 
 export interface MongoOptions extends DatabaseOptions {
-  /** The user that clients log in as. It is created in `admin` and `database`. URLs without a user work too. */
+  /** The user that clients log in as. It is created in both `admin` and your database. Logging in is optional. */
   readonly user?: string;
   /** The password for `user`. It must match the one that clients send. */
   readonly password?: string;
@@ -24,7 +24,9 @@ export interface MongoOptions extends DatabaseOptions {
   readonly settings?: Readonly<Record<string, string | number | boolean>>;
   /** Queries that must return no documents after each commit. */
   readonly always?: MongoChecks;
-  /** Queries that must return no documents at the end of a run. Without `duration`, the run waits until they pass. */
+  /**
+   * Queries that must return no documents in the end. A run with no `duration` continues until they pass.
+   */
   readonly eventually?: MongoChecks;
 }
 

@@ -13,10 +13,10 @@ import { launchOf, MONGO } from './launch.ts';
 import type { ImageContent } from './migration-protocol.ts';
 import { withDefaults, type MongoOptions } from './options.ts';
 
-/** Commands whose replies contain the time, an ObjectId and a UUID. */
+/** Commands that test whether the server is deterministic. Their replies contain the time, an ObjectId and a UUID. */
 const SELF_TEST = [{ hello: 1 }, { startSession: 1 }, { sleep: 1, secs: 20, lock: 'none' }, { echo: 'awake' }];
 
-/** Returns the server's setup. Paths in the options are relative to `base`. */
+/** Describes how to build and launch a MongoDB server. Paths in `options` are relative to `base`. */
 export function describeMongo(options: MongoOptions, base: string): ServerSetup {
   const { port, database, replicaSet, user, password, documents = [] } = withDefaults(options);
   const collections = [documents].flat().flatMap((file) => readDocuments(base, file));
@@ -35,7 +35,7 @@ export function describeMongo(options: MongoOptions, base: string): ServerSetup 
   return describeDatabase(recipe, options, base);
 }
 
-/** Runs the self-test and returns an empty image, since the server creates its files on first boot. */
+/** Checks that the server is deterministic and returns an empty data directory, which it fills on first boot. */
 function initialize(installation: Installation): Image {
   const launch = launchOf(installation, { replicaSet: false, settings: { enableTestCommands: true } });
   runSelfTest(launch, new Map(), SELF_TEST.map((command) => encodeMessage({ ...command, $db: 'admin' })).join(''));

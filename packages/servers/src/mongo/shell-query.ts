@@ -71,7 +71,7 @@ function getCollection(aggregate: string): object {
   };
 }
 
-/** Returns a constructor that works with or without `new`. It requires an argument, since queries have no clock. */
+/** Creates a `mongosh` constructor such as `ISODate`. It requires an argument, since the defaults aren't repeatable. */
 function constructorOf(field: string, example: string): (value?: string | number) => BsonDocument {
   return function (value) {
     if (value === undefined) throw new Error(`a value is missing, as in ${example}`);

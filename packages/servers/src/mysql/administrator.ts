@@ -4,7 +4,7 @@ import { ServerError } from '../supervised/server-error.ts';
 import { Monitor } from '../sessions/sql/monitor.ts';
 import { MYSQL_DIALECT } from './dialect.ts';
 
-/** An admin session for use outside a run. Unlike a plain monitor, it can write and it waits for each reply. */
+/** A read-write MySQL admin session for use outside the simulation. Each call blocks until the server replies. */
 export class Administrator {
   readonly #server: LiveServer;
   readonly #monitor: Monitor;

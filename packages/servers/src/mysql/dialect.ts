@@ -20,7 +20,7 @@ const UNDEFINED_OBJECT = ['1046', '1049', '1054', '1146', '1305', '1412'];
 /** Errors caused by the data: too many rows, SIGNAL, overflow and invalid JSON. */
 const DATA_ERRORS = ['1172', '1242', '1644', '1690', '3141'];
 
-/** Overrides the settings meant for clients. MySQL executes the versioned comment, while MariaDB skips it. */
+/** Session settings for barksim's own connection. Only MySQL executes the `!80000` comment; MariaDB skips it. */
 const MONITOR_SETTINGS = `set session transaction isolation level repeatable read, read only;
   set autocommit = 1, lock_wait_timeout = 1, wait_timeout = 31536000 /*!80000 , information_schema_stats_expiry = 0 */`;
 
@@ -55,7 +55,7 @@ export const MYSQL_DIALECT: Dialect<MysqlConversation> = {
   isReady: (monitor) => monitor.ask('do 1') !== undefined,
   refusal: encodeRefusal(1040, 'Too many connections'),
   terminateSession({ connection, pid = 0 }, link, monitor) {
-    // The monitor may still be waiting for an earlier reply.
+    // If barksim's own connection is still busy with an earlier query, just close the client's connection.
     if (monitor.ask(`kill ${pid}`) === undefined) link.close(connection);
   },
   replyTimeoutMicros: 100 * MILLISECOND,

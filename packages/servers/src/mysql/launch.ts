@@ -35,7 +35,7 @@ const FIXED: Settings = {
   innodb_use_native_aio: false,
   // The InnoDB status report is our only up-to-date source of lock waits.
   innodb_status_output_locks: true,
-  // A lock timeout error doesn't say whether the transaction was rolled back.
+  // Keep this off, or we couldn't tell from a lock timeout error whether the transaction was rolled back.
   innodb_rollback_on_timeout: false,
 };
 
@@ -88,7 +88,7 @@ export function fileSettingsOf(installation: Installation): Settings {
   };
 }
 
-/** Narrows the product to MySQL or MariaDB by version, so that errors suggest installing the right one. */
+/** Picks MySQL or MariaDB based on the major version, so that errors suggest installing the right one. */
 export function productOf(version: number | undefined): Product {
   if (version === undefined) return MYSQL;
   const { conda, ...mariaDbPackages } = MYSQL.packages;
@@ -117,7 +117,7 @@ export function checkSettings(settings: Settings = {}): void {
   refuseFixedSettings(settings, [...Object.keys(FIXED), 'port']);
 }
 
-/** Converts settings to arguments. Disables option files, which belong to the machine's own databases. */
+/** Converts settings to command-line arguments. `--no-defaults` keeps this machine's `my.cnf` from being read. */
 export function argumentsOf(settings: Settings): string[] {
   const spell = (value: Settings[string]): string => String(typeof value === 'boolean' ? Number(value) : value);
   return ['--no-defaults', ...Object.entries(settings).map(([name, value]) => `--${name}=${spell(value)}`)];

@@ -20,7 +20,7 @@ await buildImage({
   stopSignal: 'SIGTERM',
 });
 
-/** Clears the passwords of accounts created by the steps, because barksim strips the password from every login. */
+/** Clears the passwords of accounts created by migrations, because barksim strips the password from every login. */
 function clearPasswords(server: LiveServer): void {
   const administrator = new Administrator(server);
   const accounts = "select user, host from user where host <> 'localhost' and authentication_string <> ''";

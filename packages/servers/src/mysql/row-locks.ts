@@ -1,6 +1,6 @@
 /**
  * Extracts lock waits from the output of SHOW ENGINE INNODB STATUS, which lists at most ten locks per transaction. The
- * result is only used in stories and messages.
+ * result is only used to explain failures.
  *
  * We can't query the lock tables instead. MariaDB only refreshes them after 100 ms without a reader, and MySQL needs
  * the performance schema for them, which slows down every boot.

@@ -16,7 +16,7 @@ import { ADMINISTRATOR, DEFAULT_DATABASE, DEFAULT_PORT, type MysqlOptions } from
 
 const SELF_TEST = "select now(6), rand(), uuid(), connection_id(), sleep(20); select concat('aw', 'ake'), sysdate(6)";
 
-/** Returns the server's setup. Paths in the options are relative to `base`. */
+/** Describes how to build and launch a MariaDB or MySQL server. Paths in `options` are relative to `base`. */
 export function describeMysql(options: MysqlOptions, base: string): ServerSetup {
   const { user = 'root', database = DEFAULT_DATABASE } = options;
   const [before, after] = listSqlAroundCommand(base, options);

@@ -38,7 +38,7 @@ export const POSTGRES_DIALECT: Dialect = {
       user: 'postgres',
       database,
       application_name: 'barksim',
-      // The monitor must not block clients, and their timeouts must not apply to it.
+      // barksim's own session must not block clients, and timeouts meant for them must not apply to it.
       default_transaction_read_only: 'on',
       default_transaction_isolation: 'repeatable read',
       lock_timeout: '1ms',
@@ -74,8 +74,8 @@ export const POSTGRES_DIALECT: Dialect = {
 };
 
 /**
- * Moves each sequence to its own range, unless it counts down or would overflow. The commit is asynchronous, so it
- * returns immediately.
+ * Gives each sequence its own range of ids, so that ids from different tables never collide. Skips sequences that count
+ * down or would overflow. The commit is asynchronous, so it takes no virtual time.
  */
 function shiftSequences(monitor: Asker, variant: IdVariant): void {
   monitor.ask(`set transaction read write; set local synchronous_commit = off;

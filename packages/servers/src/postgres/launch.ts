@@ -31,7 +31,7 @@ const FIXED: Settings = {
   ssl: 'off',
 };
 
-/** Settings that refer to real files or are set elsewhere. */
+/** Settings that users can't pass, because they point to files on the host or barksim sets them elsewhere. */
 const FORBIDDEN = ['port', 'data_directory', 'config_file', 'hba_file', 'ident_file', 'external_pid_file', 'io_method'];
 
 /** Defaults that speed up startup and keep the server idle between queries. */
@@ -49,7 +49,7 @@ const DEFAULTS: Settings = {
   log_timezone: 'UTC',
 };
 
-/** TCP keepalive ends the sessions of clients that lost power. Managed databases typically wait minutes. */
+/** The idle time before TCP keepalive probes a client that may have crashed. Managed databases often wait minutes. */
 const DEFAULT_KEEP_ALIVE_SECONDS = 10;
 const LINUX_KEEP_ALIVE_SECONDS = 7_200;
 

@@ -1,4 +1,4 @@
-/** Runs a PostgreSQL group as a primary with hot standbys. They share an image, so no base backup is needed. */
+/** Runs a PostgreSQL primary with hot standbys. All nodes start from the same data, so no base backup is needed. */
 import { digestOf } from '@barksim/processes';
 import {
   isLostMember,
@@ -18,13 +18,13 @@ import { SqlProtocol, type SqlServer } from '../sessions/sql/sql-protocol.ts';
 import type { PostgresOptions } from './options.ts';
 import { describePostgres } from './setup.ts';
 
-/** We use a config file because `alter system` can't override command-line arguments. */
+/** The file for replication settings. They can't be command-line arguments, which `alter system` can't override. */
 const CONFIG = 'replication.conf';
 /** Replication connections aren't tracked, since they carry no statements to report or check. */
 const REPLICATION_SESSION: Session = {};
 /** How often a standby's role is polled. A promotion may finish after the statement that requested it. */
 const ROLE_INTERVAL: Micros = SECOND;
-/** How long barksim waits before promoting a standby, so that the user's own watchdog can act first. */
+/** How long barksim waits before promoting a standby, so that the user's own failover logic can act first. */
 const PROMOTION_DELAY: Micros = 5 * SECOND;
 const LOG_POSITION = "select greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0'";
 
@@ -62,10 +62,7 @@ function conninfoOf(primary: string, port: number): string {
   return `host=${primary} port=${port} user=postgres sslmode=disable gssencmode=disable`;
 }
 
-/**
- * Only the primary may be lost permanently. A standby's clients have nowhere to fail over to, and commits may depend on
- * it.
- */
+/** Lets faults permanently remove only the primary. Losing a standby would strand its clients or block commits. */
 export const REPLICATED_POSTGRES: ReplicatedProgram = {
   listReplaceable: (group, { roster }) => (roster.groups[group]!.length > 1 ? [roster.groups[group]![0]!] : []),
 };
@@ -97,15 +94,12 @@ export class ReplicatedPostgresProtocol extends SqlProtocol {
     return this.#host.place.index > 0 && !this.watch.isPromoted;
   }
 
-  /**
-   * Without timer slack, an idle standby wakes ten times a second, which would exhaust the work budget during a long
-   * wait.
-   */
+  /** How late the server's timers may fire. An idle standby would otherwise wake up ten times a second. */
   get timerSlackMicros(): Micros {
     return this.#isStandby && !this.watch.isServing ? ROLE_INTERVAL : 0;
   }
 
-  /** A standby always counts as serving, because commits on the primary may be waiting for its syncs. */
+  /** Whether a client may be waiting on this node. Always true for a standby, since commits may wait for its syncs. */
   override isServing(): boolean {
     return this.#isStandby || super.isServing();
   }
@@ -128,7 +122,7 @@ export class ReplicatedPostgresProtocol extends SqlProtocol {
     return this.#isStandby && isLostMember(this.#host.stateOf(this.#followed));
   }
 
-  /** Standbys report no tables, because a snapshot merges the whole group's rows and would contain duplicates. */
+  /** Reads the tables on a primary. A standby returns none, or its rows would be counted twice for the group. */
   override readTables(variant: IdVariant): Tables | string {
     return this.#isStandby ? {} : super.readTables(variant);
   }

@@ -29,7 +29,7 @@ const SELF_TEST =
   encodeMessage('Q', 'select now(), random(), gen_random_uuid(), pg_backend_pid(), pg_sleep(20)\0') +
   encodeMessage('Q', "select 'aw' || 'ake', clock_timestamp()\0");
 
-/** Returns the server's setup. Paths in the options are relative to `base`. */
+/** Describes how to build and launch a PostgreSQL server. Paths in `options` are relative to `base`. */
 export function describePostgres(options: PostgresOptions, base: string): ServerSetup {
   const sqlFiles = listSqlAroundCommand(base, options);
   const recipe: ImageRecipe = {

@@ -8,7 +8,7 @@ const MAX_DELAY_MILLIS = 2_000;
 
 export interface PortOptions {
   readonly port: number;
-  /** Default: none. */
+  /** The probabilities of server-side failures, such as stalled or truncated replies. Default: no failures. */
   readonly failures?: ServerFailures;
 }
 
@@ -73,7 +73,7 @@ export class Connection {
     else this.#socket.end();
   }
 
-  /** Resets a closed connection, so that a peer that keeps sending learns that both directions are closed. */
+  /** Resets a connection that we have already half-closed, to tell a peer that keeps sending that nobody is reading. */
   reset(): void {
     const socket = this.#socket;
     if (socket.allowHalfOpen && socket.writableFinished) socket.resetAndDestroy();

@@ -24,7 +24,7 @@ const EMPTY: Image = new Map();
 const SELF_TEST =
   'TIME\r\nSADD set a b c d e f g h\r\nSPOP set 4\r\nSET key 1 EX 25\r\nBLPOP none 20\r\nPTTL key\r\nECHO awake\r\n';
 
-/** Returns the server's setup. A relative `binary` is resolved against `base`. */
+/** Describes how to launch a Redis server. A relative `binary` is resolved against `base`. */
 export function describeRedis(
   choice: InstallationOptions,
   base: string,

@@ -1,4 +1,4 @@
-/** What the relay needs to know about Redis: how to accept any login, read all keys, and run a debugger command. */
+/** Redis-specific hooks that accept any login, read all keys and run debugger commands. */
 import type { Tables } from '@barksim/services/internal';
 import { MILLISECOND } from '@barksim/sim-core';
 import { loggingInAsDefault, ValueSplitter, type RedisValue } from '@barksim/wire';
@@ -37,7 +37,7 @@ export function createProtocol(link: ServerLink): Protocol {
   };
 }
 
-/** Returns the reason as a string if the keys can't be read right now. */
+/** Reads either the expiring or the persistent keys as tables. On failure, returns the reason as a string. */
 function readTables(link: ServerLink, isExpiring: boolean): Tables | string {
   const [reply] = ask(link, `EVAL "${scriptForKeys(isExpiring)}" 0\r\nQUIT`);
   if (reply?.items === undefined) return reply?.text ?? NO_REPLY;
@@ -64,7 +64,7 @@ function ask(link: ServerLink, text: string): RedisValue[] {
   return new ValueSplitter().add(reply);
 }
 
-/** Returns a line for a value, or for each item of a list. */
+/** Formats a Redis reply as lines, with one line per array element. */
 function formatValue({ type, text, items }: RedisValue): string[] {
   if (items !== undefined) return items.length === 0 ? ['(empty)'] : items.flatMap(formatValue);
   if (text === undefined) return ['(nil)'];

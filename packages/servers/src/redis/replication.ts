@@ -73,7 +73,7 @@ export function followRole(protocol: Protocol, link: ServerLink, host: DeviceHos
       mayHaveChanged = false;
       return undefined;
     },
-    // Replicas report no tables, because a snapshot merges the whole group's rows and would contain duplicates.
+    // Replicas return no tables, or their rows would be counted twice for the group.
     readTables: (variant) => (role?.primary === undefined ? protocol.readTables!(variant) : {}),
   };
 }

@@ -37,9 +37,9 @@ const OPTIONS = s.object<SentinelOptions>({
   binary: s.nonBlank('a path'),
 });
 
-/** Redis defaults to 30 seconds and three minutes, which is longer than most runs. */
+/** Shorter timeouts than Sentinel's defaults of 30 seconds and three minutes, which would outlast most runs. */
 const DEFAULT_SETTINGS = { 'down-after-milliseconds': 1_500, 'failover-timeout': 3_000 };
-/** Failure detection must be at least this fast, because the final check only waits two minutes for a failover. */
+/** The largest `down-after-milliseconds` for which a failover fits into the two minutes that a final check waits. */
 const MAX_DOWN_MILLIS = 60_000;
 
 /**
@@ -85,7 +85,7 @@ export function redisSentinel(target: string, options: SentinelOptions = {}): No
   return Object.assign(server, describeReplacements(watched, options));
 }
 
-/** Allows the primary or a Sentinel to be lost permanently, but not a replica, whose clients can't fail over. */
+/** Lets faults permanently remove the primary or a Sentinel, but not a replica, whose clients can't fail over. */
 function describeReplacements(target: Target, { settings }: SentinelOptions): ReplicatedProgram {
   const { quorum = 1, 'down-after-milliseconds': downMillis = 0 } = settings ?? {};
   return {

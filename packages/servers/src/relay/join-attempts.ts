@@ -12,7 +12,7 @@ export class JoinAttempts {
   #last: { readonly socket: number; state: 'connecting' | 'connected' | 'refused' } | undefined = undefined;
   #hasServed = false;
 
-  /** Whether the last connection was refused. If not, the exit's timing is the only sign of a failed join. */
+  /** Whether the server's last outbound connection was refused, which suggests that a peer wasn't up yet. */
   get wasRefused(): boolean {
     return this.#last?.state === 'refused';
   }
@@ -29,14 +29,14 @@ export class JoinAttempts {
     if (this.#last?.socket === socket && this.#last.state === 'connecting') this.#last.state = state;
   }
 
-  /** Call this when the server receives bytes on its main port. */
+  /** Records that the server has received data from a client. */
   noteClient(): void {
     this.#hasServed = true;
   }
 
   /**
-   * Returns whether an exit counts as a failed join rather than a crash. Only call this before any fault or during the
-   * first boot. Note that some programs open their main port before they join.
+   * Returns whether the server exited because it couldn't join its cluster yet, as opposed to crashing. Only call this
+   * before any fault or during the first boot. Some programs listen for clients before they join.
    */
   excuseExit(code: number, hasListened: boolean): boolean {
     if (code === 0 || isSignalCode(code)) return false;

@@ -1,4 +1,4 @@
-/** The server-specific part of a relay. It only sees connections to the main port. */
+/** Hooks that let barksim follow a particular server's wire protocol. They only see the client-facing port. */
 import type { DataSource, DeviceHost } from '@barksim/services/internal';
 import type { Micros } from '@barksim/sim-core';
 import type { ServerLink } from '../supervised/server-link.ts';
@@ -15,13 +15,13 @@ export interface Session {
 }
 
 export interface Protocol extends Partial<DataSource> {
-  /** The maximum duration of a sync. Default: 1 ms. */
+  /** The maximum duration of a simulated `fsync`. Default: 1 ms. */
   readonly maxSyncMicros?: Micros;
   /** The signal that makes the server end its sessions and shut down. Default: SIGTERM. */
   readonly stopSignal?: NodeJS.Signals | undefined;
   /**
-   * Whether the client always speaks first. If so, a connection only reaches the server with its first bytes, so
-   * `waitFor` probes don't create sessions.
+   * Whether the client always speaks first. If so, the server only sees a connection once its first bytes arrive, so
+   * merely probing the port doesn't create a session.
    */
   readonly waitsForClient?: boolean | undefined;
   /**
@@ -36,7 +36,7 @@ export interface Protocol extends Partial<DataSource> {
   readonly timerSlackMicros?: Micros;
   /** Delays the first boot by this long. */
   readonly startDelayMicros?: Micros;
-  /** See `ServerLink.boot`. */
+  /** Whether nodes that boot together see slightly different times, so that time-based random seeds differ. */
   readonly variesBootTime?: boolean;
   /** Whether the server may exit and restart while its peers start, without that counting as a crash. */
   readonly retriesJoin?: boolean;
@@ -48,25 +48,23 @@ export interface Protocol extends Partial<DataSource> {
    * Default: true.
    */
   isReady?(): boolean;
-  /** Whether a client is waiting for a reply. Only then does a slow sync count as a slow commit. Default: true. */
+  /** Whether a client is waiting for a reply. The `slow-commits` fault only counts as effective then. Default: true. */
   isServing?(): boolean;
   /** Starts tracking a connection from the node named `client`. */
   openSession?(client: string): Session;
   /** Ends a client's session. By default, the relay just closes the connection. */
   terminateSession?(connection: number, session?: Session): void;
-  /**
-   * Runs after each input to a ready server, and may use the `ServerLink`. Returns the monotonic time to call it again.
-   */
+  /** Runs after the booted server handles network input or a timer. Returns the monotonic time to call it again. */
   afterInput?(isTick: boolean): Micros | undefined;
   /** Called with each output line. Returns true to keep the line out of the node's log. */
   takesLine?(line: string): boolean;
-  /** Called with each line of output and each line in the report file. See `Launch.showsOutput`. */
+  /** Called with each line that the server prints or writes to `REPORT_FILE`. Requires `Launch.showsOutput`. */
   onLine?(line: string): void;
   /** Runs a debugger query and returns the result as lines. */
   query?(link: ServerLink, text: string): string[];
 }
 
-/** `previous` is the protocol from before the node restarted. `run` is an object shared by all nodes in the run. */
+/** Creates the hooks for one boot. `previous` is from the node's last boot, and `run` identifies the current run. */
 export type CreateProtocol<P extends Protocol = Protocol> = (
   link: ServerLink,
   host: DeviceHost,

@@ -12,14 +12,14 @@ import { Relay } from './relay.ts';
 import { watchMoments } from './server-moments.ts';
 
 export interface Recipe extends Pick<ProcessOptions, 'onError'>, Pick<NodeKind, 'isBlackBox'> {
-  /** Options for the main port. */
+  /** Options for the port that clients connect to. */
   readonly listening: ListenOptions;
-  /** Creates the setup. It is called lazily, so commands that only list scenarios skip it. */
+  /** Describes how to launch the server. It is called lazily, so commands that only list scenarios skip it. */
   readonly describe: () => ServerSetup;
   readonly createProtocol?: CreateProtocol;
-  /** Any options that affect the protocol's behavior. */
+  /** The options that `createProtocol` depends on. Changing them invalidates cached results. */
   readonly protocolOptions?: unknown;
-  /** Whether a string looks like a query for this kind of server. Set it if the protocol has `query`. */
+  /** Whether a string typed in the debugger looks like a query for this server. Required for `Protocol.query`. */
   readonly isQuery?: (text: string) => boolean;
   /** Whether database faults apply to the server. */
   readonly isDatabase?: boolean;
@@ -36,7 +36,7 @@ const UNSUPPORTED_FAULTS = [
 
 type Traits = Pick<Recipe, 'isQuery' | 'isDatabase' | 'isBlackBox'>;
 
-/** Servers with the same traits share one `NodeKind`. */
+/** A cache of `NodeKind` objects, so that servers with equal `Traits` share one. */
 const kinds: { readonly traits: Traits; readonly kind: NodeKind<ProcessState> }[] = [];
 
 export function realServer(recipe: Recipe): NodeProcess {
@@ -66,7 +66,7 @@ export function preparedOnce(setup: ServerSetup): ServerSetup {
   return { ...setup, prepare: () => (prepared ??= setup.prepare()) };
 }
 
-/** Returns the relay for a node's latest boot, or undefined if the node is not a real server. */
+/** Returns the `Relay` that connects a node to its real server, or undefined if the node doesn't run one. */
 export function findRelay(state: ProcessState): Relay | undefined {
   const device = findDevice(state);
   return device instanceof Relay ? device : undefined;

@@ -26,10 +26,10 @@ export const EVENTS_PER_BOOT = 200;
 const EVENTS_PER_SESSION = 20;
 const EVENTS_PER_INPUT = 2;
 
-/** See `Protocol.timerSlackMicros`. */
+/** Timers fire late by at most the time since the last input divided by this. See `Protocol.timerSlackMicros`. */
 const SILENCE_PER_SLACK = 8;
 
-/** How long a server has to bind another address after opening its main port on 127.0.0.1. */
+/** How long a server that only listens on 127.0.0.1 has to bind a public address before we report an error. */
 const NEXT_ADDRESS_MICROS: Micros = 2 * SECOND;
 
 const lastRelays = new WeakMap<SupervisedRecording, Relay>();
@@ -37,7 +37,7 @@ const lastRelays = new WeakMap<SupervisedRecording, Relay>();
 /** A simulated socket, paired with one of the server's connections. */
 interface Socket {
   readonly connection: number;
-  /** Whether the socket was accepted on the main port. */
+  /** Whether the socket was accepted on the client-facing port. */
   readonly isClient: boolean;
   readonly session?: Session | undefined;
 }
@@ -50,7 +50,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   readonly #recording: SupervisedRecording;
   readonly #threads: ThreadFaults;
   readonly #link: ServerLink;
-  /** Whether this is the node's first boot, not counting failed joins. */
+  /** Whether this is the node's first boot, not counting boots in which it exited because its peers weren't up. */
   readonly #isFirstBoot: boolean;
   /** Whether the server listened on the main port during an earlier boot. */
   readonly #hasListenedBefore: boolean;
@@ -61,7 +61,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   readonly #openPorts = new Set<number>();
   readonly #actions: RelayAction[] = [];
   readonly #joins: JoinAttempts;
-  /** Whether this boot ended in a failed join. */
+  /** Whether the server exited because it couldn't join its cluster yet. */
   #hasFailedToJoin = false;
   /** The scheduled boot time, while a delayed start is pending. */
   #bootMicros: Micros | undefined = undefined;
@@ -69,10 +69,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   /** The deadline for a server that listens on 127.0.0.1 to open its main port to other nodes too. */
   #loopbackEndMicros: Micros = Infinity;
   #isReady = false;
-  /**
-   * Whether id generators are being moved to separate ranges. Syncs are instant during this time, so that it finishes
-   * before the first workload step.
-   */
+  /** Whether `shiftIds` is running. Disk syncs are instant meanwhile, so that it ends before the workload starts. */
   #isShiftingIds = false;
   /** Whether the current input has started a sync that `slow-commits` delays. */
   #hasSlowSync = false;
@@ -82,14 +79,14 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   /** How far the server's clocks lag behind the node's during an early boot. See `Protocol.headStartMicros`. */
   #lagMicros: Micros = 0;
   #lastMicros: Micros = -Infinity;
-  /** When the last non-tick input arrived, or when the boot finished. */
+  /** When the last input other than a timer arrived, or when the boot finished. */
   #lastInputMicros: Micros = 0;
   readonly #bootSeed: number;
   readonly #syncRandom: RandomStream;
   /** The next sync's duration. It is kept until a sync uses it, so that check queries don't affect sync times. */
   #nextSyncMicros: Micros | undefined = undefined;
 
-  /** `port` is the main port. */
+  /** `port` is the main port, which clients connect to. */
   constructor(host: DeviceHost, setup: ServerSetup, port: number, createProtocol: CreateProtocol<P>) {
     this.#host = host;
     this.#port = port;
@@ -118,7 +115,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     lastRelays.set(this.#recording, this);
   }
 
-  /** The main port if the server has never listened on it in this run, and undefined otherwise. */
+  /** The configured client port, if the server has never listened on it in this run. */
   get missingPort(): number | undefined {
     const isListening = this.#link.isListening && !this.#hasFailedToJoin;
     return this.#hasListenedBefore || isListening ? undefined : this.#port;
@@ -218,8 +215,8 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   }
 
   /**
-   * Opens new ports. Only the main port waits until the server is ready, since members may need the others to form a
-   * cluster.
+   * Opens a simulated port for each port that the server listens on. The client port stays closed until the server is
+   * ready, but the others open immediately, since members may need them to form a cluster.
    */
   #openNewPorts(): void {
     for (const port of this.#link.ports) {
@@ -416,7 +413,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     return reply;
   }
 
-  /** Sends a request to the server, after all faults have been applied to it. */
+  /** Sends a request to the real server. Thread and disk faults have already been applied to the request. */
   #askServer(request: ServerRequest): ServerReply {
     const reply = this.#recording.exchange(request);
     this.moments.noteRequest(request.monotonicMicros, reply.hasSynced && request.syncMicros);

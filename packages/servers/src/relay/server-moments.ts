@@ -1,4 +1,4 @@
-/** Tracks the real server events that can fire a trigger. They are listed in docs/reference/clusters.md. */
+/** Tracks the server events that can trigger a fault, such as a disk sync. See docs/reference/clusters.md. */
 import { stripVTControlCharacters } from 'node:util';
 import type { ProcessState } from '@barksim/processes';
 import { kindOfLine, type Micros, type Moments } from '@barksim/sim-core';
@@ -7,17 +7,17 @@ const TRAFFIC_MOMENTS = ['server/answers', 'server/sends', 'server/sends-during-
 
 interface Occurrence {
   readonly name: (typeof TRAFFIC_MOMENTS)[number] | 'prints';
-  /** Distinguishes different occurrences of the same trigger event. */
+  /** The message's size bucket or the printed line, used to tell apart events with the same name. */
   readonly detail: string;
 }
 
-/** Records the events that can fire a trigger during one boot of a server. */
+/** Records the events that can trigger a fault during one boot of a server. */
 export class MomentLog {
   readonly occurrences: Occurrence[] = [];
   #syncEndMicros: Micros = -Infinity;
   #isSyncing = false;
 
-  /** Call this for each request, before its outputs. `syncMicros` is the duration of the sync it started, if any. */
+  /** Tracks whether a disk sync is in progress. `syncMicros` is the duration of a sync that starts now, if any. */
   noteRequest(nowMicros: Micros, syncMicros: Micros | undefined): void {
     if (syncMicros !== undefined) {
       this.#syncEndMicros = Math.max(this.#syncEndMicros, nowMicros + syncMicros);
@@ -26,7 +26,7 @@ export class MomentLog {
     this.#isSyncing = nowMicros < this.#syncEndMicros;
   }
 
-  /** Uses size as a proxy for message type, since votes, entries and snapshots rarely match a heartbeat's size. */
+  /** Records an outgoing message. We can't parse it, so its approximate size stands in for its type. */
   noteOutput(isAtMainPort: boolean, { length }: string): void {
     const detail = String(Math.round(4 * Math.log2(length)));
     this.occurrences.push({ name: isAtMainPort ? 'server/answers' : 'server/sends', detail });

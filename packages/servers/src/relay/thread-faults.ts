@@ -10,7 +10,7 @@ import {
 import type { Exchange } from '../supervised/server-link.ts';
 import type { ServerReply, ServerRequest } from '../supervised/supervisor-messages.ts';
 
-/** Shorter stalls are too frequent to show in a story. */
+/** The shortest thread stall that reports mention. Shorter ones are too frequent. */
 const MIN_SHOWN_STALL_MICROS: Micros = 100 * MILLISECOND;
 
 export class ThreadFaults {

@@ -18,10 +18,10 @@ export interface Transaction {
   readonly number: number;
   /** The start time on the server's monotonic clock. */
   readonly startedAtMicros: Micros;
-  /** Whether the transaction spans more than one batch. */
+  /** Whether the client opened the transaction explicitly and kept it open across round trips. */
   isExplicit: boolean;
   hasWrites: boolean;
-  /** Describes the most recently completed batch, if any. */
+  /** Describes the transaction's most recently completed statement, if any. */
   lastFact?: () => StatementFact;
   /** The explicit transactions that committed writes while this one was open. */
   readonly overlapping: SqlSession[];
@@ -44,7 +44,7 @@ export interface BatchEnd {
   readonly hasWrites: boolean;
   /** Set if the batch definitely didn't change what other sessions see, so checks can be skipped. */
   readonly changesNothing?: boolean;
-  /** Whether stories omit the batch because drivers send it automatically. */
+  /** Whether reports hide these statements because they are routine, such as a driver's connection setup. */
   readonly isDetail: boolean;
   describe(): Pick<StatementFact, 'result' | 'returned' | 'accesses'>;
 }
@@ -59,15 +59,15 @@ export interface SessionEvents {
 
 const MAX_OVERLAPPING = 2;
 
-/** Subclasses parse the wire protocol and call `beginBatch`, `endBatch` and `close`. */
+/** Tracks a database client's transactions. Subclasses parse the protocol and call `beginBatch` and `endBatch`. */
 export abstract class ClientSession<Batch extends object = object> {
   /** The name of the client's node. */
   readonly client: string;
   /** Undefined while the session is idle. */
   transaction: Transaction | undefined = undefined;
-  /** The sessions whose locks the current batch waits for. */
+  /** The sessions holding the locks that this session is waiting for. */
   blockers: readonly ClientSession[] = [];
-  /** Batches completed since the last `reportBatches`. A lower rank means that the batch finished earlier. */
+  /** Completed statements that haven't been written to the trace yet. A lower `rank` means an earlier finish. */
   readonly unreported: { readonly rank: number; readonly fact: () => SessionFact; readonly isDetail: boolean }[] = [];
   readonly #host: DeviceHost;
   readonly #events: SessionEvents;
@@ -79,7 +79,7 @@ export abstract class ClientSession<Batch extends object = object> {
     this.#events = events;
   }
 
-  /** The batch that the server is working on. */
+  /** The command or group of statements that the server is currently executing. */
   abstract get running(): Batch | undefined;
 
   abstract asSent(batch: Batch): SentBatch;
@@ -117,7 +117,7 @@ export abstract class ClientSession<Batch extends object = object> {
       report(host, () => ({ type: 'session-lost', session, ...(running && { batch: this.asSent(running) }) }));
   }
 
-  /** Reports that the running batch is now blocked by these sessions. */
+  /** Reports that this session is now waiting for locks held by `blockers`. */
   reportWait(blockers: readonly ClientSession[]): void {
     const { subject: session, running } = this;
     if (running === undefined) return;
@@ -129,7 +129,7 @@ export abstract class ClientSession<Batch extends object = object> {
     }));
   }
 
-  /** Records the start of a batch. Calling it again for the same batch has no effect. */
+  /** Records the start of a command or group of statements. Repeated calls for the same one have no effect. */
   beginBatch(batch: Batch): void {
     if (!this.#arrivalMicros.has(batch)) this.#arrivalMicros.set(batch, this.#host.monotonicMicros());
     this.transaction ??= this.#begin();
@@ -161,7 +161,7 @@ export abstract class ClientSession<Batch extends object = object> {
       tookMicros: tookMicros - (tookMicros % MILLISECOND),
     });
     transaction.lastFact = fact;
-    // Replies arrive in connection order, so rank each batch ahead of any that it unblocked.
+    // Replies are sorted by connection, not by time. Rank them so that a lock's release comes before its waiters.
     const freesLocks = isOver || isFailed;
     const rankAfterWait = freesLocks ? 1 : 2;
     this.unreported.push({ rank: hasWaited ? rankAfterWait : 0, fact, isDetail });
@@ -192,7 +192,7 @@ function describeEnd(fact: SessionFact): TransactionEnd {
   return { text: describeSessionFact(fact), about: aboutSessions([fact.session]) };
 }
 
-/** Describes a commit along with overlapping transactions, so that the story shows both sides of a race. */
+/** Describes a commit along with overlapping transactions, so that the report shows both sides of a race. */
 function describeCommit(session: SqlSession, { overlapping }: Transaction): TransactionEnd {
   const others = overlapping.slice(-MAX_OVERLAPPING);
   const overlap = others.length === 0 ? '' : `; it overlaps with ${others.map(nameSession).join(' and ')}`;

@@ -1,4 +1,4 @@
-/** Holds a database's sessions and checks during one boot. Built-in rules find it in the protocol's `watch` field. */
+/** Tracks a database's client sessions during one boot, and decides when to run the scenario's query checks. */
 import { SECOND, type Micros } from '@barksim/sim-core';
 import type { DeviceHost } from '@barksim/services/internal';
 import type { Protocol } from '../relay/protocol.ts';
@@ -16,7 +16,7 @@ export interface HeldLock {
 }
 
 export class DatabaseWatch<Session extends ClientSession = ClientSession, Query = never> {
-  /** The open sessions. The protocol adds them, and they remove themselves when they close. */
+  /** The open client sessions. Each one removes itself when it closes. */
   readonly sessions = new Set<Session>();
   readonly checks: QueryChecks<Query>;
   locks: readonly HeldLock[] = [];
@@ -35,11 +35,11 @@ export class DatabaseWatch<Session extends ClientSession = ClientSession, Query 
   #transactionCount = 0;
   /** Set if a transaction has ended since the last checks. */
   #describeLastEnd: (() => TransactionEnd) | undefined = undefined;
-  /** The last transaction whose checks got no reply. A later violation is attributed to it. */
+  /** The last transaction after which a check query went unanswered. If the retry fails, this one gets the blame. */
   #describeUncheckedEnd: (() => TransactionEnd) | undefined = undefined;
   #nextCheckMicros: Micros = 0;
 
-  /** `previous` is the protocol from before the node restarted. */
+  /** `previous` holds the sessions from before the node restarted, which are reported as lost. */
   constructor(checks: QueryChecks<Query>, host: DeviceHost, previous: Protocol | undefined) {
     this.checks = checks;
     this.#host = host;
@@ -59,19 +59,19 @@ export class DatabaseWatch<Session extends ClientSession = ClientSession, Query 
     return this.#describeLastEnd !== undefined;
   }
 
-  /** Whether a client is waiting for a batch to finish. */
+  /** Whether any client is waiting for a statement to finish. */
   get isServing(): boolean {
     return [...this.sessions].some(({ running }) => running !== undefined);
   }
 
-  /** Reports completed batches, putting each commit before the statements that waited for its locks. */
+  /** Writes completed statements to the trace, putting each commit before the statements that waited for its locks. */
   reportBatches(): void {
     const sessions = [...this.sessions].filter(({ unreported }) => unreported.length > 0);
     for (const session of sessions.sort((a, b) => a.unreported[0]!.rank - b.unreported[0]!.rank))
       session.reportBatches();
   }
 
-  /** Runs the checks if due, and returns whether they ran. Set `mayHaveCommitted` if a batch may commit midway. */
+  /** Runs the checks if they are due, and returns whether they ran. `mayHaveCommitted` forces them to run. */
   runDueChecks(mayHaveCommitted = false): boolean {
     const describeCause = this.#describeLastEnd;
     const nowMicros = this.#host.monotonicMicros();

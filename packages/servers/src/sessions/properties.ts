@@ -16,7 +16,7 @@ type Groups = Readonly<Record<string, NodeView | readonly NodeView[]>>;
 type FindOpen = (watch: DatabaseWatch, sinceMicros: Micros, nowMicros: Micros) => Open | undefined;
 
 interface Open {
-  /** The part of the finding's title that follows the group name. */
+  /** The problem's title without the leading node group name, such as `has an idle transaction`. */
   readonly subject: string;
   readonly seen: string;
   readonly about?: readonly SessionSubject[];
@@ -44,7 +44,7 @@ const CHECKS_SEE_CLIENTS: Check = checkOf({
   },
 });
 
-/** Adds the built-in rules and the `eventually` checks to a real server whose protocol has a `watch`. */
+/** Adds the built-in database rules and the user's `eventually` queries to a database server's node definition. */
 export function withDatabaseProperties(server: NodeProcess, { always, eventually }: CheckedServer): NodeProcess {
   const checks = Object.entries(eventually).map(([name, query]) => checkOfQuery(name, query));
   if (Object.keys({ ...always, ...eventually }).length > 0) checks.unshift(CHECKS_SEE_CLIENTS);
@@ -52,7 +52,7 @@ export function withDatabaseProperties(server: NodeProcess, { always, eventually
   return Object.assign(server, { endRules: [...DATABASE_RULES, ...server.endRules], checks });
 }
 
-/** Checks an `eventually` query on every server that defines it, since a known bug may swap out the server. */
+/** Creates a check that runs an `eventually` query on every server that defines a query with this name. */
 function checkOfQuery(name: string, { expected, about }: CheckQuery): Check {
   return checkOf({
     name,
@@ -73,7 +73,7 @@ function checkOfQuery(name: string, { expected, about }: CheckQuery): Check {
   });
 }
 
-/** Lists the database servers, except for permanently lost members, whose data no client can see. */
+/** Lists the database servers, except for those that a fault has permanently removed. */
 function listServers(groups: Groups): { node: NodeView; watch: DatabaseWatch }[] {
   const nodes = Object.values(groups).flat();
   return nodes.flatMap((node) => {
@@ -128,7 +128,7 @@ function findOpenTransaction({ sessions }: DatabaseWatch, sinceMicros: Micros, n
   }
   const doing = blockers.length === 0 ? 'is still running' : `is still waiting for a lock held by ${namesOf(blockers)}`;
   const seen = `${name} ${doing} after ${age}: ${session.asSent(running).sql}${effect}`;
-  return { subject: 'has a statement that does not end', seen, about };
+  return { subject: 'has a statement that never finishes', seen, about };
 }
 
 function findHeldLock({ locks }: DatabaseWatch, sinceMicros: Micros, nowMicros: Micros): Open | undefined {

@@ -34,7 +34,7 @@ export type CheckAnswer =
   /** `problem` looks like `fails with error 42601: …`. */
   | { readonly type: ErrorCause; readonly problem: string };
 
-/** `problem` says what is wrong. A check is undecided if its query has not run. */
+/** The result of one check. `isDecided` is false if the query went unanswered or its table doesn't exist yet. */
 interface Outcome {
   readonly problem: string | undefined;
   readonly isDecided: boolean;
@@ -68,8 +68,8 @@ export class QueryChecks<Query> {
   }
 
   /**
-   * Runs all checks, including the `eventually` ones. Their observers can't query the server later, because that would
-   * change the run. `describeCause` describes the transaction that just ended.
+   * Runs all check queries. The `eventually` results are saved for later, because querying the server while judging the
+   * run would change the run. `describeCause` describes the transaction that just ended.
    */
   run(describeCause: (() => TransactionEnd) | undefined): void {
     const { always, eventually } = this.#server;
@@ -85,7 +85,7 @@ export class QueryChecks<Query> {
       this.problemsAtTheEnd.set(name, this.#ask(name, check.query).problem);
   }
 
-  /** Throws ScenarioError if a check cannot see what the clients do. Call this at the end of a run without faults. */
+  /** Throws ScenarioError if a check queries the wrong database or a missing table. Call it after a fault-free run. */
   refuseBlindChecks(): void {
     const { database, locate } = this.#server;
     const [used] = this.usedDatabases;

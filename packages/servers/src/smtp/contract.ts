@@ -6,7 +6,7 @@ export const MAILS_PORT = 8025;
 export const DEFAULT_SMTP_PORT = 587;
 
 export interface SmtpOptions {
-  /** Default: 587. */
+  /** The SMTP port. Default: 587. */
   readonly port?: number;
   /** Whether connections start with TLS. If not, the server offers STARTTLS. Default: true only on port 465. */
   readonly secure?: boolean;

@@ -16,7 +16,7 @@ export interface LiveSmtpSetup {
 
 /**
  * A mail server that accepts any login and any recipient, on port 587 by default. `http://NODE:8025/mails` returns the
- * received emails as JSON, oldest first. It is a stub, so faults affect its connections but it never loses an email.
+ * received emails as JSON, oldest first. Faults affect its connections, but it never crashes or loses an email.
  *
  * @example
  * import { smtpServer } from 'barksim/servers';

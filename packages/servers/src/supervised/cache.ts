@@ -59,7 +59,7 @@ function unusableCache(directory: string, reason: string): ScenarioError {
   return new ScenarioError(`cannot use the cache ${directory} (${reason}): ${remedy}`, undefined);
 }
 
-/** Returns undefined if the file is missing, unreadable or damaged. */
+/** Reads a cache file and verifies its checksum. Returns undefined if it is missing, unreadable or corrupt. */
 function readIntact(file: string): Buffer | undefined {
   try {
     const bytes = fs.readFileSync(file);

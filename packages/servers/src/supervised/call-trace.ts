@@ -5,14 +5,14 @@ import { threadId } from 'node:worker_threads';
 import { ScenarioError } from '@barksim/sim-core';
 import type { ServerRequest } from './supervisor-messages.ts';
 
-/** The supervisor traces to this file in the server's directory, since it may not have access to the trace folder. */
+/** The file in the server's directory where system calls are logged first. BARKSIM_TRACE_CALLS may be off limits. */
 const SOURCE = 'trace';
 const THREAD = `${process.pid}.${threadId}`;
 
 let fileCount = 0;
 
 export class CallTrace {
-  /** The path is relative to the data directory, where the supervisor starts. */
+  /** The arguments that turn on tracing. The path is relative to the server's data directory. */
   readonly supervisorOptions = ['--trace', `../${SOURCE}`];
   readonly #prefix: string;
   #file = '';

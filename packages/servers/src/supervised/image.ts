@@ -7,7 +7,7 @@ import type { Installation } from './installation.ts';
 import { nameOfSupervisor } from './native.ts';
 import { giveToServer, removeTree } from './server-directory.ts';
 
-/** Files and directories by name. */
+/** An in-memory directory tree, which maps each name to a file's contents or a subdirectory. */
 export type Image = ReadonlyMap<string, Uint8Array | Image>;
 
 /** Reads a directory into an image, skipping sockets. */
@@ -23,8 +23,8 @@ export function captureImage(directory: string): Image {
 const FILE_MODE = fs.constants.S_IFREG | 0o600;
 
 /**
- * Makes the directory match the image, without following any symlinks the server left behind. Each file's modification
- * time is set to its index, so that only changed or replaced files need rewriting next time.
+ * Resets a directory to the contents of `image`, without following any symlinks the server left behind. Each file gets
+ * a unique, fixed modification time, so that the next call can skip files that haven't changed.
  */
 export function restoreImage(directory: string, image: Image, files = { count: 0 }): void {
   if (fs.lstatSync(directory, { throwIfNoEntry: false })?.isDirectory() !== true) {
@@ -50,10 +50,10 @@ function restoreFile(file: string, content: Uint8Array, number: number): void {
   fs.utimesSync(file, number, number);
 }
 
-/** Includes V8's serialization version, because older versions can't read newer formats. */
+/** The version of the cached image format. It includes V8's, because older versions can't read newer data. */
 const IMAGE_FORMAT = `2 ${v8.serialize(0)[1]}`;
 
-/** Returns an image's cache file name. It also depends on the supervisor used to build and self-test the image. */
+/** Returns an image's cache file name, which changes with the server binary, `inputs` and barksim's native code. */
 export function nameOfImage(prefix: string, { identity }: Installation, inputs: readonly unknown[] = []): string {
   return `${prefix}-${digestOf(IMAGE_FORMAT, nameOfSupervisor(), identity, inputs)}.image`;
 }

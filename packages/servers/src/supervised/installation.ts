@@ -14,7 +14,7 @@ interface PackageNames {
   readonly conda?: string;
 }
 
-/** How to find a server. */
+/** Describes a server product, such as PostgreSQL, and how to find its executable. */
 export interface Product {
   /** The display name, such as `PostgreSQL`. */
   readonly name: string;
@@ -61,7 +61,7 @@ export function checkInstallationOptions({ name, versions }: Product, { version 
     );
 }
 
-/** Throws ScenarioError if no suitable program is installed. */
+/** Finds a server's executable on this machine. Throws ScenarioError if no suitable version is installed. */
 export function findInstallation(product: Product, options: InstallationOptions): Installation {
   const { name, variable, packages } = product;
   const program = product.programs.join(' or ');

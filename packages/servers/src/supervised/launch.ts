@@ -9,7 +9,7 @@ export type { ServerPlace };
 /** A file where a server can append lines for barksim, separately from its output. */
 export const REPORT_FILE = '/tmp/barksim-reports';
 
-/** The main port for a program that isn't a server. Such a program counts as booted immediately. */
+/** The `port` value for a program that doesn't listen for clients. Such a program counts as booted immediately. */
 export const NO_PORT = 0;
 
 /** The connection number that represents stdin and stdout. */
@@ -23,9 +23,9 @@ export interface Launch {
   readonly env?: Environment;
   /** The main port, on which the server listens for clients. */
   readonly port: number;
-  /** Whether replies include the server's output, which becomes the node's output, and the `REPORT_FILE` lines. */
+  /** Whether to capture the server's output for the node's log, along with any lines written to `REPORT_FILE`. */
   readonly showsOutput?: boolean;
-  /** Whether stdin and stdout use the `STANDARD_STREAMS` connection. If so, only stderr counts as output. */
+  /** Whether stdin and stdout carry messages, as in Maelstrom. If so, only stderr goes to the node's log. */
   readonly hasStreams?: boolean;
   /** The root of the user's repository. Git-ignored files in it are hidden from the program. */
   readonly repository?: string | undefined;
@@ -37,34 +37,31 @@ export interface NodeLaunch {
   readonly env?: Environment;
   /** File contents by relative path. They are written before a run's first boot. */
   readonly files?: Readonly<Record<string, string>>;
-  /** Replaces the other fields when matching a server recording. Set it if they contain machine-specific paths. */
+  /** A machine-independent hash of the other fields. Set it if they contain absolute paths. */
   readonly digest?: string;
 }
 
 export interface PreparedServer {
   readonly launch: Launch;
   readonly image: Image;
-  /** Set if rebuilding the image may produce different contents. */
+  /** A hash of the image. It is set if rebuilding the image may produce different contents. */
   readonly imageDigest?: string;
 }
 
-/** A server as a scenario defines it. */
+/** Describes how to build a real server's initial data and launch it. */
 export interface ServerSetup {
-  /** A digest of the options and files that determine the replies. It doesn't require the server to be installed. */
+  /** A hash of the options and files that affect the server's behavior. The server doesn't have to be installed. */
   readonly digest: string;
   /**
-   * A digest of the files visible to the migration. Undefined if the server isn't installed, so that server recordings
-   * can still be replayed.
+   * A hash of the files that the migration command can read. It is undefined if the server isn't installed, so that
+   * changing those files doesn't prevent replaying the replies recorded in a failure file.
    */
   readonly sources?: string | undefined;
-  /** Any file that the program reads in this folder counts as part of the program. */
+  /** The project folder. Changing a file that the program read from it invalidates the program's recorded replies. */
   readonly project?: string;
   /** Finds the executable and builds the image, unless it is cached. Throws ScenarioError on failure. */
   prepare(): PreparedServer;
-  /**
-   * Returns a node's own launch settings. They may depend on `place`, the options and the project, but not the
-   * installation.
-   */
+  /** Returns a node's own arguments, variables and files. They must not depend on which server build is installed. */
   forNode?(place: ServerPlace): NodeLaunch;
 }
 

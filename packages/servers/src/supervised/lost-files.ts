@@ -1,4 +1,4 @@
-/** Reports temporary files wiped by a restart, to explain data loss in a store that keeps its data there. */
+/** Reports temporary files wiped by a restart, to explain data loss in a server that keeps its data in `/tmp`. */
 import fs from 'node:fs';
 import path from 'node:path';
 import type { DeviceHost } from '@barksim/services/internal';
@@ -7,10 +7,10 @@ import { isSystemError } from './server-error.ts';
 import type { LostFiles } from './supervisor-messages.ts';
 
 const MAX_PATHS = 12;
-/** `native/supervisor/core/machine.c` has the same list. */
+/** The folders that a restart wipes. Keep this in sync with `native/supervisor/core/machine.c`. */
 const TEMPORARY_FOLDERS = ['/tmp', '/var/tmp', '/dev/shm'];
 
-/** Call this before a restart. `givenFiles` is the result of `listDataFiles` before the first boot. */
+/** Lists the temporary files that a restart is about to wipe. `givenFiles` lists the initial files in `/data`. */
 export function findLostFiles(directory: string, givenFiles: readonly string[]): LostFiles | undefined {
   const machine = path.join(directory, 'machine');
   const files = TEMPORARY_FOLDERS.flatMap((folder) => listFiles(machine, folder));
@@ -24,7 +24,7 @@ export function listDataFiles(directory: string): string[] {
   return listFiles(directory, '/data');
 }
 
-/** Only the user knows whether the files matter, so this is at most a warning. */
+/** Logs the files that a restart wiped, and warns if the server hasn't created any files in `/data`. */
 export function reportLostFiles(host: DeviceHost, { paths, hasData }: LostFiles): void {
   const more = paths.length > MAX_PATHS ? ` and ${paths.length - MAX_PATHS} more` : '';
   const shown = paths.slice(0, MAX_PATHS).join(', ') + more;

@@ -1,4 +1,4 @@
-/** The simulated process that fronts a real server. It owns the sockets and passes their bytes to the relay. */
+/** The simulated process that stands in for a real server. It owns the sockets and forwards their data to `Relay`. */
 import type dgram from 'node:dgram';
 import net from 'node:net';
 import { Connection, feedSession, listen, type ListenOptions, type Session } from '../process/listen.ts';
@@ -9,7 +9,7 @@ const relay = Reflect.get(process, Symbol.for('barksim.device')) as (input: Rela
 const settings = readSettings<ListenOptions>();
 const connections = new Map<number, Connection>();
 const udpSockets = new Map<number, dgram.Socket>();
-/** The times of pending ticks. Timers are never cleared, because barksim would then mistake them for timeouts. */
+/** The scheduled server wake-up times. We never clear their timers, or barksim would mistake them for timeouts. */
 const ticks = new Set<number>();
 let acceptedCount = 0;
 

@@ -1,6 +1,6 @@
 /**
- * Finds or compiles the C components in `native/`: the supervisor, and the library that confines migration commands and
- * recorded commands.
+ * Finds or compiles the C components in `native/`: the supervisor, which runs servers deterministically, and the
+ * library that sandboxes the user's commands.
  */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -13,7 +13,7 @@ import { cached } from './cache.ts';
 import { installCommand } from './installation.ts';
 import { withServerDirectory } from './server-directory.ts';
 
-/** The name that `copyLibrary` gives to the library. */
+/** The file name of the sandbox library. */
 export const LIBRARY = 'confine.so';
 
 interface Part {
@@ -21,7 +21,7 @@ interface Part {
   readonly folder: string;
   /** Returns the arguments for each compiler invocation. `units` lists all C files except the vDSO's. */
   listSteps(units: readonly string[], output: string): string[][];
-  /** Whether a shipped file works on this machine. */
+  /** Whether a prebuilt binary works on this machine. */
   isUsable(file: string): boolean;
 }
 
@@ -77,12 +77,12 @@ export function compileSupervisor(options: readonly string[]): Buffer {
   return compile(supervisorWith(options), ownTarget());
 }
 
-/** Returns a name that changes with the sources. */
+/** Returns the supervisor binary's file name, which includes a hash of its C sources. */
 export function nameOfSupervisor(): string {
   return nameOf(SUPERVISOR, process.arch);
 }
 
-/** Copies the library into a server's directory, because the server's user may not be able to read the original. */
+/** Copies the sandbox library into a directory, because the server's user may not be able to read the original. */
 export function copyLibrary(directory: string): void {
   const file = path.join(directory, LIBRARY);
   fs.writeFileSync(file, find(CONFINE));

@@ -23,7 +23,7 @@ export type FileHashes = Readonly<Record<string, string>>;
 
 const MAX_BYTES = 1 << 28;
 
-/** Returns the package's git repository, unless git ignores the package. Also masks the values in its env files. */
+/** Returns the root of the git repository that tracks `base`, if any, and redacts its `.env` values in reports. */
 export function openRepository(base: string): string | undefined {
   const real = fs.realpathSync(base);
   const repository = standingOf(real, real) === 'kept' ? findRepository(real) : undefined;
@@ -62,7 +62,7 @@ export function hasChangedFile(project: string, hashes: FileHashes): boolean {
   );
 }
 
-/** Hashes a path from an untrusted failure file. Zero-size files aren't read, since those in `/proc` may block. */
+/** Hashes a file named in an untrusted failure file. Zero-size files aren't read, since those in `/proc` may block. */
 function hashIfReadable(project: string, file: string): string | undefined {
   try {
     if (!isProjectFile(project, file)) return undefined;
@@ -82,7 +82,7 @@ export function isFile(file: string): boolean {
   return fs.existsSync(file) && fs.statSync(file).isFile();
 }
 
-/** Whether a program finds its interpreter on the PATH. */
+/** Whether a file is a script that starts with `#!/usr/bin/env`, and so finds its interpreter on the PATH. */
 export function isEnvScript(file: string): boolean {
   const start = Buffer.alloc(32);
   ignoringErrors(() => {

@@ -4,10 +4,10 @@ import type { Image } from './image.ts';
 import type { Launch } from './launch.ts';
 import { StandaloneServer } from './standalone-server.ts';
 
-/** The test's virtual duration, which is far longer than it takes in wall-clock time. */
+/** How long the determinism test runs in virtual time. It takes far less wall-clock time. */
 const DURATION_MICROS = 30 * SECOND;
 
-/** Input for one connection. It must request times and random values, sleep for 20 s, and then echo `awake`. */
+/** The bytes that test a server's determinism. They must query times and random values, sleep 20 s and echo `awake`. */
 export type SelfTest = string;
 
 /** Throws ScenarioError unless two runs of the test get the same replies, on virtual time. */

@@ -7,9 +7,9 @@ import { ScenarioError } from '@barksim/sim-core';
 import { isDiskFull, isSystemError, ServerError } from './server-error.ts';
 
 const PREFIX = 'barksim-server-';
-/** With less free space than this, the disk counts as full. A program may have deleted its files before failing. */
+/** The free space below which we blame an error on a full disk. It isn't 0, since a failing program may clean up. */
 const NEARLY_FULL = { bytes: 16 << 20, files: 500 };
-/** The pipe from which the supervisor reads. */
+/** The named pipe that carries barksim's requests to the process that supervises the server. */
 export const REQUESTS = 'requests';
 
 /** Options for `spawn`. If barksim runs as root, servers run as `nobody`, because PostgreSQL refuses to run as root. */

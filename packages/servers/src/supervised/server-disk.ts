@@ -4,7 +4,7 @@ import type { ExternalFiles, ExternalSyncs } from '@barksim/sim-core/internal';
 import type { Exchange } from './server-link.ts';
 import { NO_CLOCK, type ServerReply, type ServerRequest } from './supervisor-messages.ts';
 
-/** Handles the disk for one boot of a node, and any power losses before the next boot. */
+/** Applies simulated disk faults, including power loss, to a real server's files during one boot. */
 export class ServerDisk {
   readonly #exchange: Exchange;
   readonly #probe: RuntimeProbe;

@@ -12,7 +12,7 @@ const SIGNAL_CODES = { first: 129, last: 192 };
 /** The exit code of a program that Linux or its dynamic linker cannot load. */
 const NOT_LOADED_CODE = 127;
 
-/** A harness error that means the server itself isn't working. */
+/** Thrown when a real server can't run properly. It indicates a problem with the setup, not the code under test. */
 export class ServerError extends OutsideError {
   override readonly name = 'ServerError';
   /** The stack trace is omitted, because the calling code isn't the cause. */
@@ -76,6 +76,6 @@ export function quoteLines(lines: readonly string[]): string {
 /** Summarizes a client's bytes for an error message, by keeping the first printable characters. */
 export function summarizeInput(bytes: string): string {
   const text = bytes.replace(/[^ -~]+/g, ' ').trim();
-  // Masking only recognizes a truncated credential if it ends with this ellipsis.
+  // Use this ellipsis character, because secret redaction relies on it to spot a truncated credential.
   return text.length > SHOWN_INPUT_LENGTH ? `${text.slice(0, SHOWN_INPUT_LENGTH)}…` : text;
 }

@@ -27,7 +27,7 @@ export interface LinkOptions {
   readonly exchange: Exchange;
   readonly readClock: () => ServerClock;
   readonly identity: Identity;
-  /** The main port. */
+  /** The main port, which clients connect to. */
   readonly port: number;
   /** Receives stdout. See `Launch.hasStreams`. */
   readonly standardOutput?: Receiver;
@@ -44,7 +44,7 @@ const BOOT_SPREAD_MICROS: Micros = 20 * MILLISECOND;
 const NULL_RECEIVER: Receiver = { onData() {}, onClose() {} };
 
 export class ServerLink {
-  /** The monotonic time at which the server needs a `tick`. */
+  /** The monotonic time at which the server's next timer fires and `tick` must be called, or null if there is none. */
   wakeMicros: Micros | null = null;
   exit: ServerExit | undefined = undefined;
   /** The TCP ports that the server has started listening on. */
@@ -169,9 +169,7 @@ export class ServerLink {
     }
   }
 
-  /**
-   * Adds the time to a request. All requests have the same object shape, so V8 can optimize the code that reads them.
-   */
+  /** Adds the current time to a request. Every field is always present, so that V8 sees a single object shape. */
   #addClock({ operation, connection, argument, bytes }: Order): ServerRequest {
     const { monotonicMicros, wallMicros, syncMicros } = this.#readClock();
     return { operation, connection, argument, bytes, monotonicMicros, wallMicros, syncMicros };

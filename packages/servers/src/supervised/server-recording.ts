@@ -44,19 +44,19 @@ interface RunLog {
   /** All recordings' entries in chronological order. `isPlayed` means that the reply came from a failure file. */
   readonly entries: (Entry & { readonly recording: SupervisedRecording; readonly isPlayed: boolean })[];
   readonly serverRecordings: Set<SupervisedRecording>;
-  /** Set once the run has used a real server. Saved recordings are ignored from then on. */
+  /** Whether the run has talked to a real server. From then on, replies saved in a failure file are ignored. */
   isLive: boolean;
 }
 
 const runLogs = new WeakMap<object, RunLog>();
 
 /**
- * A saved recording could be forged, and a client might copy its replies into new requests. So before a real server
- * receives a request, all earlier replies in the run, on every node, are verified against the real servers.
+ * Sends a node's requests to its real server, or answers them from a failure file. Such a file could be forged, so
+ * before a real server receives a new request, all earlier replies in the run are verified against the real servers.
  */
 export class SupervisedRecording implements ServerRecording {
   readonly #prepare: () => PreparedServer;
-  /** A digest of the setup and the node's own launch settings. */
+  /** A hash of the server's configuration, including this node's own arguments and files. */
   readonly #digest: string;
   readonly #sources: string | undefined;
   readonly #node: string;
@@ -70,7 +70,7 @@ export class SupervisedRecording implements ServerRecording {
   /** The name of the server that produced the replies. */
   #server: string | undefined;
 
-  /** Returns a node's recording, and registers the program's secrets so that reports mask them. */
+  /** Opens the recording of a node's server, and redacts any secrets in its environment variables from reports. */
   static open(probe: RuntimeProbe, setup: ServerSetup, place: ServerPlace): SupervisedRecording {
     return probe.openServerRecording((saved, run) => {
       probe.maskSecrets(setup.forNode?.(place).env ?? {});
@@ -230,7 +230,7 @@ interface ServedEntry extends Entry {
 class Instance {
   readonly name: string;
   readonly server: SupervisedServer;
-  /** The recording whose requests this server has received. */
+  /** The `SupervisedRecording` whose run this server's state currently reflects, if any. */
   owner: SupervisedRecording | undefined = undefined;
   /** The requests and replies since the last reset. */
   entries: ServedEntry[] = [];
@@ -279,7 +279,7 @@ class Instance {
     return new ServerError(`${this.name} is not deterministic: ${problem}${origin}. ${cause}`);
   }
 
-  /** Describes an entry by the most recent input and its time on the node's clock. */
+  /** Describes a request for an error message, by its time and the last data that the server received. */
   #describeRequest(index: number): string {
     const requests = this.entries.slice(0, index + 1).map(({ request }) => request);
     const input = requests.findLast(({ operation }) => operation === 'send' || operation === 'boot');

@@ -9,11 +9,11 @@ import { ServerLink } from './server-link.ts';
 import { SupervisedServer } from './supervised-server.ts';
 import { encodeIdentity, type Identity, type ServerReply, type ServerRequest } from './supervisor-messages.ts';
 
-/** The initial wall-clock time, chosen so that dates in an image precede the start of a run. */
+/** The initial wall-clock time. It is an hour before runs start, so that migrated rows have past timestamps. */
 const START_MICROS = DEFAULT_START_MILLIS * MILLISECOND - HOUR;
 /** The virtual time that a boot or a shutdown may take. */
 const TIMEOUT_MICROS = 120 * SECOND;
-/** The CPU time limit for tools. It is high because, unlike a server, a tool never goes idle. */
+/** The CPU time limit for a setup tool such as `initdb`. It is high because such a tool never goes idle. */
 const TOOL_PROCESSOR_MILLIS = 600_000;
 const IDENTITY: Identity = { name: 'server', addresses: { server: '10.0.0.1' } };
 
@@ -23,12 +23,16 @@ interface StandaloneOptions {
   readonly readWallMicros?: () => number;
 }
 
-/** The methods and the link throw ServerError if the server fails, or ScenarioError if it doesn't start. */
+/**
+ * A real server outside any simulation. Throws ScenarioError if it doesn't start, and ServerError if it fails later.
+ */
 export class StandaloneServer {
   readonly link: ServerLink;
   readonly #server: SupervisedServer;
   readonly #name: string;
-  /** Exits before the first reply count as startup failures, since MySQL listens before checking all its settings. */
+  /**
+   * Whether the server has sent any data. Until then, an exit counts as a startup failure, even if it was listening.
+   */
   #hasReplied = false;
   #nowMicros: Micros = 0;
 
@@ -101,8 +105,8 @@ export class StandaloneServer {
 }
 
 /**
- * Runs a tool that creates a server's files in `/data`, and returns them. The supervisor makes the result
- * deterministic, so runs don't depend on the state of the cache. Throws ScenarioError if the tool fails.
+ * Runs a setup tool such as `initdb`, and returns the files it created in `/data`. The tool runs deterministically, so
+ * rebuilding the cache doesn't change any run. Throws ScenarioError if the tool fails.
  */
 export function runTool(server: Installation, [binary, ...args]: readonly string[], image: Image = new Map()): Image {
   const installation = { ...server, binary: binary! };

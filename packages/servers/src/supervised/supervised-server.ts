@@ -56,7 +56,7 @@ export class SupervisedServer {
   readonly #image: Image;
   readonly #repository: string | undefined;
   readonly #hiddenFiles: ReadonlySet<string>;
-  /** The hidden files that git ignores. */
+  /** The git-ignored files that are hidden from the server. */
   readonly #ignoredFiles: readonly string[];
   readonly #searchesDefaultPath: boolean;
   readonly #showsOutput: boolean;
@@ -210,7 +210,7 @@ export class SupervisedServer {
     return reply;
   }
 
-  /** Records a file that the server accessed, so that changing it invalidates the cached profile. */
+  /** Records a file that the server accessed, so that changing it invalidates cached results. */
   #noteRead({ value, bytes }: SupervisorRecord): void {
     const file = Buffer.from(bytes, 'latin1').toString();
     const repository = this.#repository;
@@ -248,7 +248,7 @@ export class SupervisedServer {
     if (reported !== '') reply.reported = reported;
   }
 
-  /** Reads new report lines. Ignores a symlink, which could point to a file that the server isn't allowed to read. */
+  /** Reads new lines from `REPORT_FILE`. Ignores a symlink, which could point to a file the server may not read. */
   #readReports(hasEnded: boolean): string {
     const file = path.join(this.directory, 'machine', REPORT_FILE);
     if (fs.lstatSync(file, { throwIfNoEntry: false })?.isFile() !== true) return '';
@@ -271,7 +271,7 @@ export class SupervisedServer {
   };
 }
 
-/** Prints a notice about a hidden file. It can't go in the reply, which must be the same in every checkout. */
+/** Tells the user that a file was hidden from the server. This isn't part of the run, since it varies by checkout. */
 function announceHidden(file: string): void {
   const remedy = HIDDEN_SETTINGS.test(file) ? 'set its variables in `env`' : 'add its absolute path to `args` or `env`';
   announcePreparation(`hiding ${file} (not in git: if the program needs it, ${remedy})`);

@@ -2,7 +2,7 @@
 import { HOUR, MINUTE, type Micros, type UnsyncedChange } from '@barksim/sim-core';
 import type { Datagram, Endpoint } from './relay-contract.ts';
 
-/** The order must match `enum operation`. `boot` first kills the server if it is still running. */
+/** The request types, in the order of `enum operation` in protocol.h. `boot` first kills any running server. */
 const OPERATIONS = [
   'boot',
   'kill',
@@ -16,7 +16,7 @@ const OPERATIONS = [
   'lose-power',
   'datagram',
 ] as const;
-/** The order must match `enum record_kind`. */
+/** The types of records in a reply, in the order of `enum record_kind` in protocol.h. */
 const RECORD_KINDS = [
   'data',
   'closed',
@@ -51,7 +51,7 @@ export interface ServerClock {
   readonly monotonicMicros: Micros;
   /** Microseconds since the Unix epoch. */
   readonly wallMicros: number;
-  /** The duration of a sync that starts now. */
+  /** How long an `fsync` takes if it starts now. */
   readonly syncMicros: Micros;
 }
 
@@ -101,9 +101,9 @@ export interface LostFiles {
 export interface ServerReply {
   /** The output, sorted by connection number. */
   readonly outputs: ServerOutput[];
-  /** The monotonic time at which the server needs a `tick`. */
+  /** The monotonic time at which the server's next timer fires, or null if there is none. */
   wakeMicros: Micros | null;
-  /** Set if a sync has started. */
+  /** Set if the server started a disk sync while handling the request. */
   hasSynced?: true;
   /** Set if the input was for a socket that the server had already closed. */
   resets?: true;
@@ -121,16 +121,16 @@ export interface ServerReply {
   refusedCalls?: string[];
   /** New thread stalls, each with the system call that it delays. */
   stalls?: { readonly call: string; readonly micros: Micros }[];
-  /** See `Launch.showsOutput`. */
+  /** New lines of server output. Only set with `Launch.showsOutput`. */
   printed?: string;
   reported?: string;
   lostFiles?: LostFiles;
   exit?: ServerExit;
-  /** The result of `list-unsynced`. */
+  /** The file changes that aren't durable yet. Only set in reply to `list-unsynced`. */
   unsynced?: UnsyncedChange[];
 }
 
-/** One part of a reply. */
+/** One event that the supervisor reports, such as data sent or a port opened. A reply is a series of these. */
 export interface SupervisorRecord {
   readonly kind: (typeof RECORD_KINDS)[number];
   readonly value: number;

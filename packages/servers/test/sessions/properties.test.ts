@@ -33,7 +33,7 @@ it('blames an idle transaction, and names the session that waits for it', async 
   );
 });
 
-it('finds a statement that does not end', async () => {
+it('finds a statement that never finishes', async () => {
   const { violations } = await reportOf(['call work()'], () => 'waits');
   expect(violations[0]!.seen).toMatch(/^in db, app is still running after [^:]+: call work\(\)/);
 });

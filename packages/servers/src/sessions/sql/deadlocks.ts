@@ -1,7 +1,6 @@
 /**
- * The `database/no-deadlock` rule. A correct program may retry the aborted transaction, and a fault may prevent that
- * retry. A deadlock is therefore only a warning, unless a request fails in a fault-free trial of two overlapping
- * requests.
+ * The `database/no-deadlock` rule. A deadlock is normally just a warning, because a correct program may retry the
+ * aborted transaction. It is a violation if one of two concurrent requests fails even though there are no faults.
  */
 import type { DeviceHost } from '@barksim/services/internal';
 import { nameSession, type SqlBatch } from '@barksim/wire';
@@ -22,7 +21,7 @@ export class Deadlocks {
     this.#host = host;
   }
 
-  /** Call this at the end of the aborted batch, while the session still has its transaction. */
+  /** Records that the server aborted a statement to break a deadlock. Call it before the transaction is cleared. */
   noteAbort(session: SqlClientSession, batch: SqlBatch): void {
     const { subject, rivals: others } = session;
     const kind = (batch.statements[batch.results.length] ?? batch.statements.at(-1)!).kind.name;

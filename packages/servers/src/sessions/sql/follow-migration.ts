@@ -4,7 +4,7 @@ import type { MigrationProtocol } from '../../images/migration-protocol.ts';
 import type { Dialect } from './dialect.ts';
 import { adviseOnLogin, describeBatch } from './sql-client-session.ts';
 
-/** `adviseOn` returns advice with a leading space, for errors that have a known fix. */
+/** Watches a migration's connections for SQL errors. `adviseOn` returns any known fix, with a leading space. */
 export function followMigration(
   dialect: Dialect,
   adviseOn: (error: SqlError) => string | undefined,

@@ -20,7 +20,7 @@ export class Monitor implements Asker {
   /** The last query that didn't get an immediate reply. */
   #late: SqlBatch | undefined = undefined;
 
-  /** `onSecret` is called with each value from a secret column. */
+  /** `onSecret` is called with each value from a sensitive column, such as a password, so reports can redact it. */
   constructor(dialect: Dialect, link: ServerLink, database: string, onSecret: (value: string) => void = () => {}) {
     this.#dialect = dialect;
     this.#link = link;
@@ -28,7 +28,7 @@ export class Monitor implements Asker {
     this.#onSecret = onSecret;
   }
 
-  /** A variant that waits for replies, for queries that can't be retried. It may advance the server's clock. */
+  /** Runs queries like `ask`, but waits for the reply, which may advance the server's clock. */
   get blocking(): Asker {
     const { replyTimeoutMicros } = this.#dialect;
     if (replyTimeoutMicros === undefined) return this;

@@ -28,8 +28,8 @@ export interface SqlSessionEvents extends SessionEvents {
 
 export class SqlClientSession extends ClientSession<SqlBatch> implements Session {
   /**
-   * The sessions that this transaction last waited for or, failing that, blocked. We have to remember them because
-   * MySQL may abort a deadlocking statement before it ever waits, and only replies after the rollback.
+   * The sessions that this transaction last had a lock conflict with, for deadlock reports. We save them because MySQL
+   * only reports a deadlock after the rollback, when the conflict is already gone.
    */
   rivals: readonly SqlSession[] = [];
   readonly #dialect: Dialect;
@@ -150,7 +150,7 @@ export function describeBatch(batch: SqlBatch): string {
   return result === '' ? sqlOf(batch) : `${sqlOf(batch)} -> ${result}`;
 }
 
-/** Whether this is housekeeping that drivers send automatically, which stories omit. */
+/** Whether these statements are housekeeping that drivers send automatically. Reports hide them. */
 function isSessionSetup({ statements, results, error }: SqlBatch): boolean {
   if (error !== undefined) return false;
   if (statements.every(({ text }) => readsCatalog(text))) return true;

@@ -98,7 +98,7 @@ export class SqlProtocol implements Protocol {
     watch.reportBatches();
     const areChecksLate = this.#monitor.takeLateReply();
     if (this.#waitMonitor.takeLateReply() || this.#hasNewStatement || watch.hasNewEnd) this.#findBlockers();
-    // A procedure or a list of statements can commit several times. A tick follows each commit's sync.
+    // A procedure or a list of statements can commit before it replies, so check whenever a sync may have ended.
     const hasChecked = watch.runDueChecks(areChecksLate || (isTick && [...watch.sessions].some(mayWait)));
     if (hasChecked && this.#namedLocks.size > 0) this.#findLocks();
     watch.reportBatches();

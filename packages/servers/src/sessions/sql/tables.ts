@@ -1,4 +1,4 @@
-/** Reads all tables in a database for a snapshot. */
+/** Reads all tables in a database, so that its contents can be compared across runs. */
 import type { IdVariant, Tables } from '@barksim/services/internal';
 import { describeSqlError, type SqlBatch } from '@barksim/wire';
 import type { Asker, Dialect } from './dialect.ts';
@@ -6,9 +6,9 @@ import type { Asker, Dialect } from './dialect.ts';
 export const IDS_PER_RANGE = 100_000;
 
 /**
- * Returns the tables, or a string explaining why they can't be read right now. Small ids and their foreign keys are
- * qualified with the table name (`users#7`) to make them unique. If `shiftIds` didn't move a sequence and `variant` is
- * 1, its ids get a second `#`. They then differ between the variants, which marks them as generated.
+ * Returns all tables, or a string explaining why they can't be read right now. Small ids are prefixed with their table
+ * (`users#7`) to make them unique. barksim recognizes generated ids because they differ between two runs (`variant` 0
+ * and 1), so ids that `shiftIds` couldn't change are written as `users##7` in the second run.
  */
 export function readTables(dialect: Dialect, monitor: Asker, variant: IdVariant): Tables | string {
   const listed = resultsOf(monitor.ask(dialect.listTables));
@@ -28,7 +28,7 @@ export function readTables(dialect: Dialect, monitor: Asker, variant: IdVariant)
   );
 }
 
-/** `idColumn` is the column's row in the result of `listIdColumns`, if it has one. */
+/** Prefixes a small id with its table's name. `idColumn` is the column's row from `listIdColumns`, if any. */
 function markId(
   value: string | null,
   idColumn: readonly (string | null)[] | undefined,
