@@ -116,7 +116,7 @@ function bindWaivers(definition: Definition, plan: Plan): void {
   }
 }
 
-/** Looks up the valid names for a disabled rule's subject. Returns undefined if they are only known at runtime. */
+/** Looks up the names that may follow the colon in a `rules.disable` entry. Undefined if only known at runtime. */
 function readSubject(definition: Definition, plan: Plan, rule: Rule, name: string): NamedSubject | undefined {
   const { declared, extension, driver, faultOptions } = definition;
   switch (rule) {

@@ -88,7 +88,7 @@ const BUG = s.object(
 );
 const BUGS = s.either([s.listOf(BUG), s.anObject()], "programs by bug name, such as { 'no-sync': { server } }");
 
-/** Checks are easily mistaken for options. */
+/** Hints for users who pass a check, such as `always`, as a top-level option instead of listing it in `checks`. */
 const CHECK_HINTS = new Map([
   ['always', "it in `checks`, such as checks: [always('no debt', (nodes) => …)]"],
   ['eventually', "it in `checks`, such as checks: [eventually('all paid', (nodes) => …)]"],
@@ -176,7 +176,7 @@ export function checkRunOptions(options: Options, faults: FaultOptions, plan: Pl
   for (const simplify of faults.simplifications ?? []) checkSimplified(simplify(plan, 0), plan);
 }
 
-/** Checks that a simplification returns a plan, so that the mistake doesn't stay hidden until a failure is shrunk. */
+/** Validates the result of a `faults.simplifications` function up front, rather than when a failure is shrunk. */
 function checkSimplified(simpler: Plan | undefined, plan: Plan): void {
   if (simpler === undefined) return;
   const isPlan = Array.isArray(simpler?.faults) && simpler.settings !== undefined;
@@ -188,7 +188,7 @@ function checkSimplified(simpler: Plan | undefined, plan: Plan): void {
   );
 }
 
-/** Drawn faults need some time to start and to end. */
+/** The shortest run that leaves random faults enough time to start and end. */
 const MIN_DURATION: Micros = 200 * MILLISECOND;
 
 /** Throws ContractError if a fixed fault ends so early that its times are probably in the wrong unit. */

@@ -76,7 +76,7 @@ export class Definition {
   #lastCluster: (Pick<Plan, 'settings'> & { nodeCounts: Plan['nodeCounts']; cluster: Cluster }) | undefined;
   /** Caches the checks for the most recent settings, because each run needs them several times. */
   #lastChecks: { readonly settings: unknown; readonly list: CheckList } | undefined;
-  /** The scenario's profile. Undefined until the profiling run has finished. */
+  /** The timeouts and calls measured in the fault-free profiling run. Undefined until that run has finished. */
   learned: Profile | undefined = undefined;
   #found: { readonly extension: ScenarioExtension | undefined } | undefined;
   #checkedSample: Sample | undefined;
@@ -101,7 +101,7 @@ export class Definition {
     if (!isLazy) this.sample();
   }
 
-  /** The extension that the scenario's programs provide, if any. */
+  /** The extra options, rules and fault kinds that programs such as `nodeProcess()` add to the scenario, if any. */
   get extension(): ScenarioExtension | undefined {
     return (this.#found ??= { extension: this.#extend() }).extension;
   }

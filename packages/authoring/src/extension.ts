@@ -72,7 +72,7 @@ export interface NamedSubject {
   /** The kind of thing that the name refers to, such as `group`. */
   readonly sort: string;
   readonly name: string;
-  /** The scenario's valid names for that kind of thing. */
+  /** All the values that `name` may have in this scenario. */
   readonly known: readonly string[];
 }
 
@@ -82,7 +82,7 @@ export interface Driver extends DriverNode {
   readonly startMicros: Micros;
   /** Draws the workload and sets the time at which the faults end. */
   addWork(plan: Plan, streams: RandomStreams, hasFaults: boolean): Plan;
-  /** Adds work that is timed relative to the drawn faults. */
+  /** Adds workload steps whose timing depends on the plan's faults. */
   addWorkForFaults(plan: Plan): Plan;
   /** Draws the workload for the profiling run, when there is no profile yet. */
   addProfilingWork(plan: Plan, streams: RandomStreams): Plan;

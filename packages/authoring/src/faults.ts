@@ -128,7 +128,7 @@ export class FaultPlan implements AllowedFaults {
   readonly #limits: FaultLimits;
   readonly #timeouts: readonly Micros[] | undefined;
 
-  /** Throws ContractError if the options conflict. `kitDefaults` replaces the common faults. */
+  /** Throws ContractError if the options conflict. `kitDefaults`, if given, lists the kinds that `common` means. */
   constructor(
     options: FaultOptions,
     kitDefaults: readonly FaultKind[] | undefined,
@@ -163,7 +163,7 @@ export class FaultPlan implements AllowedFaults {
     return this.#extension()?.steering;
   }
 
-  /** Whether `atMost` limits the number of impaired servers. */
+  /** Whether `atMost` limits how many servers may be down, paused or cut off at the same time. */
   get limitsImpairment(): boolean {
     return this.#limits.impaired !== undefined;
   }
@@ -207,7 +207,7 @@ export class FaultPlan implements AllowedFaults {
         );
   }
 
-  /** The smallest number of servers for which the limits still leave a majority unaffected. */
+  /** The smallest cluster in which a majority stays healthy under the `atMost` limits. At least 3. */
   get minServers(): number {
     const { damaged = 0, impaired = 0 } = this.#limits;
     return Math.max(3, 2 * Math.max(damaged, impaired) + 1);
@@ -239,7 +239,7 @@ export class FaultPlan implements AllowedFaults {
     return this.#isNamed(kind) || this.fixed.some((fault) => fault.kind === kind);
   }
 
-  /** Whether a kit may draw this kind. Kits can go beyond the defaults, as they know what their protocol survives. */
+  /** Whether a protocol kit such as `raftKit` may inject this kind. With `common`, only `except` restricts it. */
   allowsInKit(kind: FaultKind): boolean {
     return !this.#except.includes(kind) && (this.isDefault || (this.#named?.includes(kind) ?? true));
   }

@@ -124,9 +124,7 @@ type ViewOf<G> = G extends readonly [number, infer P]
     ? readonly NodeView<StateOf<P>>[]
     : NodeView<StateOf<G>>;
 
-/**
- * The nodes by group, as checks see them. Each group is a list, or a single node if it was declared as a bare program.
- */
+/** The nodes by group, as checks see them. Each group is a list, or a single node if declared as a bare program. */
 export type ViewsOf<G extends Groups> = { readonly [Name in keyof G]: ViewOf<G[Name]> };
 
 /** Programs by group name. */
@@ -138,7 +136,7 @@ export type NodeCounts = Readonly<Record<string, number>>;
 /** Returns the cluster for a run. */
 export type ClusterFor = (plan: Pick<Plan, 'settings' | 'nodeCounts'>) => Cluster;
 
-/** A node that a scenario's extension adds to drive the other nodes. */
+/** An extra node that runs the scenario's workload against the other nodes. */
 export interface DriverNode {
   readonly group: string;
   readonly program: PlacedProgram;
@@ -149,11 +147,11 @@ interface ClusterChanges {
   readonly counts?: NodeCounts | undefined;
   /** Whether the groups depend on the run's settings, in which case they may be empty. */
   readonly isDrawn?: boolean;
-  /** A kit that supplies one group's epoch, narrator and moments. */
+  /** Protocol support for one of the groups, such as `raftKit`. */
   readonly kit?: Kit | undefined;
-  /** A driver to add as the last node. */
+  /** The node that runs the workload, if any. It is added last. */
   readonly driver?: DriverNode | undefined;
-  /** See `DeclaredNames.groupGuard`. */
+  /** The prototype of the `nodes` object passed to checks. It throws when an unknown group is read. */
   readonly groupGuard?: object;
 }
 
@@ -300,7 +298,7 @@ export class Cluster {
     return (groups.length > 0 ? groups : this.#groups).map(({ ids }) => ids);
   }
 
-  /** Whether all servers are black boxes. See `NodeKind.isBlackBox`. */
+  /** Whether all servers are programs whose internals barksim can't observe. See `NodeKind.isBlackBox`. */
   get hasOnlyBlackBoxes(): boolean {
     const servers = this.serversByGroup(undefined).flat();
     return servers.every((id) => this.nodeKinds[id]!.isBlackBox === true);
@@ -323,7 +321,7 @@ export class Cluster {
       .map(({ ids, details }) => ({ nodes: ids, versions: Object.keys(details.versions ?? {}) }));
   }
 
-  /** The group names allowed in `faults.on`, which is all of them except the driver's. */
+  /** The group names allowed in `faults.on`: all except the group that barksim adds to run the workload. */
   get faultableGroups(): string[] {
     return this.#ownGroups.map(({ name }) => name);
   }
@@ -418,7 +416,7 @@ function checkDetails({ program, details }: DetailedGroup, name: string): void {
     );
 }
 
-/** Adds the kit's epoch, narrator and moments to a group. The group's own details take precedence. */
+/** Applies a protocol kit's defaults to a group. Options set with `group()` take precedence. */
 function withKit(placed: PlacedGroup, kit: Kit): PlacedGroup {
   const { program, details, ids } = placed;
   const kitNarrator = kit.narrate(ids, isPlaced(program) ? program.narrator : undefined);
@@ -426,7 +424,7 @@ function withKit(placed: PlacedGroup, kit: Kit): PlacedGroup {
   return { ...placed, details: { epoch: kit.epoch, ...details, narrator }, moments: kit.moments };
 }
 
-/** Adds the driver's group. Throws ContractError if its name is already taken. */
+/** Adds a group for the node that runs the workload. Throws ContractError if its name is already taken. */
 function withDriver(groups: Groups, { group: name, program }: DriverNode): Groups {
   if (!Object.hasOwn(groups, name)) return { ...groups, [name]: program };
   throw new ContractError(`the group name '${name}' is reserved for a node that barksim adds: rename the group`);

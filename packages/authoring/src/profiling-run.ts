@@ -25,15 +25,13 @@ export const PROFILING_SEED = 'timeouts';
 const DEFAULT_TIMEOUT: Micros = 100 * MILLISECOND;
 /** A timeout is attributed to a call if it is set within this time before or after the call. */
 const NEAR_MICROS: Micros = 10 * MILLISECOND;
-/** A message route counts as busy once a message chain reaches this many hops, since it may be longer in other runs. */
+/** A chain of this many messages, each caused by the last, marks a message type as looping by design. */
 const BUSY_HOPS = 100;
 
 /** All the timers that share a call site or a timer type. */
 interface TimerUse {
   readonly delays: Micros[];
-  /**
-   * Whether the program ever reset or canceled one of these timers. This distinguishes timeouts from periodic timers.
-   */
+  /** Whether the program ever reset or canceled such a timer, which suggests a timeout rather than a periodic timer. */
   isTimeout: boolean;
 }
 
@@ -228,7 +226,7 @@ class ActivityRecorder {
   }
 }
 
-/** Limits how far we look in each direction, because a burst of calls puts many entries close together. */
+/** How many calls and timers on either side of a call are searched for that call's timeout. */
 const MAX_NEIGHBORS = 8;
 
 function neighborsOf(moments: readonly Moment[], at: number): Moment[] {

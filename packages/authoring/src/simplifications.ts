@@ -11,7 +11,7 @@ export type SettingsChange<Settings> = (
 ) => Settings | undefined;
 
 /**
- * Turns each settings change into a simplification.
+ * Turns functions that simplify a run's settings into entries for `faults.simplifications`.
  *
  * @example
  * import { simplifySettings } from 'barksim/protocols';
@@ -63,8 +63,8 @@ export function fewerNodes(clusterFor: ClusterFor, minServers: number): Simplifi
 }
 
 /**
- * Returns a simplification that trims the fault period to the end of the last fault. It only applies to failures after
- * that period, where interventions have no effect.
+ * Returns a shrinking step that ends the fault period with the last fault. It only applies to runs that fail after that
+ * period.
  */
 export function endFaultsEarlier(faultsEndOf: (plan: Plan) => Micros | null): Simplification {
   return (plan, failedAtMicros) => {

@@ -113,7 +113,7 @@ const HEADER = `$0: test distributed systems under faults, and replay every fail
 
 Usage: $0 <command> [options]`;
 
-/** yargs cannot group commands, but it aligns the columns of an epilogue. */
+/** The command list for `--help`. It goes in the epilogue, because yargs can't group commands under headings. */
 const COMMAND_TABLE = Object.entries(GROUPS)
   .flatMap(([heading, entries]) => [
     `${heading}:`,
@@ -133,7 +133,7 @@ export interface CommandLine {
   readonly args: readonly string[];
   readonly project: Project;
   readonly terminal: Terminal;
-  /** For tests, which run many commands in one process. See `CommandContext`. */
+  /** Whether `fuzz` defaults to this thread instead of workers. Speeds up tests that run many commands. */
   readonly prefersThisThread?: boolean;
 }
 

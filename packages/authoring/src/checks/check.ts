@@ -36,9 +36,9 @@ export type Locate = () => string | undefined;
 export interface Checker {
   /** The properties that the check can report, if they are known in advance. */
   readonly propertyNames?: readonly string[];
-  /** The name under which the check is counted, if it differs from the property name. */
+  /** The name used when counting how often the check ran. Default: the property name. */
   readonly countedAs?: string | undefined;
-  /** Returns a copy of the check that is counted under another name. Only single-property checks support this. */
+  /** Returns a copy of the check with a different `countedAs`. Only single-property checks support this. */
   readonly countAs?: (name: string) => Checker;
   /** The properties whose violation is user-visible harm, such as data loss. Default: none. */
   readonly harms?: Harms;
@@ -58,7 +58,7 @@ export interface Checker {
   readonly deadline?: (run: CheckedRun, observerOf: (view: WorldView) => Observer | undefined) => Deadline;
   /** Options for the liveness phase that this check adds to the end of some runs. */
   readonly phase?: LivenessOptions;
-  /** Provides roles, faults and a narrator for a group. */
+  /** Protocol-specific support that comes with the check, such as Raft's `leader` role and election faults. */
   readonly kit?: Kit;
 }
 
@@ -80,7 +80,7 @@ export interface CheckedRun {
   readonly gracePeriod: GracePeriod;
   /** False if some faults never end. */
   readonly faultsEnd: boolean;
-  /** Wraps a property to detect when it reads an exposed value by a misspelled name. */
+  /** Wraps a property to detect misspelled names in its condition, such as `state.exposed.ordres`. */
   readonly watch: (property: Property) => Property;
 }
 
@@ -112,7 +112,7 @@ export class CheckList {
     return this.checkers.flatMap(({ propertyNames = [] }) => propertyNames);
   }
 
-  /** The names under which the checks are counted. */
+  /** The names used when counting how often each check ran. */
   get countedNames(): string[] {
     return this.checkers.flatMap(({ countedAs, propertyNames = [] }) => countedAs ?? propertyNames);
   }

@@ -23,7 +23,7 @@ export interface EndRule {
 export interface RuleFacts extends RunFacts, Pick<Roster, 'groups'>, Pick<CheckedRun, 'plan' | 'faultsEnd'> {
   /** How long the system has to recover. */
   readonly limitMicros: Micros;
-  /** Whether the scenario set that limit with `recoversWithin`. */
+  /** Whether `limitMicros` comes from the scenario's `recoversWithin` option rather than from a default. */
   readonly isLimitSet: boolean;
 }
 

@@ -24,7 +24,7 @@ export class ExposedValues {
     this.#locate = locate;
   }
 
-  /** Wraps a property to record which exposed values it reads. */
+  /** Wraps a property to record which fields of `state.exposed` it reads. */
   watch(property: Property): Property {
     return {
       ...property,

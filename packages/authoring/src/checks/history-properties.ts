@@ -308,7 +308,7 @@ function withNames(operations: readonly Operation[], history: History, view: Wor
   });
 }
 
-/** Locates a violation at the last witness operation to return, which is when the violation became certain. */
+/** Locates a violation at the last response among the conflicting operations, which is when it became certain. */
 function lastReturned(history: History, witness: readonly Pick<Operation, 'id' | 'returnedOrder'>[]): Partial<Finding> {
   const last = witness
     .filter((operation) => !isPending(operation))

@@ -31,13 +31,11 @@ export interface Kit {
   readonly triggerMoments: Pick<TriggerOptions, 'moments' | 'progress'>;
   /** Returns how long a node waits before it considers a peer dead. */
   timeoutOf(cluster: Pick<KitCluster, 'timeouts' | 'endMicros'>): Micros;
-  /** Whether the protocol stays safe under this kind of fault. Only called for kinds that triggers and rounds use. */
+  /** Whether the protocol is designed to stay safe under this kind of fault. */
   survives(kind: FaultKind): boolean;
   /** The fault kinds to use if the scenario doesn't list any. */
   readonly defaultFaults?: readonly FaultKind[];
-  /**
-   * Returns the scripted fault combinations. A run skips any that need a fault kind that the scenario doesn't allow.
-   */
+  /** Returns the protocol's scripted fault sequences. A run skips any that need a disallowed fault kind. */
   listSituations(cluster: KitCluster): readonly Situation<undefined>[];
 }
 
@@ -48,11 +46,11 @@ export interface KitCluster {
   readonly clients: readonly NodeId[];
   /** All faults end by this time. */
   readonly endMicros: Micros;
-  /** Whether the servers are processes. */
+  /** Whether the servers are Node.js or Linux processes rather than state machines. */
   readonly hasProcesses: boolean;
-  /** Whether servers may stay down permanently. Other checks, or a driver, may need all of them to come back. */
+  /** Whether servers may stay down permanently. False if other checks or a workload might need them all. */
   readonly mayLoseServers: boolean;
-  /** The nodes' timeouts. */
+  /** The timeouts that the nodes use, taken from `faults.timeouts` or measured in a fault-free run. */
   readonly timeouts: readonly Micros[];
 }
 
@@ -66,7 +64,7 @@ export interface KitRun {
   readonly isExplored: boolean;
   /** Whether the nodes are processes, which send raw bytes and may handle a message many events after it arrives. */
   readonly hasProcesses: boolean;
-  /** Whether states are read from the nodes' output. If so, a view may be out of date, and states may be skipped. */
+  /** Whether node states are parsed from log output, in which case they may be stale or skip intermediate states. */
   readonly viewsLag: boolean;
 }
 

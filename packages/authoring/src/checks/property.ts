@@ -26,7 +26,7 @@ export interface Moment {
 /** A condition that must hold. */
 export interface Property {
   readonly name: string;
-  /** The name under which the check is counted. Default: `name`. */
+  /** The name used when counting how often the check ran. Default: `name`. */
   readonly countedAs?: string;
   /** Describes the property in reports. Default: `name`. */
   readonly expected?: string;
@@ -53,19 +53,19 @@ export interface Property {
 
 /** The built-in rules that apply to a run. */
 export interface RunRules {
-  /** Whether the rule applies to the subject, such as a group. */
+  /** Whether a built-in rule is enabled. Pass `subject`, such as a group name, to check for a narrower exemption. */
   readonly isOn: (rule: Rule, subject?: string) => boolean;
   /** False for the `no-faults` seed, unless its plan contains faults anyway. */
   readonly hasDrawnFaults: boolean;
   /** The `startDate` option, in milliseconds since 1970. */
   readonly startDateMillis?: number | undefined;
-  /** The kit's group, if there is a kit. The protocol is expected to retry requests within this group. */
+  /** The group checked by a protocol kit such as `raftKit`, if any. Its nodes are expected to retry requests. */
   readonly kitGroup?: string | undefined;
   /** The `localhost` option. It may mention nodes that don't exist in this run. */
   readonly localhost?: Readonly<Record<number, string>> | undefined;
 }
 
-/** Facts about the scenario that properties need. */
+/** A run's programs, timing and enabled rules, which are passed to each property's check. */
 export interface RunFacts extends RunRules {
   /** Each group's program. */
   readonly programs: Readonly<Record<string, object>>;

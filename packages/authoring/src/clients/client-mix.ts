@@ -2,10 +2,10 @@
 import type { Micros, NodeId, NodeSpec, Plan, RandomStream } from '@barksim/sim-core';
 import type { ClientRun } from './client-program.ts';
 
-/** Probability that a run without triggers or rounds uses a random mix. */
+/** Probability of randomizing the clients' read ratio and burst length in a run that has only timed faults. */
 const MIX_PPM = 250_000;
 
-/** Runs with triggers or rounds look for data loss, so they always use a random mix, usually append-only. */
+/** Picks the clients' read ratio and burst length. With `hasTriggers`, it favors appends, which expose data loss. */
 export function drawClientMix(random: RandomStream, hasTriggers: boolean): Pick<Plan, 'clientMix'> {
   if (!hasTriggers && !random.chance(MIX_PPM)) return {};
   const onlyAppends = random.chance(hasTriggers ? 700_000 : 400_000);
@@ -14,7 +14,7 @@ export function drawClientMix(random: RandomStream, hasTriggers: boolean): Pick<
   return { clientMix: { readPpm, burstLength: random.pick([1, 1, 4, 12]), onlyAppends } };
 }
 
-/** Passes the mix and the faults' end time (null if they never end) to the ready-made clients. */
+/** Passes the plan's `clientMix` and the faults' end time (null for never) to each `createClient` node. */
 export function withClientOptions(
   nodes: readonly NodeSpec[],
   readyMadeClients: readonly NodeId[],

@@ -80,9 +80,9 @@ export interface ClientState {
   last: LastOperation | null;
   /** The client's options for this run. Null in an exhaustive search. */
   readonly run: ClientRun | null;
-  /** The `readBack` reads that are still outstanding. Null once they are all done. */
+  /** The reads that the client still has to send to verify its writes after the faults. Null once all are done. */
   unread: Record<string, ClientRequest> | null;
-  /** The current operation's key in `unread`, or null if it isn't a read-back. */
+  /** The current operation's key in `unread`, or null if it is an ordinary operation. */
   reading: string | null;
 }
 
@@ -107,7 +107,7 @@ const DEFAULT_TIMEOUT: Micros = 50 * MILLISECOND;
 const DEFAULT_ATTEMPTS = 10;
 /** Probability that a client takes a long pause (up to a second), in parts per million. */
 const PAUSE_PPM = 20_000;
-/** The maximum normal think time. After a burst, it is multiplied by the mean burst length. */
+/** The usual maximum delay between operations. The delay between bursts is scaled by the mean burst length. */
 const THINK_MILLIS = 20;
 
 const readyMadeStarts = new WeakSet<object>();
@@ -235,7 +235,7 @@ function haveFaultsEnded(run: ClientRun | null, { clock }: Node): boolean {
   return endMicros !== null && clock.monotonic() >= endMicros;
 }
 
-/** Returns the key of the next read-back, or null if the faults haven't ended or nothing is left to read. */
+/** Returns the next key to verify from `unread`, or null if the faults haven't ended or nothing is left to read. */
 function findUnread({ unread, run }: ClientState, node: Node): string | null {
   return unread !== null && haveFaultsEnded(run, node) ? (Object.keys(unread)[0] ?? null) : null;
 }

@@ -1,4 +1,4 @@
-/** Assembles a seed's plan from its settings, the driver's work, and the faults that `random-faults` picks. */
+/** Assembles a seed's plan from its settings, its workload, and the faults that `random-faults` picks. */
 import { ContractError, SECOND, type DrawPurpose, type Micros, type Plan, type RandomStreams } from '@barksim/sim-core';
 import { areProcesses, serversOf } from '../checks/kit.ts';
 import { drawsPhase, withPhase } from '../checks/liveness.ts';
@@ -66,7 +66,7 @@ function usualBehavior(definition: Definition): Partial<Plan> {
   return { ...definition.extension?.usualBehavior(), busyRoutes: definition.profile.busyRoutes };
 }
 
-/** Describes the run to `drawRunFaults`, and returns the faults, triggers and rounds that it picks. */
+/** Picks the run's random faults from the kinds that `faults.kinds` allows. */
 function drawKinds(
   definition: Definition,
   plan: Plan,
@@ -104,7 +104,7 @@ function withWork(definition: Definition, plan: Plan, streams: RandomStreams, ha
   return definition.driver?.addWork(plan, streams, hasFaults) ?? plan;
 }
 
-/** Returns the kit's settings for drawing faults, or undefined if the scenario has no kit. */
+/** Returns the fault settings supplied by a protocol kit such as `raftKit`, or undefined if there is no kit. */
 function describeProtocol(definition: Definition, plan: Plan, targets: FaultTargets): KnownProtocol | undefined {
   const { faults, profile } = definition;
   const { kit, checkers } = definition.checksFor(plan.settings);

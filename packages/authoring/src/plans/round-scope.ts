@@ -12,7 +12,7 @@ type Limits = Pick<RoundScope, 'nodes' | 'kinds' | 'timeoutMicros'>;
 
 /** How many seeds are sampled to find out which fault kinds a custom `draw` returns. */
 const SAMPLE_SEEDS = 30;
-/** A scenario with a custom `draw` has no profile, so its fault period is assumed to span this many timeouts. */
+/** With a custom `draw`, timeouts aren't measured. We estimate one by dividing the fault period by this number. */
 const ASSUMED_TIMEOUTS = 20;
 
 const samples = new WeakMap<Definition, readonly DrawnRun<unknown>[]>();

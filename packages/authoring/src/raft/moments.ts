@@ -1,10 +1,10 @@
-/** Defines Raft's moments: the state changes at which a fault is most likely to expose a bug. */
+/** Detects the Raft state changes at which a fault is most likely to expose a bug. */
 import { watchChanges, type Moments, type MomentWatcher } from '@barksim/sim-core';
 import type { TriggerOptions } from '../random-faults/draw-triggers.ts';
 import { lastIndexOf } from './narration/words.ts';
 import type { RaftView } from './views.ts';
 
-/** For each moment, a function that creates a watcher for one node's views. */
+/** Factories for the functions that detect each kind of state change on one node, such as winning an election. */
 const WATCHERS: Readonly<Record<string, () => (view: RaftView) => unknown>> = {
   'raft/candidate': () => whenInTerm(({ role }) => role === 'candidate'),
   'raft/voted': () => whenInTerm(({ role, votedFor }) => role === 'follower' && (votedFor ?? -1) !== -1),
@@ -60,7 +60,7 @@ export const raftMoments: Pick<TriggerOptions, 'moments' | 'progress'> = {
   progress: ['raft/commit'],
 };
 
-/** Adapts the watchers to node states. `view` returns undefined until a node has read its storage. */
+/** Returns detectors for the Raft state changes that can trigger faults. `view` extracts a node's Raft state. */
 export function raftMomentsOf(view: (state: unknown) => RaftView | undefined): Moments {
   const ofStates = (watcher: (view: RaftView) => unknown): MomentWatcher => {
     return (state) => {

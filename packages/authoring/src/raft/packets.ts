@@ -16,7 +16,7 @@ export interface Sent {
 
 export interface FoundMessage {
   readonly message: RaftMessageView;
-  /** The request that it replies to, if the protocol identifies one. */
+  /** The request that `message` replies to, if the transport pairs them up, as HTTP does. */
   readonly request: RaftMessageView | undefined;
 }
 
@@ -44,7 +44,7 @@ export class PacketReader {
       frameLength === undefined ? new JsonSplitter(refuse) : new Framer((bytes) => reader.frameLength(toBuffer(bytes)));
   }
 
-  /** Returns the messages that end in this packet. */
+  /** Consumes a packet and returns the Raft messages that it completes. */
   read(from: number, to: number, sent: Sent): FoundMessage[] {
     const route = { from: this.#reader.nameOf(from), to: this.#reader.nameOf(to), memory: this.#memory };
     if (sent.type === 'udp') {
@@ -84,12 +84,12 @@ export function isSegment(sent: Sent | undefined): boolean {
   return sent?.connection !== undefined && (sent.to === 'client' || sent.to === 'server');
 }
 
-/** Whether the message comes from a process. */
+/** Whether the message is a TCP segment or a UDP datagram. */
 export function isPacket(sent: Sent): boolean {
   return isSegment(sent) || (sent.type === 'udp' && typeof sent.bytes === 'string');
 }
 
-/** Describes messages for stories and pages. It tracks events, because decoding a reply can require its request. */
+/** Decodes Raft messages for failure reports. It follows all events, because decoding a reply can need its request. */
 export class MessageDescriber {
   readonly #kit: RaftKitOptions;
   /** Keyed by packet content, because re-executing a run creates new objects. Undefined if the content is ambiguous. */
@@ -139,7 +139,7 @@ function firstMessage(reader: PacketReader, from: number, to: number, sent: Sent
   return orNone(() => reader.read(from, to, sent))[0]?.message;
 }
 
-/** Ignores decoding errors, because a story can start in mid-connection. The observer reports the real ones. */
+/** Returns an empty list if `read` throws. Decoding can fail harmlessly when a report starts in mid-connection. */
 function orNone<Item>(read: () => Item[]): Item[] {
   try {
     return read();

@@ -1,8 +1,8 @@
-/** The kit's properties. Section (§) and figure numbers refer to the extended Raft paper. */
+/** The properties that `raftKit` checks. Section (§) and figure numbers refer to the extended Raft paper. */
 import type { Harm } from '@barksim/sim-core';
 import type { RaftKitOptions, RaftView } from './views.ts';
 
-/** A view field or a kit option. */
+/** An input that a property can depend on: a `RaftView` field or a `raftKit` option. */
 export type Source = keyof RaftView | keyof RaftKitOptions;
 
 interface PropertyDefinition {
@@ -30,7 +30,7 @@ const DEFINITIONS = {
     needs: ['message'],
   },
   'raft/role-transitions': {
-    expected: 'only a candidate becomes leader; it does so with a quorum, or follows the leader of its term (figure 4)',
+    expected: 'only candidates become leader; they win on a quorum and step down if their term has a leader (figure 4)',
     needs: [],
   },
   'raft/follows-leader': { expected: 'a node follows only the leader of its term (§5.1)', needs: ['leader'] },
@@ -49,12 +49,12 @@ const DEFINITIONS = {
     needs: ['votedFor', 'log'],
   },
   'raft/grants-vote': {
-    expected: 'a node grants its unused vote to an up-to-date candidate, and again if asked twice (figure 2)',
+    expected: 'a node votes for an up-to-date candidate unless it has already voted for another one (figure 2)',
     needs: ['votedFor', 'message'],
   },
 
   'raft/log-terms-ordered': {
-    expected: 'terms never decrease along a log, and no new entry has a later term than its node (figure 2)',
+    expected: 'terms never decrease along a log, and a new entry never exceeds the current term (figure 2)',
     needs: ['log'],
   },
   'raft/entries-from-leader': {
@@ -118,7 +118,7 @@ export type RaftProperty = keyof typeof DEFINITIONS;
 export const PROPERTIES: Readonly<Record<RaftProperty, PropertyDefinition>> = DEFINITIONS;
 export const PROPERTY_NAMES = Object.keys(PROPERTIES) as RaftProperty[];
 
-/** The properties that can be checked with late or skipped views. The rest compare nodes at the same instant. */
+/** The properties that stay checkable if node states are observed late or skipped, as they are in log output. */
 export const SOUND_WITH_LAG: ReadonlySet<RaftProperty> = new Set([
   'raft/election-safety',
   'raft/leader-append-only',

@@ -2,12 +2,12 @@
 
 export const MAX_SERVERS = 30;
 
-/** The position that means "no node". */
+/** A sentinel node index that means "no node". */
 export const NOBODY = -1;
 
 export interface Members {
   readonly voters: number;
-  /** Empty unless the configuration is joint. */
+  /** The old voters during joint consensus. Empty otherwise. */
   readonly outgoing: number;
   readonly learners: number;
 }

@@ -1,4 +1,4 @@
-/** Builds the kit for a Raft implementation. */
+/** `raftKit`: ready-made checks, faults and report text for any Raft implementation. */
 import { checkArguments, checkName, ContractError, rememberCaller } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
 import { defineCheck, type Check } from '../checks/check.ts';
@@ -45,12 +45,12 @@ const OPTIONS = s.object<RaftKitOptions>(
 
 /** A cluster gets at least this many election timeouts to recover. */
 const RECOVERY_TIMEOUTS = 100;
-/** A cluster that misses its recovery time is stuck after this many events. Until then, a long timer may be pending. */
+/** How many extra events a cluster gets to recover before it counts as stuck. Idle clusters thus get more time. */
 const RECOVERY_EVENTS = 30_000;
 
 /**
  * Checks any Raft implementation for durability, recovery and the Raft paper's safety properties. It also adds faults
- * that target the leader, and makes stories describe terms, votes and entries. Your own faults can target the `leader`,
+ * that target the leader, and makes reports describe terms, votes and entries. Your own faults can target the `leader`,
  * `best-follower` and `worst-follower` roles.
  *
  * @example

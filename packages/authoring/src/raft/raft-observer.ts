@@ -35,10 +35,10 @@ export class RaftObserver implements Observer {
   /** When the faults end, or null if they never do. */
   readonly #faultsEndMicros: Micros | null;
   readonly #hasElectionTimeout: boolean;
-  /** The claims and replies sent during the current event. */
+  /** Messages sent during the current event that can only be checked once it has finished. */
   #claims: Claim[] = [];
   #replies: Reply[] = [];
-  /** Set if the nodes are processes whose messages the kit reads. */
+  /** Decodes network traffic into Raft messages. Only set for processes, and only with the `message` option. */
   readonly #packets: PacketReader | undefined;
 
   constructor(kit: KitDefinition, world: WorldView, report: Reporter, run: KitRun) {
@@ -86,7 +86,7 @@ export class RaftObserver implements Observer {
     }
   }
 
-  /** An interrupted handler can leave the state inconsistent, so its view isn't read. */
+  /** Marks a node's state as unknown after its handler was interrupted, because the state may be inconsistent. */
   afterAbort(id: NodeId): void {
     const node = id - this.#firstId;
     if (node >= 0 && node < this.#count) this.#loseSight(node);
@@ -115,8 +115,8 @@ export class RaftObserver implements Observer {
   }
 
   /**
-   * The fast path, since most events only append entries or advance indexes. It never passes the view to another
-   * function, so that V8 can avoid allocating it.
+   * Checks a node's state after an event. This is the fast path for appended entries and advancing indexes. It never
+   * passes the `RaftView` object to another function, so that V8 can avoid allocating it.
    */
   #follow(node: number): void {
     const run = this.#run;
@@ -161,7 +161,7 @@ export class RaftObserver implements Observer {
     checkReceived(run, node, from, term);
   }
 
-  /** Handles a view that appears or disappears. */
+  /** Handles the `view` option starting or ceasing to return a state for the node, for example around a boot. */
   #followSight(node: number): void {
     const view = this.#run.reader.view(node);
     if (view !== undefined) this.#followBoot(node, view);
@@ -216,7 +216,9 @@ export class RaftObserver implements Observer {
     this.#endChange(known, commitIndex, lastApplied);
   }
 
-  /** Rejects printed views that only sometimes include `log`, because a missing log would look like data loss. */
+  /**
+   * Throws if a program includes `log` in only some of the states it prints, because that would look like data loss.
+   */
   #checkHasLog(node: number, { log }: RaftView): void {
     const { viewsLag, memory, reader } = this.#run;
     if (!viewsLag || memory.shown.has('log') === (log !== undefined)) return;
@@ -262,7 +264,7 @@ export class RaftObserver implements Observer {
     return run.memory.hasRecovered ? undefined : describeNodes(run);
   }
 
-  /** Throws if the nodes ran without faults but never produced a view. */
+  /** Throws if the nodes ran without faults but never exposed their Raft state. */
   #requireViews(): void {
     const { world, reader } = this.#run;
     // A Linux program may need several boots to join its cluster.
@@ -347,7 +349,7 @@ export function observeStates(kit: KitDefinition, world: WorldView, report: Repo
   };
 }
 
-/** Checks and records a view when there's no earlier one to compare it with. Returns whether the node is leader. */
+/** Checks and records a node's state when there's no earlier one to compare with. Returns whether it is leader. */
 function learnNode(run: WatchedRun, node: number, view: RaftView): boolean {
   const { reader, memory } = run;
   const known = memory.nodes[node]!;

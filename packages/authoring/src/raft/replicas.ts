@@ -1,4 +1,4 @@
-/** Turns a node's view into a row of the page's log grid. Never runs while fuzzing. */
+/** Summarizes a node's Raft state for the table of logs in an HTML report. Never runs while fuzzing. */
 import type { DurableView, Narrator, Replica, ReplicaLog } from '@barksim/sim-core';
 import type { RaftDiskView, KitOptions, RaftNode, RaftView } from './views.ts';
 

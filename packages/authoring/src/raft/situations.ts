@@ -20,7 +20,7 @@ interface Drawing extends KitCluster {
 }
 
 interface RaftSituation extends Omit<Situation<KitCluster>, 'draw'> {
-  /** Whether the situation crashes nodes, which rules it out for nodes without a disk. */
+  /** Whether these faults crash nodes. If so, they aren't used on nodes without a disk. */
   readonly restarts: boolean;
   readonly draw: (drawing: Drawing) => Fault[];
 }
@@ -54,7 +54,7 @@ const SITUATIONS: readonly RaftSituation[] = [
 ];
 
 /**
- * Returns the Raft kit's situations for state machines, for use in a custom `faults.draw`. Fault durations are scaled
+ * Returns `raftKit`'s scripted fault combinations, for use in a custom `faults.draw`. Fault durations are scaled
  * to `electionMicros`, the election timeout.
  *
  * @example
@@ -72,7 +72,7 @@ export function raftSituations(
   return listSituations({ ...cluster, hasProcesses: false, mayLoseServers: false, timeouts: [] }, electionMicros, true);
 }
 
-/** Binds the situations to a cluster. If `electionMicros` is undefined, it's guessed from the nodes' timeouts. */
+/** Returns the scripted fault combinations for a cluster. `electionMicros` defaults to a guess from its timeouts. */
 export function listSituations(
   cluster: KitCluster,
   electionMicros: Micros | undefined,
@@ -109,7 +109,7 @@ function limitDelay({ endMicros }: Drawing, delayMicros: Micros, until: Micros):
   return Math.min(delayMicros, endMicros - until + Math.floor(endMicros / 8));
 }
 
-/** Clients still reach the leader, so it accepts operations that it cannot commit, and may return stale reads. */
+/** Cuts the leader off from its followers but not from clients, so it can't commit and may serve stale reads. */
 function drawIsolatedLeader(drawing: Drawing): Fault[] {
   return [{ kind: 'partition', groups: [['leader'], drawing.servers], ...drawWindow(drawing, 1, 6) }];
 }
@@ -135,9 +135,7 @@ function drawOldMessages(drawing: Drawing): Fault[] {
   ];
 }
 
-/**
- * Elections keep failing while clients are idle, so there are no new entries to distinguish logs or commit older ones.
- */
+/** Pauses the clients and drops most messages, so that elections keep failing while no new entries are appended. */
 function drawIdleAndLossy(drawing: Drawing): Fault[] {
   const { random, servers, clients, timeoutMicros } = drawing;
   const { at, until } = drawWindow(drawing, 6, 16);
@@ -145,7 +143,7 @@ function drawIdleAndLossy(drawing: Drawing): Fault[] {
   return clients.length === 0 ? [loss] : [{ kind: 'pause', nodes: clients, at: at - timeoutMicros, until }, loss];
 }
 
-/** Votes and acks arrive in a later term than the one in which they were sent. */
+/** Slows all server links, so that votes and acks arrive in a later term than the one they were sent in. */
 function drawSlowElections(drawing: Drawing): Fault[] {
   const { random, servers, timeoutMicros } = drawing;
   const window = drawWindow(drawing, 6, 12);

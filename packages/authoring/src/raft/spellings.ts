@@ -1,7 +1,7 @@
 /** Translates an implementation's own node ids and role names. The log is passed through unchanged. */
 import type { KitOptions, RaftNode, RaftView } from './views.ts';
 
-/** Wraps `view` and `disk` to return the kit's node and role names, if the `ids` or `roles` option is set. */
+/** Wraps the `view` and `disk` options to translate custom node ids and role names, if `ids` or `roles` is set. */
 export function withKitSpelling(options: KitOptions): KitOptions {
   const { view, disk, ids, roles } = options;
   if (ids === undefined && roles === undefined) return options;

@@ -1,4 +1,4 @@
-/** Calls the user's functions. If a result is invalid, throws a ScenarioError that identifies the field. */
+/** Calls the functions passed to `raftKit`. If a result is invalid, throws an error that identifies the field. */
 import {
   checkArguments,
   checkName,
@@ -10,7 +10,7 @@ import {
 import { MAX_SERVERS, NOBODY, type Members } from './quorums.ts';
 import type { RaftDiskView, KitOptions, RaftMessageView, RaftNode, RaftPacket, RaftView } from './views.ts';
 
-/** A kit's options, and their source location. */
+/** The options passed to `raftKit`, and the source location of that call. */
 export interface KitDefinition extends KitOptions {
   /** The `electionTimeout` option. */
   readonly electionMicros: number | undefined;
@@ -42,12 +42,12 @@ const ROLES: readonly RaftView['role'][] = ['follower', 'pre-candidate', 'candid
 
 type OnUnreadable = (node: number, problem: string) => void;
 
-/** Reads views, messages and disks. Nodes are identified by their position in the group. */
+/** Reads Raft state, messages and disks through the `raftKit` options. Nodes are numbered from 0 within the group. */
 export class ViewReader {
   readonly count: number;
   readonly firstId: number;
   readonly hasDisk: boolean;
-  /** The configuration of a view without `members`. */
+  /** The default cluster membership, in which every node is a voter. */
   readonly everybody: Members;
   readonly #kit: KitDefinition;
   readonly #disk: RaftDiskView | undefined;
@@ -84,7 +84,7 @@ export class ViewReader {
     return this.#names[node] ?? 'nobody';
   }
 
-  /** Returns a node's view without validating it, because most events don't change it. */
+  /** Calls the `view` option for a node. The result isn't validated here, because most events don't change it. */
   view(node: number): RaftView | undefined {
     const state = this.#world.stateOf(this.firstId + node);
     try {
@@ -94,7 +94,7 @@ export class ViewReader {
     }
   }
 
-  /** Validates which fields a view has. */
+  /** Throws if a result of the `view` option has unknown or missing fields. */
   checkShape(node: number, view: RaftView): void {
     const owner = `${this.nameOf(node)}'s view`;
     if (typeof view !== 'object') this.refuse(`${owner} is ${show(view)}: expected an object such as { term, role }`);
@@ -138,7 +138,7 @@ export class ViewReader {
     return index;
   }
 
-  /** Returns the position of the node that a field refers to, or `NOBODY`. */
+  /** Converts a node name or id, taken from a field such as `votedFor`, to an index in the group or `NOBODY`. */
   position(node: number, field: string, named: RaftNode | null | undefined): number {
     if (named === null || named === undefined || named === -1) return NOBODY;
     const position = typeof named === 'number' ? named - this.firstId : this.#names.indexOf(named);
@@ -271,7 +271,7 @@ export class ViewReader {
     }
   }
 
-  /** The `disk` functions read as the node would, so if a fault makes them throw, the node couldn't restart either. */
+  /** Handles an error thrown by a `disk` function. After a fault it's a violation, and otherwise a usage error. */
   #failToRead(node: number, name: string, error: unknown): void {
     const isReported =
       this.#world.startedFaults.length > 0 && this.#kit.except?.includes('raft/restores-disk') !== true;

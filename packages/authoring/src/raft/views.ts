@@ -1,4 +1,4 @@
-/** The types that describe a Raft implementation to the kit. Names follow figure 2 of the Raft paper. */
+/** The types that describe a Raft implementation to `raftKit`. Names follow figure 2 of the Raft paper. */
 import type { DurableView, NarratedEvent, Narrator, NodeId } from '@barksim/sim-core';
 import type { Duration } from '../duration.ts';
 import type { RaftProperty } from './properties.ts';
@@ -37,9 +37,9 @@ export interface RaftKitOptions<State = any, Entry = any, Message = any> {
    * argument is a `RaftPacket`, and you can return an array if it contains several messages.
    */
   readonly message?: (message: Message) => RaftMessageView | readonly (RaftMessageView | undefined)[] | undefined;
-  /** Returns extra details for stories to show after a node's role and log, such as its application state. */
+  /** Returns extra details for reports to show after a node's role and log, such as its application state. */
   readonly describe?: (state: State) => string;
-  /** Adds application details to failure stories, such as the command in a log entry. */
+  /** Adds application details to failure reports, such as the command in a log entry. */
   readonly story?: RaftStory<State, Entry, Message>;
   /** The minimum election timeout, used to scale fault durations. Default: inferred from the nodes' timers. */
   readonly electionTimeout?: Duration;
@@ -52,7 +52,7 @@ export interface RaftKitOptions<State = any, Entry = any, Message = any> {
   readonly except?: readonly RaftProperty[];
 }
 
-/** Custom text for failure stories. Sentences returned by `event` appear after the built-in ones. */
+/** Custom text for failure reports. Sentences returned by `event` appear after the built-in ones. */
 export interface RaftStory<State, Entry, Message> extends Pick<Narrator<State, Message>, 'event' | 'isRoutine'> {
   /** Describes the content of an entry that a node appends, such as `put x 7`. */
   entry?(entry: Entry, event: NarratedEvent<State>): string | undefined;
@@ -79,7 +79,7 @@ export interface RaftView<Entry = any> {
   readonly leader?: RaftNode | null | undefined;
   /**
    * The log, or just its tail. Exposed values are copied, so a process should only expose its uncommitted entries and a
-   * few before them. The kit remembers the rest.
+   * few before them. `raftKit` remembers the rest.
    */
   readonly log?: readonly Entry[] | undefined;
   /** The index of `log[0]`, even if the log is empty. Default: 1. Use 0 for a zero-based log. */
@@ -96,7 +96,7 @@ export interface RaftView<Entry = any> {
   readonly nextIndex?: readonly (number | undefined)[] | undefined;
   /** The configuration that the node uses for its quorums. Default: every node in the group is a voter. */
   readonly members?: RaftMembers | undefined;
-  /** Whether the node has detected data loss on its disk. The kit allows the loss if that disk had a fault. */
+  /** Whether the node has detected data loss on its disk. This is a violation unless that disk had a fault. */
   readonly hasLostData?: boolean | undefined;
 }
 

@@ -1,7 +1,7 @@
 /** The fault kinds used when a scenario doesn't list any. */
 import type { FaultKind } from '@barksim/sim-core';
 
-/** Faults that are common in production. A swarm skips any that don't apply to the nodes. */
+/** Faults that are common in production. Any that don't apply to a scenario's nodes are skipped. */
 export const DEFAULT_FAULTS: readonly FaultKind[] = [
   'crash',
   'pause',

@@ -25,13 +25,13 @@ import type { AllowedFaults, KnownProtocol } from './steering.ts';
 import { CallTargeter } from './targeted-faults.ts';
 
 const RARE_MOMENTS_PER_RUN = 4;
-/** The share of state machine runs that use fault rounds, in parts per million. */
-const ROUNDS_PPM = 667_000;
-/** Processes get a limited number of rounds, because rounds restart nodes and processes are slow to boot. */
-const MAX_PROCESS_ROUNDS = 30;
 /**
- * A kit can't see a real server's syncs and replies, so this share of runs with triggers targets them without the kit.
+ * The share of state machine runs that get rounds of faults, each of which forces a different majority to take over.
  */
+const ROUNDS_PPM = 667_000;
+/** Caps the rounds of faults in a run with processes, because rounds restart nodes and processes are slow to boot. */
+const MAX_PROCESS_ROUNDS = 30;
+/** Probability that a real server's faults are triggered by its I/O and output rather than by its protocol state. */
 const BLACK_BOX_TRIGGERS_PPM = 250_000;
 
 interface RunOptions {
@@ -39,7 +39,7 @@ interface RunOptions {
   readonly targets: FaultTargets;
   readonly profile: ActivityProfile;
   readonly protocol: KnownProtocol | undefined;
-  /** Returns the limits for fault rounds, or undefined if the run can't use them. */
+  /** Returns the nodes, fault kinds and time span allowed for `Plan.rounds`, or undefined if rounds aren't allowed. */
   readonly findRoundScope: () => RoundScope | undefined;
 }
 
@@ -81,14 +81,14 @@ export function drawRunFaults(
   return { timed, triggers, rounds };
 }
 
-/** Triggers need named moments, which only a kit or an extension provides. */
+/** Picks faults that start on events such as elections. Only possible for real servers and known protocols. */
 function drawRunTriggers(random: RandomStream, { allowed, targets, protocol }: RunOptions): Trigger[] {
   if (targets.areBlackBoxes && (protocol === undefined || random.chance(BLACK_BOX_TRIGGERS_PPM)))
     return drawBlackBoxTriggers(random, allowed, targets);
   return protocol === undefined ? [] : drawTriggers(random, protocol);
 }
 
-/** Rounds apply to state machines, and to processes that talk to each other. */
+/** Decides whether the run gets rounds of shifting partitions. Processes only qualify if they talk to each other. */
 function drawRounds(streams: RandomStreams, mix: RunMix, { targets, findRoundScope }: RunOptions): Rounds | undefined {
   const scope = targets.peers?.length === 0 ? undefined : findRoundScope();
   if (scope === undefined) return undefined;

@@ -48,9 +48,9 @@ export type DrawFaults = (drawing: FaultDrawing, drawDefault: DrawDefault) => re
 /** Draws a fault with its kind's built-in generator. */
 export type DrawDefault = (drawing: FaultDrawing) => readonly Fault[];
 
-/** Probability that a fault family is enabled in a run, in parts per million. */
+/** Probability that a family of fault kinds, such as disk faults, is enabled in a run, in parts per million. */
 const FAMILY_PPM = 700_000;
-/** Probability that a kind is enabled, given that its family is. */
+/** Probability that a fault kind is enabled, given that its family (such as disk faults) is. */
 const KIND_PPM = { often: 570_000, rarely: 220_000 };
 const MAX_FAULTS_PER_KIND = { often: 6, rarely: 3 };
 /** Faults in these families can target clients, even with `sparesClients`. */
@@ -126,7 +126,7 @@ function drawFault(
   return needs === undefined ? faults : faults.flatMap((fault) => onNodesWith(needs, fault, options));
 }
 
-/** Whether a built-in kind affects only links. */
+/** Whether a built-in fault kind affects only the network. */
 export function isOfNetwork(kind: FaultKind): boolean {
   return NETWORK_FAMILIES.includes(findFaultDefinition(kind)!.family);
 }

@@ -50,7 +50,7 @@ export interface TriggerOptions {
   /** The nodes to watch and inject faults into. */
   readonly nodes: readonly NodeId[];
   readonly moments: readonly TriggerMoment[];
-  /** Moments that show the cluster is making progress. They start a fault if there hasn't been one for a while. */
+  /** Events that show progress, such as `raft/commit`. They start a fault if there hasn't been one for a while. */
   readonly progress: readonly string[];
   /** How long the protocol waits before giving up on a node, such as its election timeout. Scales fault durations. */
   readonly timeoutMicros: Micros;
@@ -67,11 +67,11 @@ type Response = Pick<Trigger, 'fault' | 'lastsMicros'>;
 interface Action {
   readonly kind: FaultKind;
   readonly weight: number;
-  /** The types of moment at which this fault is most effective. */
+  /** When this fault is most effective, such as right after a node makes a promise. See `TriggerMoment.does`. */
   readonly suits?: readonly TriggerMoment['does'][];
   /** The minimum cluster size. Default: 1. */
   readonly needs?: number;
-  /** Returns the fault's remaining fields. */
+  /** Returns the fault's fields other than `kind`, such as its target nodes. */
   readonly draw: (drawing: Drawing) => object;
   /** Picks the fault's duration. Default: long enough for the other nodes to time out. */
   readonly drawLength?: (drawing: Drawing) => Micros;
@@ -153,7 +153,7 @@ export function drawTriggers(random: RandomStream, options: TriggerOptions): Tri
   // If each new fault ends the earlier ones, most nodes stay healthy, and the cluster keeps working.
   const endsOthersPpm = random.pick([500_000, 1_000_000, 1_000_000]);
 
-  /** Returns one trigger, or two so that the moment can cause different faults. `ppm` is the combined probability. */
+  /** Returns one or two triggers for the same event, each with its own fault. `ppm` is their combined probability. */
   function drawFor({ when, does }: TriggerMoment, ppm: number, more: Partial<Trigger> = {}): Trigger[] {
     const guess = does ?? random.pick(['decides', 'decides', 'promises', 'asks'] as const);
     const suited = actions.filter(({ suits }) => suits?.includes(guess));
@@ -225,7 +225,7 @@ function drawLogarithmic(random: RandomStream, mostMicros: Micros): Micros {
   return random.int(Math.floor(most / 2), most);
 }
 
-/** Returns the longest timeout that leaves time for several faults. */
+/** Guesses the protocol's failure timeout: the longest of `timeouts` that still leaves time for several faults. */
 export function guessTimeout(timeouts: readonly Micros[], endMicros: Micros): Micros {
   const short = timeouts.filter((timeout) => timeout <= endMicros / 6);
   return Math.max(...short, Math.floor(endMicros / 40), 1);

@@ -16,9 +16,9 @@ type FailoverKind = (typeof FAILOVER_KINDS)[number];
 const MIN_SLOT_MICROS: Micros = 5 * SECOND;
 const MAX_OUTAGES = 3;
 const OUTAGE_PERCENT = { least: 70, most: 85 };
-/** A deposed leader that clients can still reach might keep serving them alongside its successor. */
+/** Probability that clients can still reach a partitioned member, which may then serve them as a stale leader. */
 const KEEPS_CLIENTS_PPM = 750_000;
-/** A partitioned leader holds unreplicated data, but a failover manager that can reach it only acts if it crashes. */
+/** Probability that a partitioned member also crashes, which forces a failover while it holds unreplicated data. */
 const THEN_CRASHES_PPM = 400_000;
 
 /** Returns how long a failover run's fault period must be for a single outage to last twice the longest timeout. */

@@ -22,17 +22,17 @@ export interface ChainOptions {
   draw(random: RandomStream, definition: DrawableKind, at: Micros): readonly Fault[];
 }
 
-/** Probability that a run has chains, in parts per million. */
+/** Probability that a run may hit nodes again while they recover from a fault, in parts per million. */
 const CHAINS_PPM = 600_000;
-/** In a run with chains, the probability that a fault gets a follow-up. */
+/** Probability that a given fault is followed by another during recovery, in runs that allow this. */
 const FOLLOWS_PPM = 400_000;
-/** Faults of these families can interrupt the recovery of any kind of node. */
+/** The fault kinds that can be used to interrupt any node's recovery. */
 const FOLLOWERS = BUILT_IN_KINDS.filter(
   ({ family, needs, isOptional }) =>
     needs === undefined && isOptional !== true && ['processes', 'disks', 'partitions'].includes(family),
 );
 
-/** Returns the chains of follow-up faults for `faults`. */
+/** Returns follow-up faults that hit nodes while they are recovering from `faults`. */
 export function drawChains(streams: RandomStreams, faults: readonly Fault[], options: ChainOptions): Fault[] {
   if (!streams.stream('faults/chains').chance(CHAINS_PPM)) return [];
   return faults
@@ -58,7 +58,7 @@ function recoveringFrom(fault: Fault, { definitions = BUILT_IN_KINDS }: ChainOpt
   return (targets ?? []).filter((target) => typeof target === 'number');
 }
 
-/** Redraws until a fault happens to target `node`, so that chains respect the scenario's limits on targets. */
+/** Generates faults until one happens to target `node`. Forcing the target could bypass the scenario's limits. */
 function drawFor(random: RandomStream, node: NodeId, at: Micros, options: ChainOptions): readonly Fault[] {
   for (const definition of shuffled(random, FOLLOWERS)) {
     if (!options.kinds.has(definition)) continue;

@@ -17,11 +17,11 @@ export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'
   readonly peers?: readonly NodeId[];
   /** Whether `dateChanges` covers a time zone other than UTC. */
   readonly usesLocalTime?: boolean;
-  /** The run's duration. Timeouts from the profile are capped at this value. */
+  /** The run's duration. Measured timeouts are capped at this value when choosing how long faults last. */
   readonly durationMicros: Micros;
   /** The groups that the user's programs connect to. */
   readonly dependencies?: readonly Dependency[];
-  /** The groups that make up `replicated`. */
+  /** The scenario groups that the nodes in `replicated` belong to. */
   readonly memberGroups?: readonly MemberGroup[];
   readonly longTimers?: LongTimers | undefined;
   /** The group that runs the scenario's workload. */
@@ -36,14 +36,14 @@ export interface Dependency {
   readonly callers: readonly NodeId[];
 }
 
-/** One group of a replicated server. */
+/** A scenario group whose nodes belong to a replicated server, such as a database's replicas. */
 export interface MemberGroup {
   readonly nodes: readonly NodeId[];
   /** All of the server's nodes, across its groups. */
   readonly members: readonly NodeId[];
   /** The subset of `nodes` that can fail permanently without taking the service down. */
   readonly replaceable: readonly NodeId[];
-  /** The non-members that connect to the group, including the test process. */
+  /** The nodes outside the replicated server that connect to this group, including the test process. */
   readonly clients: readonly NodeId[];
 }
 
@@ -53,6 +53,8 @@ export interface LongTimers {
   readonly dueMicros: readonly Micros[];
   /** The source locations that set timers too long to wait for, such as `src/jobs.ts:7`. */
   readonly unreached: readonly string[];
-  /** The longest that a run can afford to wait. The busier the system, the shorter this is. */
+  /**
+   * The most virtual time that a run may spend waiting for a timer. Shorter for busy systems, which simulate slowly.
+   */
   readonly affordableMicros: Micros;
 }

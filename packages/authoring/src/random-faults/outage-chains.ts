@@ -1,7 +1,6 @@
 /**
- * Draws outages for a cluster of black boxes. In a chain, each outage takes down the members that are most up to date
- * after the previous one. These runs are too expensive for a campaign to wait until random faults produce that
- * sequence.
+ * Draws scripted outage sequences for a cluster of real servers. Each outage takes down the members that are most up to
+ * date after the previous one. Such clusters are too slow to simulate to wait for this to happen by chance.
  */
 import {
   shuffled,
@@ -47,7 +46,7 @@ const TAKEOVER = [2, 4] as const;
 
 const CHAINS = [returnStaleMembersFirst, cutOffEachMinority, restartEveryone];
 
-/** Fills the run with outage chains. `turn` is the number of earlier runs of this type, and selects the first chain. */
+/** Fills the run with scripted outage sequences. `turn` counts earlier runs of this type and picks the first script. */
 export function drawOutageChains(random: RandomStream, turn: number, options: OutageOptions): Fault[] {
   const { members, kinds, timeoutMicros, endMicros } = options;
   if (kinds.length === 0) return [];

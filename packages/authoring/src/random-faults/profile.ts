@@ -1,4 +1,4 @@
-/** What the nodes do in a fault-free run. Random faults use this to choose their targets. */
+/** Describes the nodes' activity in a fault-free run. Random faults use this to choose their targets. */
 import type { Call, Micros, Profile } from '@barksim/sim-core';
 
 export interface ActivityProfile extends Profile {
@@ -26,7 +26,7 @@ export interface ActivityProfile extends Profile {
 
 /** All calls of one kind made by one group. */
 export interface ProfiledCall extends Omit<Call, 'isRead' | 'callee'> {
-  /** Whether the first call is known to be read-only. */
+  /** Whether these calls are known to be read-only, judging by the first one. */
   readonly onlyReads: boolean;
   readonly group: string;
   /** The group that received the first call. Only set for calls over a connection. */

@@ -2,15 +2,15 @@
 import { SeededStreams } from '@barksim/sim-core';
 
 /**
- * A run's fault strategy. `turn` is the run's index among targeted runs, and `place` is its index among runs with the
- * same strategy. The `focus` strategy requires an extension.
+ * A run's fault strategy: random faults (`swarm`), faults on specific calls (`targeted`), one scripted situation
+ * (`focus`), and so on. `turn` and `place` count the earlier runs of the same type.
  */
 export type RunMix =
   | { readonly sort: 'swarm' | 'triggers' }
   | { readonly sort: 'targeted' | 'targeted-and-swarm'; readonly turn: bigint }
   | { readonly sort: 'focus' | 'failovers'; readonly place: number };
 
-/** Consecutive seeds cycle through this list. Every other `swarm` becomes a `focus`. */
+/** The fault strategies that consecutive seeds cycle through. In every second cycle, `focus` replaces `swarm`. */
 const SORTS = ['swarm', 'targeted', 'targeted-and-swarm', 'focus', 'targeted', 'targeted-and-swarm'] as const;
 
 /** If failovers are possible, odd seeds get failover runs and even seeds cycle through the other strategies. */
@@ -20,7 +20,7 @@ export function mixOf(seed: string, hasFailovers: boolean): RunMix {
   return number % 2n === 0n ? mixAt(number / 2n) : { sort: 'failovers', place: Number((number / 2n) % 2n ** 32n) };
 }
 
-/** Black boxes don't make calls that faults can target, so even seeds use triggers instead. */
+/** Like `mixOf`, for Linux programs. Faults can't target their calls, so even seeds use event-triggered faults. */
 export function mixOfBlackBoxes(seed: string, hasFailovers: boolean): RunMix {
   const number = Number(numberOf(seed) % 2n ** 32n);
   if (number % 2 === 0) return { sort: 'triggers' };

@@ -24,23 +24,23 @@ export interface AllowedFaults {
 
 export type RunTargets = FaultTargets & TargetingOptions;
 
-/** Hints from an extension about which faults are worth injecting into its nodes. */
+/** Hints from the `services` package about which faults are worth injecting into processes and real servers. */
 export interface FaultSteering {
   /** See `TargetingOptions.proxyCodes`. */
   readonly proxyCodes: readonly number[];
-  /** Whether swarms include this kind when the scenario uses the default faults. */
+  /** Whether to pick this fault kind at random when the scenario doesn't list its own kinds. */
   isInSwarms(kind: FaultKind, targets: FaultTargets): boolean;
   describeBlackBoxes(): BlackBoxes;
 }
 
-/** Protocol knowledge from a kit: the moments worth targeting, and scripted fault combinations. */
+/** Protocol-specific fault settings: the events that should trigger faults, and scripted fault combinations. */
 export interface KnownProtocol extends TriggerOptions {
   readonly situations: readonly Situation<undefined>[];
 }
 
-/** Moments and timeouts observed from outside, for programs whose protocol barksim doesn't know. */
+/** The fault-triggering events and timeouts observed from outside a program whose protocol barksim doesn't know. */
 export interface BlackBoxes extends Pick<TriggerOptions, 'moments' | 'progress'> {
-  /** Additional moments. Each run uses only a few of them. */
+  /** Less common events that can trigger a fault. Each run uses only a few of them. */
   readonly rareMoments: readonly TriggerMoment[];
   /** Candidates for the election timeout. */
   readonly timeouts: readonly Micros[];

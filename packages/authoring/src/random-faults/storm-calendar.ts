@@ -24,7 +24,7 @@ const IN_STORM_PPM = 800_000;
 const AT_BOOT_PPM = 200_000;
 const BOOT_MICROS = 50 * MILLISECOND;
 /**
- * Enough bursts for about 40 minutes. Without a cap, a days-long run would rarely have two faults in the same burst.
+ * Caps fault bursts at about 40 minutes' worth. Otherwise a days-long run would rarely have two faults in one burst.
  */
 const MAX_STORMS = 1_000;
 

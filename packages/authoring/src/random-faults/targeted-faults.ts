@@ -23,23 +23,25 @@ import {
 } from '@barksim/sim-core';
 import type { ActivityProfile, ProfiledCall } from './profile.ts';
 
-/** One pass over all targets takes about this many runs, or more if there are too many targets to fit. */
+/** The number of runs over which to spread all combinations of call and fault. Large services need more. */
 const RUNS_PER_ROUND = 16;
-/** Targets interfere with each other, so cheap runs get only a few. The limit grows with the cost of a run. */
+/**
+ * How many calls one run may disrupt. These faults mask each other, so only runs that are slow to simulate get many.
+ */
 const MAX_TARGETS_PER_RUN = { cheap: 4, costly: 16 };
 const WORK_PER_TARGET = 1_500;
-/** One in every `period` targeted runs (at index `place`) crashes callees `count` times, with no swarm faults. */
+/** Crashing a callee right after it replies happens `count` times in one of every `period` runs, at offset `place`. */
 const CALLEE_CRASHES = { period: 8n, place: 6n, count: 4 };
 
-/** One thing that can happen to a call. */
+/** One way to disrupt a call, such as losing its reply. */
 interface Variant {
   /** Each run picks one of these actions. */
   readonly actions: readonly CallAction[];
-  /** Whether to try this variant early, because it exposes common mistakes and a large service has many targets. */
+  /** Whether the first seeds try this fault, because it exposes common mistakes. */
   readonly isEarly?: true;
-  /** Whether the caller's next call fails too, as in an outage. This is so common that every pass tests it. */
+  /** Whether the caller's next call fails too, as it would in an outage. */
   readonly failsNext?: true;
-  /** Whether a held call waits for a different kind of call. */
+  /** Whether the `hold` action delays the call until a different kind of call is made. */
   readonly awaitsOther?: true;
   /** Whether the fault lasts long enough for other nodes to time out, take over and finish the work. */
   readonly isLong?: true;
@@ -62,7 +64,7 @@ const VARIANTS: readonly Variant[] = [
   { actions: ['kill', 'crash'], isEarly: true },
 ];
 
-/** Possible actions for the second fault in a pair. */
+/** The ways to disrupt a follow-up call, such as a retry, after a first call has been disrupted. */
 const SECOND_ACTIONS: readonly CallAction[] = ['fail', 'fail', 'fail', 'lose-reply', 'delay', 'crash'];
 
 export interface TargetingOptions {
@@ -85,7 +87,7 @@ interface CallTarget extends Variant {
   readonly call: ProfiledCall;
 }
 
-/** The period during which a fault counts calls. */
+/** The period in which a `call-fault` waits for the call that it targets. */
 interface Window {
   readonly at: Micros;
   readonly until: Micros;
@@ -134,7 +136,7 @@ export class CallTargeter {
     return [...this.#drawTurn(random, targetedRun), ...this.#drawCalleeCrashes(random, targetedRun)];
   }
 
-  /** If there are only a few kinds of writes, each gets several crashes, in case another fault spoils one. */
+  /** Crashes callees right after they acknowledge a write. Returns no faults for most runs (see `CALLEE_CRASHES`). */
   #drawCalleeCrashes(random: RandomStream, targetedRun: bigint): CallFault[] {
     const { period, place, count } = CALLEE_CRASHES;
     const calls = this.#acknowledged;
@@ -169,7 +171,7 @@ export class CallTargeter {
     });
   }
 
-  /** Returns one fault for the random swarm, or none if there are no calls. */
+  /** Returns a fault on one randomly chosen call, or an empty list if the nodes make no calls. */
   drawOne(random: RandomStream, at: Micros): CallFault[] {
     if (this.#targets.length === 0) return [];
     const target = random.pick(this.#targets);
@@ -219,9 +221,7 @@ export class CallTargeter {
     };
   }
 
-  /**
-   * Targets a follow-up call. Retries and recovery calls aren't in the profile, so the engine finds them at run time.
-   */
+  /** Adds a fault on a follow-up call, such as a retry. The engine finds that call at run time. */
   #drawSecond(random: RandomStream, call: ProfiledCall, { at, until }: CallFault): CallFault[] {
     const action = random.pick(SECOND_ACTIONS);
     if (!this.#isPossible(call, action)) return [];
@@ -281,8 +281,8 @@ function repeated(random: RandomStream, fault: CallFault): CallFault {
 }
 
 /**
- * Splits a round's targets into runs. Kills get separate runs, because they wipe out the retries and state that other
- * faults have caused.
+ * Distributes the calls to disrupt across runs. Kills get separate runs, because they wipe out the retries and state
+ * that other faults have caused.
  */
 function splitIntoRuns(targets: readonly CallTarget[], maxTargets: number): CallTarget[][] {
   const size = Math.min(Math.ceil(targets.length / RUNS_PER_ROUND), maxTargets);
@@ -296,7 +296,7 @@ function splitIntoRuns(targets: readonly CallTarget[], maxTargets: number): Call
   return runs;
 }
 
-/** Returns a target's rank. Lower ranks are tried first, and within a rank, writes come before reads. */
+/** Returns the priority of a fault on a call. Lower numbers are tried first. */
 function rankOf({ call, actions, isEarly, failsNext }: CallTarget): number {
   // The caller cannot know whether its transaction has committed.
   if (call.isCommit === true && actions.includes('lose-reply')) return -1;

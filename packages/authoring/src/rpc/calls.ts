@@ -79,7 +79,7 @@ export type CallHost<Request extends Typed = any> = Pick<
 >;
 
 const MAX_FIRST_NUMBER = 2 ** 32 - 1;
-/** The spacing between the possible initial call numbers. */
+/** Each boot starts numbering its calls at a random multiple of this value. */
 const NUMBERS_PER_BOOT = 2 ** 20;
 
 /**

@@ -1,4 +1,4 @@
-/** Reads a capture from a real cluster, which is a folder with one file per node and boot. */
+/** Reads a capture: the inputs that a real cluster logged for replay, as a folder with one file per node and boot. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { UsageError } from '@barksim/project';
@@ -20,7 +20,9 @@ export function isCaptureFolder(name: string): boolean {
   );
 }
 
-/** Turns a capture into a run. Throws UsageError if the capture is incomplete or doesn't match its scenario. */
+/**
+ * Turns a real cluster's logged inputs into a run. Throws UsageError if they're incomplete or don't fit the scenario.
+ */
 export async function readCapture(catalog: Catalog, folder: string): Promise<CapturedRun> {
   const [header, { untilMicros, omittedCount, ...captured }] = readFolder(folder);
   const found = await findScenarioOfFile(catalog, header.scenario).catch((error: unknown) => {
@@ -64,7 +66,7 @@ function readFolder(folder: string): [CaptureHeader, MergedCapture] {
   }
 }
 
-/** Reads one boot's file. Returns an empty list if the process died before its first event. */
+/** Reads the inputs that a node logged during one boot. Returns an empty list if it died before its first event. */
 function readBoot(file: string): CapturedBoot[] {
   // The last line is empty or incomplete.
   const [header, ...lines] = fs

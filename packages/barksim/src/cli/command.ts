@@ -12,7 +12,7 @@ export interface CommandContext extends Catalog {
   readonly prefersThisThread: boolean;
 }
 
-/** A row in the command table. */
+/** A CLI subcommand as listed in `--help`, before its module is loaded. */
 export interface CommandEntry {
   /** The command's name and arguments in yargs syntax, such as `run <scenario>`. */
   readonly usage: string;
@@ -21,7 +21,7 @@ export interface CommandEntry {
   load(): Promise<Command>;
 }
 
-/** A command table entry, plus the command's definition if its module is loaded. */
+/** A subcommand's `--help` entry, plus its options and handler if its module is loaded. */
 export type ListedCommand = CommandEntry & Partial<Command>;
 
 export function nameOfCommand({ usage }: CommandEntry): string {

@@ -15,7 +15,7 @@ import { callFromEventLoop, ScenarioError, type Failure, type Scenario } from '@
 import { findBug, findScenarioOfFile, isSourceFile, type Catalog, type FoundScenario } from '../project/catalog.ts';
 import { printError, type Terminal } from '../output/terminal.ts';
 
-/** Time limit for building a world, which normally takes a few milliseconds. */
+/** Time limit for setting up a simulation from a failure file, which normally takes a few milliseconds. */
 const MAX_BUILD_MILLIS = 10_000;
 
 export interface FailureWithScenario extends FoundScenario {
@@ -43,10 +43,7 @@ export async function readFailure(catalog: Catalog, file: string, terminal?: Ter
   return { ...read, failure };
 }
 
-/**
- * Like `readFailure`, but doesn't run anything. `replay` tries the server recordings itself so that it can report every
- * run.
- */
+/** Like `readFailure`, but skips the test run that checks whether the recorded server replies still match. */
 export async function readFailureToReplay(catalog: Catalog, file: string): Promise<FailureWithScenario> {
   const { failure, ...found } = await readWithScenario(catalog, file);
   return { failure: adaptPlan(found.scenario, failure, file), ...found };
@@ -74,8 +71,8 @@ async function readWithScenario(catalog: Catalog, file: string): Promise<Failure
 }
 
 /**
- * Adapts the failure to the scenario's current nodes. Throws UsageError if no world can be built from the plan, for
- * example because a user edited it.
+ * Adapts the failure to the scenario's current nodes. Throws UsageError if its plan is invalid, for example because a
+ * user edited it.
  */
 function adaptPlan(scenario: Scenario, failure: Failure, file: string): Failure {
   const invalid = (why: string): UsageError => new UsageError(`invalid plan for ${scenario.name} in ${file}: ${why}`);

@@ -66,7 +66,7 @@ export const PROGRAM_OPTIONS = {
   },
 } as const;
 
-/** Options for commands that read a file, which can itself only refer to project and built-in scenarios. */
+/** Options that supply the scenario for a saved file. For safety, the file itself can't point to code to load. */
 export const SCENARIO_OPTIONS = {
   scenario: {
     type: 'string',
@@ -80,7 +80,7 @@ export const SCENARIO_OPTIONS = {
 type ProgramArguments = Partial<InferredOptionTypes<typeof PROGRAM_OPTIONS>>;
 type ScenarioArguments = Partial<InferredOptionTypes<typeof SCENARIO_OPTIONS>>;
 
-/** These faults need program versions or a capacity limit, and processes have neither. */
+/** Faults that `--faults` rejects, because they need `versions` or `capacity`, which only a scenario file can set. */
 const UNAVAILABLE_FAULTS = ['restart-as', 'slow-service', 'lost-workers'];
 
 function asFaultKinds(typed: string): FaultKind[] {

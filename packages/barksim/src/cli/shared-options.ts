@@ -67,7 +67,7 @@ export const RUN_OPTIONS = {
   },
   'only-harm': {
     type: 'boolean',
-    describe: 'Ignore broken rules and fail only on harm, such as lost data or an impossible result',
+    describe: 'Ignore internal invariants, and fail only on user-visible harm such as lost data',
   },
   strict: { type: 'boolean', describe: 'Run each seed twice and compare all messages and states' },
 } as const;

@@ -25,7 +25,7 @@ const PAUSE_MILLIS = 200;
 const { graceMillis, unfinished } = workerData as SignalPolicy;
 const { startListeningIfSignal, stopListeningIfSignal } = createRequire(import.meta.url)('internal/process/signal');
 let isInterrupted = false;
-/** The latest summary from the main thread. */
+/** The results so far, sent by the main thread. Printed if the process has to be killed. */
 let summary = '';
 
 function notify(status: SignalStatus): void {

@@ -104,7 +104,7 @@ function checkText(text: string, options: CheckFileOptions, hasPage: boolean): {
   }
 }
 
-/** Returns whether the page was written. */
+/** Writes the HTML chart to a file. If that fails, prints an error and returns false. */
 function writePage(terminal: Terminal, page: string, html: string): boolean {
   try {
     writeAtomically(page, html);
@@ -116,7 +116,7 @@ function writePage(terminal: Terminal, page: string, html: string): boolean {
   return true;
 }
 
-/** Prints a table of the models. The reasons are listed below it, because one reason often rules out several models. */
+/** Prints which consistency models hold. Explanations are footnotes, because one often covers several models. */
 function describeModels(terminal: Terminal, models: readonly ModelRow[]): void {
   const { style, width } = terminal;
   if (models.length > 0) print(terminal, '');

@@ -148,7 +148,7 @@ async function run(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
   return plan.trace?.report(terminal, status) ?? status;
 }
 
-/** Runs the seed again if it failed or if the run is strict. Saves the failure. */
+/** Reruns the seed after a failure or with `--strict`, to check that it's deterministic. Saves any failure. */
 function examine(terminal: Terminal, plan: RunPlan, report: RunReport, wallMillis: number): RunOutcome {
   const { scenario, seed, options, out } = plan;
   if (report.verdict !== 'violation') {

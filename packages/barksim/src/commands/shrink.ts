@@ -84,7 +84,7 @@ interface ShrinkingOptions extends ShrinkOptions {
   readonly pool?: WorkerPool | undefined;
   /** The original failure file. The result is saved next to it. */
   readonly original: string;
-  /** Returns the shrunk run with its story. */
+  /** Adds the events that explain the violation to the shrunk failure. */
   readonly explain: (small: Failure) => Promise<Failure>;
 }
 

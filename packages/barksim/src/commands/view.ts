@@ -36,7 +36,7 @@ const OPTIONS = {
     default: 'html',
     describe: 'What to write: an interactive page, a diagram, or a trace for other tools',
   },
-  all: { type: 'boolean', describe: 'Include every event up to the violation, not just the story (not for html)' },
+  all: { type: 'boolean', describe: 'Export all events, not just those that explain the violation (not for html)' },
   open: { type: 'boolean', describe: 'Open the result in your browser' },
   'seed-time': SEED_TIME_OPTION,
   out: {
@@ -50,7 +50,7 @@ const OPTIONS = {
 
 type ViewArguments = InferredOptionTypes<typeof OPTIONS>;
 
-/** A failure file or a seed. */
+/** The run to export, which comes from a failure file or from a scenario and seed. */
 interface Target {
   /** What to call the target in error messages. */
   readonly name: string;

@@ -7,7 +7,7 @@ import type { Terminal } from './terminal.ts';
 
 /** A saved failure that was replayed before the campaign. */
 export interface SavedFailure {
-  /** The file in the project. */
+  /** The path of the failure file in the project's failures directory. */
   readonly savedFile: string;
   /** The file to replay. Differs from `savedFile` if the saved run passes but a similar one fails. */
   readonly file: string;
@@ -40,7 +40,7 @@ export interface CampaignReport {
   readonly files: ReadonlyMap<string, string>;
   /** Shrunk failure files by `keyOfFailure`. */
   readonly smallFiles: ReadonlyMap<string, string>;
-  /** Undefined if there was no search. */
+  /** The result of searching for user-visible consequences of a violation. Undefined if there was no search. */
   readonly harm?: HarmReport | undefined;
   /** The commit that the campaign ran on. */
   readonly commit: Commit | undefined;

@@ -25,8 +25,8 @@ export class Narration {
   }
 
   /**
-   * Adds the state machines' key decisions, as described by their narrators. This executes the run again, so only call
-   * it for a run that finished. Scenarios with processes are skipped, since those print their own output.
+   * Adds the state machines' key decisions, such as becoming leader. This executes the run again, so only call it for a
+   * run that finished. Scenarios with processes are skipped, since those print their own output.
    */
   addTurningPoints({ scenario, seed, options }: RunToLimit): void {
     if (!nodeKindsOf(scenario).every(({ canCheckpoint }) => canCheckpoint)) return;

@@ -54,7 +54,7 @@ export function createProgress(terminal: Terminal, goal: ProgressGoal): Progress
   return display(terminal, { done: first }, (progress) => stageOfCampaign(progress, goal));
 }
 
-/** Describes a campaign's current stage. Trials and seeds are estimated separately, because their costs differ. */
+/** Describes a campaign's progress. Time left is estimated separately for `serialRuns` trials and for seeds. */
 function stageOfCampaign(progress: CampaignProgress, goal: ProgressGoal): Stage {
   const { seeds, timeBudgetMillis = Infinity, mayEndEarly = false } = goal;
   const { stage, stageMillis, namedRun, namedCount, seedsRun, failures, wallMillis } = progress;

@@ -15,7 +15,7 @@ interface ErrorTotal {
 /** Maximum number of errors in a summary. Messages with random content could otherwise make the list endless. */
 const MAX_ERRORS = 20;
 
-/** Returns the accepted titles that never occurred. Empty if the campaign ended early. */
+/** Returns the entries in `rules.accept` that matched no finding. Empty if the campaign ended early. */
 export function findUnseen({ accept = {} }: Scenario, { remarks, endedBy }: CampaignResult): string[] {
   if (endedBy !== 'seeds' && endedBy !== 'time') return [];
   return Object.keys(accept).filter((title) => !remarks.some((remark) => remark.title === title));

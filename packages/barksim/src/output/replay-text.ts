@@ -61,7 +61,7 @@ function describeRepeats({ hasDroppedRecordings, isSameRun, outcome }: Replay): 
   return (hasDroppedRecordings ? serverRecordings : '') + (isSameRun || outcome === 'nondeterministic' ? '' : twice);
 }
 
-/** Lists the file's interventions that no longer affect anything, if there are any. */
+/** Lists the saved changes to single events, such as a dropped message, that no longer match any event. */
 function describeUnmatched({ report: { unmatchedInterventions: names } }: Replay): string {
   if (names.length === 0) return '';
   const more = names.length > 3 ? ` and ${names.length - 3} more` : '';
@@ -106,7 +106,7 @@ function verdictOf({ saved, replay, other }: ReplayReport): string {
 
 export function describeGone({ violation, isCheckListed }: Failure, where = ''): string {
   const doubt =
-    isCheckListed === true ? '' : ' Removing an assertion or observer that reported it would look the same.';
+    isCheckListed === true ? '' : ' Make sure that the assertion or observer that reported it still exists.';
   return `Gone: ${titleOf(violation)} no longer fails${where}.${doubt}`;
 }
 

@@ -50,7 +50,7 @@ export function describeTested({ style, width }: Terminal, result: Result, shows
     ...describeNames('checks that never ran', '', idleChecks),
     ...describeRecoveries(coverage),
     ...describeRefusals(coverage),
-    ...describeNames('timers that fire too late for any outage', UNREACHED_TIMER, coverage),
+    ...describeNames('timers too long to test during an outage', UNREACHED_TIMER, coverage),
     ...describeNames('routes that were never exercised', '', unexercised),
     ...describeMissingRoutes(tested, waivers),
     ...describeAllowedErrors(coverage),
@@ -64,7 +64,7 @@ export function describeTested({ style, width }: Terminal, result: Result, shows
   ].join('\n');
 }
 
-/** Lists the routes that only ever returned 404 or 405. `steps/succeed` only covers those requested without faults. */
+/** Lists the HTTP routes that only ever returned 404 or 405, and may therefore be misspelled. */
 export function describeMissingRoutes({ routes = {} }: Tested, waivers?: readonly DisabledRule[]): string[] {
   const isMissing = (route: string): boolean => routes[route] === 0 && isRuleOn(waivers, 'steps/succeed', route);
   const missing = Object.keys(routes).filter(isMissing).sort();
@@ -163,9 +163,7 @@ function describeNames(title: string, prefix: string, coverage: Counts): string[
   return names.length === 0 ? [] : [`${title}: ${printable(names.join(', '))}`];
 }
 
-/**
- * Lists the calls and files that barksim refused. A program may catch the error and then fail in a less obvious way.
- */
+/** Lists the operations that barksim rejected as unsupported, since a program may have swallowed those errors. */
 export function describeRefusals(coverage: Counts): string[] {
   return describeNames('not simulated and therefore refused', REFUSED, coverage);
 }
@@ -233,7 +231,7 @@ export function describeFailed({ seedsRun, tested }: CampaignResult, failures: C
   return seedsRun === 0 ? `${ofTrials} failed` : `${ofTrials} and ${ofSeeds} failed`;
 }
 
-/** Returns a suffix for the verdict that counts the skipped trials, unless `describeIncomplete` already does. */
+/** Returns text such as `; 3 of 9 trials did not run`, or an empty string if all ran or that is already reported. */
 export function describeMissingTrials(result: CampaignResult): string {
   const { planned = {}, tried = 0 } = result.tested.serialRuns ?? {};
   const all = Object.values(planned).reduce((sum, byNumber) => sum + Number(Object.keys(byNumber)[0]), 0);
@@ -243,7 +241,7 @@ export function describeMissingTrials(result: CampaignResult): string {
   return `; ${grouped(all - tried)} of ${counted(all, 'trial')} ${fate}`;
 }
 
-/** Explains why the first run ended the campaign. Even that run can have fixed faults or a lossy network. */
+/** Explains why a campaign stopped after its initial run, which has no random faults but may have fixed ones. */
 export function describeFirstRun({ failures, faults, coverage }: CampaignResult): string {
   const isHealthy = Object.keys(faults).length === 0 && coverage['network/lost'] === undefined;
   const conditions = isHealthy ? 'even without faults' : 'even with only the faults common to all runs';

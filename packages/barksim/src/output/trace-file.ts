@@ -41,9 +41,7 @@ export class TraceFile {
     if (this.#buffered >= BUFFERED_CHARACTERS) this.#flush();
   };
 
-  /**
-   * Discards the lines written so far. Pipes don't need this, since their runs have no time limit and never restart.
-   */
+  /** Discards the lines written so far, before the run restarts. Does nothing when writing to a pipe. */
   clear(): void {
     if (this.unfinished === undefined) return;
     this.#buffer = [];

@@ -72,7 +72,7 @@ export async function findScenarioOfFile(catalog: Catalog, name: string): Promis
   return findByName(catalog, await findLayout(catalog.project.directory), name, remedy);
 }
 
-/** Whether no scenario has this name anymore. Always false for program files, which are never in the catalog. */
+/** Whether no project or built-in scenario has this name. False for scenarios made from command-line program files. */
 export async function isUnknownScenario(catalog: Catalog, name: string): Promise<boolean> {
   if (name.startsWith(PROGRAMS_PREFIX)) return false;
   try {
@@ -116,14 +116,14 @@ function onlyScenario(scenarios: readonly Scenario[], file: string): Scenario {
   throw new UsageError(`${file} has ${scenarios.length} scenarios, so choose one by name: ${names}`);
 }
 
-/** Returns the catalog module's URL, with the file or programs in its query string. */
+/** Returns the URL of a module from which other threads can load this scenario file or these program files. */
 function catalogUrlOf(source: 'file' | 'programs', value: string): string {
   const url = new URL(import.meta.resolve('./scenario-file-catalog.js'));
   url.searchParams.set(source, value);
   return url.href;
 }
 
-/** Returns a catalog's scenario file or program files. Empty for the built-in catalog. */
+/** Returns the scenario file or program files encoded in `catalogUrl`. Empty for built-in scenarios. */
 export function entryFilesOf(catalogUrl: string): readonly string[] {
   if (!URL.canParse(catalogUrl)) return [];
   const query = new URL(catalogUrl).searchParams;
@@ -151,7 +151,7 @@ export function bugOf(scenario: Scenario, id: string | undefined): PlantedBug | 
   return scenario.bugs.find((bug) => bug.id === id);
 }
 
-/** Throws UsageError if no check is marked as harm, because `option` would then leave nothing to check. */
+/** Throws UsageError if no check detects user-visible harm, because `option` would then leave nothing to check. */
 export function requireHarms({ name, harms = {} }: Scenario, option: string): true {
   if (Object.keys(harms).length > 0) return true;
   throw new UsageError(

@@ -9,7 +9,7 @@ const UNCOMMITTED = /^(?:[^#?\n]|\? (?!.*node_modules\/).*\.(?:[cm]?[jt]sx?|sql)
 /** Excludes failure files, because a campaign may rewrite a committed one without any code having changed. */
 const WITHOUT_FAILURE_FILES = ['--', ':(top)', ':(top,exclude)*.seed-*.json'];
 
-/** Cached by working directory. A process keeps running the code it loaded, so the first result stays valid. */
+/** The Git commit for each working directory. It's read once, since a process keeps running the code it loaded. */
 const commits = projectMap<string, Commit | undefined>();
 
 /** Returns the current commit, or undefined if Git is missing, this isn't a repository, or it has no commits. */

@@ -68,12 +68,12 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
   return { ...result, failures };
 }
 
-/** Like `runCampaign`, but for callers that shrink first, because a small run's story is much faster to compute. */
+/** Like `runCampaign`, but doesn't explain the failures. That is much faster to do after shrinking them. */
 export function runCampaignWithoutStories(options: CampaignOptions): Promise<CampaignResult> {
   return fuzzer.runCampaign(options, describeTrace);
 }
 
-/** Returns the failure with its story. After an interruption, skips the story, which a later replay can still show. */
+/** Adds the events that explain a failure (its `story`). Does nothing if `signal` is aborted. */
 export function addStory(scenario: Scenario, failure: Failure, signal?: AbortSignal): Promise<Failure> {
   return core.callFromEventLoop(() => (signal?.aborted === true ? failure : withStory(scenario, failure)));
 }
@@ -97,7 +97,7 @@ export async function shrinkFailure(
   return shrunk && addStory(scenario, shrunk, options.signal);
 }
 
-/** Formats the last lines of a run that hangs. */
+/** Formats trace lines as plain text, to show what a hanging run did last. */
 export function describeTrace(lines: readonly TraceLine[]): string[] {
   return formatTraceLines(lines, { style: PLAIN, width: TRACE_WIDTH, nodeNames: [] });
 }

@@ -30,7 +30,7 @@ import { describeFailingSeed, TEXT_WIDTH } from './failing-seed.ts';
 import { chooseSeeds, runOptions, type SeedChoice, type SimulationTest } from './options.ts';
 import { explainUsage, SimulationError } from './simulation-error.ts';
 
-/** Maximum number of undecided seeds in a message. */
+/** Maximum number of inconclusive seeds to list in an error message. */
 const SHOWN_UNDECIDED = 5;
 
 const OUTPUT = { style: PLAIN, width: TEXT_WIDTH };

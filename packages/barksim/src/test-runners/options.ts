@@ -88,7 +88,9 @@ export function checkArguments(scenario: unknown, options: unknown, failures: st
   declareEnvFiles(process.cwd());
   const checked = options as SimulationOptions;
   if (checked.violates !== undefined && checked.mustCover !== undefined)
-    throw new UsageError('violates ends a test at the first violation, before mustCover is checked: write two tests');
+    throw new UsageError(
+      '`violates` ends a test at the first violation, before `mustCover` is checked: write two tests',
+    );
   return { ...checked, failures: checked.failures ?? failures };
 }
 
@@ -96,7 +98,7 @@ const DEFAULT_SEEDS = 100;
 
 export interface SeedChoice {
   readonly seeds: SeedSequence;
-  /** The trials to run. By default, the campaign chooses them. */
+  /** The `serialRuns` trials to run, such as `trial-3`. By default, the campaign chooses them. */
   readonly namedSeeds?: readonly string[];
   /** Wall-clock time after which no new seeds start. The first seed always runs. */
   readonly timeMillis: number;

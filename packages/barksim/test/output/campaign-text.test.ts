@@ -65,7 +65,7 @@ it('--details prints the tables in as many columns as fit', () => {
       in 2.0s with 2 workers
       at commit 0123456789 with uncommitted changes
       combined fingerprint of all seeds: cafe
-      only harm was checked; broken rules that were ignored: votes
+      only user-visible harm was checked; ignored invariant violations: votes
       each seed ran twice, and 2 also ran with immutable state and in a separate process
 
     Tested

@@ -77,7 +77,7 @@ it('a passing report lists all its caveats', () => {
       checks that never ran: idle
       slow, but not stuck: 'paid' passed late in 3 runs, up to 12 s after the faults
       not simulated and therefore refused: fs.watch
-      timers that fire too late for any outage: jobs.ts:7
+      timers too long to test during an outage: jobs.ts:7
       routes that were never exercised: POST /refund
       allowed by onError, 2 times: a process exits"
   `);

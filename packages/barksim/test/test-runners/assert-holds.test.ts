@@ -173,7 +173,7 @@ dice ran 20 seeds, but none reached these mustCover entries:
       '`mustCover` of the test is "dice/six"; expected a list of names, such as [\'fault/crash\']',
     ],
     [{ violates: true }, '`violates` of the test is true; expected the name of a property'],
-    [{ violates: 'dice/fair', mustCover: ['dice/six'] }, 'before mustCover is checked: write two tests'],
+    [{ violates: 'dice/fair', mustCover: ['dice/six'] }, 'before `mustCover` is checked: write two tests'],
   ])('refuses the options %j', async (options, message) => {
     expect((await errorOf(dice(), options as SimulationOptions)).message).toContain(message);
   });

@@ -22,7 +22,7 @@ export function chartHistory(text: string, report: CheckReport, options: CheckFi
   return { lanes, statesMet: [], notes: [] };
 }
 
-/** Shows the part of the history with the violation, or else the largest part. */
+/** Charts one independent part of the history, such as a key: the part with the violation, or else the largest. */
 function chartOfObject(prepared: PreparedHistory, model: ObjectModelName, options: CheckFileOptions): HistoryChart {
   const { operations } = operationsOf(prepared);
   const specification: Specification = OBJECT_MODELS[model](prepared.initial);

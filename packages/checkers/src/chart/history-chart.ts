@@ -21,7 +21,7 @@ export interface ChartBar {
   readonly to: number;
   readonly role: BarRole;
   readonly isWitness: boolean;
-  /** Position in the legal order, starting at 1. */
+  /** The operation's position in the linearization that the chart shows, starting at 1. */
   readonly place?: number;
   readonly stateBefore?: string;
   readonly stateAfter?: string;

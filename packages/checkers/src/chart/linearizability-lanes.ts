@@ -73,7 +73,7 @@ function openPrefixWithout(part: readonly Operation[], blocked: Operation): Oper
     );
 }
 
-/** Selects the operations around `blocked`, or the end of the history if no operation is blocked. */
+/** Selects the operations to chart: those around the first impossible result (`blocked`), or else the last ones. */
 function nearestTo(blocked: Operation | undefined, part: readonly Operation[]): readonly Operation[] {
   const later = blocked === undefined ? -1 : part.findIndex(({ invokedOrder }) => invokedOrder > blocked.returnedOrder);
   const relevant = later < 0 ? part : part.slice(0, later + MAX_LATER);

@@ -7,7 +7,7 @@ import { describeTransaction, nameOf, type Transaction } from '../transactions/t
 import type { ChartLane } from './history-chart.ts';
 
 const MAX_BARS = 400;
-/** How many operations to show before the witness starts. */
+/** How many operations to show before the first one that is involved in the violation. */
 const MAX_BEFORE_WITNESS = 20;
 
 export function transactionLanes(transactions: readonly Transaction[], witness: ReadonlySet<OperationId>): ChartLane[] {

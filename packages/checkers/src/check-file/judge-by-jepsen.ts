@@ -8,7 +8,7 @@ import { JEPSEN_MODELS, type JepsenModel } from './history-model.ts';
 
 const WORST_FIRST = ['violation', 'unknown', 'ok'];
 
-/** Returns the outcome of the key with the worst verdict. */
+/** Runs a Jepsen-style check on each key and returns the worst result. */
 export function judgeByJepsen(parsed: readonly ParsedOperation[], model: JepsenModel, options: BankOptions): Judgment {
   const keys = groupBy(parsed, ({ key }) => key);
   if (keys.size === 0) keys.set(undefined, []);

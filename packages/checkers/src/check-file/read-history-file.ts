@@ -13,9 +13,9 @@ import type { HistoryFormat } from './history-format.ts';
 export interface HistoryFile {
   readonly format: HistoryFormat;
   readonly parsed: readonly ParsedOperation[];
-  /** Set only for the `jsonl` format. */
+  /** The operations, ready for the linearizability checker. Set only for the `jsonl` format. */
   readonly operations?: readonly Operation[];
-  /** Set only for the `sessions` and `hist` formats. */
+  /** The transactions, if the file lists them directly, as the `sessions` and `hist` formats do. */
   readonly transactions?: readonly Transaction[];
   /** The model that the file declares, if any. */
   readonly model?: string | undefined;

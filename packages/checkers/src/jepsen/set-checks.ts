@@ -53,7 +53,7 @@ export function checkSet(operations: readonly ParsedOperation[]): JepsenVerdict 
 
 interface ElementState {
   readonly add: ParsedOperation;
-  /** The position at which the element became known to be in the set. Infinity if it might never have been added. */
+  /** When an add or a read first confirmed that the element was in the set. Infinity if none did. */
   known: number;
   /** The most recently invoked reads that did and didn't contain the element. */
   lastPresent: ParsedOperation | undefined;

@@ -16,20 +16,20 @@ import type { LinearizationSearch } from './linearization-search.ts';
 import type { Contradiction } from './value-flow.ts';
 
 export interface Explanation extends Contradiction {
-  /** The possible starting states. The witness has no legal order from any of them. */
+  /** The states that the object could be in before the counterexample. It isn't linearizable from any of them. */
   readonly statesBefore: readonly unknown[];
 }
 
 /** Maximum number of steps per search. */
 const MAX_SEARCH_STEPS = 200_000;
-/** Maximum number of steps to spend on shrinking the witness. */
+/** Maximum number of search steps to spend on shrinking a counterexample. */
 const MAX_REDUCING_STEPS = 2_000_000;
-/** Maximum number of operations to replay while shrinking the prefix that leads up to the witness. */
+/** Maximum number of operations to replay while shrinking the history that leads up to a counterexample. */
 const MAX_REPLAYED = 200_000;
-/** If the prefix leading up to the witness is longer than this, the explanation lists the resulting states instead. */
+/** The most operations to list before a counterexample. Beyond that, only the states they lead to are shown. */
 const MAX_LEADING = 50;
 const MAX_STATES_BEFORE = 16;
-/** Maximum number of other operations listed in the explanation. */
+/** Maximum number of operations to list in an explanation, besides the one with the impossible result. */
 const MAX_DESCRIBED = 8;
 
 /** Explains why the operations have no legal order. They must access one object and be sorted by invocation. */
@@ -76,7 +76,7 @@ class Explainer {
     return { blocked, witness, statesBefore, explanation };
   }
 
-  /** Finds the blocked operation and, if the step budget allows, the states in which the search tried it. */
+  /** Finds the first operation with an impossible result and, budget permitting, the states it could have seen. */
   #findBlocked(operations: readonly Operation[]): { blocked: Operation; statesMet: readonly unknown[] | undefined } {
     const model = this.#model;
     const search = this.#search;
@@ -122,9 +122,7 @@ class Explainer {
     return prefix;
   }
 
-  /**
-   * Splits the history at the last idle point before `blocked` was called, where no operation was running or pending.
-   */
+  /** Splits the history at the last point before `blocked` was called at which no operation was in progress. */
   #cutAtQuietMoment(operations: readonly Operation[], blocked: Operation): QuietCut {
     let cut = 0;
     let latestReturn = -Infinity;
@@ -160,7 +158,7 @@ class Explainer {
     return kept.length <= MAX_LEADING ? kept : undefined;
   }
 
-  /** Shrinks the witness by dropping read-only operations and then removable groups, in ever smaller batches. */
+  /** Shrinks a counterexample by dropping reads and then the model's `removableGroups`, in ever smaller batches. */
   #reduce(operations: readonly Operation[], states: readonly unknown[], blocked: Operation): readonly Operation[] {
     const specification = this.#specification;
     const observersOf = (all: readonly Operation[]): Operation[][] =>

@@ -44,7 +44,7 @@ export class InternedModel implements ObjectModel {
   #specification: Specification;
   readonly #classOf: OperationClass[] = [];
   readonly #classes = new Map<string, OperationClass>();
-  /** Cached because explaining a violation loads the same operations many times. */
+  /** Each operation's equivalence class. Cached because explaining a violation reloads the same operations often. */
   readonly #classByOperation = new Map<Operation, OperationClass>();
   readonly #numbers = new Map<string, number>();
   readonly #states: unknown[] = [];

@@ -20,9 +20,9 @@ export const ILLEGAL = -1;
 export interface SequentialModel {
   /** Number of operations. */
   readonly count: number;
-  /** Position of each call, in ascending order. */
+  /** When each operation was called, in ascending order. */
   readonly invoked: readonly number[];
-  /** Position of each return. Infinity for pending operations. */
+  /** When each operation returned. Infinity if its outcome is unknown. */
   readonly returned: readonly number[];
   /** The state after the operation, or ILLEGAL. */
   step(state: number, operation: number): number;
@@ -45,7 +45,7 @@ export class LinearizationSearch {
   steps = 0;
   /** If the outcome was `none`, the first operation whose result no legal order can explain. */
   blockedOperation = NO_OPERATION;
-  /** If `find` returned `none`, the states in which the search tried the blocked operation. */
+  /** If `find` returned `none`, the states in which the search tried and rejected `blockedOperation`. */
   readonly statesMet: number[] = [];
   /** Every state in which a legal order can end. Set by `findAll`. */
   readonly finalStates: number[] = [];
@@ -102,7 +102,7 @@ export class LinearizationSearch {
     return this.#search(model, initial, maxSteps);
   }
 
-  /** The order that the last search found, with the pending operations that it uses. */
+  /** Returns the linearization that the last search found, including any pending operations that it relies on. */
   foundOrder(): number[] {
     const order: number[] = [];
     for (let depth = 0; depth <= this.#depth; depth += 1) {
@@ -303,7 +303,7 @@ export class LinearizationSearch {
     for (let at = this.#trail.length; at > this.#frameTrail[depth]!; at -= 1) this.#untake(this.#trail.pop()!);
   }
 
-  /** Adds the frame's configuration to the memo table, which is set up lazily because most searches never backtrack. */
+  /** Records the current search state as a dead end. The table is set up lazily, as most searches never backtrack. */
   #remember(depth: number): void {
     if (!this.#memoReady) {
       this.#windowWords = this.#widestWindow();

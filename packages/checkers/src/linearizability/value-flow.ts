@@ -10,7 +10,7 @@ import type { ValueFlow } from '../models/specification.ts';
 
 /** A violation that a few operations prove on their own. */
 export interface Contradiction {
-  /** The operation whose return completes the contradiction. */
+  /** The last of the conflicting operations to return, which is when the violation became certain. */
   readonly blocked: Operation;
   /** The operations that prove the violation, sorted by invocation. */
   readonly witness: readonly Operation[];

@@ -47,7 +47,7 @@ export function keyValue(initial: unknown = null): Specification {
   return { ...registerModel('key-value', ['get', 'put', 'cas', 'append'], initial), describeState };
 }
 
-/** `functions` must start with the names of the read and write operations, in that order. */
+/** Builds a register model. `functions` must start with the names of the read and write operations, in that order. */
 function registerModel(name: string, functions: readonly string[], initial: unknown): Specification {
   const initialText = canonicalText(initial);
   return {
@@ -110,8 +110,8 @@ export function isSame(left: unknown, right: unknown): boolean {
 }
 
 /**
- * Groups reads and writes by value. A group can be dropped from a witness unless a `cas` expects its value. Nothing can
- * be dropped if there is an `append` or a failed `cas`, since those could depend on any value.
+ * Groups reads and writes by value. A group can be dropped from a counterexample unless a `cas` expects its value.
+ * Nothing can be dropped if there is an `append` or a failed `cas`, since those could depend on any value.
  */
 function groupsOfValues(operations: readonly Operation[]): readonly (readonly Operation[])[] {
   if (operations.some((operation) => operation.f === 'append' || isFailedCas(operation))) return [];

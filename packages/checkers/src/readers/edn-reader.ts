@@ -35,7 +35,7 @@ export function readEdnValue(text: string, line: number): unknown {
   return value;
 }
 
-/** What `peek` returns at the end of the input. */
+/** The value that `peek` returns at the end of the input. */
 const END = '';
 const CLOSING: Readonly<Record<string, string>> = { '[': ']', '(': ')', '{': '}' };
 /** A keyword, symbol, number, character or tag. */

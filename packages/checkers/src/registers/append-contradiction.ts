@@ -112,7 +112,7 @@ function findMissingText(reads: readonly Read[], appends: Appends): Contradictio
   return undefined;
 }
 
-/** Finds a read that shows an append without an earlier, non-overlapping append in front of it. */
+/** Finds a read that shows append B without append A before it, even though A returned before B was called. */
 function findWrongOrder(reads: readonly Read[], appends: Appends): Contradiction | undefined {
   const longest = reads.toSorted((left, right) => right.value.length - left.value.length)[0];
   if (longest === undefined) return undefined;

@@ -7,7 +7,7 @@
  */
 import { isPending, type Operation } from '../history/operation.ts';
 
-/** Means that there is no constraint. */
+/** Marks an entry in `Adjacency` that the reads don't constrain. */
 export const ANY = -1;
 
 export interface Adjacency {
@@ -28,7 +28,7 @@ export interface ValueNumbers {
   append(state: number, text: number): number;
 }
 
-/** Infers the constraints from the reads. Returns undefined if there are no appends or the method doesn't apply. */
+/** Infers from the reads which append follows which. Undefined if there are no appends, or they are ambiguous. */
 export function observedAdjacency(
   operations: readonly Operation[],
   initial: unknown,
@@ -69,7 +69,7 @@ export function observedAdjacency(
   return { before, next };
 }
 
-/** Counts how often each string is written. Returns undefined if there are no appends or splitting is ambiguous. */
+/** Counts how often each string is written. Undefined without appends, or if a read's parts would be ambiguous. */
 export function countWrites(operations: readonly Operation[]): Map<string, number> | undefined {
   const writes = new Map<string, number>();
   let hasAppends = false;

@@ -21,15 +21,15 @@ interface Cluster {
   readonly value: unknown;
   /** The operation that wrote the value. Undefined for the initial value. */
   readonly write: Operation | undefined;
-  /** The operation that returned first. Undefined for the initial value. */
+  /** The first operation to return among the value's write and reads. Undefined for the initial value. */
   firstReturned: Operation | undefined;
-  /** The operation that was called last. Undefined for the initial value if it was not read. */
+  /** The last operation to be called among the value's write and reads. Undefined for an unread initial value. */
   lastCalled: Operation | undefined;
 }
 
-/** Why one cluster comes before another: `returned` returned before `called` was called. */
+/** Evidence that one value preceded another: the operation `returned` finished before `called` started. */
 interface Reason {
-  /** Undefined for the initial value, which comes before all others. */
+  /** An operation on the earlier value. Undefined if that is the initial value, which precedes all others. */
   readonly returned: Operation | undefined;
   readonly called: Operation | undefined;
 }
@@ -94,8 +94,9 @@ function explainCrossing(first: Cluster, second: Cluster, describeState: (value:
 }
 
 /**
- * Finds two clusters that must each come before the other. One of them is then a forward zone: its `firstReturn` is
- * less than its `lastCall`. Forward zones must not overlap, and must not contain the zone of another cluster.
+ * Finds two values that must each come before the other. A value's zone is the interval between its `firstReturn` and
+ * its `lastCall`. If `firstReturn` is earlier (a forward zone), the register must hold the value throughout. Forward
+ * zones therefore can't overlap each other or contain another zone.
  */
 function findCrossing(clusters: readonly Cluster[]): readonly [Cluster, Cluster] | undefined {
   const zones = clusters
@@ -105,7 +106,7 @@ function findCrossing(clusters: readonly Cluster[]): readonly [Cluster, Cluster]
       return { cluster, firstReturn, lastCall, begin: Math.min(firstReturn, lastCall) };
     })
     .sort((left, right) => left.begin - right.begin);
-  /** The most recent forward zone. All earlier forward zones have ended. */
+  /** The latest interval during which the register had to hold one value. All earlier ones have ended. */
   let forward = zones[0]!;
   for (const zone of zones.slice(1)) {
     if (forward.firstReturn < zone.lastCall && zone.firstReturn < forward.lastCall)
@@ -130,7 +131,7 @@ function describeStaleRead(older: Cluster, newer: Cluster, forth: Reason, back: 
   return sentences.join(' ');
 }
 
-/** Picks a reason for each direction of the conflict, so that as few operations as possible are involved. */
+/** Picks evidence that each of two values precedes the other, involving as few operations as possible. */
 function fewestReasons(first: Cluster, second: Cluster): { forth: Reason; back: Reason; witness: Operation[] } {
   const candidates = reasons(first, second).flatMap((forth) =>
     reasons(second, first).map((back) => {

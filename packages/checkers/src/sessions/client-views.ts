@@ -14,7 +14,7 @@ import { INITIAL, type SessionHistory } from './session-history.ts';
 
 export type ViewModel = 'PRAM' | 'causal';
 
-/** Limits the size of the history, because time and memory grow quadratically. */
+/** The largest history to check for PRAM and causal consistency, because time and memory grow quadratically. */
 export const MAX_VIEWED_OPERATIONS = 1500;
 
 /** Returns a cycle if some client's view of the history can't be ordered under the model. */

@@ -40,11 +40,11 @@ export interface ConsistencyTableOptions {
   readonly maxSteps?: number;
 }
 
-/** The largest witness that is worth shrinking one operation at a time. */
+/** The largest counterexample that is worth shrinking one operation at a time. */
 const MAX_REDUCED_OPERATIONS = 150;
 
 type ModelFinding = Omit<SessionModelVerdict, 'model'> & {
-  /** A cycle among the nodes in `history` that proves the violation. Used if there is no witness yet. */
+  /** A cycle of ordering constraints that proves the violation. `findWitness` shrinks it to a counterexample. */
   readonly cycle?: readonly OrderEdge[];
   readonly history?: SessionHistory;
 };
@@ -137,7 +137,7 @@ function ofCycle(cycle: readonly OrderEdge[] | undefined, history: SessionHistor
   return cycle === undefined ? { holds: 'yes' } : { holds: 'no', cycle, history };
 }
 
-/** Removes operations for as long as the violation remains, starting with those outside the cycle. */
+/** Shrinks a history to a small counterexample, first dropping the operations outside any cycle that was found. */
 function findWitness(
   operations: readonly Operation[],
   first: ModelFinding,

@@ -21,13 +21,13 @@ export interface AccessNode {
   readonly client: number;
   readonly key: string;
   readonly isWrite: boolean;
-  /** If this is a read, the node of the write that it saw. */
+  /** For a read, the index in `nodes` of the write that it saw. */
   readonly from: number;
 }
 
 export interface SessionHistory {
   readonly nodes: readonly AccessNode[];
-  /** The nodes of each client, in order. */
+  /** Each client's reads and writes in program order, as indexes into `nodes`. */
   readonly clients: readonly (readonly number[])[];
   /** A read of a value that was never written. */
   readonly unexplainedRead: Operation | undefined;

@@ -15,7 +15,7 @@ export const INITIAL = 0;
 /** A read of a value that another transaction wrote. */
 export interface OutsideRead {
   readonly key: string;
-  /** The node for the transaction that wrote the value. */
+  /** The index in `nodes` of the transaction that wrote the value. */
   readonly from: number;
 }
 
@@ -41,7 +41,7 @@ export interface ReadProblem {
 
 export interface AtomicHistory {
   readonly nodes: readonly TransactionNode[];
-  /** The nodes of each session, in order. */
+  /** Each session's transactions in order, as indexes into `nodes`. */
   readonly sessions: readonly (readonly number[])[];
   readonly problems: readonly ReadProblem[];
 }
@@ -89,7 +89,7 @@ export function atomicHistory(transactions: readonly Transaction[]): AtomicHisto
   return { nodes, sessions, problems };
 }
 
-/** Indexes the writes by `versionText`. */
+/** Indexes the writes by key and value. */
 function indexWrites(transactions: readonly Transaction[]): Map<string, Write> {
   const writes = new Map<string, Write>();
   for (const by of transactions) {

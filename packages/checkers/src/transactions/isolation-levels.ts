@@ -54,7 +54,7 @@ export interface IsolationOptions {
   readonly maxSteps?: number;
 }
 
-/** The largest witness that is worth shrinking one transaction at a time. */
+/** The largest counterexample that is worth shrinking one transaction at a time. */
 const MAX_REDUCED_TRANSACTIONS = 200;
 
 /** The weakest level that forbids an anomaly. */
@@ -103,7 +103,7 @@ function unknownReason(steps: number, maxSteps: number): string {
   return `the search for a transaction order took more than ${maxSteps} steps`;
 }
 
-/** An undecided level holds if a stronger one does. */
+/** Changes an isolation level's verdict from `unknown` to `yes` if a stronger level is known to hold. */
 function withImplied(verdicts: readonly LevelVerdict[]): LevelVerdict[] {
   return verdicts.map((verdict, place) => {
     const isImplied = verdict.holds === 'unknown' && verdicts.slice(place).some(({ holds }) => holds === 'yes');

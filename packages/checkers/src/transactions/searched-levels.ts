@@ -24,11 +24,11 @@ export interface LevelOutcome {
 interface Unit extends Pick<SerialUnit, 'previous' | 'reads' | 'writes'> {
   /** The transaction's node in the history. */
   readonly node: number;
-  /** The index of the transaction's first unit, which contains its reads. */
+  /** The index of the part of this transaction that does its reads. Some levels split reads from writes. */
   readonly start: number;
 }
 
-/** Limits the size of the history, because time and memory grow quadratically. */
+/** The most transactions (or halves of split ones) to check, because time and memory grow quadratically. */
 export const MAX_UNITS = 4000;
 const HOLDS = { found: 'yes', none: 'no', 'out-of-steps': 'unknown' } as const;
 
@@ -62,7 +62,7 @@ export function searchLevel(history: AtomicHistory, level: SearchedLevel, maxSte
 
 function unitsOf({ nodes, sessions }: AtomicHistory, mayReadEarlier: boolean): Unit[] {
   const units: Unit[] = [{ node: INITIAL, start: INITIAL, previous: INITIAL, reads: [], writes: [] }];
-  /** For each node, the unit that contains its writes. */
+  /** For each transaction, the index in `units` of the part that does its writes. */
   const writing = [INITIAL];
   for (const node of sessions.flat()) {
     const { place, reads, writes } = nodes[node]!;
@@ -86,7 +86,7 @@ function baseOrder(units: readonly Unit[]): ClosedOrder {
   return order;
 }
 
-/** Adds real-time edges. Assumes that each transaction is a single unit. */
+/** Orders each transaction after those that returned before it started. Transactions must not be split. */
 function addRealTime(order: ClosedOrder, units: readonly Unit[], { nodes }: AtomicHistory): void {
   const byNode = units.slice(1).sort((left, right) => left.node - right.node);
   for (const first of byNode) {
@@ -119,8 +119,8 @@ function separateWriters(order: ClosedOrder, units: readonly Unit[], key: string
 }
 
 /**
- * Stops the search from overlapping transactions that write the same key. A transaction's first unit writes a lock for
- * each key and its second unit reads those locks, so no other transaction can write them in between.
+ * Stops the search from overlapping transactions that write the same key. A transaction's read phase writes a dummy
+ * lock for each such key, and its write phase reads them back, so no other writer can come in between.
  */
 function withLocks(units: readonly Unit[], { nodes }: AtomicHistory): Unit[] {
   return units.map((unit, index) => {

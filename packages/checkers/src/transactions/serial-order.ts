@@ -7,13 +7,13 @@ import { byInvocation, byReturn } from '../history/operation.ts';
 import type { SearchOutcome } from '../linearizability/linearization-search.ts';
 import { INITIAL, type AtomicHistory, type OutsideRead } from './atomic-history.ts';
 
-/** A transaction, or a part of one. Units refer to each other by index, and the first one is INITIAL. */
+/** A transaction, or just its reads or its writes. These are identified by index, and 0 is the initial state. */
 export interface SerialUnit {
   readonly invokedOrder: number;
   readonly returnedOrder: number;
-  /** The previous unit in the same session, or INITIAL. */
+  /** The index of the previous transaction in the same session, or INITIAL. */
   readonly previous: number;
-  /** Any other units that must come before it. */
+  /** The indexes of any other transactions that must come before this one. */
   readonly predecessors: readonly number[];
   readonly reads: readonly OutsideRead[];
   readonly writes: readonly string[];
@@ -21,7 +21,7 @@ export interface SerialUnit {
 
 interface Frame {
   readonly unit: number;
-  /** For each of the unit's writes, the writer of the version that it replaced. */
+  /** For each key that the transaction wrote, its previous writer, which backtracking restores. */
   readonly overwritten: readonly number[];
 }
 
@@ -45,16 +45,16 @@ export function hasSerialOrder({ nodes, sessions }: AtomicHistory): boolean {
 }
 
 export class SerialSearch {
-  /** The number of units that the search has tried. */
+  /** How many times the search has tried to place a transaction. */
   steps = 0;
   readonly #units: readonly SerialUnit[];
-  /** A linked list of the units not yet placed, in the order they returned. INITIAL is its sentinel. */
+  /** A linked list of the transactions not yet placed, in the order they returned. INITIAL is its sentinel. */
   readonly #next: number[] = [];
   readonly #before: number[] = [];
   readonly #isTaken: boolean[];
-  /** Each session's first unplaced unit. The earliest invocation is last, where it's cheapest to remove. */
+  /** Each session's first unplaced transaction. The earliest one is last, where it's cheapest to remove. */
   readonly #heads: number[] = [];
-  /** The next unit in each unit's session. */
+  /** Maps each transaction to the next one in its session. */
   readonly #successors = new Map<number, number>();
   /** The writer of each key's current version. */
   readonly #writers = new Map<string, number>();
@@ -107,9 +107,7 @@ export class SerialSearch {
     return 'found';
   }
 
-  /**
-   * Lists the units that real time and session order allow next. The list also uniquely identifies the search state.
-   */
+  /** Lists the transactions that real time and session order allow next. The list also identifies the search state. */
   #listCandidates(): number[] {
     const earliestReturn = this.#units[this.#next[INITIAL]!]!.returnedOrder;
     const lastBlocked = this.#heads.findLastIndex((head) => this.#units[head]!.invokedOrder > earliestReturn);
@@ -127,7 +125,7 @@ export class SerialSearch {
     if (unit !== undefined) this.#heads.splice(this.#heads.lastIndexOf(unit), 1);
   }
 
-  /** Whether the unit can go next: it reads current versions and doesn't overwrite any that others still need. */
+  /** Whether a transaction can go next: it reads current versions and doesn't overwrite any that others still need. */
   #mayFollow({ predecessors, reads, writes }: SerialUnit): boolean {
     this.steps += 1;
     if (reads.some(({ key, from }) => this.#writerOf(key) !== from)) return false;

@@ -12,7 +12,10 @@ const COMMITS_PER_CLEANUP = 256;
 /** Cleanups ignore a node whose log ends more than this many entries before another node's log starts. */
 const FAR_BEHIND = 1_000;
 
-/** Checks that the indexes are in order and haven't decreased. Call it before recording the new ones. */
+/**
+ * Checks that snapshot <= applied <= commit <= last index, and that the applied and commit indexes never decrease. Call
+ * it before recording the new values.
+ */
 export function checkIndexOrder(
   run: WatchedRun,
   node: number,
@@ -86,7 +89,7 @@ export function followCompactedCommit(run: WatchedRun, leader: number, view: Raf
   if (entries.lastCommitted > lastCommitted) checkNewCommit(run, leader, before);
 }
 
-/** Compares the entries that the node has committed since its last view with those of other nodes. */
+/** Compares the node's newly committed entries with those that other nodes committed at the same indexes. */
 export function followCommit(run: WatchedRun, node: number, log: readonly unknown[], commitIndex: number): void {
   const { memory } = run;
   const { entries } = memory;
@@ -184,7 +187,7 @@ function checkNewCommit(run: WatchedRun, leader: number, before: Members): void 
   checkCommitKept(run);
 }
 
-/** Checks that a quorum holds the last committed entry. Looks at the disks if the kit can read them. */
+/** Checks that a quorum holds the last committed entry. Reads the disks if the `disk` option is set. */
 export function checkCommitKept(run: WatchedRun): void {
   const { entries, committers } = run.memory;
   const committed = committedAt(entries, entries.lastCommitted);

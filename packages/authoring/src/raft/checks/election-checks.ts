@@ -118,7 +118,7 @@ interface LogEnd {
   readonly lastLogTerm: number;
 }
 
-/** Returns the last entry's index and term, or undefined if no view has included that entry. */
+/** Returns the index and term of a node's last log entry, or undefined if that entry was never observed. */
 function endOfLog(run: WatchedRun, known: KnownNode): LogEnd | undefined {
   const { lastIndex, firstIndex } = known;
   if (lastIndex < firstIndex && lastIndex <= 0) return { lastLogIndex: lastIndex, lastLogTerm: 0 };
@@ -183,7 +183,7 @@ export function checkElection(run: WatchedRun, node: number, electors: Members):
 
 /**
  * Checks that a quorum still remembers voting for the term's leader, or has moved to a later term. Looks at the disks
- * if the kit can read them.
+ * if the `disk` option is set.
  */
 export function checkVotesKept(run: WatchedRun, term: number, electors: Members): void {
   const { leader, electedInEvent } = run.knownTerm(term);

@@ -6,7 +6,7 @@
 export interface KnownEntry {
   readonly term: number;
   entry: unknown;
-  /** The term of the previous entry, or `NO_TERM` if no view has shown it. */
+  /** The term of the previous entry, or `NO_TERM` if that entry was never observed. */
   termBefore: number;
   /** The first node that held this entry. */
   holder: number;
@@ -19,9 +19,9 @@ export interface KnownEntry {
 }
 
 export interface EntryTable {
-  /** The index of the first row. */
+  /** The log index that `rows[0]` corresponds to. */
   first: number;
-  /** Each row is a linked list. A committed entry is at its head. */
+  /** For each log index, a linked list of the entries seen there. The committed entry, if any, comes first. */
   rows: (KnownEntry | undefined)[];
   /** The highest committed index, or -1 if nothing is committed. */
   lastCommitted: number;
@@ -50,7 +50,7 @@ export function findCommittedBy(table: EntryTable, term: number, from: number, t
   return -1;
 }
 
-/** Adds an entry to its row. `index` must be at least `table.first`. */
+/** Records an entry at a log index, which must be at least `table.first`. */
 export function addEntry(table: EntryTable, index: number, known: KnownEntry): void {
   const { rows, first } = table;
   while (rows.length < index - first) rows.push(undefined);
@@ -63,7 +63,7 @@ export function addEntry(table: EntryTable, index: number, known: KnownEntry): v
   }
 }
 
-/** Moves an entry to the head of its row. */
+/** Moves an entry to the front of the linked list for its log index. */
 export function moveToHead(table: EntryTable, index: number, known: KnownEntry): void {
   const head = rowAt(table, index)!;
   if (head === known) return;

@@ -17,13 +17,13 @@ const DISK_READERS: Partial<Record<RaftProperty, 'hardState' | 'termAt'>> = {
   'raft/committed-on-quorum': 'termAt',
 };
 
-/** Returns the hints for a violation. `node` is the first node involved in it. */
+/** Returns signs that a violation is really caused by wrong `raftKit` options. `node` is the first node involved. */
 export function listGlueFacts(run: WatchedRun, property: RaftProperty, node: number): string[] {
   const facts = [describeUnreadDisk(run, property, node), describeMissingOwnVote(run), describeEmptyRestart(run)];
   return facts.filter((fact) => fact !== undefined);
 }
 
-/** Hints at a wrong path or file format in the `disk` option. */
+/** Returns a hint if the disk has data but the `disk` option finds none, which suggests a wrong path or format. */
 function describeUnreadDisk(run: WatchedRun, property: RaftProperty, node: number): string | undefined {
   const { reader, world, memory } = run;
   const read = DISK_READERS[property];
@@ -40,7 +40,7 @@ function describeUnreadDisk(run: WatchedRun, property: RaftProperty, node: numbe
   return `\`disk.${read}\` finds no ${missing} on the disk of ${run.name(node)}, which has ${listed.join(', ')}`;
 }
 
-/** Hints at zero-based ids that were declared as one-based, which makes a vote for 0 look like no vote. */
+/** Returns a hint if a candidate seems not to have voted. This happens if `ids` declares 0-based ids as 1-based. */
 function describeMissingOwnVote(run: WatchedRun): string | undefined {
   const { ids } = run.kit;
   const node = run.memory.nodes.findIndex(({ role, votedFor }) => role === 'candidate' && votedFor === null);
@@ -49,7 +49,7 @@ function describeMissingOwnVote(run: WatchedRun): string | undefined {
   return `${name} is a candidate, but its \`votedFor\` is not ${ids[name]}, which \`ids\` gives as its own id`;
 }
 
-/** Hints at a process that exposes its view before it has read its storage. */
+/** Returns a hint if a process boots with an empty state, which it may have exposed before reading its storage. */
 function describeEmptyRestart(run: WatchedRun): string | undefined {
   const { nodes } = run.memory;
   const node = nodes.findIndex(({ firstViewInEvent }) => firstViewInEvent === run.world.eventCount);

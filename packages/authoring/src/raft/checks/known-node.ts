@@ -1,18 +1,18 @@
-/** The kit's record of a node: its last view, and what it has promised in its messages. */
+/** Tracks each Raft node's last observed state, and the votes and acknowledgments that it has sent. */
 import { NOBODY, type Members } from '../quorums.ts';
 import { NO_TERM } from '../view-reader.ts';
 import type { RaftView } from '../views.ts';
 
 export interface KnownNode {
-  /** Whether this record is current. False between a boot and the first view, and after an interrupted handler. */
+  /** Whether this record is current. False from a boot or an interrupted handler until the state is next read. */
   isKnown: boolean;
   /** The event in which the node last booted. */
   bootInEvent: number;
-  /** The event that produced the node's first view after its last boot. */
+  /** The first event since the node's last boot in which its Raft state could be read. */
   firstViewInEvent: number;
   term: number;
   role: RaftView['role'];
-  /** `votedFor` and `leader` are copied from the view unchanged. */
+  /** `votedFor` and `leader` hold the raw values returned by the `view` option. */
   votedFor: RaftView['votedFor'];
   leader: RaftView['leader'];
   /** `votedFor` as a position in the group. */
@@ -29,7 +29,7 @@ export interface KnownNode {
   matchIndex: number[];
   hasLostData: boolean;
   hasEverLostData: boolean;
-  /** Jumps in the term between consecutive views. The node may have been a candidate in the skipped terms. */
+  /** The `[from, to]` pairs where the term rose by more than 1. The node may have been a candidate in between. */
   termJumps: [number, number][];
   /** For a candidate, the set of nodes whose votes it has received. */
   receivedVotes: number;
@@ -42,7 +42,7 @@ export interface KnownNode {
   /** The latest term in which the node acknowledged entries, and the highest index it acknowledged in that term. */
   ackedTerm: number;
   ackedIndex: number;
-  /** The latest term in which the node sent an ack without an index. */
+  /** The latest term in which the node accepted an AppendEntries without saying up to which index. */
   vagueAckTerm: number;
   /** Like `ackedIndex`, but reset by data loss, and lowered when entries are removed in a later term. */
   promisedIndex: number;
@@ -88,12 +88,12 @@ export function newKnownNode(members: Members): KnownNode {
   };
 }
 
-/** Returns an entry's term, or `NO_TERM` if the view doesn't include that index. */
+/** Returns an entry's term, or `NO_TERM` if the index is outside the node's observed log. */
 export function termAt({ terms, firstIndex, lastIndex }: KnownNode, index: number): number {
   return index >= firstIndex && index <= lastIndex ? terms[index - firstIndex]! : NO_TERM;
 }
 
-/** Whether the node holds the entry. It's assumed to hold everything before its view's first index. */
+/** Whether the node holds the entry. Entries before `firstIndex` are assumed to be in its snapshot. */
 export function holds(node: KnownNode, index: number, term: number): boolean {
   return index < node.firstIndex || termAt(node, index) === term;
 }

@@ -12,7 +12,7 @@ import { NO_TERM, show } from '../view-reader.ts';
 import type { RaftView } from '../views.ts';
 import type { WatchedRun } from './watched-run.ts';
 
-/** A placeholder for views without a log. */
+/** The empty log used when the `view` option doesn't return one. */
 export const NO_LOG: readonly unknown[] = [];
 
 /**
@@ -103,7 +103,7 @@ function checkTruncation(run: WatchedRun, node: number, from: number, before: Be
   if (known.term > known.ackedTerm) known.promisedIndex = Math.min(known.promisedIndex, from - 1);
 }
 
-/** Compares an entry with the table. Returns its term. */
+/** Checks an entry against any seen earlier with the same index and term, and records it if new. Returns its term. */
 function checkEntry(run: WatchedRun, node: number, index: number, entry: unknown, termBefore: number): number {
   const { nodes, entries } = run.memory;
   const known = nodes[node]!;

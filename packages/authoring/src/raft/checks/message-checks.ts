@@ -25,7 +25,10 @@ export interface Claim {
   readonly entryTerm: number;
 }
 
-/** Validates and checks an outgoing message. Returns a claim if one has to be checked after the event. */
+/**
+ * Checks an outgoing message. If it refers to a log entry that can only be verified after the event, returns that
+ * claim.
+ */
 export function checkSent(run: WatchedRun, from: number, to: number, message: RaftMessageView): Claim | undefined {
   const { type } = message;
   if (type === 'append-entries') return checkAppendEntries(run, from, to, message);
@@ -146,7 +149,7 @@ function checkMissingEntry(run: WatchedRun, { property, from, to, term, index, e
   run.violation(property, `${ack}, but its disk has ${problem}`, [from, to], 0, run.entry(index, from));
 }
 
-/** Compares a claim with the sender's view, after the event that sent the message. */
+/** Checks that a node really holds the log entry that its message referred to. Runs after the sending event. */
 export function checkClaim(run: WatchedRun, { property, from, to, term, index, entryTerm }: Claim): void {
   const known = run.memory.nodes[from]!;
   if (!known.isKnown || known.term !== term || known.commitIndex === undefined) return;

@@ -25,7 +25,7 @@ function isRefusal(message: Reply['message']): boolean {
   return (message.type === 'vote' && !message.granted) || (message.type === 'append-reply' && !message.success);
 }
 
-/** Compares a reply with its request and the sender's view, after the event that sent it. */
+/** Checks a reply against its request and the sender's Raft state. Runs after the sending event. */
 export function checkReply(run: WatchedRun, { from, to, message, request }: Reply): void {
   const { nodes, unseenTerm } = run.memory;
   const known = nodes[from]!;

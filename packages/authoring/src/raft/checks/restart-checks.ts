@@ -25,8 +25,8 @@ export function checkRestart(run: WatchedRun, node: number): void {
 }
 
 /**
- * Reports an invalid term after a restart. The view was valid earlier, so this is a bug in the node rather than in
- * `view`. Call it before validating the view.
+ * Reports a node that restarts with a non-integer term. Its term was valid before, so the bug is in the node rather
+ * than in the `view` option. Call this before validating that option's result.
  */
 export function hasUnreadableTerm(run: WatchedRun, node: number, { term }: RaftView): boolean {
   if (Number.isInteger(term) || run.memory.nodes[node]!.term === 0) return false;

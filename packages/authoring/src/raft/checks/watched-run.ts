@@ -21,7 +21,7 @@ interface KnownTerm {
   electedInEvent: number;
   /** The set of candidates in this term. */
   candidates: number;
-  /** The set of nodes that may have won the election and stepped down between two views. */
+  /** The set of nodes that may have won the election and stepped down again without being observed as leader. */
   unseenLeaders: number;
   /** For each candidate, the set of nodes that sent a vote for it. */
   sentVotes: number[];
@@ -32,21 +32,21 @@ export interface Memory {
   readonly nodes: KnownNode[];
   readonly terms: Map<number, KnownTerm>;
   readonly entries: EntryTable;
-  /** The fields that have appeared in any view. */
+  /** The fields that the `view` option has returned so far, for any node. */
   readonly shown: Set<Source>;
   /** The latest term with a leader, or -1, and the configuration that elected it. */
   ledTerm: number;
   electors: Members;
-  /** The configuration that committed the last committed entry, if the kit has seen it. */
+  /** The cluster membership under which the latest entry was committed, if known. */
   committers: Members | undefined;
   /** The highest term in any message so far. */
   sentTerm: number;
-  /** Whether `message` has ever returned a vote or an ack, respectively. Until then, a missing one proves nothing. */
+  /** Whether the `message` option has recognized any vote (or ack). Until it has, the checks don't require them. */
   seesVotes: boolean;
   seesAcks: boolean;
-  /** Whether a process has sent a reply whose request is known. */
+  /** Whether any reply between processes has been matched to its request. */
   seesRequests: boolean;
-  /** Up to this term, an interrupted handler may have done things that never appeared in a view. */
+  /** The highest term in which an interrupted handler may have acted unobserved. Checks are lenient up to this term. */
   unseenTerm: number;
   /** The time at which any node first had a role other than follower. */
   firstElectionMicros: number | undefined;
@@ -64,7 +64,7 @@ function damagesDisk(fault: AnyFault): boolean {
   return findFaultDefinition(fault.kind)?.damagesDurable?.(fault) === true;
 }
 
-/** Excludes faults in which only metadata survives, because they can't leave a gap in a log. */
+/** Whether the node could mistake this fault for disk damage. Metadata-only reordering can't leave a gap in a log. */
 function isLikeDamage(fault: AnyFault): boolean {
   return LIKE_DAMAGE.includes(fault.kind) && !('survivors' in fault && fault.survivors === 'metadata');
 }
@@ -136,8 +136,8 @@ export class WatchedRun {
   }
 
   /**
-   * Whether the node's view reflects every vote and ack that it sent before the given event. A printed view can lag, so
-   * it only qualifies if the node has rebooted since then and the membership is fixed.
+   * Whether the node's observed state reflects every vote and ack that it sent before the given event. State parsed
+   * from log output can lag, so it only qualifies if the node has rebooted since then and the membership is fixed.
    */
   showsPromises({ isKnown, bootInEvent }: KnownNode, eventIndex: number): boolean {
     return isKnown && (!this.viewsLag || (bootInEvent > eventIndex && !this.memory.shown.has('members')));
@@ -161,7 +161,7 @@ export class WatchedRun {
     return this.memory.nodes.reduce((set, known, node) => (condition(known, node) ? set | (1 << node) : set), 0);
   }
 
-  /** If the set isn't a quorum, adds the nodes that had a disk fault, because their disks can't be trusted. */
+  /** If `set` isn't a quorum, adds the nodes that had a disk fault, since they can't be blamed for missing data. */
   withExcused(set: number, members: Members): number {
     if (!this.reader.hasDisk || isQuorum(set, members)) return set;
     return set | this.nodesWhere((_known, node) => this.hadDiskFault(node));
@@ -187,7 +187,7 @@ export class WatchedRun {
     return { type: 'entry', index, ...(node !== undefined && { node: this.name(node) }) };
   }
 
-  /** Reports a violation. `evidence` is the earlier, conflicting event. The page highlights the entries in `about`. */
+  /** Reports a violation. `evidence` is an earlier, conflicting event, and `about` lists log entries to highlight. */
   violation(property: RaftProperty, seen: string, nodes: readonly number[], evidence = 0, ...about: EntryFact[]): void {
     if (!this.checks(property)) return;
     const ids = [...new Set(nodes)].filter((node) => node !== NOBODY).map((node) => this.reader.firstId + node);

@@ -157,7 +157,7 @@ function compareWithFollower(step: Step, follower: string, index: number): strin
   return !view || termAt(kit, view, index) === expected ? '' : describeEntryOf(step, follower, view, index);
 }
 
-/** Returns a clause about what a node has at an index, if its view shows that. */
+/** Returns a clause such as `; n2 has entry 7 of term 2`, or an empty string if that part of the log is unknown. */
 function describeEntryOf({ kit }: Step, node: string, view: RaftView, index: number): string {
   if (view.log === undefined || index < firstIndexOf(view)) return '';
   const held = index > lastIndexOf(view) ? describeLog(kit, view) : describeEntries(kit, view, index, index);

@@ -1,4 +1,4 @@
-/** One event on a Raft node, as the kit's narrator sees it. */
+/** One event on a Raft node, with its state before and after, and the report sentences that describe it. */
 import type { NarratedEvent, NodeId, Sentence } from '@barksim/sim-core';
 import { isPacket, type Sent } from '../packets.ts';
 import type { MessageOf } from '../view-reader.ts';

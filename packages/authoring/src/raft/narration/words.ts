@@ -1,4 +1,4 @@
-/** Reads a view's log, and describes entries, nodes and messages. */
+/** Formats Raft log entries, nodes and messages for failure reports. */
 import type { KitOptions, RaftMessageView, RaftView } from '../views.ts';
 
 export function firstIndexOf({ firstIndex = 1 }: RaftView): number {

@@ -18,12 +18,12 @@ export interface FailoverOptions extends Pick<FocusOptions, 'servers' | 'stops' 
   readonly memberGroups: readonly MemberGroup[];
 }
 
-/** How often the member is partitioned off first, so that it's lost with data that the others don't have. */
+/** Probability that a replica is partitioned before it fails for good, so that it takes unreplicated data with it. */
 const CUT_OFF_PPM = 400_000;
 /** How often the clients restart, which makes them forget every address except the configured ones. */
 const RESTART_PPM = 500_000;
 
-/** Returns a draw function for each type of run that is possible in the scenario. */
+/** Returns a fault generator for each client failover test that the scenario supports. */
 export function listFailovers(options: FailoverOptions): DrawTurn[] {
   const { memberGroups, servers, draws } = options;
   const losable = memberGroups.filter(({ replaceable }) => replaceable.some((node) => servers.includes(node)));

@@ -38,7 +38,7 @@ import type { Turn } from '../run-mix.ts';
 import type { RunTargets } from '../steering.ts';
 import { FIRST_OUTAGE_MICROS, planFirstOutage, planOutages } from './lasting-outage.ts';
 
-/** Focused runs cycle through this list. */
+/** Failure situations that each get a run to themselves, with no unrelated faults. Seeds cycle through this list. */
 export const FOCUSES = [
   'outage',
   'dead-connection',
@@ -66,7 +66,7 @@ const MAX_DELAY_MICROS: Micros = 900 * MILLISECOND;
 export const RESTART_MICROS: Micros = 50 * MILLISECOND;
 /** A slew rate that makes a one-second timer look early by more than a millisecond, the resolution of `Date`. */
 const SLEW_PPM = 3_000;
-/** A run with stalls lasts for `least`, plus up to `most` to wait for long timers. */
+/** The `stalls` fault lasts for `least`, plus up to `most` more so that the program's long timers fire during it. */
 const STALLS_MICROS = { least: 30 * SECOND, most: 5 * MINUTE };
 
 export interface FocusOptions extends RunTargets, Pick<SwarmCluster, 'trustsMonotonicClocks'> {
@@ -78,7 +78,7 @@ export interface FocusOptions extends RunTargets, Pick<SwarmCluster, 'trustsMono
   readonly slewsClocks: boolean;
 }
 
-/** `turn` counts the earlier runs with this focus, and selects the dependency or the group to deploy. */
+/** The situation to set up, and how many earlier runs had it. That count selects which service to disrupt. */
 type FocusedRun = Turn<Focus>;
 
 type DrawFocus = (random: RandomStream, options: FocusOptions, run: FocusedRun) => Fault[];
@@ -109,10 +109,7 @@ export function drawFocusedRun(random: RandomStream, run: FocusedRun, options: F
   return hasOutage ? [...drawDualStack(random, options, run), ...faults] : faults;
 }
 
-/**
- * Sometimes adds IPv6 addresses, which change the error for a refused connection. The first run of each focus never
- * gets them.
- */
+/** Sometimes adds IPv6 addresses, which change the error for a refused connection. Skipped when `turn` is 0. */
 function drawDualStack(random: RandomStream, options: FocusOptions, { turn }: FocusedRun): readonly Fault[] {
   if (turn === 0 || !options.draws('dual-stack') || !random.chance(500_000)) return [];
   return drawKind(findKind('dual-stack', options), { random, cluster: options, at: 0, until: options.endMicros });
@@ -124,7 +121,8 @@ function drawEarlyTime(random: RandomStream, { endMicros }: FocusOptions): Micro
 }
 
 /**
- * Draws outages that span the long timers. A timer might call any dependency, so every second run cuts off all of them.
+ * Draws outages that are in effect when long timers, such as hourly jobs, fire. A timer might call any dependency, so
+ * every second run cuts off all of them.
  */
 function drawLastingOutage(random: RandomStream, options: FocusOptions, { turn }: FocusedRun): Fault[] {
   const { dependencies, longTimers } = options;
@@ -134,7 +132,7 @@ function drawLastingOutage(random: RandomStream, options: FocusOptions, { turn }
   return outages.map((outage) => ({ kind: 'refused-connections', nodes, ...outage }));
 }
 
-/** Draws an outage that outlasts the retries. In a fixed-length run, it lasts until all faults end. */
+/** Draws a long outage in which a dependency accepts connections and immediately closes them. */
 function drawClosingOutage(random: RandomStream, options: FocusOptions, { turn }: FocusedRun): Fault[] {
   const { dependencies, longTimers } = options;
   if (dependencies.length === 0) return [];
@@ -152,7 +150,7 @@ export function stallsMicrosFor({ dueMicros, affordableMicros }: LongTimers): Mi
   return Math.min(STALLS_MICROS.least + Math.max(0, ...awaited), affordableMicros);
 }
 
-/** Draws stalls, and slows the wall clocks slightly, so that timers seem early and a stall crosses their deadline. */
+/** Stalls the processes that read the date, and slows their wall clocks slightly so that timers seem to fire early. */
 function drawTargetedStalls(random: RandomStream, options: FocusOptions): Fault[] {
   const { dateReaders = [], stopsKnownNodes, slewsClocks, endMicros } = options;
   if (dateReaders.length === 0) return [];
@@ -254,7 +252,7 @@ function drawSlowCalls(random: RandomStream, { profile, groups, testGroup, endMi
     }));
 }
 
-/** Keeps a program waiting for a file or another call while a whole body arrives and its connection closes. */
+/** Slows file I/O and calls, so that an HTTP body can arrive and its connection close before the program reads it. */
 function drawSlowSinks(random: RandomStream, options: FocusOptions): Fault[] {
   const slowCalls = drawSlowCalls(random, options);
   if (slowCalls.length === 0) return [];

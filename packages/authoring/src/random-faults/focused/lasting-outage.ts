@@ -2,7 +2,7 @@
 import { MINUTE, SECOND, type Micros } from '@barksim/sim-core';
 import type { LongTimers } from '../fault-targets.ts';
 
-/** The length of an outage. It is fixed because the profiling run has no retries to measure. */
+/** How long an outage lasts, in order to exhaust retries. It's a constant because fault-free runs show no retries. */
 const OUTAGE_MICROS: Micros = 2 * MINUTE;
 /** An outage starts this long before a timer is due, because the due time varies from seed to seed. */
 const LEAD_MICROS: Micros = 15 * SECOND;

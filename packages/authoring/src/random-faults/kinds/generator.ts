@@ -5,11 +5,11 @@ import type { FaultDrawing } from './drawing.ts';
 export type FaultFrequency = 'often' | 'rarely';
 
 interface Occurrence {
-  /** How often swarms draw this kind. Default: rarely. */
+  /** How often random runs include this fault kind. Default: rarely. */
   readonly frequency?: FaultFrequency;
-  /** Whether swarms skip this kind unless it's listed in their `exceptions`. */
+  /** Whether `drawSwarmFaults` skips this kind unless it's listed in the `exceptions` option. */
   readonly isOptional?: boolean;
-  /** Whether swarms draw at most one such fault per run. */
+  /** Whether a run gets at most one random fault of this kind. */
   readonly isDrawnOnce?: boolean;
 }
 

@@ -158,7 +158,7 @@ export const LINKS: Generators = {
   },
 };
 
-/** Adds the affected links to the fields: all links, or those from or to some nodes. */
+/** Wraps a fault generator to also pick the affected links: all of them, or those from or to some nodes. */
 function onLinks<Fields>(drawFields: (random: RandomStream) => Fields): (drawing: FaultDrawing) => Fields {
   return (drawing) => {
     const fields = drawFields(drawing.random);

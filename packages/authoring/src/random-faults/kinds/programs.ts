@@ -41,7 +41,7 @@ declare global {
 
 type Extent = Omit<LastingFault<string>, 'kind'>;
 
-/** Longer stalls are rarer, so that the program still makes progress. */
+/** Probabilities and lengths for thread stalls. Longer stalls are rarer, so that the program still makes progress. */
 const STALLS = [
   { ppm: 50_000, maxMicros: 5 * MILLISECOND },
   { ppm: 5_000, maxMicros: 100 * MILLISECOND },
@@ -133,7 +133,7 @@ function everywhere(drawing: FaultDrawing): Extent {
   return { nodes: allNodes(drawing), at: 0, until: drawing.cluster.endMicros };
 }
 
-/** Targets all servers for as long as possible, because a race also needs a second fault, such as a leader crash. */
+/** Targets all servers for the whole fault period, so that the fault overlaps with others, such as a leader crash. */
 function throughout({ cluster }: FaultDrawing): Extent {
   return { nodes: cluster.servers, at: 0, until: cluster.endMicros };
 }

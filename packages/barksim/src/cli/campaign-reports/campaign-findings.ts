@@ -20,7 +20,7 @@ export interface CampaignFinding {
   readonly name: string;
   /** A one-line description. */
   readonly summary: string;
-  /** The full description, without the command. */
+  /** The full description, not including the command that reproduces the problem. */
   readonly details: string;
   /** A command that reproduces the finding in another clone, without needing this campaign's failure files. */
   readonly command: string | undefined;

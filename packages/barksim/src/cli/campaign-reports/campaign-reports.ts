@@ -138,7 +138,7 @@ function parseDestination(typed: string): Destination {
   return { name, reporter, file };
 }
 
-/** Checks the file before the campaign, so that hours of fuzzing do not end with a write error. */
+/** Creates a report file's directory and checks that it's writable, so that fuzzing can't end in a write error. */
 function prepareFile(file: string): void {
   try {
     makeDirectory(path.dirname(file));

@@ -115,8 +115,8 @@ export function describeTotals({ style }: Terminal, report: CampaignReport): str
 
 function describeIgnored({ coverage }: CampaignResult): string {
   const rules = Object.keys(coverage).flatMap((name) => (name.startsWith(IGNORED) ? name.slice(IGNORED.length) : []));
-  const ignored = rules.length === 0 ? '' : `; broken rules that were ignored: ${printable(rules.join(', '))}`;
-  return `  only harm was checked${ignored}`;
+  const ignored = rules.length === 0 ? '' : `; ignored invariant violations: ${printable(rules.join(', '))}`;
+  return `  only user-visible harm was checked${ignored}`;
 }
 
 function describeVerdict(style: Terminal['style'], result: CampaignResult): string {

@@ -5,7 +5,7 @@ import type { CampaignReport } from '../../output/campaign-report.ts';
 import { fuzzLine, replayLine, shrinkFurtherLines } from '../../output/command-lines.ts';
 import type { Terminal } from '../../output/terminal.ts';
 
-/** Describes the search for harm. Returns an empty string if there was no search. */
+/** Reports whether a violated invariant turned out to harm users. Returns an empty string if that wasn't checked. */
 export function describeHarm(terminal: Terminal, report: CampaignReport): string {
   if (report.harm === undefined) return '';
   const { style, width } = terminal;
@@ -35,7 +35,7 @@ export function harmVerdictOf({ violation: { harm } }: Failure): string {
   return harm === undefined ? 'This leads to another failure' : HARMS[harm].verdict;
 }
 
-/** Returns the command that reproduces the harm. */
+/** Returns the `fuzz` command that reproduces the user-visible failure in `report.harm`. */
 export function harmLine(terminal: Terminal, { result, options, harm }: CampaignReport): string {
   return fuzzLine(terminal, result.scenario, harm!.seed, options);
 }

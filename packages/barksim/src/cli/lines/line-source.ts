@@ -1,6 +1,6 @@
 import type { LineSource } from '@barksim/debugger';
 
-/** Returns the URLs that the line debugger needs to load a catalog's scenarios. */
+/** Returns the module URLs that the source-level debugger needs to load scenarios in its own thread. */
 export function lineSourceOf(catalogUrl: string): LineSource {
   return { threadUrl: import.meta.resolve('./line-thread.js'), catalogUrl };
 }

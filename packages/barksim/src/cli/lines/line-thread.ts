@@ -8,7 +8,7 @@ import { isExposing, trackStops } from '@barksim/processes';
 import { registerTypeScriptHooks } from '@barksim/project';
 import type { Scenario } from '@barksim/sim-core';
 
-/** Undefined in Node.js 20. */
+/** The synchronous module hooks API, which Node.js 20 lacks. */
 const { registerHooks } = module as { registerHooks?: (hooks: object) => void };
 
 // Discard the scenario's output. The main thread already showed it, and every execution here would repeat it.

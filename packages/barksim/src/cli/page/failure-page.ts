@@ -31,12 +31,12 @@ import { readPagePart } from './page-parts.ts';
 
 type PageScenario = Pick<FoundScenario, 'scenario' | 'catalogUrl'>;
 
-/** A run's precomputed page content and story. */
+/** The data that an HTML report needs to show a run without re-executing it. */
 export type Recording = ReturnType<typeof precomputeRun>;
 
 /** Results that this command has already computed for a run, and that the page can reuse. */
 interface EarlierWork {
-  /** Whether this command wrote the story. An older story may come from different code or another barksim version. */
+  /** Whether this command computed the failure's explanation. A saved one may predate a code change. */
   readonly isFresh?: boolean;
   readonly recording?: Recording | undefined;
 }
@@ -46,15 +46,12 @@ interface RunToShow extends Pick<ShownRun, 'title' | 'name' | 'command'>, Earlie
   readonly load: () => Failure | SavedRun;
 }
 
-/** Returns the path of a failure file's page, which is in the same directory. */
+/** Returns the path of the HTML report for a failure file, in the same directory. */
 export function pageFileOf(file: string): string {
   return file.replace(/(\.small)?(\.json)?$/, '.html');
 }
 
-/**
- * Renders one page for the given failure files, starting with the shrunk one. If `recording` is given, it belongs to
- * the first file.
- */
+/** Renders one HTML report for the failure files, shrunk one first. `recording` belongs to the first file. */
 export function renderFailurePage(
   terminal: Terminal,
   found: PageScenario,
@@ -75,14 +72,14 @@ export function renderFailurePage(
   return renderRuns(terminal, found, runs);
 }
 
-/** Recomputes the story. Falls back to the saved story if the run has changed since it was saved. */
+/** Recomputes the events that explain a failure. Keeps the saved ones if the run no longer replays identically. */
 function recomputeStory({ scenario }: PageScenario, failure: Failure): Story | undefined {
   const { story, seed, fingerprint } = failure;
   const hasChanged = story && runSeed(scenario, seed, replayOptions(failure)).fingerprint !== fingerprint;
   return hasChanged ? story : withStory(scenario, failure).story;
 }
 
-/** Renders the page for a seed, whether or not it failed. `options` are the options it ran with. */
+/** Renders the HTML report for a seed, whether or not it failed. `options` are the options it ran with. */
 export function renderSeedPage(
   terminal: Terminal,
   found: PageScenario,
@@ -129,7 +126,7 @@ function traceCode(terminal: Terminal, found: PageScenario, failure: Failure): P
     lineSource: lineSourceOf(found.catalogUrl),
   };
   return traceHandlers(target).catch((error: unknown) => {
-    printError(terminal, printable(`barksim: the page cannot show the lines that ran: ${String(error)}`));
+    printError(terminal, printable(`barksim: the HTML report cannot show which source lines ran: ${String(error)}`));
     return [];
   });
 }

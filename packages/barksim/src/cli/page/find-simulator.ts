@@ -1,4 +1,4 @@
-/** Chooses the script for the page's web worker. */
+/** Chooses the script that an HTML report uses to re-execute its run in a web worker. */
 import vm from 'node:vm';
 import { nodeKindsOf } from '@barksim/sim-core';
 import type {

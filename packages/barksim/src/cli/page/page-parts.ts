@@ -1,4 +1,4 @@
-/** Reads the page's scripts and styles, which `rolldown.config.ts` builds. */
+/** Reads the HTML report's scripts and styles, which `rolldown.config.ts` builds. */
 import fs from 'node:fs';
 
 type PagePart = 'page.css' | `${'program' | 'built-in-simulator' | 'packed-simulator'}${'.js' | '-notices.txt'}`;

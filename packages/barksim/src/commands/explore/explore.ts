@@ -18,7 +18,7 @@ import { findBug } from '../../project/catalog.ts';
 import { describeSearch, describeUnconfirmed } from './search-text.ts';
 
 const DEFAULT_STATES = '10000000';
-/** Any more states would exceed the maximum size of a typed array. */
+/** The upper limit for `--states`. Any more would exceed the maximum size of a typed array. */
 const MAX_STATES = 100_000_000;
 
 function boundOption(counted: string, most: number) {

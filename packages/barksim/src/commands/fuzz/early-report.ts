@@ -20,7 +20,7 @@ export class EarlyReport {
     this.#options = options;
   }
 
-  /** Returns the lines to print now, or undefined if an earlier seed had the same title. */
+  /** Returns the text that announces a violation, or undefined if one with the same title was already announced. */
   addViolation({ seed, title, seen, isStrict }: ViolatingSeed): string | undefined {
     if (this.#violations.has(title)) return undefined;
     const terminal = this.#terminal;
@@ -35,7 +35,7 @@ export class EarlyReport {
     return text;
   }
 
-  /** Returns the line to print now, or undefined if a file was already announced for this title. */
+  /** Returns the line that announces a saved failure file, or undefined if this finding already has one. */
   addFile(title: string, file: string): string | undefined {
     if (this.#files.has(title)) return undefined;
     this.#files.set(title, file);

@@ -1,4 +1,4 @@
-/** Prepares a failure for the `fuzz` report by shrinking it and adding its story. */
+/** Prepares a failure for the `fuzz` report by shrinking it and finding the events that explain it. */
 import type { WorkerPool } from '@barksim/fuzzer';
 import { ignoreTimeout } from '@barksim/project';
 import { callFromEventLoop, type Failure, type Scenario } from '@barksim/sim-core';
@@ -17,7 +17,7 @@ export interface ExplainOptions {
   /** The directory for failure files. */
   readonly out: string;
   readonly shrinks: boolean;
-  /** Collects precomputed page content, keyed by unshrunk failure file. Undefined if no page needs it. */
+  /** Collects data for HTML reports, keyed by unshrunk failure file. Undefined if no report needs it. */
   readonly recordings: Map<string, Recording> | undefined;
   /** The campaign's threads, which are reused for shrinking. */
   readonly pool: WorkerPool | undefined;
@@ -26,8 +26,8 @@ export interface ExplainOptions {
 }
 
 /**
- * Saves a smaller run with its story next to `file`. If there is no smaller run, adds the story to `file` itself.
- * `file` is undefined if it could not be written.
+ * Shrinks a failure, finds the events that explain it, and saves the result next to `file`. Without a smaller run, it
+ * updates `file` itself. `file` is undefined if the original could not be saved.
  */
 export async function explainFailure(
   found: Failure,
@@ -47,7 +47,7 @@ export async function explainFailure(
   return { failure, file, smallFile: undefined };
 }
 
-/** Returns the failure with its story. If its page needs precomputed content, one pass produces both. */
+/** Adds the events that explain a failure. If `recordings` is set, also collects data for the HTML report. */
 async function findCause(failure: Failure, file: string | undefined, options: ExplainOptions): Promise<Failure> {
   const { scenario, recordings, signal } = options;
   if (recordings === undefined || file === undefined || signal.aborted) return addStory(scenario, failure, signal);

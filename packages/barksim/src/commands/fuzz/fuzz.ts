@@ -56,10 +56,7 @@ const DEFAULT_SEEDS = 1_000;
 const DEFAULT_PROGRAM_SEEDS = 100;
 const DEFAULT_VERIFY_EVERY = 64;
 const MAX_WORKERS = 256;
-/**
- * The number of findings to shrink when runs are expensive. Each takes about as long as 20 seeds, and a new project has
- * many.
- */
+/** How many distinct failures to shrink when runs are slow. Shrinking one takes about as long as 20 seeds. */
 const SHRUNK_COSTLY_FINDINGS = 3;
 
 const OPTIONS = {
@@ -80,7 +77,7 @@ const OPTIONS = {
   shrink: {
     type: 'boolean',
     default: true,
-    describe: 'Shrink failures and check whether a broken rule leads to harm. Use --no-shrink to save time',
+    describe: 'Shrink failures and check whether they can affect users. Use --no-shrink to save time',
   },
   ...RUN_OPTIONS,
   verify: { type: 'boolean', describe: 'Like --strict, but compare more runs and find the cause if they differ' },
@@ -110,7 +107,7 @@ export const fuzzCommand = defineCommand({
   examples: [
     ['$0 fuzz raft/swarm --seeds 2000', 'Run 2,000 seeds'],
     ['$0 fuzz raft/swarm --bug E9 --bail', 'See how fast a known bug is found'],
-    ['$0 fuzz raft/swarm --bug R1 --only-harm --bail', 'Ignore broken rules and search for actual harm'],
+    ['$0 fuzz raft/swarm --bug R1 --only-harm --bail', 'Search only for user-visible failures'],
     ['$0 fuzz n1,n2,n3=src/server.ts --env PEERS=n1,n2,n3 --faults crash', 'Run a program on three hosts'],
     ['$0 fuzz barkfs/swarm --verify --seeds 200', 'Check that the runs are deterministic'],
     ['$0 fuzz barkfs/swarm --time 30s --reporter junit=results.xml', 'Run in a CI job'],
@@ -143,7 +140,7 @@ interface FuzzPlan extends OpenScenario {
   readonly out: string;
   /** Aborted by Ctrl-C or SIGTERM. */
   readonly signal: AbortSignal;
-  /** Sets the text to print if a run outlasts the grace period after a signal. */
+  /** Sets the text to print if the process doesn't stop in time after Ctrl-C or SIGTERM and has to be killed. */
   readonly leaveSummary: (text: string) => void;
 }
 
@@ -390,7 +387,7 @@ async function explainFirstFailures(
   return { failures, smallFiles };
 }
 
-/** Writes a page for each failure listed in the report. Pages for hundreds of similar ones would waste space. */
+/** Writes an HTML page for the first few failures of each finding. Hundreds of similar pages would waste space. */
 async function writePages(
   plan: FuzzPlan,
   { result, files, smallFiles, harm }: Pick<CampaignReport, 'result' | 'files' | 'smallFiles' | 'harm'>,

@@ -18,7 +18,7 @@ export interface Defect {
   readonly cause: string;
   /** Describes how the passing control scenario differs from the failing one. */
   readonly control: string;
-  /** The version of every package that the entry needs. */
+  /** The version of each npm package needed to reproduce the bug. */
   readonly versions: Readonly<Record<string, string>>;
 }
 
@@ -51,7 +51,7 @@ export function listDefects(workingDirectory: string): Defect[] {
   });
 }
 
-/** Whether the entry's packages are installed. Always false inside the bundle, whose folders are only for copying. */
+/** Whether the npm packages needed to reproduce the bug are installed. False until the user has run `--copy`. */
 export function isInstalled({ directory, versions }: Defect): boolean {
   if (directory.startsWith(inPackage('bundle'))) return false;
   return Object.entries(versions).every(([name, version]) => {

@@ -44,12 +44,12 @@ export function reproduce({ broken, planted, seed, saved }: Exhibit): Failure | 
   return failure && { ...failure, ...(saved && originOf(saved)) };
 }
 
-/** Returns options for a full-length run, so that the control can't pass just by stopping early. */
+/** Returns options for a full-length run, so that the bug-free variant can't pass just by stopping early. */
 function wholeRun(scenario: Scenario, plan: Plan): { plan: Plan; untilMicros: number } {
   return { plan, untilMicros: usualEndMicros(scenario, plan) };
 }
 
-/** Whether the control passes with the failure's seed and faults. */
+/** Whether the scenario's bug-free variant passes with the failure's seed and faults. */
 export function passesControl({ control }: Exhibit, { seed, plan }: Failure): boolean {
   return runSeed(control, seed, wholeRun(control, plan)).verdict === 'pass';
 }

@@ -1,4 +1,4 @@
-/** `barksim gallery`: reproduces package bugs and well-known outages, each with a control that passes. */
+/** `barksim gallery`: reproduces package bugs and well-known outages, and shows that a fixed variant passes. */
 import path from 'node:path';
 import { describeFailure, withStory, wrapped } from '@barksim/debugger';
 import { findUpwards, unknownName, UsageError } from '@barksim/project';
@@ -127,7 +127,7 @@ function show(terminal: Terminal, exhibit: Exhibit, command: string, change: str
 
 function copy(terminal: Terminal, entry: Entry | undefined, workingDirectory: string): ExitStatus {
   if (entry === undefined || !isDefect(entry))
-    throw new UsageError('--copy needs the name of a bug, such as kafkajs; outages run without a copy');
+    throw new UsageError('--copy needs the name of a bug, such as kafkajs; outages are built in');
   const directory = quoted(path.relative(workingDirectory, copyDefect(entry, workingDirectory)));
   // npx can run barksim without installing it, but the scenario imports it.
   const hasBarksim = findUpwards(workingDirectory, ['node_modules/barksim']) !== undefined;

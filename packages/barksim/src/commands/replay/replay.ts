@@ -40,13 +40,13 @@ const OPTIONS = {
     requiresArg: false,
     conflicts: ['trace', 'notes', 'events', 'seed-time', 'out', 'json'],
     describe:
-      'Wait for a debugger such as Chrome or VS Code, then stop at the event the report points to, or at =EVENT',
+      'Wait for a debugger such as Chrome, then stop at the likely cause. Use --inspect-brk=N to stop at event N',
   },
   trace: TRACE_OPTION,
   notes: NOTES_OPTION,
   events: EVENTS_OPTION,
   'seed-time': SEED_TIME_OPTION,
-  out: { ...OUT_OPTION, defaultDescription: 'next to the file; for a captured folder, same as `run`' },
+  out: { ...OUT_OPTION, defaultDescription: 'next to the file, or the failures directory if given a folder' },
   json: JSON_OPTION,
   ...SCENARIO_OPTIONS,
 } as const;
@@ -67,7 +67,7 @@ export const replayCommand = defineCommand({
     const { terminal, ...catalog } = await withScenarioOptions(given, args);
     if (args.out !== undefined) checkOutDirectory(args.out);
     if (isCaptureFolder(args.file)) {
-      refuseOptions(args, ['inspect-brk'], 'needs a failure file: replay the capture without it first');
+      refuseOptions(args, ['inspect-brk'], 'needs a failure file: to get one, replay the folder without this option');
       return replayCapture({ ...catalog, terminal }, args);
     }
     const { file, 'inspect-brk': breakAt } = args;
