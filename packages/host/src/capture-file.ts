@@ -9,7 +9,7 @@ import { makeDirectory } from './disk/system-calls.ts';
 import type { NodeOptions, CaptureOptions } from './node-options.ts';
 
 export class CaptureFile {
-  /** A recording wrapper to run in place of the node's program. */
+  /** The node's program, wrapped so that it records its inputs. Run this instead of the original. */
   readonly program: AnyProgram;
   readonly #descriptor: number;
 
@@ -31,7 +31,7 @@ export class CaptureFile {
     });
   }
 
-  /** Extracts the program's message from the envelope that capturing nodes add. */
+  /** Extracts the program's message from the envelope that a sender adds when `capture` is enabled. */
   unwrap(received: Typed & { readonly value?: Typed }): Typed {
     return 'captureTag' in received ? (received.value ?? { type: '' }) : received;
   }

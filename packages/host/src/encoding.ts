@@ -5,7 +5,7 @@
 import { parseTaggedJson, toTaggedJson, type Tagged } from '@barksim/sim-core';
 
 const LENGTH_BYTES = 4;
-/** Longer Latin-1 strings are stored as payloads, because JSON takes six bytes per control character. */
+/** Latin-1 strings longer than this are stored as raw bytes, because JSON takes six bytes per control character. */
 const MAX_INLINE_TEXT = 4_096;
 const WIDE_CHARACTER = /[\u0100-\uffff]/;
 

@@ -6,9 +6,9 @@ import fs from 'node:fs';
 import { SECOND, type Micros } from '@barksim/sim-core';
 import { READ_WRITE, replaceFile, withFile, writeAt } from './disk/system-calls.ts';
 
-/** How far ahead the stored bound is set, which determines how often the file is rewritten. */
+/** How far ahead of the clock its saved upper bound is set. The bound is saved again when the clock passes it. */
 const RESERVED_MICROS = 60 * SECOND;
-/** The file is smaller than a sector, so overwriting it is atomic and doesn't need free space. */
+/** The clock file's size. It fits in one sector, so overwriting it is atomic and doesn't need free space. */
 const FILE_BYTES = 256;
 const BOOT_ID_FILE = '/proc/sys/kernel/random/boot_id';
 
@@ -34,7 +34,7 @@ interface SavedClock {
   readonly limitMicros: Micros;
 }
 
-/** Returns the function that reads the clock. */
+/** Opens or creates the clock's state file, and returns a function that reads the time. */
 export function openMonotonicClock(file: string, machine = THIS_MACHINE): () => Micros {
   if (!fs.existsSync(file)) replaceFile(file, JSON.stringify({ offsetMicros: 0, limitMicros: 0 }).padEnd(FILE_BYTES));
   const saved: SavedClock = JSON.parse(fs.readFileSync(file, 'utf8'));

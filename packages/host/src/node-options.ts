@@ -9,7 +9,7 @@ export interface NodeOptions<State = any, Options = any> {
   /** Name of this node in the cluster. */
   readonly name: string;
   readonly program: NodeProgram<State, any, any, Options>;
-  /** Passed to `format` and `start`. */
+  /** The options to pass to the program's `format` and `start` methods. */
   readonly options: Options;
   /** The directory where the node stores its data. */
   readonly directory: string;
@@ -17,7 +17,7 @@ export interface NodeOptions<State = any, Options = any> {
   readonly layout?: Readonly<Record<string, string | number>>;
   /** Returns a reason to reject an incoming message, or undefined to accept it. Treat its fields as untrusted. */
   readonly refusalOf?: (message: Typed, from: NodeId) => string | undefined;
-  /** Maps `probe.sometimes` names to warnings that are logged when the program reaches them. */
+  /** Warning texts, keyed by name. A warning is logged when the program calls `probe.sometimes` with its name. */
   readonly warnings?: Readonly<Record<string, string>>;
   /** Like `warnings`, but for informational events. */
   readonly notices?: Readonly<Record<string, string>>;

@@ -21,7 +21,7 @@ import { Timers } from './timers.ts';
 /** A repeated warning is logged at most once per interval. */
 const WARNING_INTERVAL_MILLIS = 10_000;
 
-/** A value sent between nodes. Program messages are sent as is, and the host's own messages are arrays. */
+/** A value sent between nodes: either a program's message, or an array that holds a status request or reply. */
 type Envelope = Typed | readonly ['status?', id: string] | readonly ['status', id: string, status: unknown];
 
 export interface NodeEnd {

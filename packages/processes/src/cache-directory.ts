@@ -7,7 +7,7 @@ import { threadId } from 'node:worker_threads';
 
 const FOLDERS = ['servers', 'profiles', 'modules'] as const;
 
-/** Returns a cache subdirectory. `cachedBuild` evicts builds itself, because running processes still read from them. */
+/** Returns the path of a cache subdirectory. `builds` is exempt from the size limit, as `cachedBuild` cleans it up. */
 export function findCache(folder: (typeof FOLDERS)[number] | 'builds'): string {
   const { BARKSIM_CACHE, XDG_CACHE_HOME } = process.env;
   return path.resolve(
@@ -26,9 +26,9 @@ export function digestOf(...parts: readonly unknown[]): string {
   return createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 16);
 }
 
-/** The limit on the combined size of `FOLDERS`. */
+/** The cache's size limit, not counting cached builds. */
 const MAX_BYTES = 1 << 30;
-/** Smaller files are rounded up to this size, which limits the number of files. */
+/** Each file counts as at least this size, so that the cache's size limit also caps the number of files. */
 const MIN_FILE_BYTES = 1 << 20;
 /** Patterns for barksim's own file names. The optional suffix marks a file that is still being written. */
 const OWN_NAMES = {

@@ -126,7 +126,7 @@ export const PROGRAM_OPTIONS: s.Entries<ProgramOptions> = {
   replace: REPLACEMENTS,
   patch: s.recordOf(REPLACEMENTS, 'an object that maps files to replacements'),
 };
-/** Kept minimal because env files never override an existing variable, so any default would shadow their value. */
+/** The variables that every process gets. There are few, because an env file couldn't override any of them. */
 const DEFAULT_ENVIRONMENT: Environment = { HOME: WORKING_DIRECTORY, PATH: '/usr/bin:/bin' };
 
 /** Throws ScenarioError if this Node.js version can't run simulated processes. */

@@ -1,4 +1,4 @@
-/** Finds a project's env files, and tells the secret masker which of their values are private. */
+/** Finds a project's env files, and works out which of their values are private and must be redacted from reports. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { declareOrigins } from '@barksim/wire';
@@ -12,12 +12,12 @@ const FOLDERS = ['', 'config', 'configs', 'env', 'envs', 'environment', 'environ
 const ENV_FILE = /^\.env|^env[._-]|\.env(?:\.|$)/;
 const OTHER_FORMAT = /\.(?:[cm]?[jt]sx?|json|ya?ml|md)$/;
 const TEMPLATE = /(?:^|[._-])(?:examples?|sample|template|dist|defaults?|tm?pl)(?:$|[._-])/i;
-/** Files with these names only count as shared if git tracks them. Otherwise, they may hold a developer's secrets. */
+/** Matches names such as `.env.test`. Their values are only treated as public if git tracks the file. */
 const FOR_DEVELOPMENT = /(?:^|[._-])(?:dev|development|test|testing|ci|docker)(?:$|[._-])/;
 /** Matches a credential in `.npmrc`, without its registry prefix. */
 const NPM_CREDENTIAL = /\b_(?:authToken|auth|password)[ \t]*=.*/g;
 
-/** The directories and files that have been read. */
+/** The directories and files that `declareEnvFiles` has already scanned. */
 const declared = new Set<string>();
 onProjectChange(() => declared.clear());
 
@@ -34,7 +34,7 @@ export function listEnvFiles(directory: string): string[] {
     .sort((left, right) => left.length - right.length);
 }
 
-/** Returns all of the repository's settings files that git doesn't ignore, and that processes and builds can read. */
+/** Returns the repository's `.env*` and `.npmrc` files that git doesn't ignore. Processes and builds can read these. */
 export function listVisibleEnvFiles(directory: string): string[] {
   const top = findRepository(directory) ?? directory;
   // Git can't list untracked files and submodule files in a single call.
@@ -58,8 +58,8 @@ export function isShared(file: string): boolean {
 }
 
 /**
- * Registers env files with the masker: those in `directory` and its ancestors up to the project root, plus `others`.
- * Each file is only read once.
+ * Registers the values in env files so that private ones are redacted from reports. Covers `directory`, its ancestors
+ * up to the project root, and the files in `others`. Each file is only read once.
  */
 export function declareEnvFiles(directory: string, others: readonly string[] = []): void {
   const directories = declared.has(directory) ? [] : directoriesUpToRoot(directory).filter(isNew);

@@ -1,4 +1,4 @@
-/** Parses env files. Loaders disagree about the syntax, so the secret masker needs every possible interpretation. */
+/** Parses env files in every way that common loaders do, so that a secret is redacted whichever loader read it. */
 import { parseEnv } from 'node:util';
 import { parse } from 'dotenv';
 
@@ -35,7 +35,7 @@ function readingsOf(text: string): Variables[] {
   return [parse(text), parseEnv(text) as Variables, Object.fromEntries(words)];
 }
 
-/** Like dotenv-expand, except that it doesn't hang on passwords that contain `$&`. `outer` breaks cycles. */
+/** Expands `$NAME` references. We avoid dotenv-expand, which hangs on `$&`. `outer` lists the names being expanded. */
 function expand(text: string, scope: ReadonlyMap<string, string>, outer: readonly string[]): string {
   return text.replaceAll(REFERENCE, (_, bare?: string, braced?: string, operator?: string, other: string = '') => {
     const name = bare ?? braced;

@@ -1,4 +1,4 @@
-/** Finds the files that a scenario refers to. This can happen during a run, so it bypasses the guards on real files. */
+/** Finds the files that a scenario refers to. It can read the real disk even during a run. */
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';

@@ -12,7 +12,7 @@ import { toProjectPath } from './paths/build-overlay.ts';
 
 /** Each loaded file's source maps, starting with the one for the code that runs. Empty if it wasn't transformed. */
 const mapsByFile = new Map<string, readonly SourceMapPayload[]>();
-/** Source maps are parsed on demand, because few files ever appear in a stack trace. */
+/** The source maps parsed so far. They are parsed on demand, because few files ever appear in a stack trace. */
 const parsedMaps = new WeakMap<SourceMapPayload, SourceMap>();
 
 export function registerSource(file: string, maps: readonly SourceMapPayload[]): void {
@@ -118,7 +118,7 @@ function captureStack(callee: Function, format: typeof formatCalls): string {
   return hideCounters(stack ?? '');
 }
 
-/** High enough that barksim's frames don't crowd out the async callers that come after them. */
+/** The number of call sites to capture. It is high so that barksim's own frames don't crowd out the program's. */
 const MAX_CALLS = 100;
 
 const listCalls = (_error: Error, calls: NodeJS.CallSite[]): NodeJS.CallSite[] => calls;
@@ -159,7 +159,7 @@ function fileOfCall(call: NodeJS.CallSite): string {
 }
 
 /**
- * Returns the owner of a frame's code, or undefined for Node.js and barksim. `ownPackages` count as the user's code.
+ * Returns whether a frame is in the user's code (including `ownPackages`) or a dependency, or undefined if neither.
  */
 export function ownerOfCall(
   call: NodeJS.CallSite,
@@ -213,7 +213,7 @@ export function withProgramFrames(text: string): string {
   return text.replace(/\n +at .*/g, describe);
 }
 
-/** Replaces Node's message, which asks for a callback that the program can't provide. */
+/** Shown instead of Node's error about a missing dynamic import callback, which a simulated program can't supply. */
 const IMPORT_IN_EVAL =
   'import() in node:vm, or in dynamically built code passed to eval or new Function: ' +
   'not available in a simulated process; call import() in a module';
@@ -223,7 +223,7 @@ interface ErrorParts {
   readonly message: string;
   /** The stack trace, with real file paths. */
   readonly stack: string;
-  /** The program's innermost source line. */
+  /** The innermost stack frame that is in the program's code, as a file and line. */
   readonly place: SourcePlace | undefined;
 }
 
@@ -363,7 +363,7 @@ type DebuggerPosition = readonly [
   position: { readonly lineNumber: number; readonly columnNumber?: number },
 ];
 
-/** The fuzzer calls this through the inspector to report where a thread is hanging. */
+/** Maps inspector positions to `file:line` strings. The fuzzer uses this to report where a thread is hanging. */
 function placesOf(positions: readonly DebuggerPosition[]): (string | null)[] {
   return positions.map(([url, { lineNumber, columnNumber = 0 }]) => {
     const file = url.startsWith('file:') ? fileURLToPath(url) : url;

@@ -76,9 +76,9 @@ it('a hidden file or module is reported once', async () => {
     for (let i = 0; i < 2; i += 1) try { read(); } catch (error) { if (i > 0) console.log(error.code); }`;
   writePackage({ 'main.cjs': main, 'local.txt': '', 'local.json': '{}' });
   expect(await simulate()).toEqual([
-    expect.stringContaining('refused reading /app/local.txt'),
+    expect.stringContaining('refused to read /app/local.txt'),
     'ENOENT',
-    expect.stringContaining('refused reading /app/local.json'),
+    expect.stringContaining('refused to read /app/local.json'),
     'MODULE_NOT_FOUND',
   ]);
 });
@@ -102,7 +102,7 @@ it.each(['#built', 'lib/dist/a', '../lib/dist/a'])(
     });
     fs.mkdirSync(placeOf('api/node_modules'));
     fs.symlinkSync('../../lib', placeOf('api/node_modules/lib'));
-    expect(await simulate()).toEqual([expect.stringMatching(/refused reading \S+dist\/a.js/), 'MODULE_NOT_FOUND']);
+    expect(await simulate()).toEqual([expect.stringMatching(/refused to read \S+dist\/a.js/), 'MODULE_NOT_FOUND']);
     expect(await simulate({ visibleFiles: ['dist', '../lib/dist'] })).toEqual(['loaded']);
   },
 );

@@ -224,7 +224,7 @@ describe('wasmNode rejects', () => {
     ['a missing file', 'missing.wasm', /^unknown WebAssembly module missing.wasm: .* \(wasm-node.test.ts:\d+\)$/],
     ['a file in another format', 'package.json', 'expected a binary WebAssembly module'],
     ['a missing export', fileOf(`${MEMORY} (func (export "inbox"))`), "does not export the function 'step'"],
-    ['a command', fileOf(`${COMPLETE} (func (export "_start"))`), 'is a command'],
+    ['a command', fileOf(`${COMPLETE} (func (export "_start"))`), 'was built as an executable'],
     ['an unknown import', fileOf(`(import "env" "now" (func)) ${COMPLETE}`), 'imports the unknown function env.now'],
   ])('%s', (_, file, message) => {
     expect(() => wasmNode(file, { messageTypes })).toThrow(message);

@@ -44,7 +44,7 @@ function usingPostgres(login: string, sql = "'select 1'"): Mistake {
 
 const MISTAKES: Readonly<Record<string, Mistake>> = {
   'API_KEY is not set': { start: "if (!process.env.API_KEY) throw new Error('API_KEY is not set');" },
-  'barksim refused reading': { start: "require('fs').readFileSync('config.local.json');" },
+  'barksim refused to read': { start: "require('fs').readFileSync('config.local.json');" },
   'Cannot find module': { start: "require('./generated.cjs');" },
   'native addon': { start: "require('thumbnails');" },
   'ENOTFOUND cache': { start: "handle = () => require('net').connect(6379, 'cache').end('PING\\r\\n').resume();" },

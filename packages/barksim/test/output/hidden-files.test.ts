@@ -6,7 +6,7 @@ it.each([
   ['run app=server.js --seed no-faults', 1, 'refused: reading /app/signing.txt'],
   ['fuzz app=server.js --seeds 1 --workers 1', 1, 'refused: reading /app/signing.txt'],
   ['fuzz app=server.js --seeds 1 --workers 1 --reporter junit', 1, 'refused: reading /app/signing.txt'],
-  ['init --yes', 4, 'To do: barksim refused reading /app/signing.txt'],
+  ['init --yes', 4, 'To do: barksim refused to read /app/signing.txt'],
 ])('`%s` reports a git-ignored file that the service needs', async (command, expectedStatus, text) => {
   writeProject({
     'package.json': { scripts: { start: 'node server.js' } },
@@ -17,8 +17,8 @@ it.each([
   inShell('git init');
   const { status, stdout } = await barksim(command.split(' '));
   expect(stdout).toContain(text);
-  expect(stdout).not.toMatch(/refused reading.*To do: barksim refused reading/s);
-  expect(stdout).toMatch(/barksim refused reading[^)]+visibleFiles\)/);
+  expect(stdout).not.toMatch(/refused to read.*To do: barksim refused to read/s);
+  expect(stdout).toMatch(/barksim refused to read[^)]+visibleFiles\)/);
   expect(status).toBe(expectedStatus);
 });
 

@@ -16,7 +16,7 @@ import {
 
 const NUMBER_DIGITS = 12;
 const FILE_NAME = /^\d{12}-/;
-/** Limits the number of open descriptors. */
+/** The most files to sync at the same time, since each needs an open file descriptor. */
 const MAX_PARALLEL_SYNCS = 64;
 
 export interface FileStoreOwner {
@@ -47,7 +47,7 @@ export class FileStore {
   /** The paths covered by the next sync and by the one in progress. Either set can include the directory itself. */
   #changed = new Set<string>();
   #syncing = new Set<string>();
-  /** Holds prefetched bytes while the prefetch's timer handler runs, so that it doesn't have to read them again. */
+  /** The bytes that `prefetch` just loaded. Kept while its timer's handler runs, whose reads can then skip the disk. */
   #prefetched: Prefetched | undefined;
 
   constructor(directory: string, owner: FileStoreOwner) {

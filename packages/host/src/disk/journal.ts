@@ -1,6 +1,6 @@
 /**
- * An append-only sequence of entries, stored in segment files. All of a node's logs and cells share one journal, so
- * their writes become durable in order and with a single `fdatasync`.
+ * An append-only sequence of entries, stored in segment files. All of a node's logs and cells (named values) share one
+ * journal, so their writes become durable in order and with a single `fdatasync`.
  *
  * Each entry consists of a prefix, a head that describes the change, and a body that holds the value. The head and body
  * have separate checksums, so a damaged body affects only that value. Positions are byte offsets from the first entry
@@ -16,11 +16,11 @@ import { totalBytes } from '../encoding.ts';
 import { SetupError } from '../setup-error.ts';
 import { makeDirectory, READ_WRITE, readAt, syncDescriptor, syncPath, syncPathNow, writeAt } from './system-calls.ts';
 
-/** Four 32-bit numbers: checksum of the rest of the prefix and the head, head length, body length, body checksum. */
+/** An entry starts with four 32-bit numbers: `frontChecksum`, head length, body length and body checksum. */
 const PREFIX_BYTES = 16;
 const SEGMENT_NAME = /^\d{16}$/;
 
-/** The location of an entry's body. */
+/** Where an entry is in the journal, along with its body's size and checksum. */
 export interface Place {
   /** Position and size of the whole entry. */
   readonly position: number;
@@ -167,7 +167,7 @@ export class Journal<Head> {
     writeAt(this.#mark, 0, [mark]);
   }
 
-  /** Starts a new segment early so the current one can be removed. Syncs the directory so a segment always exists. */
+  /** Starts a new segment so that the current one can be deleted. Syncs the directory, or a crash could lose both. */
   startSegment(): void {
     if (this.#segments.at(-1)!.start === this.end) return;
     this.#openSegment(this.end);
@@ -202,7 +202,7 @@ export class Journal<Head> {
   }
 }
 
-/** Checksums the prefix and head along with the position, so that an entry is only valid where it was written. */
+/** Checksums everything before an entry's body. Includes the position, so a misplaced entry fails the check. */
 function frontChecksum(front: Buffer, position: number): number {
   return crc32(front.subarray(4), position >>> 0);
 }

@@ -11,7 +11,7 @@ import { withDiskErrors } from './system-calls.ts';
 import { ValueStore, type StoredChange } from './value-store.ts';
 
 const DEFAULT_SEGMENT_BYTES = 16 * 2 ** 20;
-/** How long after a write to collect garbage, in case no sync follows or the segment never fills up. */
+/** The delay between a write and a garbage collection pass, which runs even if the program never syncs. */
 const SWEEP_DELAY_MILLIS = 5_000;
 /** Below this journal size, it isn't worth starting a new segment to collect garbage. */
 const MIN_SWEPT_BYTES = 64 * 2 ** 10;
@@ -90,7 +90,7 @@ export class RealDisk implements Disk {
     return Math.min(bavail * bsize, Number.MAX_SAFE_INTEGER);
   }
 
-  /** The journal position, which increases with every change to a log or cell. */
+  /** The byte offset of the journal's end. It increases with every write to a `Log` or `Cell`. */
   get position(): number {
     return this.#journal.end;
   }

@@ -1,14 +1,14 @@
-/** Stores a node's logs and cells in the journal, and keeps an index of them in memory. */
+/** Stores a node's logs and cells (named values) in the journal, and keeps an index of them in memory. */
 import { DiskError, type Cell, type Log } from '@barksim/sim-core';
 import { decode, encode } from '../encoding.ts';
 import type { Journal, Place } from './journal.ts';
 import { withDiskErrors } from './system-calls.ts';
 
-/** The head of a journal entry. No entry depends on an earlier one, so old segments can be removed. */
+/** The change that a journal entry records. No entry depends on an earlier one, so old segments can be removed. */
 export type StoredChange =
   | readonly [kind: 'record', log: string, index: number]
   | readonly [kind: 'bounds', log: string, firstIndex: number, lastIndex: number]
-  /** Cells are listed in the order of `createdAt`. */
+  /** `createdAt` is the journal position of the first write. `cellNames` sorts by it. */
   | readonly [kind: 'cell', name: string, createdAt: number]
   | readonly [kind: 'no-cell', name: string]
   /** Marks a file that is about to change, so that recovery can sync it if this process never does. */

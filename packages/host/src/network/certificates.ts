@@ -53,7 +53,7 @@ export async function createAuthority(file?: string): Promise<Authority> {
   };
 }
 
-/** Returns the certificate and the key, in PEM format. */
+/** Creates a self-signed CA certificate. Returns it together with its private key, in PEM format. */
 async function newAuthority(x509: typeof X509): Promise<string> {
   const keys = await newKeys();
   const authority = await x509.X509CertificateGenerator.createSelfSigned({

@@ -18,7 +18,7 @@ const MAX_JOINED_BYTES = 64 * 1_024;
 
 export interface LinkOptions {
   readonly peer: string;
-  /** Calls `onReady` once the node is authenticated. */
+  /** Opens a connection to the peer, and calls `onReady` once frames can be sent on it. */
   readonly connect: (onReady: () => void) => net.Socket;
   readonly maxQueuedBytes: number;
   readonly log: Logger;

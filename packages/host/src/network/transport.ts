@@ -158,7 +158,7 @@ export class Transport {
   #identify(socket: net.Socket, { protocol, clusterId, from, to }: any): NodeId {
     const { cluster, name } = this.#options;
     if (protocol !== PROTOCOL || to !== name)
-      throw new Error(`got ${protocol} for ${to}: expected ${PROTOCOL} for ${name}`);
+      throw new Error(`got a ${protocol} handshake for node ${to}: expected ${PROTOCOL} for node ${name}`);
     if (clusterId !== cluster.id) throw new Error(`${from} has cluster id ${clusterId}: expected ${cluster.id}`);
     const id = nodeIdOf(cluster, from);
     const mismatch = socket instanceof tls.TLSSocket && mismatchOf(socket.getPeerCertificate(), cluster.nodes[id]!);

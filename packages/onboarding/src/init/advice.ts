@@ -102,7 +102,7 @@ export function listWarnings({ report }: DryRun): string[] {
   const warnings = (report?.remarks ?? []).filter(({ kind }) => kind === 'warning');
   const hidden = Object.keys(report?.coverage ?? {}).filter((name) => name.startsWith(HIDDEN_FILE));
   return [
-    ...hidden.map((name) => `barksim refused reading ${name.slice(HIDDEN_FILE.length)}.`),
+    ...hidden.map((name) => `barksim refused to read ${name.slice(HIDDEN_FILE.length)}.`),
     ...warnings.map(({ title, seen }) => `Look into the warning ${title}\n${seen}`),
   ];
 }

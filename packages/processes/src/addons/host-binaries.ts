@@ -1,4 +1,4 @@
-/** Finds native binaries for the real machine. A simulated process always asks for the Linux x64 builds. */
+/** Finds native binaries for the real machine, since a simulated process always asks for the Linux x64 builds. */
 import fs from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';

@@ -35,7 +35,7 @@ function redrawBcryptSalt(salt: string): string {
   return salt.replace(/[^$]+$/, digits.join(''));
 }
 
-/** The sharp options that would use real files, fonts or randomness. */
+/** Options of the `sharp` image library that are refused because they would use real files, fonts or randomness. */
 const REFUSED_IMAGE_OPTIONS = namesIn('fileOut textValue createNoiseType');
 
 /** Returns a copy of sharp's options in which each file name is replaced by the simulated file's contents. */

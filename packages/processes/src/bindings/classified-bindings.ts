@@ -1,7 +1,7 @@
 /**
- * Classifies the members of the real objects that all processes share: Node's native bindings, and namespaces such as
- * `Atomics`. A program could reach a real socket without calling any refused function, for example through a simulated
- * class's base class. This table closes those loopholes.
+ * Lists which functions are allowed, simulated or refused on Node's native bindings and on namespaces such as
+ * `Atomics`. Restricting the public modules isn't enough, because a program could still reach a real socket, for
+ * example through a simulated class's base class.
  */
 import { findDenials, type Classification } from '../confinement/classification.ts';
 import { notSimulated } from '../errors/not-simulated.ts';
@@ -125,7 +125,7 @@ function denyFunctions(shared: SharedObject): Replacement[] {
   });
 }
 
-/** Returns replacements for all denied functions, each paired with the shared object that it belongs to. */
+/** Returns wrappers that throw when a program calls a disallowed function, each paired with the object to patch. */
 export function denySharedFunctions(): Replacement[] {
   return listSharedObjects().flatMap(denyFunctions);
 }

@@ -15,7 +15,7 @@ interface Compressor {
   init: Method;
   write: Method;
   writeSync: Method;
-  /** Set by Node.js. */
+  /** The error callback, which Node's `zlib` assigns. */
   onerror: Method;
 }
 

@@ -47,7 +47,7 @@ class ParserPool implements GuestHandle {
   }
 }
 
-/** Replaces these methods of `parserList` during a run. */
+/** During a run, these replace the methods of Node's global HTTP parser pool, so that each process has its own. */
 export const SIMULATED_PARSER_LIST: Pick<FreeList, 'alloc' | 'free'> = {
   alloc() {
     const guest = currentGuest();

@@ -62,7 +62,7 @@ function hasDate(headers: unknown): boolean {
 const isChunk = (chunk: unknown): chunk is string | Uint8Array =>
   typeof chunk === 'string' || chunk instanceof Uint8Array;
 
-/** Stored outside the response, because programs can call the methods below on other objects. */
+/** Each response's listener. This can't be a private field, since programs call response methods on other objects. */
 const responseListeners = new WeakMap<object, ResponseListener>();
 const requestListeners = new WeakMap<object, ClientRequestListener>();
 
@@ -101,7 +101,7 @@ class ServerResponse extends http.ServerResponse {
     return super.emit(event, ...args);
   }
 
-  /** Node's cached `Date` header uses wall-clock time, so overwrite it in place, which preserves the header order. */
+  /** Node.js fills in the `Date` header with real time. Overwrite it with virtual time, keeping the header order. */
   _storeHeader(firstLine: string, headers: unknown): void {
     const internals = http.ServerResponse.prototype as unknown as { _storeHeader(first: string, all: unknown): void };
     internals._storeHeader.call(this, firstLine, headers);
@@ -157,7 +157,7 @@ export function replaceConnectionTracking(server: http.Server, guest: Guest): vo
   server.once('close', () => interval.close());
 }
 
-/** Gives a new connection its sequence number, and tracks when its requests start. */
+/** Records the order in which a connection was accepted, and tracks when each of its requests starts. */
 export function watchParser({ parser }: { parser?: Parser & Record<number, unknown> }): void {
   if (parser === undefined) return;
   acceptedCount += 1;

@@ -1,4 +1,4 @@
-/** `node:https`: the simulated `http` over connections that only look encrypted. Also relies on `_defaultAgent`. */
+/** `node:https`: the simulated `http` module over simulated TLS. Relies on Node's private `_defaultAgent` option. */
 import type http from 'node:http';
 import type https from 'node:https';
 import type net from 'node:net';

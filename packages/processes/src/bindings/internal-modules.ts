@@ -3,7 +3,7 @@
  *
  * Node.js has no API for this. We assume that `process._linkedBinding` is a closure inside Node's internal loader, and
  * read its variables with the inspector, which doesn't open a port or enable the debugger. `process.binding` would work
- * too, except that traps, guards and `--pending-deprecation` wrap it.
+ * too, but both barksim and `--pending-deprecation` can replace it with a wrapper.
  */
 import process from 'node:process';
 import vm from 'node:vm';

@@ -21,7 +21,7 @@ export interface CommonJsModule {
   parent: CommonJsModule | null | undefined;
 }
 
-/** What `Module` needs from the loader. */
+/** The loader operations that the simulated `Module` class is built on. */
 export interface ModuleSystem {
   readonly process: { argv: readonly string[]; cwd(): string; mainModule?: CommonJsModule };
   /** Returns a file path, or the specifier itself for a built-in module. */

@@ -26,9 +26,9 @@ export const nameBinding = binding<{ ChannelWrap: { prototype: object }; DNS_ORD
   'getnameinfo',
 );
 
-/** glibc's default. */
+/** How long a DNS lookup waits for a reply. This is glibc's default. */
 const RESOLVER_TIMEOUT_MILLIS = 5_000;
-/** Kept short so that DNS caches can pick up a deploy within a single run. */
+/** The TTL of DNS records. It is short so that DNS caches see the new addresses after a deploy within a single run. */
 const TTL_SECONDS = 1;
 const DEFAULT_SERVER: Server = ['10.0.0.0', 53];
 /** The error that `setServers` returns while a query is pending. */
@@ -64,7 +64,7 @@ function getnameinfo(request: Request, address: string, port: number): number {
   return 0;
 }
 
-/** Answers a `Resolver`'s queries. Only address records exist. */
+/** Answers a `dns.Resolver`'s queries. The simulated DNS has no MX, TXT or similar records, only addresses. */
 class Channel {
   readonly #hostNames = new HostNames(currentGuest());
   readonly #timeoutMillis: number;

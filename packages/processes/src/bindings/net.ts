@@ -26,7 +26,7 @@ interface SocketInternals {
   _sockname: unknown;
 }
 type NormalizedArgs = [options: any, callback: (() => void) | null];
-/** Turns the arguments of `connect` into options and a callback. Assumes that it marks the result with one symbol. */
+/** Node's helper that turns `connect` arguments into `[options, callback]`. It tags that array with a symbol. */
 const normalize: (args: readonly unknown[]) => NormalizedArgs = required(
   'net._normalizeArgs',
   Reflect.get(net, '_normalizeArgs'),
@@ -128,7 +128,7 @@ export function createNet(context: HandleContext): SimulatedNet {
       return super.write(...args);
     }
 
-    /** Node's own implementation uses a real timer. */
+    /** Sets the idle timeout in virtual time. The inherited method would use a real timer. */
     override setTimeout(delayMillis: number, callback?: () => void): this {
       const isValid = Number.isFinite(delayMillis) && delayMillis >= 0;
       const internals = this as any;
@@ -179,7 +179,7 @@ export function createNet(context: HandleContext): SimulatedNet {
         return super.listen(...args);
       }
 
-      /** Node.js creates a real handle here unless the server already has one. */
+      /** Gives the server a simulated handle before calling Node's `_listen2`, which would create a real one. */
       _listen2(address: string | null, port: number, type: number, backlog: number, fd?: number, flags?: number): void {
         const server = this as any;
         const listen = (...args: unknown[]): void => (base.prototype as any)._listen2.apply(this, args);

@@ -1,5 +1,5 @@
 /**
- * The simulated TLS handshake, in which each side sends one line of text with everything that programs can observe.
+ * The simulated TLS handshake. Each side sends one line of text with details such as its certificate and protocols.
  * Because it really goes over the connection, it works through proxies and fails if only one side uses TLS.
  */
 import process from 'node:process';

@@ -41,7 +41,7 @@ const SECURE_SOCKET: Readonly<Record<string, unknown>> = {
   ...refused('tls.TLSSocket', 'enableTrace getSharedSigalgs setKeyCert setMaxSendFragment setSession'),
 };
 
-/** Each secure context's certificate. */
+/** Maps each `SecureContext` to its certificate, in PEM format. */
 const certificates = new WeakMap<object, string | undefined>();
 
 function certificateOf({ secureContext, cert }: Options): string | undefined {
@@ -122,7 +122,7 @@ function chooseProtocol(socket: Duplex, options: Options, { servername, protocol
   return chosen === undefined ? undefined : [chosen];
 }
 
-/** Calls `onSecure` after the handshake. If that fails, the socket emits an error. */
+/** Runs the server side of the TLS handshake. Calls `onSecure` on success, and destroys the socket on failure. */
 function startServer(socket: Duplex, options: Options, onSecure?: () => void): void {
   Object.assign(socket, SECURE_SOCKET, { secureConnecting: true });
   const writes = holdWrites(socket);
@@ -158,7 +158,7 @@ function startServer(socket: Duplex, options: Options, onSecure?: () => void): v
 /** The options of each server, and its secure contexts by host name. */
 const servers = new WeakMap<object, { options: Options; readonly contexts: Map<string, tls.SecureContext> }>();
 
-/** The extra methods for servers that are passed to `acceptTls`. */
+/** The TLS-specific methods of `tls.Server` and `https.Server`. The server must have been passed to `acceptTls`. */
 export const SECURE_SERVER = {
   addContext(this: object, name: string, context: Options & tls.SecureContext): void {
     servers.get(this)!.contexts.set(name, certificates.has(context) ? context : createSecureContext(context));

@@ -59,7 +59,7 @@ export function createChildProcess(life: Life, getNet: () => typeof net): object
     return child;
   }
 
-  /** Simulated processes can't block on each other, but packages that probe for system tools can handle ENOENT. */
+  /** Never runs anything, since a process can't block. Throws for Node.js or a shell, and reports ENOENT otherwise. */
   function spawnSync(file: string, ...rest: unknown[]): object {
     checkText('file', file);
     const [args, options] = splitArguments(rest);

@@ -53,7 +53,7 @@ export class ChildProcess extends EventEmitter {
   readonly #parent: Life;
   readonly #getNet: () => typeof net;
   readonly #handle = { keepsRunning: true, resource: 'ProcessWrap' };
-  /** Set from when the child starts until the parent is notified that it exited. */
+  /** The running child. Cleared when the parent is notified of its exit. */
   #child: Life | undefined = undefined;
   /** How many things `close` is still waiting for: the child's exit, its output streams and the IPC channel. */
   #openCount = 1;

@@ -7,7 +7,7 @@ import { ClusterMember, SharedPorts, type SharedAddress } from '../guest/ipc/clu
 import { MEMBER, type ChildProcess } from './child-process.ts';
 import type { IpcTarget } from './ipc-channel.ts';
 
-/** A control message. The primary sends `leave` to disconnect a worker, and a worker sends `leaving` as it does so. */
+/** A control message. `leave` asks a worker to disconnect, and `leaving` tells the primary that it is doing so. */
 type Notice = { readonly act: 'online' | 'leaving' | 'leave' } | { readonly act: 'listening'; address: SharedAddress };
 
 const COMMAND = 'NODE_CLUSTER';
@@ -162,7 +162,7 @@ function createWorker(guest: Guest, member: ClusterMember): object {
   const own = guest.process as Guest['process'] & IpcTarget;
   let isLeaving = false;
 
-  /** Closes the shared servers, and then the channel. */
+  /** Closes the servers whose ports this worker shares, and then its IPC channel to the primary. */
   function leave(): void {
     worker.exitedAfterDisconnect = true;
     if (isLeaving) return;

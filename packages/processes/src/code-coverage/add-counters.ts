@@ -14,7 +14,7 @@ import { findStatements, withoutLinking, type Site } from './sites.ts';
 /** The variable through which an instrumented module accesses its `Counters`. */
 const COUNTERS = '__barksim_counters__';
 
-/** Wraps inserted code in marker comments. */
+/** Wraps instrumentation code in marker comments, so that `withoutCounters` can strip it out again. */
 export const mark = (text: string): string => (text === '' ? '' : `/*barksim(*/${text}/*)barksim*/`);
 const MARKED = /\/\*barksim\(\*\/.*?\/\*\)barksim\*\//g;
 
@@ -29,7 +29,7 @@ const INSERTIONS: Readonly<Record<Site['form'], (id: number) => readonly [before
 };
 
 export interface CountedPlace extends Place {
-  /** See `Site`. */
+  /** The kind of error handler at this location, such as `catch`. Undefined for an ordinary statement. */
   readonly handler: string | undefined;
 }
 

@@ -22,7 +22,7 @@ class Counters {
     this.counts = new Float64Array(count);
   }
 
-  /** Wraps a callback to count its calls. A non-function isn't really a handler, so it is counted as covered. */
+  /** Wraps an error callback to count its calls. A non-function can never be called, so it is marked as covered. */
   wrap(id: number, callback: unknown): unknown {
     if (typeof callback !== 'function') {
       this.counts[id]! += 1;
@@ -47,7 +47,7 @@ export function isCounting(): boolean {
 
 let hidesAlways = false;
 
-/** Hides inserted code even when coverage is off. The line debugger needs this, as its hooks use the same markers. */
+/** Hides instrumentation from programs even when coverage is off, because the line debugger also inserts code. */
 export function hideMarksAlways(): void {
   hidesAlways = true;
 }

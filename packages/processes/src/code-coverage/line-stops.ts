@@ -15,28 +15,28 @@ import { entryOf, findStatements, withoutLinking, type Site } from './sites.ts';
 
 export { followMaps, readSourceMap, type Locate } from './own-sources.ts';
 
-/** The global variable through which instrumented code accesses the tracker. */
+/** The global variable through which instrumented code accesses the debugger's `StopTracker`. */
 export const TRACKER = '__barksim_lines__';
-/** The local variable that holds the `Call`. The debugger uses it to recognize the user's stack frames. */
+/** The local variable for the result of `StopTracker.enter`. The debugger recognizes the user's frames by it. */
 const CALL = '__barksim_call__';
 
 export interface StopTracker<Call = any> {
   addModule(module: StoppingModule): void;
   enter(file: string, functionName: string, firstLine: number, lastLine: number): Call;
-  /** Runs before a line. */
+  /** Called just before a source line executes. */
   reach(call: Call, line: number): void;
   /** Reports a value that the line read, and returns it. Only called if `tracksReads` is set. */
   read<Value>(call: Call, site: { id: number; line: number; label: string; isCondition: boolean }, value: Value): Value;
-  /** Runs when the call returns or suspends. Returns `value`. */
+  /** Called when a function returns, or suspends at `await` or `yield`. Returns `value` unchanged. */
   leave<Value>(call: Call, value?: Value): Value | undefined;
-  /** Runs when the call resumes. Returns `value`. */
+  /** Called when a function resumes after `await` or `yield`. Returns `value` unchanged. */
   resume<Value>(call: Call, value: Value): Value;
 }
 
 export interface StoppingModule {
   /** The 1-based line range of each statement that the debugger can stop at, keyed by absolute path. */
   readonly statements: Readonly<Record<string, readonly (readonly [first: number, last: number])[]>>;
-  /** Keyed by absolute path. */
+  /** The identifiers that compilation renamed in each source file, keyed by absolute path. */
   readonly compiledNames: Readonly<Record<string, CompiledNames>>;
 }
 
@@ -52,8 +52,8 @@ export interface StopOptions {
    */
   readonly stopsAtTopLevel: boolean;
   /**
-   * Reports conditions and reads to the tracker, instead of keeping variables for the inspector. This changes the code
-   * that V8 quotes in errors, as in `list.add is not a function`.
+   * Whether to pass each condition and value that a line evaluates to `StopTracker.read`. If set, the inspector may not
+   * see unused variables, and errors that quote code, such as `list.add is not a function`, read differently.
    */
   readonly tracksReads?: boolean;
   readonly compiledNamesOf?: (file: string) => CompiledNames;
@@ -254,7 +254,7 @@ class StopWriter {
     this.#wrap(range, `;${enter}try{`, `${stop}}finally{${leave}}`);
   }
 
-  /** Returns a body's line range. Also considers its stops, because a generated start or end has no source line. */
+  /** Returns a function's first and last source lines. Uses its statements too, as its ends may not be mapped. */
   #linesOf(body: Body, stops: readonly Place[]): [first: number, last: number] {
     const ends = [this.#placeOf(body as AnyNode, 'start'), this.#placeOf(body as AnyNode, 'end')];
     const lines = [...ends, ...stops].flatMap((place) => (place?.file === stops[0]!.file ? place.line + 1 : []));
@@ -298,7 +298,7 @@ function lastNameOf(expression: string): string {
   return /([\w$#]+)\)*$/.exec(expression)?.[1] ?? '(anonymous)';
 }
 
-/** Serializes a value as a single-line literal. Escapes `*` so that the literal can't be mistaken for a marker. */
+/** Serializes a value as a one-line literal. Escapes `*`, so that it can't imitate the comments that `mark` adds. */
 function literalOf(value: unknown): string {
   return JSON.stringify(value).replaceAll('*', String.raw`\x2a`);
 }

@@ -24,8 +24,8 @@ export interface Place {
 export type Locate = (line: number, column: number) => Place | undefined;
 
 /**
- * Returns a locator with project-relative paths, or undefined if the module isn't the user's or its lines can't be
- * mapped. `text` is the module before barksim compiled it, and `maps` are the source maps that lead back to it.
+ * Returns a function that maps compiled positions to project-relative source locations, or undefined for third-party or
+ * unmappable modules. `text` is the module before barksim compiled it, and `maps` lead back to that text.
  */
 export function locatorOf(
   file: string,
@@ -49,7 +49,7 @@ export function locatorOf(
   };
 }
 
-/** Returns a locator whose paths are absolute. */
+/** Returns a function that looks up compiled positions in a source map. The resulting paths are absolute. */
 export function followMaps({ map, files }: Sources): Locate {
   return (line, column) => {
     const place = follow(map, { file: '', line, column });

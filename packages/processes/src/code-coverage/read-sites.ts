@@ -17,7 +17,7 @@ const KEYWORDS: Readonly<Record<string, string>> = {
 };
 
 const READ = /^(?:Identifier|(?:Member|Chain|Call|Await)Expression)$/;
-/** These expressions are only shown as return values, where they often represent a decision. */
+/** Operator expressions, such as `a < b`. Their results are only recorded when a function returns them. */
 const COMPUTED = /^(?:Binary|Logical|Unary)Expression$/;
 /** Matches what compilers and bundlers add to identifiers. */
 const COMPILED = /\(0,\s*__vite_ssr_import_\d+__\.([\w$]+)\)|__vite_ssr_import_\d+__\.|\b\$\d+\b/g;

@@ -2,7 +2,7 @@
 import type { AnyNode, Function as FunctionNode, Program } from 'acorn';
 import { full } from 'acorn-walk';
 
-/** A range of the code that gets a counter. */
+/** A range of code to instrument with a coverage counter. */
 export interface Site {
   /**
    * - `statement`: an entry in a statement list.
@@ -30,7 +30,7 @@ export function siteOf(form: Site['form'], node: AnyNode): Site {
   return { form, start: node.start, end: node.end, named: node };
 }
 
-/** Returns the position of the counter for calls to a function. */
+/** Returns where to insert a counter so that it runs each time the function is called. */
 export function entryOf({ body }: FunctionNode): Site {
   if (body.type !== 'BlockStatement') return siteOf('expression', body);
   const start = body.body.findLast(isDirective)?.end ?? body.start + 1;

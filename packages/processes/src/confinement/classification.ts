@@ -5,7 +5,7 @@
 import process from 'node:process';
 import { notSimulated, notSimulatedObject, USE_SUBSTITUTE } from '../errors/not-simulated.ts';
 
-/** Sorts an object's members into whitespace-separated lists. Primitive constants don't need to be listed. */
+/** How each of an object's members is handled, as whitespace-separated lists of names. Constants can be omitted. */
 export interface Classification {
   /** Members that are passed through, because they have no outside effects or run on a simulated binding. */
   readonly passed?: string;
@@ -41,7 +41,7 @@ function isConstant(property: PropertyDescriptor): boolean {
   return 'value' in property && Object(property.value) !== property.value;
 }
 
-/** A member that a process must not use. */
+/** A Node.js API member that throws in a simulated process, because it is listed as refused or not listed at all. */
 export interface Denial {
   readonly name: string;
   readonly advice: string | undefined;
@@ -66,7 +66,7 @@ export function findDenials(owner: object, classification: Classification): Deni
   ];
 }
 
-/** Returns the replacement for a denied member. `what` is its name in the error message. */
+/** Returns a stub that throws when a program uses a disallowed API. `what` is the API's name in the error message. */
 export function refusalOf(what: string, { advice, isFunction }: Denial): unknown {
   return isFunction ? notSimulated(what, advice) : notSimulatedObject(what, advice);
 }

@@ -1,4 +1,4 @@
-/** Classifies the global variables. */
+/** Lists which global variables a simulated process can use as they are, and which are simulated or refused. */
 import type { Classification } from './classification.ts';
 
 export const GLOBALS: Classification = {

@@ -3,7 +3,7 @@
 // Saved before a process can replace them.
 const { apply, defineProperty, getOwnPropertyDescriptor, ownKeys } = Reflect;
 
-/** Returns the replacement with the original's name and length. It allows `new` if the original does. */
+/** Gives a replacement function the original's `name` and `length`, and lets it accept `new` if the original does. */
 export function imitate(replacement: Function, original: unknown): Function {
   if (typeof original !== 'function') return replacement;
   const result = 'prototype' in original && !('prototype' in replacement) ? allowingNew(replacement) : replacement;
@@ -29,7 +29,7 @@ function allowingNew(call: Function): Function {
   return wrapper;
 }
 
-/** Applies `imitate` to each member of a module, and returns the module. Does not call getters. */
+/** Makes each function in a simulated module look like its counterpart in `originals`. Doesn't invoke getters. */
 export function imitateMembers<Module extends object>(module: Module, originals: object): Module {
   // Aliases such as `net.connect` and `net.createConnection` must remain the same function.
   const imitations = new Map<unknown, unknown>();

@@ -1,4 +1,4 @@
-/** Classifies the builtin modules and their members. */
+/** Lists which members of Node's built-in modules are passed through, simulated or refused in a simulated process. */
 import { builtinModules, createRequire } from 'node:module';
 import { findDenials, namesIn, refusalOf, type Classification, type Denial } from './classification.ts';
 
@@ -42,8 +42,8 @@ const FILE_CALLS = `
   readlink realpath rename rm rmdir stat statfs symlink truncate unlink utimes appendFile readFile writeFile`;
 
 /**
- * Keyed by module name, without `node:`. If an entry has no `passed` list, Node's own module isn't even loaded, and the
- * process only sees barksim's members and the refused ones.
+ * How each built-in module is handled, keyed by name without `node:`. If an entry has no `passed` list, Node's own
+ * module isn't loaded. The process then only sees barksim's implementation, plus stubs for the refused members.
  */
 export const MODULES: Readonly<Record<string, Classification>> = {
   _http_common: {
@@ -264,7 +264,7 @@ export function realModule(name: string): any {
   return realRequire(`node:${name}`);
 }
 
-/** Computed only once, because programs can add members to Node's own modules later. */
+/** Each module's disallowed members. Computed once, so that members that programs add later aren't disallowed. */
 const denialsByModule = new Map<string, readonly Denial[]>();
 
 function denialsOf(name: string): readonly Denial[] {
@@ -280,7 +280,7 @@ function denialsOf(name: string): readonly Denial[] {
   return denials;
 }
 
-/** Replaces the denied members in a process's own copy of a module, and returns the module. */
+/** Replaces disallowed members with stubs that throw. Modifies `module`, which must be the process's own copy. */
 export function denyMembers<Module extends object>(name: string, module: Module): Module {
   for (const denial of denialsOf(name)) {
     const value = refusalOf(`${name}.${denial.name}`, denial);
@@ -302,7 +302,7 @@ export function copyModule<Module extends object>(module: Module, members: objec
   return copy;
 }
 
-/** Returns Node's own module with only its denied members replaced, for modules that need no simulation. */
+/** Returns a Node.js module that needs no simulation, with any disallowed members replaced by stubs that throw. */
 export function passModule(name: string, module: object = realModule(name)): object {
   if (denialsOf(name).length === 0) return module;
   if (typeof module !== 'function') return denyMembers(name, copyModule(module));

@@ -7,7 +7,7 @@ type OnRefusal = (what: string, call: string) => void;
 
 let onRefusal: OnRefusal | undefined;
 
-/** Sets the listener that is notified of each refused call. */
+/** Sets the listener to notify whenever a program uses something that barksim doesn't simulate. */
 export function watchRefusals(listener: OnRefusal): void {
   onRefusal = listener;
 }

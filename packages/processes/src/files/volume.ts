@@ -21,8 +21,8 @@ export const BLOCK_BYTES = 4_096;
 /** Maximum number of symbolic links in a path, as in Linux. */
 const MAX_LINKS = 40;
 /**
- * Copies of real files use a separate inode range, so a new file can't inherit data from a copy that a crash rolled
- * back.
+ * The first inode number for writable copies of project files. They have their own range so that, after a crash, a new
+ * file can't reuse a lost copy's number and inherit its data.
  */
 const FIRST_COPY_INODE = 2 ** 29;
 
@@ -43,13 +43,13 @@ export interface Inode extends FileTimes {
   readonly target?: string;
 }
 
-/** The file system's metadata, stored in one disk cell. File contents are in disk files named `inode <number>`. */
+/** The file system's metadata, stored as one atomic value. Contents are in disk files named `inode <number>`. */
 export interface Table {
   readonly nextInode: number;
   readonly inodes: Readonly<Record<number, Inode>>;
   /** Maps absolute paths to inode numbers. */
   readonly names: Readonly<Record<string, number>>;
-  /** Real files and directories that the process no longer sees. */
+  /** The project files and directories that the program has deleted or renamed. The real ones are left untouched. */
   readonly removed?: readonly string[];
 }
 
@@ -75,7 +75,7 @@ function createTable(millis: number): Table {
   };
 }
 
-/** `peek` bypasses disk faults, so that module resolution is as reliable here as it is for real files. */
+/** The disk value that holds the file system's metadata. `peek` reads it without disk faults, for module lookups. */
 type SimulatedCell = Cell<unknown> & { peek(): Table | undefined };
 
 function isRemoved(file: string, { removed }: Table): boolean {
@@ -236,7 +236,7 @@ export class Volume {
   }
 
   /**
-   * Like `inodeOf`, but first copies a project file to the disk to make it writable. Other real files aren't copied.
+   * Returns a path's inode number for writing, after copying it to the simulated disk if it is a writable project file.
    */
   own(syscall: string, name: string, followsLast = true): number {
     const table = this.#table(syscall, name);

@@ -22,7 +22,7 @@ function signalsOf(guest: Guest): AbortSignal[] {
   return signalsByGuest.get(guest)!;
 }
 
-/** Like `AbortSignal.any`. */
+/** Calls `AbortSignal.any`, and remembers the signal so that its listeners can be removed when the process exits. */
 export function combineSignals(signals: AbortSignal[]): AbortSignal {
   const signal = realAny(signals);
   const guest = findCurrentGuest();

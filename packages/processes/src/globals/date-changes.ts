@@ -9,7 +9,7 @@ import { TimeZone } from './time-zone.ts';
 const DAY_MILLIS = 86_400_000;
 const DAYS_AROUND_START = 182;
 
-/** Local times, written as if they were UTC. */
+/** Calendar boundaries, such as the end of a year. Each is a local midnight, encoded as if the time zone were UTC. */
 const MIDNIGHTS: readonly DateChange[] = [
   { millis: Date.UTC(2023, 10, 16), name: 'midnight' },
   { millis: Date.UTC(2023, 11, 1), name: 'the end of a month' },

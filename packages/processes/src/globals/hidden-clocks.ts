@@ -8,7 +8,7 @@ import { createVirtualDate, wallMillis } from './virtual-date.ts';
 
 export type Property = readonly [owner: object, key: string, property: PropertyDescriptor];
 
-/** Converts values to replacement properties, and makes each function look like the one it replaces. */
+/** Builds property descriptors for patching `values` onto `owner`. Functions get the original's name and length. */
 export function valueProperties(owner: object, values: object): Property[] {
   return Object.entries(values).map(([key, given]) => {
     const value = typeof given === 'function' ? imitate(given, Reflect.get(owner, key)) : given;
@@ -60,7 +60,7 @@ function withoutCallbacks(Registry: FinalizationRegistryConstructor): Finalizati
   });
 }
 
-/** Returns replacements for a context's JavaScript built-ins. `owns` says which globals belong to that context. */
+/** Returns deterministic versions of built-ins such as `Date` and `Intl`. Skips globals for which `owns` is false. */
 export function languageClocks(global: typeof globalThis, owns: (name: string) => boolean = () => true): Property[] {
   const replacements: Readonly<Record<string, (original: any) => Property[]>> = {
     Date(original: DateConstructor) {

@@ -35,7 +35,7 @@ function withDefaults([language = LANGUAGE, options]: readonly any[]): unknown[]
 
 const FIELDS = ['Date', 'FullYear', 'Hours', 'Milliseconds', 'Minutes', 'Month', 'Seconds', 'Year'];
 
-/** Wrappers for `Date` methods. The original methods always treat UTC as the local time zone. */
+/** Wrappers that apply the process's time zone to `Date` methods. The real time zone is always UTC during a run. */
 const WRAPPERS: readonly (readonly [names: readonly string[], wrap: (original: Method) => Method])[] = [
   [
     [...FIELDS.map((field) => `get${field}`), 'getDay', 'toDateString'],

@@ -31,7 +31,7 @@ function methods(owner: object, names: readonly string[], at?: number): [object,
 
 type Replacements = readonly (readonly [owner: object, values: Readonly<Record<string, unknown>>])[];
 
-/** Returns the replacements to install during a run, each paired with the object to patch. */
+/** Returns versions of the locale-aware built-ins that default to `en-US`, each paired with the object to patch. */
 export function languageReplacements(): Replacements {
   if (new Intl.NumberFormat().resolvedOptions().locale === LANGUAGE) return [];
   const classes = CLASSES.map((name) => [

@@ -14,7 +14,7 @@ import {
   ownerOfCall,
 } from '../source-positions.ts';
 
-/** High enough that barksim's frames don't crowd out the async callers that come after them. */
+/** The number of stack frames to capture. It is high so that barksim's own frames don't crowd out the program's. */
 const STACK_TRACE_LIMIT = 100;
 
 // oxlint-disable-next-line typescript/unbound-method -- does not use `this`

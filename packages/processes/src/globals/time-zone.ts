@@ -8,7 +8,7 @@ import type { GuestProcess } from '../guest/process/process-object.ts';
 
 const { DateTimeFormat } = Intl;
 const DAY_MILLIS = 86_400_000;
-/** The range of `Date`. */
+/** The largest timestamp that a `Date` can hold. */
 const MAX_MILLIS = 8.64e15;
 
 export class TimeZone {
@@ -31,7 +31,7 @@ export class TimeZone {
     return (sign === '+' ? 1_000 : -1_000) * (Number(hours) * 3_600 + Number(minutes) * 60 + Number(seconds));
   }
 
-  /** Converts a local time to UTC. Skipped or repeated times use the offset from before the transition. */
+  /** Converts a local time to UTC. If daylight saving skips or repeats that time, the earlier offset applies. */
   fromLocal(localMillis: number): number {
     const [before, after] = [-DAY_MILLIS, DAY_MILLIS].map((shift) => this.offsetMillisAt(localMillis + shift));
     const fits = (offset: number): boolean => this.offsetMillisAt(localMillis - offset) === offset;

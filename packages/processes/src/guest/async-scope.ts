@@ -6,7 +6,7 @@ export type AsyncScope = (callback: Function, self: unknown, args: readonly unkn
 
 /**
  * Captures the current async context for an event loop callback. As in Node.js, exceptions are handled in that context
- * too, so `uncaughtException` listeners see its stores and its domain receives the error.
+ * too, so `uncaughtException` listeners see its `AsyncLocalStorage` values and its domain receives the error.
  */
 export function keepAsyncScope(guest: Guest, type: string): AsyncScope {
   const resource = new AsyncResource(type);

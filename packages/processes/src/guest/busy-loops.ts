@@ -11,9 +11,9 @@ import { ProcessEnded } from './process-ended.ts';
 
 /** How many consecutive immediates, microtasks or ticks it takes for a process to count as busy. */
 const MAX_TURNS = 100_000;
-/** The limit for promises. One event can legitimately create many, such as one per line of a large file. */
+/** How many promises a process can create without waiting. This is high, as code may create one per line of a file. */
 const MAX_PROMISES = 1_000_000;
-/** The limit for iterations of a single loop. */
+/** How many iterations a single loop can run before it is treated as infinite. */
 const MAX_ITERATIONS = 100_000_000;
 
 export const checkLoop: CheckLoop = (iterations) => findCurrentGuest()?.busyLoops.checkIterations(iterations);
@@ -40,7 +40,7 @@ export class BusyLoops {
     if (this.#turns > MAX_TURNS && this.#isStopped(kind, MAX_TURNS)) throw new ProcessEnded();
   }
 
-  /** Counts a promise. Stops the running reaction instead of throwing, which wouldn't break an `await` loop. */
+  /** Counts a new promise. Over the limit, it aborts promise callbacks, as throwing wouldn't end an `await` loop. */
   countPromise(): void {
     this.#promises += 1;
     if (this.#promises <= MAX_PROMISES || this.#guest.isDead || !this.#isStopped('promises', MAX_PROMISES)) return;
@@ -58,7 +58,7 @@ export class BusyLoops {
     return this.#guest.listener.onBusy?.(step, limit) === true;
   }
 
-  /** Throws if a promise reaction was stopped, so that Node's error handling cleans up after it. */
+  /** Throws if `countPromise` aborted a promise callback, so that Node's error handling cleans up after it. */
   checkReactions(): void {
     if (!this.#hasStoppedReaction) return;
     this.#hasStoppedReaction = false;

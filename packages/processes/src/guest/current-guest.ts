@@ -18,7 +18,7 @@ export function findCurrentGuest(): Guest | null {
   return current;
 }
 
-/** The process whose exposed values are being read. Its callbacks can use its globals, but not clocks or timers. */
+/** The process whose `expose` callbacks are running. They can use its globals, but not clocks or timers. */
 let exposing: Guest | null = null;
 
 export function setCurrentGuest(guest: Guest | null): void {
@@ -44,7 +44,7 @@ export function isProgramRunning(): boolean {
   return (current ?? exposing) !== null;
 }
 
-/** The process that called `outsideOfGuests`. */
+/** The process that is suspended while `outsideOfGuests` runs barksim's own code. */
 let waiting: Guest | null = null;
 
 /** Returns the process that is running, or is waiting for `outsideOfGuests` to return. */

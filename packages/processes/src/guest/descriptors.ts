@@ -7,7 +7,7 @@ const DEFAULT_MAX_DESCRIPTORS = 524_288;
 export const RESERVED_DESCRIPTORS = 20;
 
 export class Descriptors {
-  /** The process's open files. Replaced with the real table when it first uses the file system. */
+  /** The process's open files. This is an empty placeholder until the process first uses the file system. */
   files: { readonly size: number } = { size: 0 };
   readonly #process: Guest;
 

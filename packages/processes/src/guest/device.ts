@@ -7,7 +7,7 @@ import { OutsideError } from '@barksim/sim-core/internal';
 import { outsideOfGuests } from './current-guest.ts';
 import type { Guest } from './guest.ts';
 
-/** Created again on each restart. The program calls it with `process[Symbol.for('barksim.device')](input)`. */
+/** A program's link to a real server, recreated on restart. Called as `process[Symbol.for('barksim.device')](…)`. */
 export interface Device<Input = any, Output = unknown> {
   /** Runs outside the simulated process. If it throws, the run aborts with a harness error. */
   handle(input: Input): Output;

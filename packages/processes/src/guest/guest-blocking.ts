@@ -28,7 +28,7 @@ export class GuestBlocking {
     this.#blockCount += 1;
   }
 
-  /** Undoes `block`. The thread runs `resume` first, followed by the parked events. Call this from a task. */
+  /** Undoes `block`. The thread runs `resume`, then the events queued meanwhile. Call this from a `Tasks` callback. */
   unblock(resume: () => void): void {
     this.#blockCount -= 1;
     this.#parked.unshift(() => this.#guest.enter(resume));

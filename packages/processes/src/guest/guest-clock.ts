@@ -7,7 +7,7 @@ import type { Micros, NodeClock } from '@barksim/sim-core';
 /** Added to a node's wall clock, which starts at 0, because programs expect a recent date. */
 export const DEFAULT_START_MILLIS = 1_700_000_000_000;
 
-/** How far a process's clock must run ahead to count as a stall. Ordinary clock reads stay below this. */
+/** Each clock read advances a process's clock a little. Once it is this far ahead of its node, the process stalls. */
 export const MIN_STALL_MICROS: Micros = 1_000;
 
 /** Returns how much time passes between two clock reads in one event. `dateMicros` is set if both read the date. */
@@ -40,7 +40,7 @@ export class GuestClock {
     return this.#clock.monotonic();
   }
 
-  /** How far the program's clock has run ahead of the node's. */
+  /** How far the program's clock has run ahead of the node's, for example by being polled in a loop. */
   get leadMicros(): number {
     return Math.max(0, this.#lastReadingMicros - this.#clock.monotonic());
   }

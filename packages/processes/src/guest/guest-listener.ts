@@ -18,7 +18,7 @@ export interface GuestListener {
   beforeEffect?(): void;
   /** Called after every event, even if the process exited during it. */
   onEventEnd?(): void;
-  /** Called after `limit` steps without waiting for an event. Returns true if the listener terminated the process. */
+  /** Called when a process seems stuck in a loop, after `limit` steps. Returns true if it terminated the process. */
   onBusy?(step: BusyStep, limit: number): boolean;
   /** Called when the program calls `process.exit`. */
   onExitCall?(): void;
@@ -57,7 +57,7 @@ export interface GuestListener {
 
   // The network.
 
-  /** Returns how long data from another machine should wait before it is read. */
+  /** Returns how long the process delays reading data that has arrived from another machine. */
   readDelayMicros?(): Micros;
   /** Whether the host name being looked up should also resolve to IPv6 addresses. */
   findsIpv6?(): boolean;
@@ -104,7 +104,7 @@ export type AcceptListener = (connection: TcpConnection) => SocketListener;
 
 /** Receives a connection's events before the program does. */
 export interface SocketListener {
-  /** Only called for outgoing connections. */
+  /** Called when an outgoing connection is established. */
   onOpen(): void;
   onData(length: number): void;
   /** Called when the peer closes its side, or the connection fails. */
@@ -148,7 +148,7 @@ export interface ResponseListener {
 
 export interface ClientRequestListener {
   onError(error: unknown): void;
-  /** Only called for `node:http` requests. */
+  /** Called when a `node:http` request closes. Not called for `fetch` or HTTP/2. */
   onClose(): void;
 }
 
@@ -209,10 +209,10 @@ export interface DatabaseListener {
   onExecute(statement: SqliteStatement, values: readonly SqliteValue[]): ExecutionListener;
 }
 
-/** Observes one execution. It doesn't wrap the call, because having a listener must not change stack traces. */
+/** Observes one execution of a SQL statement. It uses callbacks, since a wrapper would show up in stack traces. */
 export interface ExecutionListener {
   onRow(row: readonly SqliteValue[]): void;
   onError(error: unknown): void;
-  /** Always called, even after `onError`. */
+  /** Called when the statement finishes, even if it failed. */
   onEnd(): void;
 }

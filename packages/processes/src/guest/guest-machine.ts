@@ -6,11 +6,11 @@ import type { Guest } from './guest.ts';
 import type { Tasks } from './ipc/tasks.ts';
 import type { Life } from './life.ts';
 
-/** Returns a guest's instance of a built-in module, such as `net`. */
+/** Returns a process's own instance of a built-in module, such as `net`. */
 export type GetBuiltin = (name: string) => any;
 
 export interface GuestMachine {
-  /** The host for the current event. It is a different object while a fault is waiting to crash the node mid-event. */
+  /** The node's interface to the engine. Don't cache it, because a fault that crashes the node mid-event swaps it. */
   readonly host: Host;
   /** Every thread of every process, in the order they started. */
   readonly lives: readonly Life[];
@@ -28,8 +28,8 @@ export interface GuestMachine {
   /** Adds a process, or a worker thread if `mainThread` is given. Doesn't run any code yet. */
   add(options: GuestOptions, mainThread?: Guest): Life;
   choosePid(): number;
-  /** Runs a guest's program. Call this inside that guest. `prepare` runs first, and can use its built-in modules. */
+  /** Starts a process's program. Call this inside its `enter`. `prepare` runs first, and can use built-in modules. */
   runProgram(life: Life, prepare?: (getBuiltin: GetBuiltin) => void): void;
-  /** Calls into the host. If the host throws, all processes are terminated. */
+  /** Calls the engine through the node's `Host`. If the call throws, all of the machine's processes are terminated. */
   use<Result>(call: (host: Host) => Result, host?: Host): Result;
 }

@@ -22,7 +22,7 @@ export interface NodeSettings {
 
 /** A simulated process's program and the environment it runs in. */
 export interface GuestOptions extends ProjectOptions, NodeSettings {
-  /** The program file. */
+  /** The absolute path of the program's entry file. */
   readonly file: string;
   /** Every node's name, which is also its host name, indexed by node id. */
   readonly hostNames: readonly string[];
@@ -38,7 +38,7 @@ export interface GuestOptions extends ProjectOptions, NodeSettings {
   readonly createListener?: (guest: Guest) => GuestListener;
   /** Whether `Guest.topLevelCalls` tracks the promises that the program file creates. */
   readonly watchesTopLevelCalls?: boolean;
-  /** Other programs on the same machine. */
+  /** Additional programs to run on the same simulated machine. */
   readonly sidecars?: readonly GuestOptions[];
   /** Only set for child processes and worker threads. In that case, `file` is still the parent's program. */
   readonly child?: ChildOptions;

@@ -2,8 +2,8 @@
  * Models the time that a process spends busy. Code that polls the clock moves it ahead of the node's clock. Until the
  * node catches up, the process doesn't handle events and its outgoing messages are held back.
  *
- * The engine can only stall a whole node, so a guest that shares its machine is blocked instead. That lets the other
- * guests keep running.
+ * The engine can only stall a whole node. If the machine has other processes or threads, only the busy one is blocked,
+ * so that the others keep running.
  */
 import { MIN_STALL_MICROS } from './guest-clock.ts';
 import type { Guest } from './guest.ts';
@@ -20,13 +20,13 @@ export class GuestStalls {
     return this.#guest.clock.leadMicros >= MIN_STALL_MICROS;
   }
 
-  /** Calls `send` now, or after the stall. */
+  /** Calls `send` immediately or, if the process is busy, once the busy period is over. */
   send(send: () => void): void {
     if (this.#isStalled) this.#heldSends.push(send);
     else send();
   }
 
-  /** Sends any held messages. Call this before each event, and when the process exits. */
+  /** Sends the messages that were delayed while the process was busy. Call this before each event, and on exit. */
   release(): void {
     if (this.#heldSends.length === 0) return;
     const sends = this.#heldSends;
@@ -34,7 +34,7 @@ export class GuestStalls {
     for (const send of sends) send();
   }
 
-  /** Starts a stall if the clock has run far enough ahead. Call this after each event. */
+  /** Pauses the process for as long as its code spent busy-waiting, if that was 1 ms or more. Call after each event. */
   endEvent(): void {
     if (!this.#isStalled) return;
     const guest = this.#guest;

@@ -1,4 +1,4 @@
-/** Tracks a process's pending disk syncs, and holds back its exposed values until they finish. */
+/** Tracks a process's pending disk syncs. Until they finish, checks don't see changes to its `expose` values. */
 import type { DiskError, Typed } from '@barksim/sim-core';
 import { fileError } from '../errors/system-error.ts';
 import type { Guest } from './guest.ts';
@@ -75,7 +75,7 @@ type Values = Readonly<Record<string, unknown>>;
  * Values never appear later than a message sent in the same event, because checks compare senders with receivers.
  */
 export class ExposedQueue {
-  /** The values after each event, with the sequence number of the sync that they are waiting for. */
+  /** Snapshots of the `expose` values, each with the number of the sync that must finish before checks can see it. */
   readonly #waiting: { readonly sync: number; readonly values: Values }[] = [];
   #lastStarted = 0;
   #lastEnded = 0;
@@ -111,7 +111,7 @@ export class ExposedQueue {
     this.#waiting.push({ sync: this.#lastBeforeSend ?? this.#lastStarted, values });
   }
 
-  /** Publishes values whose sync has finished. On exit, publishes all of them unless a sync has just failed. */
+  /** Shows checks the snapshots whose disk sync is done. After an exit, shows all of them unless a sync just failed. */
   publish(state: { exposed: Values }, hasExited: boolean): void {
     if (hasExited && this.#hasSyncFailed) return;
     const waiting = this.#waiting;

@@ -32,7 +32,7 @@ function checkCallback(callback: unknown): asserts callback is Callback {
   throw Object.assign(error, { code: 'ERR_INVALID_ARG_TYPE' });
 }
 
-/** What `setTimeout` and `setInterval` return. */
+/** The timer object returned by `setTimeout` and `setInterval`. */
 export class Timeout {
   readonly delayMicros: Micros;
   readonly isInterval: boolean;
@@ -40,11 +40,11 @@ export class Timeout {
   setAtMicros: Micros | undefined = undefined;
   /** Whether the timer belongs to `AbortSignal.timeout`, in which case the program can't clear it. */
   isOfSignal = false;
-  /** Null once the timer is cleared. */
+  /** The timer's callback, or null once the timer is cleared. */
   run: (() => void) | null;
-  /** Undefined while the timer is not armed. */
+  /** When the timer is due, or undefined if it isn't scheduled. */
   deadline: Deadline | undefined = undefined;
-  /** The callback that the listener's `onTimerSet` returned. */
+  /** Called when the program clears, refreshes, refs or unrefs the timer. */
   onChange: (() => void) | undefined = undefined;
   readonly #timers: GuestTimers;
   #isReferenced = true;
@@ -101,7 +101,7 @@ export class Timeout {
   }
 }
 
-/** What `setImmediate` returns. */
+/** The object returned by `setImmediate`. */
 export class Immediate {
   run: (() => void) | null;
   #isReferenced = true;
@@ -137,7 +137,7 @@ export class GuestTimers {
   );
   #immediates: Immediate[] = [];
   readonly #nativeImmediates: (() => void)[] = [];
-  /** The phase that ran last. The program starts before the first turn. */
+  /** The event loop phase that ran last, or `start` before the loop's first iteration. */
   #phase: 'start' | 'timers' | 'poll' | 'check' = 'start';
   /** Whether pending immediates are being delayed by a slow turn of the event loop. */
   #isTurnSlow = false;
@@ -198,7 +198,7 @@ export class GuestTimers {
     while (this.#nativeImmediates.length > 0) this.#nativeImmediates.shift()!();
   }
 
-  /** Schedules the check phase. It follows a poll phase directly, so there is no jitter in that case. */
+  /** Schedules the event loop phase that runs immediates. It is never delayed if it directly follows I/O. */
   #scheduleCheck(): void {
     const delay = this.#phase === 'poll' ? TURN_MICROS : this.#guest.jitter.turnMicros(this.#phase === 'start');
     this.#isTurnSlow = delay > TURN_MICROS;
@@ -267,13 +267,13 @@ export class GuestTimers {
     if (this.#isTurnSlow && !this.#guest.isDead) this.#scheduleCheck();
   }
 
-  /** Handles the host timer for the earliest deadline. */
+  /** Runs the timers that are due. Called when the engine reaches the process's earliest deadline. */
   fireTimers(): void {
     this.#hostTimer = 0;
     this.#beginTimers();
   }
 
-  /** Handles the host timer for immediates. */
+  /** Runs the pending immediates. If a new event loop iteration is starting, due timers run first. */
   fireImmediates(): void {
     if (this.#immediates.length === 0) return;
     if (this.#isBetweenTurns && this.#hostDeadlineMicros <= this.#nowMicros) this.#runTimers();

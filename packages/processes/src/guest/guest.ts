@@ -52,10 +52,10 @@ import { TopLevelCalls } from './top-level-calls.ts';
 /** Something that may keep a process running, such as a socket or a listening server. */
 export interface GuestHandle {
   readonly keepsRunning: boolean;
-  /** Its name in `process.getActiveResourcesInfo`. */
+  /** The name under which `process.getActiveResourcesInfo` lists this handle. */
   readonly resource?: string;
   readonly hasDescriptor?: boolean;
-  /** Frees native memory, and notifies other guests that this one has exited. */
+  /** Called when the handle's process exits, to free native memory or close channels to other processes. */
   dispose?(): void;
 }
 
@@ -75,7 +75,7 @@ const FAILED_HANDLER = 7;
 
 export class Guest {
   readonly machine: GuestMachine;
-  /** The process's main thread, which is this guest unless it is a worker thread. */
+  /** The process's main thread. This is `this`, except in a worker thread. */
   readonly mainThread: Guest;
   readonly pid: number;
   readonly options: GuestOptions;
@@ -92,7 +92,7 @@ export class Guest {
   readonly mask: <T>(value: T) => T;
   readonly console: Console;
   listener: GuestListener;
-  /** Set once the builtin modules exist. */
+  /** This process's own `console`, `fetch` and similar globals. Undefined until its built-in modules are created. */
   globals: GuestGlobals | undefined = undefined;
   /** Everything that keeps the process running besides timers. */
   readonly handles = new Set<GuestHandle>();
@@ -102,11 +102,11 @@ export class Guest {
   readonly changes: OwnChanges;
   /** The callbacks that the program registered with `expose`, keyed by name. */
   readonly exposed = new Map<string, { read(): unknown; locate(): string | undefined }>();
-  /** Set once the program has loaded `barksim/inside`. */
+  /** This process's instance of `barksim/inside`, created when the program first imports it. */
   inside: Inside | undefined = undefined;
-  /** Set once the program has called its `Device`, which connects it to a real server. */
+  /** The program's link to a real server, created on first use. */
   device: Device | undefined = undefined;
-  /** Callbacks that run outside any process after this guest exits. Skipped if the whole machine goes down. */
+  /** Cleanup callbacks for when this process or thread exits. They are skipped if the whole machine goes down. */
   readonly onEnd: (() => void)[] = [];
   /** Undefined while the process is running. */
   exitCode: number | undefined = undefined;
@@ -120,7 +120,7 @@ export class Guest {
   umask: number;
   /** Set by `dns.setDefaultResultOrder`. Each thread has its own value. */
   dnsOrder: 'verbatim' | 'ipv4first' | 'ipv6first' = 'verbatim';
-  /** Whether this guest's code is on the call stack. */
+  /** Whether this process's or thread's code is on the call stack. */
   isRunning = false;
   /** The uncaught error that killed the process, if any. `error` is `thrown` with its source location added. */
   uncaught: { readonly error: unknown; readonly thrown: unknown; readonly description: string } | undefined = undefined;
@@ -136,7 +136,7 @@ export class Guest {
   /** Set while the `exit` listeners are waiting for promise reactions to finish. */
   #isExitPostponed = false;
   #workingDirectory = WORKING_DIRECTORY;
-  /** Undefined for the machine's main process, which uses the node's host directly. */
+  /** A `Host` whose timers are routed to this thread. Undefined for the main process, which uses the node's own. */
   readonly #host: Host | undefined;
 
   constructor(machine: GuestMachine, options: GuestOptions, mainThread?: Guest) {
@@ -254,7 +254,7 @@ export class Guest {
     }
   }
 
-  /** Calls into the host. If the host throws, the process is terminated. */
+  /** Calls the engine through the node's `Host`. If the call throws, the process is terminated. */
   use<Result>(call: (host: Host) => Result): Result {
     if (this.isDead) throw new ProcessEnded();
     return this.machine.use(call, this.#host);
@@ -378,12 +378,12 @@ export class Guest {
     });
   }
 
-  /** Counts a message that the process sends or receives, unless only the operating system sees it. */
+  /** Counts TCP data or a datagram as activity by the program. Control segments such as ACKs don't count. */
   countTransfer({ type }: Typed): void {
     if (type === 'data' || type === 'udp') this.probe.countAction();
   }
 
-  /** Returns a copy of the exposed values. */
+  /** Runs the program's `expose` callbacks and returns copies of their results. */
   readExposed(): Readonly<Record<string, unknown>> {
     setExposingGuest(this);
     this.changes.show();
@@ -429,7 +429,7 @@ export class Guest {
 
   #reportHidden(file: string, remedy: string): void {
     const hint = `${file} (not in git: if the program needs it, ${remedy})`;
-    const describe = (): string => inOneLine(`barksim refused reading ${hint}`);
+    const describe = (): string => inOneLine(`barksim refused to read ${hint}`);
     if (!this.isDead) this.probe.noteFact(() => ({ type: 'hidden-file' }), describe);
     this.probe.sometimes(HIDDEN_FILE + hint);
   }

@@ -52,7 +52,7 @@ export class HostNames {
     return [...ids.slice(first), ...ids.slice(0, first)].map((each) => this.addressOf(each));
   }
 
-  /** Returns the IPv6 addresses that go with a result from `find`. Usually there aren't any. */
+  /** Returns IPv6 counterparts for a host's IPv4 addresses, or an empty list unless a fault has enabled them. */
   ipv6Of(addresses: readonly string[]): string[] {
     const ofNodes = addresses.filter((address) => !isLocalhost(address) && isIP(address) === 4);
     if (ofNodes.length === 0 || this.#guest.listener.findsIpv6?.() !== true) return [];

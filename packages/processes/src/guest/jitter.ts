@@ -44,14 +44,12 @@ export class Jitter {
       : TURN_MICROS;
   }
 
-  /**
-   * Whether a stalled event loop runs its timers before polling sockets. In Node.js, it depends on where it stopped.
-   */
+  /** Randomly decides whether a stalled event loop resumes with its timers or with I/O. Node.js can do either. */
   resumesWithTimers(): boolean {
     return !this.#random.chance(oneIn(4));
   }
 
-  /** Decides whether a fault affects the timing. */
+  /** Returns true with the given probability, in parts per million. */
   chance(ppm: number): boolean {
     return this.#random.chance(ppm);
   }

@@ -19,7 +19,7 @@ import { outsideOfGuests } from './current-guest.ts';
 /** A simulated process's initial working directory. */
 export const WORKING_DIRECTORY = '/app';
 export const WORKSPACE = '/workspace';
-/** The prefix for coverage names that record an attempt to read a hidden file. */
+/** The prefix of the coverage entry that is recorded when a program tries to read a file that isn't in git. */
 export const HIDDEN_FILE = `${REFUSED}reading `;
 
 /** Directories whose contents differ between checkouts of the same commit. */
@@ -30,7 +30,7 @@ export interface ProjectOptions {
   readonly packageDirectory: string;
   /** Whether to mount the package at `/app`. If not, `/app` is empty and the package keeps its real path. */
   readonly isMounted?: boolean;
-  /** Hidden files and directories that the process is allowed to see, relative to the package. */
+  /** Git-ignored files and directories that the process is allowed to see anyway, relative to the package. */
   readonly visibleFiles?: readonly string[];
   readonly build?: Build | undefined;
 }
@@ -62,7 +62,7 @@ export class Project {
   #lastRead: { readonly file: string; readonly bytes: Uint8Array } | undefined = undefined;
   #visibility: Visibility | undefined = undefined;
 
-  /** `onHidden` is called once for each hidden file that the process looks for. */
+  /** `onHidden` is called the first time the process looks for a file that is hidden because it isn't in git. */
   constructor(options: ProjectOptions, onHidden: (file: string, remedy: string) => void) {
     this.#options = options;
     this.#onHidden = onHidden;
@@ -81,7 +81,7 @@ export class Project {
     return this.#mounts.toInside(hostFile);
   }
 
-  /** Undoes `toInside`. */
+  /** Converts a path that the process sees to the corresponding real path. */
   toHost(file: string): string {
     return this.#mounts.toHost(file);
   }
@@ -97,12 +97,12 @@ export class Project {
     return databases.map((name) => this.toInside(path.join(root, name)));
   }
 
-  /** The hidden files that the process has looked for so far. */
+  /** The files that the process has looked for, but wasn't shown because they aren't in git. */
   get refusedFiles(): string[] {
     return [...this.#reported];
   }
 
-  /** Returns the stats of the real file at this path, even if it is hidden, or undefined if there is none. */
+  /** Returns the stats of the real file at this path, even if git ignores it, or undefined if there is none. */
   statusOf(file: string): fs.Stats | undefined {
     if (!this.#statuses.has(file)) {
       const host = this.#toInput('status', file);
@@ -135,7 +135,7 @@ export class Project {
     return this.#exists(file) && !this.#hides(file);
   }
 
-  /** Like `has`, but also reports the attempt if the file is hidden. */
+  /** Whether the process can see this real file. If the file exists but is hidden from it, the user is told why. */
   lookUp(file: string): boolean {
     if (this.has(file)) return true;
     if (this.#exists(file)) this.#report(file, 'add it to visibleFiles');
@@ -143,8 +143,8 @@ export class Project {
   }
 
   /**
-   * Returns whether an import is allowed, and reports it if not. A hidden file can only have been loaded through
-   * `substitutes`, so it may import anything.
+   * Returns false, and tells the user, if `file` is hidden because it isn't in git. An importer that is itself hidden
+   * must have been named in `substitutes`, so it may import anything.
    */
   mayImport(file: string, importer: string): boolean {
     if (!this.#hidesModule(file) || this.#hidesModule(importer)) return true;
@@ -189,7 +189,7 @@ export class Project {
     });
   }
 
-  /** Ignore rules only apply inside the mounts. The repository's rules only apply if git tracks the package. */
+  /** Decides which real files to hide. The repository's ignore rules are only used if git tracks the package. */
   #createVisibility(): Visibility {
     const mounted = this.#mounts.all.map(([real]) => real);
     const isUnknown = mounted.length > 1 && standingOf(this.#directory, this.#directory) === 'unknown';

@@ -26,14 +26,14 @@ export class TopLevelCalls {
     this.#isWatching = true;
   }
 
-  /** Stops tracking. Call this after each event, so that only the program's first event is tracked. */
+  /** Stops tracking promises. It is called at the end of every event, so tracking never outlasts program startup. */
   stop(): void {
     this.#isWatching = this.#isAtTopLevel = false;
     this.#unwatchReactions?.();
     this.#unwatchReactions = this.#lastPromise = undefined;
   }
 
-  /** Call this for each new promise. `hook` is the promise hook that V8 called. */
+  /** Remembers a new promise if it came from a top-level call. `hook` is the promise hook that V8 called. */
   add(promise: Promise<unknown>, isChained: boolean, hook: Function): void {
     if (!this.#isAtTopLevel) return;
     this.#lastPromise = promise;

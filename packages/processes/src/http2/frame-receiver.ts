@@ -1,4 +1,4 @@
-/** The receiving half of a session. Validates each frame, updates the session's state and notifies its owner. */
+/** The receiving half of an HTTP/2 session. Validates each frame, updates the state and calls `SessionEvents`. */
 import { SECOND, type Micros } from '@barksim/sim-core';
 import {
   ERROR,
@@ -111,7 +111,7 @@ export class FrameReceiver {
     }
   }
 
-  /** Returns undefined if the stream is closed. */
+  /** Looks up a stream. Returns undefined if it is closed, and throws if it was never opened. */
   #findStream(id: number): Stream | undefined {
     const session = this.#session;
     check(session.isOwn(id) ? id < session.nextStreamId : id <= this.#lastPeerStreamId, 'the stream is idle');

@@ -1,4 +1,4 @@
-/** The sending half of a session. Queues frames until the owner asks for bytes, then emits them in nghttp2's order. */
+/** The sending half of an HTTP/2 session. Queues frames, and `takeOutput` returns them in nghttp2's order. */
 import { encodeFields, ERROR, FLAG, FRAME, MAX_INT31, PREFACE, type Field } from '@barksim/wire/http2';
 import { encodeFrame, encodeWords, NO_BYTES, type Frame } from './frames.ts';
 import type { Session } from './session.ts';
@@ -8,7 +8,7 @@ import type { Stream } from './stream.ts';
 /** Sends a queued frame, unless it's no longer needed. */
 type Send = () => void;
 
-/** What follows a header block: DATA frames (`body`), the end of the stream (`end`) or more headers (`more`). */
+/** Whether a header block is followed by DATA frames (`body`), nothing (`end`) or more headers (`more`). */
 export type AfterFields = 'body' | 'end' | 'more';
 
 /** Bytes to write to the socket, and the callbacks of the writes that those bytes complete. */
@@ -170,7 +170,7 @@ export class FrameSender {
     });
   }
 
-  /** Returns false if the fields are too long. */
+  /** Writes a header block, using CONTINUATION frames if needed. Returns false if it exceeds the size limit. */
   #writeFields(frame: Frame, fields: readonly Field[]): boolean {
     // The upper bound that nghttp2 computes before compression.
     const bound = fields.reduce((sum, { name, value }) => sum + name.length + value.length + 12, 17);

@@ -22,7 +22,7 @@ export class ReceiveWindow {
     return this.freeBytes >= 0;
   }
 
-  /** Returns the increment for a WINDOW_UPDATE. Like nghttp2, returns 0 until half of the window is consumed. */
+  /** Marks bytes as read, and returns the WINDOW_UPDATE increment. That is 0 until half the window has been read. */
   consume(bytes: number): number {
     const withheld = Math.min(bytes, this.#excessBytes);
     this.#excessBytes -= withheld;

@@ -16,7 +16,7 @@ import { ReceiveWindow } from './receive-window.ts';
 import { DEFAULT_SETTINGS, INITIAL_WINDOW_BYTES, SETTING, type Settings } from './settings.ts';
 import { Stream } from './stream.ts';
 
-/** The `node:http2` options that the model uses, with Node's defaults. */
+/** The `node:http2` session options that are simulated, with Node's defaults. */
 export const DEFAULT_LIMITS = {
   maxHeaderListPairs: 128,
   maxOutstandingPings: 10,
@@ -36,13 +36,13 @@ export const DEFAULT_LIMITS = {
 
 export type Limits = Readonly<typeof DEFAULT_LIMITS>;
 
-/** What a header block represents. `other` means trailers. */
+/** The role of a header block within its stream. `other` means trailers. */
 export type FieldsKind = 'request' | 'response' | 'pushed response' | 'other';
 
 /** Why a session cannot continue. */
 export type Failure = 'protocol' | 'flow control' | 'preface' | 'invalid frames';
 
-/** Callbacks to the session's owner. They can safely call back into the session. */
+/** Callbacks through which an HTTP/2 session notifies Node's `http2`. They can safely call back into the session. */
 export interface SessionEvents {
   nowMicros(): Micros;
   onFields(stream: Stream, kind: FieldsKind, flags: number, fields: readonly Field[]): void;
@@ -134,7 +134,7 @@ export class Session {
     if (stream.hasSentEnd && stream.hasReceivedEnd) this.closeStream(stream, ERROR.none);
   }
 
-  /** Closes the streams that a GOAWAY excludes. */
+  /** Closes the streams above a GOAWAY frame's last stream id with REFUSED_STREAM. */
   refuseStreamsAfter(lastId: number, areOwn: boolean): void {
     for (const stream of this.streams.values())
       if (stream.id > lastId && this.isOwn(stream.id) === areOwn) this.closeStream(stream, ERROR.refusedStream);

@@ -11,7 +11,7 @@ export const SETTING = {
   initialWindowSize: 4,
   maxFrameSize: 5,
   maxHeaderListSize: 6,
-  /** Defined in RFC 8441. */
+  /** Enables extended CONNECT, which WebSockets over HTTP/2 use (RFC 8441). */
   enableConnectProtocol: 8,
 } as const;
 

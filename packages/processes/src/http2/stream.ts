@@ -13,7 +13,7 @@ export class Stream {
   readonly id: number;
   /** `idle`: no frame has been sent yet. `reserved`: a push was promised, but its response hasn't started. */
   phase: 'idle' | 'reserved' | 'open' | 'closed';
-  /** Set once this end has decided to reset the stream. */
+  /** The RST_STREAM error code, once this end has decided to reset the stream. */
   resetCode: number | undefined = undefined;
 
   // Receiving.
@@ -24,7 +24,7 @@ export class Stream {
   hasReceivedEnd = false;
 
   // Sending.
-  /** The send window, relative to the peer's initial window size. */
+  /** WINDOW_UPDATE increments received minus bytes sent. Adding the initial window size gives the send window. */
   sendCredit = 0;
   /** Whether the program can still write to the stream. */
   isWritable = true;

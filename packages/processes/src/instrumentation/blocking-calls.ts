@@ -7,7 +7,7 @@ import { parse, type AnyNode, type CallExpression } from 'acorn';
 import { ancestor } from 'acorn-walk';
 import { applyWraps, type Wrap } from './wraps.ts';
 
-/** The name that compiled modules use for `PAUSES`. */
+/** The variable through which rewritten code calls the helpers that pause a thread in `Atomics.wait`. */
 export const PAUSES_NAME = '__barksim_pauses__';
 
 /** Functions that pass a callback to the event loop, which ignores its result. */
@@ -21,7 +21,7 @@ interface Scope {
   readonly calls: CallExpression[];
 }
 
-/** Returns the rewritten code. `topLevel` is `async` for an imported ES module and `required` for a required one. */
+/** Makes `Atomics.wait` calls pausable. For an ES module, `topLevel` is `async` if imported, `required` otherwise. */
 export function compileBlockingCalls(code: string, topLevel: 'async' | 'commonjs' | 'required'): string {
   if (!code.includes('Atomics.wait(')) return code;
   const textOf = ({ start, end }: AnyNode): string => code.slice(start, end);

@@ -17,14 +17,14 @@ export type CheckLoop = (iterations: number) => void;
 /** The number of iterations between calls to `CheckLoop`. */
 const CHECK_EVERY = 1_024;
 
-/** Declares the counter and runs the next statement once. Unlike a block, it doesn't need a closing brace. */
+/** A one-pass `for` header that declares the next loop's counter. Unlike a block, it doesn't need a closing brace. */
 const DECLARATION = `for(let ${COUNT}=0;${COUNT}===0;${COUNT}=1)`;
-/** Includes a `typeof` guard because a program might evaluate a function's source where `CHECK_LOOP` is undefined. */
+/** Counts an iteration. The `typeof` guard is for function source that is evaluated outside its module. */
 const IS_DUE = `++${COUNT}%${CHECK_EVERY}===0&&typeof ${CHECK_LOOP}==="function"`;
 
 const insert = (at: number, text: string): Wrap => ({ start: at, end: at, before: text, after: '' });
 
-/** Returns the instrumented code. It contains a syntax error if `findLoops` mistook something else for a loop. */
+/** Adds an iteration counter to each loop. The result won't parse if `findLoops` mistook something for a loop. */
 export function addLoopCounters(code: string): string {
   // V8 would warn that a counter isn't valid asm.js.
   if (!/\b(?:for|while)\s*\(/.test(code) || code.includes('use asm')) return code;

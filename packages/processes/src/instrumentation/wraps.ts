@@ -8,7 +8,7 @@ export interface Wrap {
   readonly after: string;
 }
 
-/** Applies all wraps. If two cover the same range, the later one encloses the earlier one. */
+/** Inserts each `before` and `after` string. If two entries cover the same range, the later one goes outside. */
 export function applyWraps(code: string, wraps: readonly Wrap[]): string {
   const before = new Map<number, string>();
   const after = new Map<number, string>();

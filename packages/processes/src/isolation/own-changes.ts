@@ -26,7 +26,7 @@ function settingOf(owner: object, key: string): Setting[] {
   return get === undefined || set === undefined ? [] : [{ read: get.bind(owner), write: set.bind(owner) }];
 }
 
-/** Settings that Node.js stores in internal variables. */
+/** Global settings that Node.js keeps in private variables, so they are saved and restored through accessors. */
 const SETTINGS: readonly Setting[] = [
   ...settingOf(EventEmitter, 'defaultMaxListeners'),
   ...settingOf(EventEmitter, 'captureRejections'),
@@ -54,14 +54,14 @@ interface Registration {
 
 let objects: SharedObjects;
 let originalSettings: readonly unknown[] = [];
-/** The changes that are currently applied. */
+/** The running process's patches to built-in objects, while they are applied. */
 let shown: OwnChanges | undefined;
 /** The objects to check for changes after every event of any process, each with a reference count. */
 const watchers = new Map<SharedObject, number>();
 let watched: readonly SharedObject[] = [];
-/** Objects that the current event has passed to `defineProperty`. */
+/** The built-in objects that were passed to `defineProperty` during the current event. */
 let redefined: SharedObject[] = [];
-/** Whether a process has run since all objects were last compared. */
+/** Whether a process has run since every built-in object was last compared with its snapshot. */
 let mayHaveLeaks = false;
 /** Modified properties that may have leaked to other processes. */
 let leaks: { readonly shared: SharedObject; readonly key: PropertyKey }[] = [];
@@ -94,7 +94,7 @@ function acceptGlobalVariables(): void {
   if (!objects.global.areVariablesUnchanged()) objects.global.takeSnapshot();
 }
 
-/** Undoes any changes that the per-event checks missed. */
+/** Undoes any patches to built-in objects that went unnoticed after their event, and records them as leaks. */
 function undoLeaks(): void {
   if (!mayHaveLeaks) return;
   mayHaveLeaks = false;
@@ -116,21 +116,21 @@ export function endIsolation(): void {
   undoLeaks();
 }
 
-/** Restores the shared objects after an aborted run, without reporting leaks. */
+/** Restores the built-in objects after an aborted run, without reporting patches that reached other processes. */
 export function abandonIsolation(): void {
   endIsolation();
   leaks = [];
 }
 
-/** Throws if any changes might have leaked to other processes. The error lists them. */
+/** Throws if one process's patch to a built-in object might have been visible to other processes. */
 export function checkIsolation(): void {
   if (leaks.length === 0) return;
   const names = leaks.map(({ shared, key }) => describeProperty(shared, key));
   leaks = [];
   throw new ContractError(
-    `${names.join(', ')} changed during the run, and other nodes may have seen the change. In a process, change a ` +
-      `built-in object while modules are loading, or refer to it by name, as in \`Array.prototype\`. In a scenario, ` +
-      `change it before the run`,
+    `${names.join(', ')} changed during the run, and other nodes may have seen the change. In a process, patch ` +
+      `built-ins while modules are loading, or directly, as in \`Array.prototype.x = …\`. In a scenario, ` +
+      `patch them before the run`,
   );
 }
 
@@ -141,12 +141,12 @@ export function describeProperty({ name }: SharedObject, key: PropertyKey): stri
   return `${name}.${key}${place === undefined ? '' : ` (${place})`}`;
 }
 
-/** Returns the changes that are currently applied. */
+/** Returns the running process's patches to built-in objects, or undefined if none are applied. */
 export function findShownChanges(): OwnChanges | undefined {
   return shown;
 }
 
-/** The changes that one process has made since it started. */
+/** The patches that one process has made to built-in objects, such as `Array.prototype`, since it started. */
 export class OwnChanges {
   #changes: PropertyChange[] = [];
   #registrations: Registration[] = [];
@@ -161,7 +161,7 @@ export class OwnChanges {
     this.#hasNone = hasNone;
   }
 
-  /** Applies this process's changes. */
+  /** Applies this process's patches to built-in objects, after undoing those of the previous process. */
   show(): void {
     if (shown === this) return;
     shown?.hide();
@@ -191,7 +191,7 @@ export class OwnChanges {
     return [...originalSettings];
   }
 
-  /** Undoes this process's changes, and records any new ones. */
+  /** Undoes this process's patches to built-in objects, remembering them so that `show` can apply them again. */
   hide(): void {
     if (shown !== this) return;
     shown = undefined;
@@ -237,7 +237,7 @@ export class OwnChanges {
     this.#isLoading = false;
   }
 
-  /** Call this before a module is evaluated, with the objects that its code refers to. */
+  /** Call this before a module is evaluated, with the built-in objects that its code might patch. */
   startModule(named: readonly SharedObject[]): void {
     if (this.#hasNone) return;
     if (!this.#isLoading && mayHaveLeaks) {
@@ -267,7 +267,7 @@ export class OwnChanges {
   }
 }
 
-/** Returns the objects that this code might change. */
+/** Returns the built-in objects that a module might patch, judging by its source code. */
 export function findNamedObjects(source: string, file: string): readonly SharedObject[] {
   return objects.findNamedIn(source, file);
 }

@@ -174,7 +174,7 @@ export class SharedObject {
     return property === undefined ? undefined : bare(property);
   }
 
-  /** Like `read`, but reuses the `written` descriptor where possible, which is much faster. */
+  /** Reads a property's current descriptor. For speed, it updates and returns `written` where possible. */
   readAgain(key: PropertyKey, written: Property): Property {
     if (written?.writable !== true || !this.#isPermanentVariable(key)) return this.read(key);
     written.value = get(this.object, key);

@@ -4,7 +4,7 @@ import { BARKSIM_DIRECTORY } from '../code-coverage/own-sources.ts';
 import { MODULES, realModule } from '../confinement/modules.ts';
 import { SharedObject } from './shared-object.ts';
 
-/** This module is skipped because loading it prints a warning. */
+/** A deprecated module that isn't checked for patches, because loading it prints a warning. */
 const UNLISTED_MODULE = 'punycode';
 
 /** Whether processes share Node's own module object. If not, each process gets a copy with the same classes. */
@@ -23,7 +23,7 @@ const UNNAMED = {
   AsyncGeneratorFunction: async function* () {},
 };
 
-/** Matches `Readable` and `URL`, but not `F_OK`. Getters with other names may print warnings. */
+/** Matches class names such as `Readable` and `URL`. Reading other getters, such as `F_OK`, may print warnings. */
 const CLASS_NAME = /^(?:[A-Z]+[a-z]|URL$|JSON$)/;
 
 const isObject = (value: unknown): value is object =>
@@ -89,7 +89,7 @@ export class SharedObjects {
     return [...named];
   }
 
-  /** Returns whether the object is new. */
+  /** Tracks an object under the identifier `word`. Returns false if the object was already tracked. */
   #register(name: string, word: string, object: object): boolean {
     const isNew = !this.#byObject.has(object);
     if (isNew) this.#byObject.set(object, new SharedObject(name, object));

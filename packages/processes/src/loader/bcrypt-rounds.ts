@@ -24,7 +24,7 @@ export function cacheBcryptRounds(code: string): string {
 
 type Bytes = readonly number[];
 
-/** Calls `expand` once per key and round, or reuses a cached result. `expand` only modifies `boxes`. */
+/** Runs bcrypt's key expansion rounds, or reuses a cached result. `boxes` holds the Blowfish state to update. */
 export function runRounds(
   expand: (key: Bytes, ...boxes: Int32Array[]) => void,
   rounds: number,

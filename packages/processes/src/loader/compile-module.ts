@@ -45,9 +45,9 @@ export type ModuleFunction = (...parameters: readonly unknown[]) => unknown;
 export interface CompiledModule {
   /** Returns a new function for the module, with its own `import()` and `Function`. */
   readonly instantiate: (importDynamically: unknown, functionConstructor: unknown) => ModuleFunction;
-  /** The shared objects that the module refers to. */
+  /** The built-in objects that the module's code might patch. */
   readonly named: readonly SharedObject[];
-  /** The names of the checks that the module declares. */
+  /** The property names that the module passes to `always` from `barksim/inside`. */
   readonly checks: readonly string[];
   readonly usesImportMeta: boolean;
   /** The number of static imports that the module awaits. */
@@ -58,7 +58,7 @@ export interface CompileOptions {
   readonly isRequired?: boolean;
   /** Whether a CommonJS JavaScript file can use `import` and `export`, as a TypeScript file can. */
   readonly isTranspiled?: boolean;
-  /** Overrides `emitDecoratorMetadata`. */
+  /** Whether to omit decorator metadata even if `tsconfig.json` sets `emitDecoratorMetadata`. */
   readonly omitsMetadata?: boolean;
   /** Strings to replace in the file. */
   readonly replace?: Readonly<Record<string, string>> | undefined;
@@ -124,7 +124,7 @@ interface Rewritten {
   /** The function header and anything else that precedes the body. */
   readonly head: string;
   readonly source: string;
-  /** The code with loop counters. Missing if adding them overflowed the stack, though a later attempt might succeed. */
+  /** The code with checks for infinite loops added. Missing if adding them overflowed the stack. */
   readonly withLoopCounters?: string;
   readonly maps: readonly SourceMapPayload[];
   readonly checks: readonly string[];

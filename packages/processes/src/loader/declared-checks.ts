@@ -1,4 +1,4 @@
-/** Finds the checks in a program's source, so that a campaign can detect checks that never run. */
+/** Finds the `always` assertions in a program's source, so that fuzzing can report any that never run. */
 import jsTokens, { type Token } from 'js-tokens';
 
 const IGNORED = /Comment$|^WhiteSpace$|^LineTerminatorSequence$/;

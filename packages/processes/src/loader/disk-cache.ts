@@ -10,7 +10,7 @@ import { outsideOfGuests } from '../guest/current-guest.ts';
 /** A digest of barksim's own code, which the bundler inserts. Without it, nothing is cached. */
 declare const BARKSIM_BUILD: string | undefined;
 
-/** A few bundles account for most of the work, and caching thousands of small files would evict server images. */
+/** Shorter modules aren't cached on disk. They compile quickly, and would push more valuable files out of the cache. */
 const MIN_LENGTH = 100_000;
 
 /** Caches the result of `compute`, which must be plain data that depends only on `key` and `source`. */

@@ -54,7 +54,7 @@ export class Evaluation {
   }
 
   /**
-   * The module's body runs one microtask after `ready`. If it isn't done two microtasks later, it has hit an `await`.
+   * Resolves `started` three microtasks after `ready`. By then, the module's body has finished or hit an `await`.
    */
   #expectBody(ready: Promise<unknown>): void {
     ready

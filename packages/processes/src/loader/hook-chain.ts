@@ -2,7 +2,7 @@
 
 type Context = Readonly<Record<string, unknown>>;
 
-/** Takes a specifier or a URL. Returns a `HookResult`, or a promise of one. */
+/** A `nextResolve` or `nextLoad` function. Takes a specifier or URL, and returns a `HookResult` or its promise. */
 export type Step = (input: string, context?: Context) => any;
 
 export interface Hooks {
@@ -18,7 +18,7 @@ export interface HookResult {
   readonly shortCircuit?: boolean;
 }
 
-/** Returns a step that calls the hooks and then `last`. As in Node.js, it throws if a hook breaks the contract. */
+/** Composes the hooks into one function that ends in `last`. As in Node.js, an invalid hook result throws. */
 export function chainHooks(kind: keyof Hooks, all: readonly Hooks[], last: Step, isAsync: boolean): Step {
   return all.reduce<Step>((next, { [kind]: hook }) => {
     if (hook === undefined) return next;

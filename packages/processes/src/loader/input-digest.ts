@@ -1,4 +1,4 @@
-/** Hashes a run's inputs as this thread currently sees them (see "verifying traces" in Mokhov et al., ICFP 2018). */
+/** Hashes the real files that a run depended on, to detect stale caches (Mokhov et al., ICFP 2018). */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -9,7 +9,7 @@ import { readRealModule } from './module-files.ts';
 import { packageTypeOf } from './module-format.ts';
 import { resolveModule } from './resolve-module.ts';
 
-/** Call this between runs. The sources it reads and the paths it resolves are cached for later runs. */
+/** Hashes the current state of the files that an earlier run read. Call this between runs. */
 export function digestInputs(inputs: readonly RealInput[]): string {
   const hash = createHash('sha256');
   for (const input of inputs) {

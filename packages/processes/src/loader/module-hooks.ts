@@ -23,7 +23,7 @@ export interface Target {
   readonly source?: string | undefined;
 }
 
-/** What the loader does when there are no hooks. */
+/** The loader's default way to resolve and read modules, which the last hook delegates to. */
 export interface DefaultSteps {
   resolve(specifier: string, importer: string, by: ResolvedBy): Target;
   /** Returns `builtin`, `json`, `addon`, `module` or `commonjs`. */
@@ -34,7 +34,7 @@ export interface DefaultSteps {
 /** A snapshot of the hooks. Node.js loads all static imports before running any, so they share one snapshot. */
 export interface Chain {
   readonly synchronous: readonly Hooks[];
-  /** Resolves once these hooks are initialized. */
+  /** The hooks from `module.register`. Resolves once they are initialized. */
   readonly asynchronous?: Promise<readonly Hooks[]>;
 }
 

@@ -41,7 +41,7 @@ interface Import {
 
 const WITH_SUFFIX = /^((?:\.\.?\/|file:)[^?#]*)(.*)$/;
 
-/** The approximate cost of loading a module, measured in simulation events. Longer sources cost more. */
+/** For estimating a run's CPU cost, loading a module counts as this many events, plus more for a long source. */
 const EVENTS_PER_MODULE = 1;
 const CHARACTERS_PER_EVENT = 20_000;
 

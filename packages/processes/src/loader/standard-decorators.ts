@@ -6,12 +6,12 @@ import { execFileSync } from 'node:child_process';
 import type { TransformResult } from 'oxc-transform';
 import { findModule } from './find-module.ts';
 
-/** Runs in a separate process, because esbuild's synchronous API would start a thread in the middle of a run. */
+/** A script that calls esbuild in a separate process, since its synchronous API would start a thread mid-run. */
 const PROGRAM = `
   const [esbuild, source, options] = JSON.parse(fs.readFileSync(0, 'utf8'));
   require(esbuild).transform(source, options).then((result) => console.log(JSON.stringify(result)));`;
 
-/** Throws SyntaxError if the project doesn't have esbuild installed. */
+/** Compiles a file with the project's esbuild. Throws SyntaxError if esbuild isn't installed. */
 export function compileStandardDecorators(file: string, source: string, compilerOptions: object): TransformResult {
   const options = {
     loader: file.endsWith('x') ? 'tsx' : 'ts',

@@ -1,4 +1,4 @@
-/** Instruments the user's modules with stops for the line debugger. This only happens on the debugger's thread. */
+/** Instruments the user's modules so that the debugger can stop at each line. Only the debugger's thread does this. */
 import type { SourceMapPayload } from 'node:module';
 import path from 'node:path';
 import vm from 'node:vm';
@@ -12,7 +12,7 @@ const COMPILED_IMPORT = /\b(__vite_ssr_import_\d+__) = (?:await)?\s*__vite_ssr_i
 
 let tracking: Pick<StopOptions, 'tracksReads'> | undefined;
 
-/** Installs the tracker, without adding a property to `globalThis`. Call it once, before instrumented modules load. */
+/** Makes instrumented code report each line it runs to `tracker`. Call this once, before such code is loaded. */
 export function trackStops(tracker: StopTracker, options: Pick<StopOptions, 'tracksReads'>): void {
   tracking = options;
   hideMarksAlways();

@@ -20,7 +20,7 @@ import type { Port, Segment } from '../tcp/segment.ts';
 import { TcpStack } from '../tcp/tcp-stack.ts';
 import { UdpStack, type Datagram } from '../udp/udp-stack.ts';
 
-/** Main processes are numbered from 100. Child PIDs start much higher. */
+/** The PID of the main process on node 0. Other nodes add their node id to it. */
 const FIRST_PID = 100;
 const CHILD_PID_OFFSET = 1_000;
 
@@ -37,7 +37,7 @@ export class Machine implements GuestMachine {
   inputCount = 0;
   readonly dates = { areRead: false, namedZones: new Set<string>() };
   stopMicros: Micros | undefined = undefined;
-  /** A crash or disk error thrown by the host. It must reach the engine even if the program catches everything. */
+  /** A simulated crash or disk error. It is rethrown after the event, since the program might catch the original. */
   #hostError: unknown = undefined;
   #childCount = 0;
   /** The number of connections that each shared port has accepted. */
@@ -81,7 +81,7 @@ export class Machine implements GuestMachine {
     }
   }
 
-  /** Handles a node event, which `body` dispatches to guests. Rethrows any error that the host threw along the way. */
+  /** Runs `body`, which dispatches an event to the machine's processes. Then rethrows any error from the engine. */
   handleEvent(host: Host, body: () => void): void {
     this.host = host;
     this.exposedQueue.beginEvent();

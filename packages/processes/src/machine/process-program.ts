@@ -69,7 +69,7 @@ export function findMachine(state: ProcessState): Machine | undefined {
   return machines.get(state);
 }
 
-/** Returns the device of the node's most recent process, if any. */
+/** Returns the link between the node's most recent process and a real server, if it has one. */
 export function findDevice(state: ProcessState): Device | undefined {
   return machines.get(state)?.main.guest.device;
 }

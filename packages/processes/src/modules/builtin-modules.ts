@@ -50,7 +50,7 @@ import { createVm } from './vm.ts';
 
 const INSIDE_MODULE = 'barksim/inside';
 const SIMULATOR = 'barksim';
-/** A program can access and modify these modules without importing them, so importing must not reset their members. */
+/** Modules that are returned as is on import. A program may already have patched them, as with `fs.promises`. */
 const COMPLETE_MODULES: ReadonlySet<string> = new Set([INSIDE_MODULE, 'process', 'dns/promises', 'fs/promises']);
 
 export class BuiltinModules {
@@ -118,13 +118,13 @@ export class BuiltinModules {
     };
   }
 
-  /** Returns the name to pass to `get`, or undefined if the specifier refers to a file. */
+  /** Returns the name of the built-in or barksim-provided module for a specifier, or undefined for a regular file. */
   nameOf(specifier: string): string | undefined {
     const isOwn = [INSIDE_MODULE, SIMULATOR].includes(specifier) || this.#substitute?.(specifier) !== undefined;
     return isOwn ? specifier : builtinName(specifier);
   }
 
-  /** Whether Node's own module has this export. Always true for substitutes. */
+  /** Whether Node's own module has this export. Always true for modules that don't come from Node.js. */
   mayHave(specifier: string, name: string): boolean {
     const builtin = builtinName(specifier);
     return builtin === undefined || this.#substitute?.(builtin) !== undefined || name in realModule(builtin);

@@ -103,7 +103,7 @@ export function createDomainModule(guest: Guest, hooks: typeof asyncHooks): obje
     return result;
   }
 
-  /** Tracking is deferred until the first domain is created, as many packages import this module but never use it. */
+  /** Makes callbacks and emitters inherit the active domain. Done lazily, as many importers never create a domain. */
   function startTracking(): void {
     isTracking = true;
     const ownerOfRunning = (): Domain | undefined => (asyncHooks.executionAsyncResource() as any).domain;

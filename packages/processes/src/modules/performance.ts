@@ -24,7 +24,7 @@ interface ObserveOptions {
   readonly buffered?: boolean;
 }
 
-/** Node.js times these entries with the real clock. `gc` is allowed, but never produces entries. */
+/** The entry types that a `PerformanceObserver` can't observe, because Node.js times them with the real clock. */
 const REFUSED_ENTRY_TYPES: ReadonlySet<string> = new Set(['dns', 'http', 'http2', 'net', 'resource']);
 
 type Observe = (list: object, observer: PerformanceObserver) => void;

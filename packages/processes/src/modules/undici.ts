@@ -27,7 +27,7 @@ interface Undici {
   readonly [name: string]: unknown;
 }
 
-/** The entry point that Node.js builds its own copy from. */
+/** The undici entry point that Node.js also uses for its built-in `fetch`. */
 const ENTRY = 'undici/index-fetch.js';
 
 /** Replaces `WeakRef`. Otherwise the garbage collector would decide whether an abort still reaches a response. */
@@ -72,7 +72,7 @@ const compiled = new Map<string, CompiledFile>();
 let entry: CompiledFile | undefined;
 let handlerWrapper: CompiledFile | undefined;
 
-/** Compiles each file once for all runs. */
+/** Compiles one of undici's source files, and caches the result across runs. */
 function compile(specifier: string, importer: string): CompiledFile {
   return outsideOfGuests(() => {
     const file = createRequire(importer).resolve(specifier);

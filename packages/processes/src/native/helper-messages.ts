@@ -1,4 +1,4 @@
-/** The messages exchanged between a process and the helper thread, and how their values are serialized. */
+/** The messages between a simulated process and the real thread that runs its native code, and their encoding. */
 import { types } from 'node:util';
 
 export interface PackedProperty {

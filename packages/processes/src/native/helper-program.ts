@@ -1,4 +1,4 @@
-/** The helper thread's entry point. It replies to each request once all the work it triggered has finished. */
+/** The entry point of the thread that runs native code. It replies to a request once all resulting work is done. */
 import { webcrypto } from 'node:crypto';
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
@@ -18,10 +18,10 @@ import {
 const { port, lastAnswered } = workerData as { readonly port: MessagePort; readonly lastAnswered: Int32Array };
 const require = createRequire(import.meta.url);
 
-/** Every function or prototype has these. */
+/** Built-in properties of functions and prototypes, which don't need to be copied to a proxy. */
 const STANDARD_MEMBERS = new Set(['arguments', 'caller', 'constructor', 'length', 'name', 'prototype']);
 
-/** The functions and instances that have been handed out to one process. */
+/** The native functions and objects that one simulated process holds proxies for, indexed by id. */
 class References {
   readonly #objects: object[] = [];
   readonly #ids = new Map<object, number>();

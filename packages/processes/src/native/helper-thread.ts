@@ -7,7 +7,7 @@ import { withoutGuards } from '@barksim/sim-core/internal';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import type { Operation, Reply } from './helper-messages.ts';
 
-/** Captured up front, because `Atomics.wait` is replaced during a run. */
+/** The real `Atomics.wait`, saved before a run replaces it. */
 const { wait } = Atomics;
 
 /** How long to wait for a reply, in wall-clock time. */
@@ -56,7 +56,7 @@ export function askHelper(session: number, operation: Operation): Reply | undefi
   });
 }
 
-/** Frees a session's references. */
+/** Tells the helper thread to free the native objects that belonged to a process that has exited. */
 export function releaseSession(session: number): void {
   outsideOfGuests(() => thread?.port.postMessage({ type: 'release', session, number: 0 }));
 }

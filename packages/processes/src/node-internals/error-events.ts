@@ -1,6 +1,6 @@
 /** Recognizes errors that an `EventEmitter` threw because it had no `error` listener. */
 
-/** Assumes that `emit` attaches a function to the error under this symbol, which adds a line to the stack trace. */
+/** The symbol under which Node's `emit` stores a function that adds "Emitted 'error' event on …" to a stack trace. */
 const ENHANCER = 'kEnhanceStackBeforeInspector';
 
 /** Returns the emitter's class name, or undefined if the error isn't an unhandled `error` event. */

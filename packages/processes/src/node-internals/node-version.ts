@@ -1,7 +1,7 @@
 import process from 'node:process';
 import { ScenarioError } from '@barksim/sim-core';
 
-/** The major Node.js versions that barksim is tested on, and whose built-in APIs are all classified. */
+/** The major Node.js versions that barksim is tested on. The tables in `confinement/` cover all of their APIs. */
 const TESTED_MAJORS = [20, 22, 24, 26];
 
 export const TESTED_VERSIONS = `${TESTED_MAJORS.slice(0, -1).join(', ')} or ${TESTED_MAJORS.at(-1)}`;

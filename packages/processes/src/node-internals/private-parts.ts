@@ -19,12 +19,12 @@ function refuse(names: readonly string[]): never {
   );
 }
 
-/** Returns an internal API that is needed right away. Throws ScenarioError if it's undefined. */
+/** Asserts that a Node.js internal exists, and returns it. Throws ScenarioError if it's undefined. */
 export function required<Part>(name: string, part: Part | undefined): Part {
   return part ?? refuse([name]);
 }
 
-/** Declares internals that are only needed to run processes, so that other scenarios work even if they're missing. */
+/** Records any missing Node.js internals instead of throwing, so that scenarios without processes still work. */
 export function assumeMembers(name: string, owner: object, ...members: readonly string[]): void {
   missing.push(...members.filter((member) => !(member in owner)).map((member) => `${name}.${member}`));
 }

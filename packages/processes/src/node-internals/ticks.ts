@@ -1,5 +1,5 @@
 /**
- * Runs ticks and promise reactions in the middle of a call. Node.js normally only runs them when the stack is empty.
+ * Runs `nextTick` and promise callbacks on demand. Node.js normally only runs them once the call stack is empty.
  */
 import process from 'node:process';
 import { runInNewContext } from 'node:vm';
@@ -17,7 +17,7 @@ export const runTicksAndReactions: () => void = takeMethod('_tickCallback');
  */
 export const handleFatalError: (error: unknown, isFromPromise: boolean) => boolean = takeMethod('_fatalException');
 
-/** The timeout for draining the queues, in wall-clock time. A call that was merely slow is retried. */
+/** How long queued `nextTick` and promise callbacks can run, in real time, before they are assumed to hang. */
 const DRAIN_MILLIS = 500;
 
 /**

@@ -22,7 +22,7 @@ export interface BuildOutputs {
   readonly databases: readonly string[];
 }
 
-/** The overlays that this thread has used, keyed by mirror directory. */
+/** The overlay for each build that this thread has used, keyed by the directory that holds its outputs. */
 const overlays = projectMap<string, BuildOverlay>();
 
 export function overlayOf(build: BuildOutputs): BuildOverlay {
@@ -59,7 +59,7 @@ export class BuildOverlay {
     this.#folders = foldersAboveOutputs(build);
   }
 
-  /** Maps a project path into the mirror, where both build outputs and project files can be resolved. */
+  /** Maps a project path into the build's directory, where both outputs and project files can be resolved. */
   toMirror(file: string): string {
     return this.#isOfProject(file) ? this.mirror + file.slice(this.root.length) : file;
   }
@@ -72,7 +72,7 @@ export class BuildOverlay {
     return isBuilt ? this.toMirror(file) : file;
   }
 
-  /** Whether a file is in the project. This excludes the mirror, since the cache can be inside the project. */
+  /** Whether a file is in the project, not counting the cached build, which may be stored inside the project. */
   #isOfProject(file: string): boolean {
     return isInside(file, this.root) && !isInside(file, this.mirror);
   }

@@ -12,7 +12,7 @@ import { toHostPath } from './paths.ts';
 
 /** Unsets the variables that git passes to hooks, which are only valid in the hook's own directory. */
 const WITHOUT_HOOK_VARIABLES = { GIT_DIR: undefined, GIT_WORK_TREE: undefined, GIT_INDEX_FILE: undefined };
-/** Lists ignored files. Unlike a list of visible files, the result stays valid when `init` adds files. */
+/** Makes `git ls-files` list ignored files. That list can be cached even while `barksim init` is adding files. */
 const ONLY_IGNORED = ['--others', '--ignored', '--directory'];
 
 const listings = projectMap<string, ReadonlySet<string> | undefined>();
@@ -41,7 +41,7 @@ function runListing(directory: string, args: readonly string[]): SpawnSyncReturn
   });
 }
 
-/** Throws if git can't read the repository. Uses a plain listing, because some options also fail in ignored folders. */
+/** Throws if git can't read the repository. Runs `ls-files` without extra options, which can fail for other reasons. */
 function checkRepository(directory: string): void {
   const { status, error, stderr } = runListing(directory, []);
   if (status === 0 || error !== undefined) return;
@@ -80,7 +80,7 @@ export function listEmptyFolders(directory: string): string[] {
   return untracked.filter((name) => name.endsWith('/')).flatMap((name) => search(path.resolve(directory, name)));
 }
 
-/** `ignored`: a fresh checkout wouldn't have the file. `unknown`: there's no repository, or it ignores the project. */
+/** Whether a fresh checkout would have a file. It is `unknown` if the project isn't tracked by git at all. */
 type Standing = 'kept' | 'ignored' | 'unknown';
 
 /** Returns how git treats `file`, which is inside the `project` folder. Both are POSIX paths. */

@@ -1,4 +1,4 @@
-/** Decides which real files a process or build can see: the files in a fresh checkout, plus any declared files. */
+/** Decides which real files a process or build can see: those in a fresh checkout, plus any in `visibleFiles`. */
 import fs from 'node:fs';
 import path from 'node:path/posix';
 import { standingOf } from './git-files.ts';
@@ -7,20 +7,20 @@ import { noteInput } from './real-inputs.ts';
 
 /**
  * Matches machine-local settings files, which might contain secrets, but not templates such as `.env.example`. The
- * supervisor for real servers applies the same rule in `is_hidden`.
+ * native program that sandboxes real servers applies the same rule in its `is_hidden` function.
  */
 export const HIDDEN_SETTINGS = /(?:^|\/)(?:\.env(?!\.(?:example|sample|template)$)(?:\.[^/]*)?|\.envrc|\.npmrc)$/;
 export const INSTALLED = /\/node_modules(?:\/|$)/;
 
-/** A filter for real files, which takes absolute POSIX paths. Use it outside simulated processes. */
+/** Decides which real files are hidden from programs. Takes absolute POSIX paths. Don't call it inside a process. */
 export class Visibility {
   readonly #folders: readonly string[];
   readonly #declared: readonly string[];
   readonly #isLocal: (file: string) => boolean;
 
   /**
-   * Inside `folders` (listed innermost first), git decides which files are visible. `isLocal` is the fallback where git
-   * can't decide, and for ignored files in a declared folder.
+   * Inside `folders` (innermost first), git-ignored files are hidden unless they are in `declared`. Files that match
+   * `isLocal`, such as `.env`, are also hidden outside git, and if they are ignored and only their folder is declared.
    */
   constructor(
     folders: readonly string[],

@@ -45,7 +45,7 @@ function refusing(original: Function): Function {
 
 const legacy = Object.prototype as Record<string, Function>;
 
-/** Wrappers, grouped by object, for functions whose changes could be permanent or invisible to a value comparison. */
+/** Wrappers for `Object.defineProperty`, `Object.freeze` and the like, which keep patches to built-ins undoable. */
 export const DEFINING_FUNCTIONS = [
   [
     Object,

@@ -1,4 +1,4 @@
-/** Hides the globals that the table in `confinement/` denies or doesn't list. */
+/** Blocks the globals that `confinement/globals.ts` lists as refused, or doesn't list at all. */
 import { findDenials, namesIn, refusalOf } from '../confinement/classification.ts';
 import { GLOBALS } from '../confinement/globals.ts';
 import { findCurrentGlobals } from '../guest/current-guest.ts';
@@ -9,7 +9,7 @@ const ADVICE: Readonly<Record<string, string>> = {
 
 const REFUSED: ReadonlySet<string> = new Set(namesIn(GLOBALS.refused));
 
-/** Hides the denied globals during a run. Returns a function that undoes this. */
+/** Replaces unsupported globals with stubs that throw. Returns a function that restores them after the run. */
 export function denyGlobals(): () => void {
   const refusals = new Map<string, unknown>();
   for (const denial of findDenials(globalThis, GLOBALS)) {

@@ -114,7 +114,7 @@ function withoutGracefulFs(close: Function): Function {
   return Reflect.get(close, Symbol.for('graceful-fs.previous')) ?? close;
 }
 
-/** Created on the first run, because Node.js is slow to load its locale data. */
+/** Every property that is patched during a run. Built on first use, because loading locale data is slow. */
 let allReplacements: readonly Property[] | undefined;
 
 // Captured before a test can install fake timers.
@@ -152,17 +152,17 @@ function listSimulatedObjects(): Record<string, object> {
   };
 }
 
-/** Created on the first run, because building the list loads all of Node's classes. */
+/** The built-in objects that are checked for patches. Built on first use, as that loads all of Node's classes. */
 let sharedObjects: SharedObjects | undefined;
 
 interface Replaced {
   readonly owner: object;
   readonly key: string;
-  /** Undefined if the owner inherits the property. */
+  /** The property's descriptor before it was patched, or undefined if it wasn't an own property. */
   readonly original: PropertyDescriptor | undefined;
 }
 
-/** `local-dates.ts` assumes this real time zone. Only the main thread can change it. */
+/** The real time zone during a run. Each simulated process's local time is computed relative to it. */
 const TIME_ZONE = 'UTC';
 
 let originalTimeZone: string | undefined;
@@ -174,7 +174,7 @@ function setTimeZone(zone: string | undefined): void {
   else env['TZ'] = zone;
 }
 
-/** Recorded one property at a time, so that `remove` works even if `install` was interrupted. */
+/** The properties patched so far. Each is added as it is patched, so an interrupted `install` can be undone too. */
 let replaced: Replaced[] = [];
 let showBarksimFrames: (() => void) | undefined;
 let allowGlobals: (() => void) | undefined;

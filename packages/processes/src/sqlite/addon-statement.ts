@@ -1,4 +1,4 @@
-/** Prepared statements for `addon-database.ts`. Programs use them directly, without a better-sqlite3 wrapper. */
+/** Replaces better-sqlite3's native `Statement` class, which the package hands to programs without a wrapper. */
 import type { SqliteValue } from '../guest/guest-listener.ts';
 import type { Connection } from './connection.ts';
 import type { Column, Statement } from './statement.ts';

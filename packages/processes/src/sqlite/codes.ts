@@ -35,7 +35,7 @@ export const SHM_EXCLUSIVE = 8;
 
 export const DBCONFIG_ENABLE_FKEY = 1_002;
 export const DBCONFIG_DEFENSIVE = 1_010;
-/** `DQS_DML` and `DQS_DDL`. */
+/** The options that allow double-quoted string literals: `DBCONFIG_DQS_DML` and `DBCONFIG_DQS_DDL`. */
 export const DBCONFIG_DOUBLE_QUOTES: readonly number[] = [1_013, 1_014];
 
 export const INTEGER = 1;

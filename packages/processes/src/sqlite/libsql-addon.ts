@@ -18,7 +18,7 @@ const refuseRemote = notSimulated('a remote libsql database or replica', 'use a 
 const refusePromises = notSimulated('libsql/promise', 'import libsql or @libsql/client');
 const refuseInterrupt = notSimulated('interrupting a libsql statement');
 
-/** This class and `LibsqlStatement` use private fields, so that nothing extra shows up when programs print them. */
+/** The addon's database object. Its fields are private, so that it prints as empty, like the native one. */
 class LibsqlDatabase {
   readonly #connection: Connection;
   #hasSafeIntegers = false;
@@ -176,7 +176,7 @@ function connect(guest: Guest, [path, , , key, timeoutMillis = 0]: OpenArguments
   return connection;
 }
 
-/** The package turns an error with these fields into its `SqliteError`. */
+/** Creates an error with the fields that libsql's JavaScript needs to convert it to a `SqliteError`. */
 function libsqlError(message: string, name: string, rawCode: number): Error {
   return Object.assign(new Error(message), { libsqlError: true, code: name, rawCode });
 }

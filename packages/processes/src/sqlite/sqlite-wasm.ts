@@ -14,7 +14,7 @@ const MEMORY_PAGES = { initial: 128, maximum: 32_768 };
 /** Emscripten's value for this errno. */
 const ENOSYS = 52;
 
-/** Compiled once for all runs. */
+/** SQLite's WebAssembly module, compiled on first use and shared by all runs. */
 let compiled: WebAssembly.Module | undefined;
 
 function compile(): WebAssembly.Module {
@@ -27,7 +27,7 @@ export type Signature = `${string}:${'i' | ''}`;
 
 const wrappers = new Map<Signature, WebAssembly.Module>();
 
-/** Returns a module that re-exports its only import. This is needed because tables only accept Wasm functions. */
+/** Returns a tiny module that turns a JavaScript function into a Wasm one, as required for Wasm function tables. */
 function wrapperFor(signature: Signature): WebAssembly.Module {
   if (!wrappers.has(signature)) {
     const sized = (bytes: readonly number[]): number[] => [bytes.length, ...bytes];

@@ -18,7 +18,7 @@ interface Call {
   /** Performs the call. It's retried while another connection holds a lock. */
   work(): unknown;
   onEnd(error: unknown, result?: unknown): void;
-  /** Whether the call also waits for calls queued after it, such as those made from earlier calls' callbacks. */
+  /** Whether the call only runs once no others are queued, even ones added later. `close` works this way. */
   readonly isLast?: boolean;
 }
 
@@ -90,7 +90,7 @@ class Session {
 const sessions = new WeakMap<object, Session>();
 
 class AddonDatabase {
-  /** The package adds the methods of `EventEmitter`. */
+  /** Only declared here, because the sqlite3 package mixes `EventEmitter` into this class. */
   declare emit: EventEmitter['emit'];
   readonly filename: string;
   readonly mode: number;

@@ -19,7 +19,7 @@ export class Statement {
   readonly #wasm: SqliteWasm;
   /** The `sqlite3_stmt*` handle, or 0 once the statement is finalized. */
   #handle: Pointer;
-  /** The bound parameters. Only kept for the listener. */
+  /** The bound parameter values. They are only stored if a `DatabaseListener` is observing the connection. */
   #values: SqliteValue[] = [];
 
   constructor(connection: Connection, handle: Pointer) {
@@ -57,7 +57,7 @@ export class Statement {
     );
   }
 
-  /** The result columns. They can change on the first step after a schema change. */
+  /** The result columns. They can change if SQLite recompiles the statement after a schema change. */
   get columns(): Column[] {
     const { c } = this.#wasm;
     return Array.from({ length: c.sqlite3_column_count(this.#handle) }, (_, at) => {

@@ -197,7 +197,7 @@ export class VirtualFileSystem {
     return code.OK;
   }
 
-  /** Watches for `PRAGMA synchronous`, but leaves it to SQLite. `argument` points to its result, name and value. */
+  /** Implements `xFileControl`, only to notice when the program sets `PRAGMA synchronous`. */
   #control(file: Pointer, operation: number, argument: Pointer): number {
     const wasm = this.#wasm;
     const isSetting = operation === code.FCNTL_PRAGMA && wasm.readInteger(argument + 8) !== 0;

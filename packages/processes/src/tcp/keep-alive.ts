@@ -32,7 +32,7 @@ export class KeepAlive {
     return Math.max(0, this.#heardMicros + this.settings!.idleMicros - nowMicros);
   }
 
-  /** Counts a probe. Returns false if the peer has left too many unanswered. */
+  /** Counts a keepalive probe that is about to be sent. Returns false if too many have already gone unanswered. */
   takeProbe(): boolean {
     this.#unansweredProbes += 1;
     return this.#unansweredProbes <= this.settings!.maxProbes;

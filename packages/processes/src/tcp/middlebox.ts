@@ -3,7 +3,7 @@ import type { Micros } from '@barksim/sim-core';
 
 export class Middlebox {
   /**
-   * What the middlebox does with segments. The `idle-drop` and `dead-connection` faults change this permanently.
+   * How the NAT or firewall treats segments. The `idle-drop` and `dead-connection` faults change this permanently.
    * `reset-server` drops the client's segments and responds to the server's with a reset.
    */
   action: 'pass' | 'drop' | 'reset' | 'reset-server' = 'pass';

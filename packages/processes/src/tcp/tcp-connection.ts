@@ -26,16 +26,16 @@ import type { ConnectionTimer, TcpStack } from './tcp-stack.ts';
 
 /** Maximum segment size for loopback connections. */
 const LOCAL_SEGMENT_BYTES = 65_483;
-/** Maximum length of a header that can be fully masked. Node.js rejects longer headers. */
+/** How much of a line to remember, to redact credentials that span segments. This is Node's header size limit. */
 const MAX_LINE_BYTES = 16 * 1_024;
-/** Extra context kept before a newline, since the length byte after an HTTP/2 header name can look like a newline. */
+/** Bytes to keep before a newline for redaction, as the length byte after an HTTP/2 header name can look like one. */
 const MAX_NAME_BYTES = 66;
 /** Maximum number of unacknowledged segments. */
 const WINDOW = 64;
 /** Maximum number of unacknowledged bytes that the operating system accepts from a process. */
 const SEND_BUFFER_BYTES = 128 * 1_024;
 const FIRST_TIMEOUT: Micros = 200 * MILLISECOND;
-/** Linux's `TCP_RTO_MAX`. */
+/** The upper limit for the retransmission timeout, which is `TCP_RTO_MAX` in Linux. */
 const LAST_TIMEOUT: Micros = 120 * SECOND;
 /** Number of retransmissions before the connection fails, after 924.6 s. This is Linux's `tcp_retries2`. */
 const MAX_RETRIES = 15;
@@ -49,7 +49,7 @@ const REPEATED_ACKS = 3;
 
 export type ConnectionError = 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT';
 
-/** Callbacks for the owner of a connection. */
+/** Callbacks through which a connection notifies the socket that uses it. */
 export interface ConnectionEvents {
   onOpen(): void;
   onData(bytes: string): void;
@@ -58,7 +58,7 @@ export interface ConnectionEvents {
   onError(code: ConnectionError): void;
 }
 
-/** Sits between a process and one of its outgoing connections, like a proxy. It also replaces `events`. */
+/** Hooks for observing an outgoing connection and injecting faults into it, like a proxy would. */
 export interface Interceptor {
   /** Runs before the bytes are sent. */
   onWrite(bytes: string): void;
@@ -80,7 +80,7 @@ export interface Endpoints {
   readonly side: Side;
   readonly localPort: Port;
   readonly remotePort: Port;
-  /** See `Syn`. */
+  /** Whether the client connected to a `localhost` port declared in the scenario. */
   readonly isToLocalhost: boolean;
 }
 
@@ -94,7 +94,7 @@ interface PendingWrite {
 export class TcpConnection {
   readonly endpoints: Endpoints;
   readonly key: string;
-  /** The owner's callbacks, or undefined once the process has closed the connection. */
+  /** The socket's callbacks, or undefined once the process has closed the connection. */
   events: ConnectionEvents | undefined = undefined;
   interceptor: Interceptor | undefined = undefined;
   /** The NAT or firewall state. Only set at the client end of a connection between two machines. */
@@ -116,7 +116,7 @@ export class TcpConnection {
   readonly #inFlight: Data[] = [];
   /** Bytes that have been written but not yet sent. */
   #unsent = '';
-  /** The part of the current line that has been sent. */
+  /** The text sent since the last newline, kept so that a credential that spans segments can be redacted. */
   #sentLine = '';
   readonly #pendingWrites: PendingWrite[] = [];
   /** Total bytes written by the process, and total bytes acknowledged by the peer. */
@@ -286,7 +286,7 @@ export class TcpConnection {
     if (!this.#timers.has('retransmit')) this.#startTimer('retransmit', this.#timeoutMicros);
   }
 
-  /** Records the text around a segment, so that reports can mask a credential that is split across segments. */
+  /** Records the text around a segment, so that reports can redact a credential that is split across segments. */
   #notePiece(segment: Data): void {
     const { bytes } = segment;
     const after = this.#unsent.slice(bytes.length, bytes.length + USUAL_SEGMENT_BYTES);

@@ -38,7 +38,7 @@ interface ConnectOptions {
   readonly isToLocalhost?: boolean;
 }
 
-/** What the TCP stack needs from its process. */
+/** The parts of a simulated process that its TCP stack uses. */
 export interface TcpOwner {
   readonly nodeId: NodeId;
   readonly machine: { readonly lives: readonly { readonly tcp: TcpStack }[]; hasListened: boolean };
@@ -61,7 +61,7 @@ export class TcpStack {
   readonly #owner: TcpOwner;
   readonly #listeners = new Map<Port, Listener>();
   readonly #connections = new Map<string, TcpConnection>();
-  /** The peers of closed connections that had long idle periods. */
+  /** The nodes to which this process had a connection that sat idle for a long time and has since closed. */
   readonly #peersOfClosed = new Set<NodeId>();
   #lastPort: number;
   /** How a fault will break the next connection that sends data, if at all. */
@@ -79,7 +79,7 @@ export class TcpStack {
     return this.#lastPort;
   }
 
-  /** Nodes that share `localhost` must never pick the same port, because peers use the port to tell them apart. */
+  /** Whether a port is reserved. Nodes that share `localhost` divide up the ports, as only the port identifies them. */
   #isReserved(port: number): boolean {
     const { nodeId, options } = this.#owner;
     return (
@@ -164,7 +164,7 @@ export class TcpStack {
     }
   }
 
-  /** Returns the kernel's reply for a paused process. It still accepts connections and acknowledges probes. */
+  /** Returns the kernel's reply while the process is paused. It still accepts connections and answers keepalives. */
   replyDuringPause(from: NodeId, segment: Segment): Segment | undefined {
     const address = { connection: segment.connection, to: otherSide(segment.to), ack: 0 };
     if (segment.type === 'syn')

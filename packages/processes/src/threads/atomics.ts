@@ -59,7 +59,7 @@ function toMicros(timeoutMillis: number | undefined): Micros {
   return millis < MAX_TIMEOUT_MILLIS ? Math.max(0, Math.ceil(millis * 1_000)) : Infinity;
 }
 
-/** Schedules `resume` as a guest task once the cell is notified or the timeout expires. */
+/** Calls `resume` in a later event, once `Atomics.notify` wakes this array element or the timeout expires. */
 function waitForTask(guest: Guest, cell: Uint8Array, timeoutMicros: Micros, resume: (outcome: Outcome) => void): void {
   const { tasks } = guest.machine;
   const waiters = waitersOf(guest);

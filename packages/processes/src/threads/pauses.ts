@@ -3,7 +3,7 @@
  * callers of `Atomics.wait` to use this. A function pauses by returning a `Pause`, but only if its caller allows it.
  */
 
-/** Returns the result of a call, or throws its error. The result may be another pause. */
+/** Returns a call's result or throws its error. The result is a `Pause` if the call has been suspended again. */
 type Outcome = () => unknown;
 
 export class Pause {
@@ -37,7 +37,7 @@ function callWithPermission(call: Outcome, mayPause: boolean): unknown {
   }
 }
 
-/** Runs a body until it returns or pauses. `outcome` supplies the result of the call where it last stopped. */
+/** Runs a function's generator until it returns or pauses. `outcome` gives the result of the call it last yielded. */
 function proceed(body: Body, mayPause: boolean, outcome: Outcome): unknown {
   for (;;) {
     let value: unknown;
@@ -75,7 +75,7 @@ function toPromise(pause: Pause): Promise<Result> {
 
 let lastPause: Promise<Result> | undefined;
 
-/** The functions that compiled modules call. */
+/** The helpers that rewritten modules call so that their functions can be suspended in `Atomics.wait`. */
 export const PAUSES = {
   /** Runs a function body. `isOutermost` means that the function is only called by the event loop. */
   run: (body: Body, isOutermost = false): unknown =>

@@ -1,4 +1,4 @@
-/** `node:worker_threads`. None of its state comes from the real thread, which might itself be a campaign's worker. */
+/** `node:worker_threads`. It ignores the real thread's state, because barksim itself may be running in a worker. */
 import workerThreads from 'node:worker_threads';
 import { copyModule } from '../confinement/modules.ts';
 import type { Guest } from '../guest/guest.ts';

@@ -1,4 +1,4 @@
-/** The `Worker` class. A thread is another guest in the same process, with its own event loop, modules and globals. */
+/** The `Worker` class. Each thread runs as a separate `Guest`, with its own event loop, modules and globals. */
 import { EventEmitter } from 'node:events';
 import path from 'node:path/posix';
 import process from 'node:process';

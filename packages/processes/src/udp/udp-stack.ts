@@ -22,7 +22,7 @@ export interface UdpSocket {
   receive(from: NodeId, datagram: Datagram): void;
 }
 
-/** What the UDP stack needs from its process. */
+/** The parts of a simulated process that its UDP stack uses. */
 export interface UdpOwner {
   readonly nodeId: NodeId;
   readonly machine: { readonly lives: readonly { readonly udp: UdpStack }[] };

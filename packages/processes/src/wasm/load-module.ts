@@ -38,7 +38,7 @@ function checkExports(module: WebAssembly.Module, file: string): void {
   const exported = WebAssembly.Module.exports(module);
   if (exported.some(({ name }) => name === '_start')) {
     throw new ContractError(
-      `${file} is a command, because it exports _start: expected a library. ` +
+      `${file} was built as an executable (it exports _start): expected a library. ` +
         'Build it with -buildmode=c-shared in Go, or as a cdylib in Rust',
     );
   }

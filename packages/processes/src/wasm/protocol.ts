@@ -1,7 +1,7 @@
 /** The JSON events and effects exchanged with a WebAssembly guest, as documented in `docs/reference/formats.md`. */
 import { tryParseJson, type Micros, type Typed } from '@barksim/sim-core';
 
-/** The event that the guest handles in one step. */
+/** The input for one call to a WebAssembly module's `step` function. */
 export type GuestEvent =
   | {
       readonly event: 'start';
@@ -15,7 +15,7 @@ export type GuestEvent =
   | { readonly event: 'timer'; readonly name: string }
   | { readonly event: 'synced' };
 
-/** An action that the guest requests during a step. */
+/** An action that a WebAssembly module requests by calling `emit`, such as sending a message. */
 export type Effect =
   | { readonly effect: 'send'; readonly to: string; readonly message: Typed }
   | { readonly effect: 'timer'; readonly name: string; readonly afterMicros: Micros }
@@ -24,7 +24,7 @@ export type Effect =
   | { readonly effect: 'expose'; readonly name: string; readonly value: unknown }
   | { readonly effect: 'splice'; readonly name: string; readonly keep: number; readonly items: readonly unknown[] };
 
-/** Thrown when the guest traps or breaks the protocol. Like any exception in a handler, it counts as a violation. */
+/** Thrown when a WebAssembly module traps or emits something invalid. The run reports it as a violation. */
 export class GuestError extends Error {
   override readonly name = 'GuestError';
 }
@@ -46,10 +46,10 @@ const FIELDS = new Map<Effect['effect'], Readonly<Record<string, FieldType>>>([
   ['splice', { name: TEXT, keep: COUNT, items: LIST }],
 ]);
 
-/** Maximum number of characters of an effect to quote in an error. */
+/** How many characters of a module's malformed output to quote in the error message. */
 const QUOTED_LENGTH = 120;
 
-/** Parses an effect. Throws GuestError if it is malformed. */
+/** Parses the JSON that a WebAssembly module passed to `emit`. Throws GuestError if it is malformed. */
 export function readEffect(text: string, node: string): Effect {
   const effect = tryParseJson(text);
   if (effect === undefined) throw malformed(text, node, 'JSON');

@@ -4,14 +4,14 @@
  */
 import { SECOND, type Host, type Micros } from '@barksim/sim-core';
 
-/** The module name that guests import these functions from. */
+/** The module name under which WebAssembly programs import WASI functions. */
 export const WASI = 'wasi_snapshot_preview1';
 
-/** What system calls need from the calling guest. */
+/** The WebAssembly instance that is making a WASI call. */
 export interface Caller {
   readonly host: Host;
   readonly memory: Buffer;
-  /** The Unix time at which the host's wall clock reads 0. */
+  /** The Unix time at the start of the run, when the node's wall clock reads 0. */
   readonly epochMicros: Micros;
   print(text: string): void;
 }

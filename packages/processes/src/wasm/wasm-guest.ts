@@ -11,7 +11,7 @@ interface GuestExports {
   step(): void;
 }
 
-/** Stops loops that busy-wait on the clock (which is frozen during a step) or would fill the heap with output. */
+/** The limit on calls to imported functions per event. It stops loops that poll the frozen clock or print forever. */
 const MAX_CALLS_PER_STEP = 100_000;
 
 /** Matches the line where a Go, Rust or C program explains why it's aborting. */
@@ -20,7 +20,7 @@ const PANIC_LINE = /^.*(?:panic|fatal error|assertion).*$/im;
 export class WasmGuest implements Caller {
   readonly name: string;
   readonly epochMicros: Micros;
-  /** The host for the current step. */
+  /** The node's interface to the engine during the current event. */
   host: Host;
   readonly #exports: GuestExports;
   #memory = Buffer.alloc(0);
@@ -48,7 +48,7 @@ export class WasmGuest implements Caller {
     this.#printed += text;
   }
 
-  /** Passes an event to the guest and returns its effects. Throws GuestError on a trap or a malformed effect. */
+  /** Passes an event to the module and returns the actions it emitted. Throws GuestError on a trap or bad output. */
   step(event: GuestEvent, host: Host): Effect[] {
     this.host = host;
     this.#enter(() => {
@@ -62,7 +62,7 @@ export class WasmGuest implements Caller {
     return this.#emitted.splice(0).map((text) => readEffect(text, this.name));
   }
 
-  /** Runs guest code and records its output as notes in the trace. */
+  /** Runs WebAssembly code, and adds anything that it prints to the trace. */
   #enter<Result>(body: () => Result): Result {
     this.#calls = 0;
     try {

@@ -1,4 +1,4 @@
-/** The node program behind WebAssembly nodes. It passes events to the guest and applies the resulting effects. */
+/** The node program behind WebAssembly nodes. It passes events to the module and performs the actions it emits. */
 import { DiskError, type Host, type Micros, type NodeKind, type NodeProgram, type Typed } from '@barksim/sim-core';
 import { GuestError, type Effect, type GuestEvent } from './protocol.ts';
 import { WasmGuest } from './wasm-guest.ts';
@@ -23,7 +23,7 @@ export interface WasmGroup {
 
 type WasmTimer = { readonly type: 'timer'; readonly name: string } | { readonly type: 'synced' };
 
-/** The name of the on-disk log that stores the guest's records. */
+/** The name of the on-disk log that stores the records that the module appends. */
 const RECORDS = 'records';
 
 const guests = new WeakMap<WasmState, WasmGuest>();
@@ -42,7 +42,7 @@ export const WASM_NODE: NodeKind<WasmState> = {
 export function createWasmProgram(group: WasmGroup): NodeProgram<WasmState, Typed, WasmTimer, unknown> {
   const { module, messageTypes, options, names, peers, epochMicros } = group;
 
-  /** Runs a step and only then applies its effects, because the guest can't handle a thrown crash or disk error. */
+  /** Performs the module's actions only after it returns, because it couldn't handle a thrown crash or disk error. */
   function handle(state: WasmState, event: GuestEvent, host: Host): void {
     for (const effect of guests.get(state)!.step(event, host)) apply(effect, state, host, group);
   }
@@ -65,7 +65,7 @@ export function createWasmProgram(group: WasmGroup): NodeProgram<WasmState, Type
   };
 }
 
-/** Returns the records before the first torn one, and rewrites them so that the next sync covers them. */
+/** Reads the log up to the first torn write. Rewrites the records, in case they weren't durable before the restart. */
 function recoverRecords({ disk }: Host): unknown[] {
   const log = disk.log(RECORDS);
   const records: unknown[] = [];

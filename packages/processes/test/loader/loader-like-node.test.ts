@@ -253,7 +253,7 @@ describe('a project without git', () => {
 
   it('hides local files, and prints one hint about settings files', async () => {
     expect(await simulate(writeProject(files))).toEqual([
-      'barksim refused reading /app/.env (not in git: if the program needs it, add it to visibleFiles)',
+      'barksim refused to read /app/.env (not in git: if the program needs it, add it to visibleFiles)',
       'main.cjs,package.json false false',
     ]);
   });

@@ -166,7 +166,7 @@ function describeFirstTry(seen: Snapshot | undefined, serial: readonly Outcome[]
 function violationOf(name: string, lines: readonly string[], difference: Difference, { ignore }: Noise): Verdict {
   return {
     subject: `${name} (${difference.tables.join(', ')})`,
-    seen: [...lines, `if this data may differ: ${proposeIgnore(difference, ignore)}`].join('\n'),
+    seen: [...lines, `if this difference is expected, set ${proposeIgnore(difference, ignore)}`].join('\n'),
   };
 }
 

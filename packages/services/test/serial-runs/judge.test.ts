@@ -71,7 +71,7 @@ describe('a race', () => {
       'it is delayed',
       'statuses when concurrent: 200, no reply; when serial: 200, 200',
       'only when concurrent: db.accounts: balance is 7 instead of 10',
-      "if this data may differ: serialRuns: { ignore: ['accounts.balance'] }",
+      "if this difference is expected, set serialRuns: { ignore: ['accounts.balance'] }",
     ]);
   });
 });

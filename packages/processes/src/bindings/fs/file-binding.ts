@@ -36,10 +36,10 @@ interface FileBinding {
 export const fileBinding = binding<FileBinding & Record<string, Call>>('fs', 'FSReqCallback', 'kUsePromises');
 const { FSReqCallback, kUsePromises } = fileBinding;
 
-/** The calls whose file descriptor is validated in native code. */
+/** The `fs` calls that rely on the native binding to validate their file descriptor. */
 const DESCRIPTOR_CALLS: ReadonlySet<string> = new Set(['close', 'fchmod', 'fchown', 'fdatasync', 'fstat', 'fsync']);
 
-/** The calls whose mode is validated in native code, with the index of that argument. */
+/** The `fs` calls that rely on the native binding to validate their `mode`, mapped to that argument's index. */
 const MODE_POSITIONS: ReadonlyMap<string, number> = new Map([
   ['access', 1],
   ['copyFile', 2],
@@ -47,7 +47,7 @@ const MODE_POSITIONS: ReadonlyMap<string, number> = new Map([
 
 const refuseInExpose = notSimulated('using files in an expose() callback', 'expose an in-memory value');
 
-/** Returns the process whose files a call uses, or null for the real files. */
+/** Returns the simulated process that is making an `fs` call, or null if the call should use the real file system. */
 export function findFileOwner(): Guest | null {
   const guest = findCurrentGuest();
   return guest === null && isProgramRunning() ? refuseInExpose() : guest;

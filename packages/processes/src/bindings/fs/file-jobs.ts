@@ -57,7 +57,7 @@ function runWrite(job: Job, { file, data, options }: NonNullable<typeof starting
   });
 }
 
-/** Returns a job factory. `use` receives the job's constructor arguments and returns its results. */
+/** Builds a replacement constructor for a native file job. Running the job calls `use` with the same arguments. */
 function promiseJob(use: (...args: any[]) => Promise<readonly unknown[]>): (...args: unknown[]) => object {
   return (...args) => ({
     run(this: Job) {
@@ -100,8 +100,8 @@ const JOBS = [
 ];
 
 /**
- * The replacements, each paired with the object to patch. `node:fs/promises` looks the classes up in the binding, but
- * `node:fs` saved references to them before the run, so their `run` method is replaced too.
+ * Replacements for Node's native file job classes, each paired with the object to patch. Their `run` method is replaced
+ * too, because `node:fs` saved references to the original classes when it loaded.
  */
 export const SIMULATED_FILE_JOBS = JOBS.flatMap(({ name, run, create }) => {
   const Native = fileBinding[name] as any;

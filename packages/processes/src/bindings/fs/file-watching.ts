@@ -47,7 +47,7 @@ function start(
   }
 }
 
-/** Overrides the methods of a native handle, which is never really started. */
+/** Simulates `ref`, `unref` and `close` on a native watch handle, since no real watch is running behind it. */
 function simulateHandle(handle: object, guest: Guest, keepsRunning: boolean, stop: () => void): void {
   const guestHandle = {
     keepsRunning,

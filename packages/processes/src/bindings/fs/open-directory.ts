@@ -1,11 +1,11 @@
-/** Opens simulated directories. Assumes that `fs.Dir` takes a handle whose `read` alternates names and types. */
+/** Opens simulated directories. Assumes that `fs.Dir` takes a handle whose `read` returns `[name, type, name, …]`. */
 import fs from 'node:fs';
 import { textOf } from '../../paths/paths.ts';
 import { ENTRY_TYPES } from './system-calls.ts';
 
 type Callback = (error: Error | null, result?: unknown) => void;
 
-/** Like `fs.opendirSync`. */
+/** Implements `fs.opendirSync` for the simulated file system. */
 export function openDirectory(name: fs.PathLike, options?: any): fs.Dir {
   const given = typeof options === 'string' ? { encoding: options } : options;
   const { encoding = 'utf8', recursive = false } = given ?? {};

@@ -94,7 +94,7 @@ export class SystemCalls {
     guest.descriptors.files = this.#files;
   }
 
-  /** Starts a system call, and throws if a fault makes it fail. For a write, returns how many bytes fit. */
+  /** Starts a system call, and throws if a fault makes it fail. For a write, returns how many bytes fit on the disk. */
   #begin(
     syscall: string,
     name: Path,
@@ -155,12 +155,12 @@ export class SystemCalls {
     return this.#nextDescriptor;
   }
 
-  /** Returns the stack trace for `announceOpen`, or an empty string if the run doesn't need it. */
+  /** Captures the stack trace of an `open` call. Returns an empty string if this run skips such traces. */
   stackOfOpen(): string {
     return stackUnlessSkipped(this.#guest.probe, 'file-stack');
   }
 
-  /** Tells the listener where in the program a file was opened. */
+  /** Reports a newly opened file to `onFileOpen`, with the stack trace of the call that opened it. */
   announceOpen(descriptor: number, stack: string): void {
     const file = this.#files.get(descriptor);
     if (file === undefined) return;

@@ -13,7 +13,7 @@ import { StreamHandle, type PendingRequest, type WriteOutcome } from './stream-h
 export class ConnectionHandle extends StreamHandle implements GuestHandle {
   readonly resource = 'TCPSocketWrap';
   readonly hasDescriptor = true;
-  /** Undefined until the socket starts connecting. */
+  /** Observes this socket's activity. Undefined until the socket starts connecting or is accepted. */
   listener: SocketListener | undefined = undefined;
   /** The stack trace of the `connect` call. */
   stack = '';
@@ -178,7 +178,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     return 0;
   }
 
-  /** Node.js calls this again when the connection opens. */
+  /** Configures TCP keep-alive. Early calls can be ignored, because Node.js repeats them once the socket connects. */
   setKeepAlive(isOn: boolean, idleSeconds: number, intervalSeconds?: number, maxProbes?: number): number {
     const connection = this.#connection;
     // Keep-alive probes are pointless here, because a peer on the same machine can't disappear unnoticed.

@@ -11,7 +11,7 @@ const UV_READABLE = 1;
 const UV_WRITABLE = 2;
 
 export class ListeningHandle extends BaseHandle implements GuestHandle {
-  /** Set by Node's `net`. */
+  /** The callback for accepted connections, which Node's `net` assigns. */
   onconnection: ((status: number, handle: ConnectionHandle) => void) | null = null;
   fd = -1;
   readonly resource = 'TCPServerWrap';

@@ -17,7 +17,7 @@ const MULTICAST = /^2(?:2[4-9]|3\d)\./;
 const BROADCAST = /^(?:255\.255\.255\.255|10\.0\.255\.255)$/;
 
 export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
-  /** Set by Node's `dgram`. */
+  /** The callback for received datagrams, which Node's `dgram` assigns. */
   onmessage: ((size: number, handle: this, bytes: Buffer, from: object) => void) | null = null;
   fd = -1;
   port = 0;
@@ -104,7 +104,7 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
     return 0;
   }
 
-  /** Connected sockets omit the address. Returns the byte count plus one, which signals a synchronous send. */
+  /** Sends a datagram. Returns an errno, or the byte count plus one, which tells Node.js that the send is complete. */
   send(
     _request: object,
     chunks: readonly Uint8Array[],

@@ -47,7 +47,7 @@ export class FileSource extends StreamHandle {
 }
 
 export class FilePipe {
-  /** Set by Node's `http2`. */
+  /** Called when the copy ends. Node's `http2` assigns it. */
   onunpipe: (() => void) | null = null;
   readonly source: FileSource;
   readonly sink: Http2StreamHandle;

@@ -66,7 +66,7 @@ export class Http2StreamHandle extends StreamHandle {
     this.#requestFields = fields;
   }
 
-  /** Reports the request once it is complete. A server doesn't have to respond while the client is still streaming. */
+  /** Calls `onRequest` only once the whole request has arrived, since the server doesn't owe a response until then. */
   noteRequestEnd(): void {
     const fields = this.#requestFields;
     if (fields === undefined) return;
@@ -110,7 +110,7 @@ export class Http2StreamHandle extends StreamHandle {
     return 0;
   }
 
-  /** Node.js 24 reports its buffered bytes here. They don't count toward the simulated memory limit. */
+  /** Does nothing. Node.js 24 calls this for its session memory accounting, which the simulation doesn't need. */
   consumeInbound(): void {}
 
   // Writing.
@@ -160,7 +160,7 @@ export class Http2StreamHandle extends StreamHandle {
     return handle;
   }
 
-  /** Only Node.js 20 calls this. */
+  /** Sends a PRIORITY frame. Only Node.js 20 calls this. */
   priority(parent: number, weight: number, isExclusive: boolean, isSilent: boolean): void {
     const payload = Buffer.concat([encodeWords(parent + (isExclusive ? 2 ** 31 : 0)), Buffer.of(weight - 1)]);
     if (!isSilent) this.#driver.sender.queue(FRAME.priority, payload, this.#stream.id);
@@ -212,7 +212,7 @@ export class Http2StreamHandle extends StreamHandle {
     });
   }
 
-  /** Returns `stream.state`. */
+  /** Builds the object that programs see as `Http2Stream.state`. */
   describeState(): object {
     const { phase, hasSentEnd, hasReceivedEnd, receiveWindow } = this.#stream;
     const isKnown = phase === 'open' || phase === 'reserved';

@@ -20,7 +20,7 @@ type GetBuiltin = (name: string) => any;
 export function createHttp2(guest: Guest, get: GetBuiltin): object {
   const native = internalBinding('http2');
   let callbacks: readonly Function[] = [];
-  /** Node.js stores the options just before it creates a session. */
+  /** The next session's options, which Node.js passes to `updateOptionsBuffer` just before creating it. */
   let options: SessionOptions = {};
   const binding = {
     ...native,
@@ -78,7 +78,7 @@ function modulesForHttp1(guest: Guest, get: GetBuiltin): Record<string, object> 
   };
 }
 
-/** Replaces the wrapper that Node.js puts around sockets without a native handle. Simulated sockets don't need it. */
+/** Replaces Node's `JSStreamSocket`, which adapts any stream to a socket. Simulated sockets are returned unwrapped. */
 function createSocketWrapper(get: GetBuiltin): Function {
   return function JSStreamSocket(stream: { _handle?: unknown }): object {
     if (stream._handle instanceof StreamHandle) return stream;

@@ -24,7 +24,7 @@ export class SessionDriver {
   /** True from the start of a flush until the socket accepts the bytes. */
   #isFlushing = false;
   #isReceiving = false;
-  /** Whether the call came straight from the event loop, with none of the process's JavaScript on the stack. */
+  /** Whether the driver was called straight from the event loop, with none of the program's code on the stack. */
   #isAtTop = false;
   /** The error codes of stream resets that are waiting for earlier frames to be sent. */
   readonly #postponedResets = new Map<Stream, number>();

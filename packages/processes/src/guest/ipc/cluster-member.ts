@@ -6,7 +6,7 @@ import type { EventEmitter } from 'node:events';
 
 /** The ports that the workers of one cluster share. */
 export class SharedPorts {
-  /** The ports assigned to servers that listen on port 0. In each worker, these servers use the entries in order. */
+  /** The ports assigned for `listen(0)`. Every worker's first such call gets the first entry, and so on. */
   readonly chosen: number[] = [];
 }
 

@@ -1,4 +1,4 @@
-/** Starts child processes and worker threads, both of which run as additional guests. */
+/** Starts child processes and worker threads. Each runs as a separate `Guest` on its parent's machine. */
 import path from 'node:path/posix';
 import { notSimulated } from '../../errors/not-simulated.ts';
 import type { GetBuiltin } from '../guest-machine.ts';
@@ -18,7 +18,7 @@ export interface Entry {
   readonly source?: string;
 }
 
-/** Returns the entry for inline source code, whose imports are resolved relative to `directory`. */
+/** Describes a program given as a string, as with `node --eval`. Its imports are resolved relative to `directory`. */
 export function entryOfCode(directory: string, name: string, source: string, format?: string): Entry {
   const extension = { module: '.mjs', commonjs: '.cjs' }[format ?? ''] ?? '';
   return { path: path.join(directory, name + extension), source };
@@ -51,7 +51,7 @@ export interface Launch extends ChildOptions {
 const PROCESS_START_MICROS = [20_000, 60_000] as const;
 const THREAD_START_MICROS = [10_000, 30_000] as const;
 
-/** Stops a fork bomb before it exhausts real memory. */
+/** The most processes and threads on one machine. This stops a fork bomb before it exhausts real memory. */
 const MAX_GUESTS = 256;
 
 export function launch({ env, args, nodeOptions, prepare, onEnd, ...child }: Launch): Life {

@@ -16,7 +16,7 @@ export class Pipe extends Mailbox<Buffer> {
   }
 }
 
-/** Returns a stream that reads from a pipe. Reading keeps the guest alive, unless `isReferenced` is false. */
+/** Returns a stream that reads from a pipe. Reading keeps the process alive, unless `isReferenced` is false. */
 export function readPipe(guest: Guest, pipe: Pipe, isReferenced = true): Readable {
   let isOpen = false;
   const handle = {

@@ -1,17 +1,17 @@
-/** Schedules events for a specific thread on a machine. The engine's timers only identify the node. */
+/** Schedules tasks: callbacks for one of a machine's threads. An engine timer alone would only identify the node. */
 import type { Host, Micros, TimerId, Typed } from '@barksim/sim-core';
 import { findCurrentGuest } from '../current-guest.ts';
 import type { GuestMachine } from '../guest-machine.ts';
 import type { Guest } from '../guest.ts';
 import { fireTimer, type ProcessTimer } from '../life.ts';
 
-/** A task's timer. The `ipc` type is for messages and signals from another process or thread. */
+/** The engine timer that triggers a task. The `ipc` type is for messages and signals from other threads. */
 export type TaskTimer = (ProcessTimer | { readonly type: 'ipc' }) & { readonly task: number };
 
 interface Task {
   readonly guest: Guest;
   readonly type: string;
-  /** 0 if the task is waiting for the disk. */
+  /** The id of the task's engine timer, or 0 if the task is waiting for a disk sync instead. */
   readonly timerId: TimerId;
   run(): void;
 }
@@ -36,12 +36,12 @@ export class Tasks {
     this.#machine = machine;
   }
 
-  /** Schedules an event for a guest after a random delay. `body` must call `enter` to run the guest's code. */
+  /** Schedules an event for a thread after a random delay. `body` must call `guest.enter` to run program code. */
   wake(guest: Guest, body: () => void, delay?: Range): void {
     this.schedule(guest, () => guest.handleInput(body), delay);
   }
 
-  /** Like `wake`, but runs even if the guest is blocked. `run` is responsible for starting the event. */
+  /** Calls `run` after a random delay, even if the thread is blocked. Unlike `wake`, it doesn't call `handleInput`. */
   schedule(guest: Guest, run: () => void, [min, max] = wakeMicrosAfter(findCurrentGuest())): void {
     if (guest.isDead) return;
     this.#machine.use((host) =>
@@ -70,7 +70,7 @@ export class Tasks {
     task?.run();
   }
 
-  /** Returns a function that runs a process's oldest eligible task ahead of schedule, or undefined if there is none. */
+  /** Finds a process's oldest task that isn't waiting for a timer or the disk. Returns a function that runs it now. */
   findEarly(mainThread: Guest): (() => void) | undefined {
     for (const [id, { guest, type, run }] of this.#pending) {
       if (guest.mainThread !== mainThread || guest.isRunning || !CAN_RUN_EARLY.has(type)) continue;
@@ -91,7 +91,7 @@ export class Tasks {
     for (const [id, task] of this.#pending) if (task.guest === guest) this.cancel(id);
   }
 
-  /** Returns a host for a guest other than the main one. Its timers become tasks, and its timer ids are task ids. */
+  /** Returns the `Host` for an additional process or thread. Timers set through it fire in that thread. */
   createHost(guest: Guest): Host {
     const machine = this.#machine;
     const add = (timer: Typed, start: (timer: Typed) => TimerId | void): number => {

@@ -18,7 +18,7 @@ import { createUsage } from './process-usage.ts';
 import { emitWarning } from './process-warnings.ts';
 import { createInput, createOutput, writeOutput } from './standard-streams.ts';
 
-/** The members that barksim itself uses. */
+/** A simulated `process` object. The type only declares the members that barksim itself uses. */
 export type GuestProcess = EventEmitter & {
   emitWarning(warning: string | Error, ...details: unknown[]): void;
   cwd(): string;

@@ -1,4 +1,4 @@
-/** `process.emitWarning`. */
+/** Implements `process.emitWarning` for a simulated process. */
 import process from 'node:process';
 import { checkType, invalidType } from '../../errors/argument-errors.ts';
 import type { Guest } from '../guest.ts';

@@ -1,4 +1,4 @@
-/** A guest's standard streams. By default, stdin is empty and all output goes to the trace. */
+/** A process's standard streams. By default, stdin is empty and all output goes to the trace. */
 import process from 'node:process';
 import { Readable, Writable } from 'node:stream';
 import { notSimulated } from '../../errors/not-simulated.ts';
@@ -9,14 +9,14 @@ export interface Output {
   put(bytes: Buffer): void;
 }
 
-/** The standard streams, indexed by file descriptor. Undefined means the default. */
+/** Where stdin, stdout and stderr are connected. If undefined, input is empty and output goes to the trace. */
 export type Stdio = readonly [input: Pipe | undefined, output: Output | undefined, error: Output | undefined];
 
 export function stdioOf(guest: Guest): Stdio {
   return guest.options.child?.stdio ?? [undefined, undefined, undefined];
 }
 
-/** Writes to `owner`'s stdout or stderr on behalf of `guest`. */
+/** Writes to stdout or stderr. A worker thread can pass its main thread as `owner` to use the process's streams. */
 export function writeOutput(guest: Guest, fd: 1 | 2, chunk: string | Uint8Array, owner = guest): void {
   const output = stdioOf(owner)[fd];
   if (output === undefined)

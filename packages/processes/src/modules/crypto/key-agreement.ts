@@ -67,7 +67,7 @@ export function createKeyAgreement(): Record<string, unknown> {
     }
   }
 
-  /** Node's own class has no way to set a private key. */
+  /** Extends `DiffieHellman`, because Node's `DiffieHellmanGroup` wouldn't let us set a seeded private key. */
   class DiffieHellmanGroup extends DiffieHellman {
     constructor(name: string) {
       const group = crypto.getDiffieHellman(name);

@@ -13,13 +13,13 @@ import { choosePrime, drawExponent } from './key-agreement.ts';
 import { fromPkcs8, toPkcs8 } from './key-objects.ts';
 import { drawRsaKey } from './rsa.ts';
 
-/** The smallest size that OpenSSL accepts. A full-size template key would take too long to generate. */
+/** The size of the throwaway RSA key that Node.js generates to validate options. OpenSSL's minimum keeps it fast. */
 export const MODEL_RSA_BITS = 512;
 
 const refuseType = (type: unknown): never =>
   notSimulated(`generating a key of type ${String(type)}`, 'use RSA, an elliptic curve or Diffie-Hellman')();
 
-/** Returns a private key like `model`, with a secret from the seed. */
+/** Returns a private key with the same algorithm and parameters as `model`, but derived from the seed. */
 export function redrawKey(model: KeyObject, rsaBits: number): KeyObject {
   const type = String(model.asymmetricKeyType);
   const details = model.asymmetricKeyDetails ?? {};

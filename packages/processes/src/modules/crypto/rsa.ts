@@ -30,10 +30,10 @@ function namedPrime(name: string, bits: number, exponent: bigint): bigint {
   return primes.get(id)!;
 }
 
-/** The seed picks each node's first key from this many candidates. */
+/** The number of possibilities for a node's first RSA key. It is small so that runs can reuse cached primes. */
 const FIRST_KEYS = 4;
 
-/** The index of each node's latest key. It's keyed by the node's probe, which survives restarts within a run. */
+/** The sequence number of each node's latest RSA key. Keyed by `guest.probe`, since that object survives restarts. */
 const lastKeys = new WeakMap<object, number>();
 
 /** Returns an `RSAPrivateKey` that is unique within the run: one prime depends on the node, the other on a counter. */
@@ -50,7 +50,7 @@ export function drawRsaKey(bits: number, exponent: bigint): Buffer {
   );
 }
 
-/** Returns `bytes` XOR the output of MGF1 (section B.2.1). */
+/** XORs `bytes` with a mask that MGF1 generates from `seed` (RFC 8017, section B.2.1). */
 function masked(bytes: Buffer, seed: Buffer, hash: string): Buffer {
   let mask = Buffer.alloc(0);
   for (let counter = 0n; mask.length < bytes.length; counter += 1n)
@@ -58,7 +58,7 @@ function masked(bytes: Buffer, seed: Buffer, hash: string): Buffer {
   return Buffer.from(bytes.map((byte, at) => byte ^ mask[at]!));
 }
 
-/** Signs a hash with PSS (section 9.1.1). `saltLength` can be one of Node's `RSA_PSS_SALTLEN_*` constants. */
+/** Signs a hash with PSS (RFC 8017, section 9.1.1). `saltLength` can be an `RSA_PSS_SALTLEN_*` constant. */
 export function signWithPss(key: KeyObject, hash: string, digest: Buffer, saltLength?: number): Buffer {
   const { modulusLength, mgf1HashAlgorithm = hash, saltLength: leastSalt } = key.asymmetricKeyDetails!;
   const bits = modulusLength! - 1;
@@ -83,7 +83,7 @@ export interface Padding {
   readonly oaepLabel?: Uint8Array | undefined;
 }
 
-/** Encrypts with OAEP (section 7.1.1) or PKCS #1 v1.5 padding (section 7.2.1). The message must fit the key size. */
+/** Encrypts with OAEP or PKCS #1 v1.5 padding (RFC 8017, section 7). The message must fit the key size. */
 export function encryptWithRsa(key: KeyObject, message: Uint8Array, options: Padding): Buffer {
   const { padding, oaepHash = 'sha1', oaepLabel = Buffer.alloc(0) } = options;
   const room = Math.ceil(key.asymmetricKeyDetails!.modulusLength! / 8) - message.length;

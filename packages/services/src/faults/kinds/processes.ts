@@ -50,8 +50,8 @@ const deadConnection: AddedFaultKind<'dead-connection'> = {
   ],
   needs: 'connections',
   inWords: ({ nodes, peers }, namesOf) =>
-    `one busy connection from ${namesOf(nodes)} to ${namesOf(peers)} dies without an error ` +
-    '(only a heartbeat or a timeout that closes it can recover from this), at some point from now',
+    `one busy connection from ${namesOf(nodes)} to ${namesOf(peers)} will die without an error ` +
+    '(only a heartbeat or a timeout that closes it can recover from this)',
 };
 
 const noKeepAlive: AddedFaultKind<'no-keep-alive'> = {
