@@ -69,7 +69,8 @@ export class DurableImage implements DurableView {
   }
 
   readFile(name: string, offset: number, length: number): Uint8Array | undefined {
-    return this.#files.get(name)?.readDurable(offset, length);
+    const file = this.#files.get(name);
+    return file?.durableExists ? file.readDurable(offset, length) : undefined;
   }
 
   readPayload(name: string, offset: number, length: number): Payload {

@@ -53,6 +53,16 @@ describe('a file', () => {
     );
   });
 
+  it('disappears from the durable view once its removal is synced', () => {
+    const { disk } = diskOfItsOwn();
+    disk.file('data').write(0, bytes(1));
+    syncNow(disk);
+    disk.file('data').remove();
+    expect(disk.durable.readFile('data', 0, 1)).toEqual(bytes(1));
+    syncNow(disk);
+    expect(disk.durable.readFile('data', 0, 1)).toBeUndefined();
+  });
+
   it('copies bytes when it is read and written', () => {
     const { disk } = diskOfItsOwn();
     const written = bytes(1, 2, 3);
