@@ -5,6 +5,7 @@ import {
   BARKFS_MESSAGE_TYPES,
   FILE_CLIENT_TIMER_TYPES,
   makeFileClient,
+  recordOutcome,
   type BarkfsMessage,
   type BarkfsOptions,
   type ClientOperation,
@@ -46,11 +47,5 @@ export const gatewayProgram: NodeProgram<GatewayState, BarkfsMessage, GatewayTim
 };
 
 function report(state: GatewayState, ended: readonly EndedOperation[], { history }: Pick<Host, 'history'>): void {
-  for (const operation of ended) {
-    const id = state.recorded.get(operation.id)!;
-    state.recorded.delete(operation.id);
-    if (operation.outcome === 'ok') history.ok(id, operation.result);
-    else if (operation.outcome === 'failed') history.fail(id, operation.errno);
-    else history.unknown(id, operation.errno);
-  }
+  for (const operation of ended) recordOutcome(operation, state.recorded, history);
 }

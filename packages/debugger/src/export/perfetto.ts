@@ -4,6 +4,7 @@
  */
 import { toPlainJson, type Fault, type Micros, type OperationId } from '@barksim/sim-core';
 import { summaryOf, type TracedEvent } from '../model/run-event.ts';
+import type { OperationStep } from '../model/trace-facts.ts';
 import { nameRun } from '../report/run-name.ts';
 import type { ExportedRun } from './exported-run.ts';
 
@@ -104,10 +105,10 @@ function operationsOf(events: readonly TracedEvent[]): ExportedOperation[] {
   const operations = new Map<OperationId, ExportedOperation>();
   for (const { kind, node, atMicros, data } of events.flatMap(({ lines }) => lines)) {
     if (kind === 'invoke') {
-      const { id, operation } = data as { readonly id: OperationId; readonly operation: unknown };
+      const { id, operation } = data as OperationStep;
       operations.set(id, { id, node: node as string, text: JSON.stringify(toPlainJson(operation)), from: atMicros });
     } else if (kind === 'return') {
-      const operation = operations.get((data as { readonly id: OperationId }).id);
+      const operation = operations.get((data as OperationStep).id);
       if (operation !== undefined) operation.to = atMicros;
     }
   }

@@ -13,7 +13,7 @@ import type { SessionFact } from '@barksim/wire';
 import { callFaultInWords } from './describe-event.ts';
 import { gistOfCallFault, gistOfText } from './gist.ts';
 import { describeOperand, describeOperation } from '../rendering/short-texts.ts';
-import { factOf, firstLineOf, sessionFactOf } from './trace-facts.ts';
+import { factOf, firstLineOf, sessionFactOf, type OperationStep } from './trace-facts.ts';
 
 export interface PlainSentence extends SentenceWithGist {
   /** Whether the sentence comes from one of the scenario's narrators. Always false for a node's boot. */
@@ -47,8 +47,8 @@ export class PlainNarrator implements Narrator {
     for (const line of lines.filter((each) => (each.node ?? node) === node)) {
       const { kind, type, data } = line;
       if (kind === 'note' && type !== 'detail') sentences.push(describeNote(node, line));
-      if (kind === 'return') sentences.push(...this.#end(node, type as string, data as EndedOperation));
-      if (kind === 'invoke') sentences.push(this.#start(node, data as StartedOperation, header.atMicros));
+      if (kind === 'return') sentences.push(...this.#end(node, type as string, data as OperationStep));
+      if (kind === 'invoke') sentences.push(this.#start(node, data as OperationStep, header.atMicros));
     }
     const [oldest] = this.#open.values();
     // With several operations in progress, we can't tell which one is being retried.
@@ -59,7 +59,7 @@ export class PlainNarrator implements Narrator {
     return sentences;
   }
 
-  #start(node: string, { id, operation }: StartedOperation, atMicros: Micros): PlainSentence {
+  #start(node: string, { id, operation }: OperationStep, atMicros: Micros): PlainSentence {
     this.#open.set(id, { operation, startedAtMicros: atMicros });
     this.#requests.clear();
     const name = this.#describe(operation);
@@ -67,7 +67,7 @@ export class PlainNarrator implements Narrator {
   }
 
   /** Describes a completed operation in the same format as the checkers: `c1: get key "x" -> 3`. */
-  #end(node: string, type: string, { id, result }: EndedOperation): PlainSentence[] {
+  #end(node: string, type: string, { id, result }: OperationStep): PlainSentence[] {
     if (!this.#open.has(id)) return [];
     const { operation } = this.#open.get(id)!;
     this.#open.delete(id);
@@ -97,18 +97,6 @@ export class PlainNarrator implements Narrator {
 interface OpenOperation {
   readonly operation: unknown;
   readonly startedAtMicros: Micros;
-}
-
-/** The `data` of an `invoke` trace line. */
-interface StartedOperation {
-  readonly id: OperationId;
-  readonly operation: unknown;
-}
-
-/** The `data` of a `return` trace line. */
-interface EndedOperation {
-  readonly id: OperationId;
-  readonly result: unknown;
 }
 
 /** Summarizes an operation so that all calls to one function, such as `get`, count as the same kind. */

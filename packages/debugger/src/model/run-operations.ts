@@ -2,7 +2,7 @@
 import type { OperationId, OperationRecord, TimelineEvent } from '@barksim/sim-core';
 import type { RunModel } from './run-model.ts';
 import { describeOperand, describeOperation } from '../rendering/short-texts.ts';
-import { factOf } from './trace-facts.ts';
+import { factOf, type OperationStep } from './trace-facts.ts';
 
 type Outcome = OperationRecord['outcome'];
 
@@ -19,13 +19,6 @@ export interface RunOperation {
   readonly result?: string;
   /** Whether the violation refers to the operation or to the event in which it ended. */
   readonly isConflicting: boolean;
-}
-
-/** The `data` of an `invoke` or `return` trace line. */
-interface OperationStep {
-  readonly id: OperationId;
-  readonly operation?: { readonly value?: unknown };
-  readonly result?: unknown;
 }
 
 /** Creates a collector. Call `add` with each event, then `finish` to get the operations ordered by start time. */

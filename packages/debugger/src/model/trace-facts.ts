@@ -1,10 +1,17 @@
 /** Reads facts, the structured data attached to trace lines and violations, so that nothing has to parse text. */
-import type { EngineFact, EventLines, Micros, ReportedViolation, TraceFact } from '@barksim/sim-core';
+import type { EngineFact, EventLines, Micros, OperationId, ReportedViolation, TraceFact } from '@barksim/sim-core';
 import type { CallSubject, QuerySubject, SessionFact, SessionSubject, SqlSession } from '@barksim/wire';
 import type { RunCall } from './run-activity.ts';
 
 /** The kinds of structured trace data that the debugger understands. It ignores all others. */
 export type KnownFact = EngineFact | CallSubject | SessionFact | SessionSubject | QuerySubject;
+
+/** The `data` of an `invoke` or `return` trace line. */
+export interface OperationStep {
+  readonly id: OperationId;
+  readonly operation?: { readonly value?: unknown };
+  readonly result?: unknown;
+}
 
 interface WithFact {
   readonly fact?: TraceFact | undefined;

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { globSync } from 'tinyglobby';
 import { parseDocument } from 'yaml';
 import { standingOf, toSimulatedPath } from '@barksim/processes';
-import { UsageError } from '@barksim/project';
+import { findUpwards, UsageError } from '@barksim/project';
 
 type StringMap = Readonly<Record<string, string>>;
 
@@ -44,8 +44,8 @@ export function readPackage(directory: string): Package {
 
 /** Searches upward from `start` for a directory that contains a file or folder with this name. */
 export function nearestWith(name: string, start: string): string | undefined {
-  if (fs.existsSync(path.join(start, name))) return start;
-  return start === path.dirname(start) ? undefined : nearestWith(name, path.dirname(start));
+  const found = findUpwards(start, [name]);
+  return found && path.dirname(found);
 }
 
 /** Returns a directory and its ancestors, up to the workspace or repository root. */

@@ -3,6 +3,7 @@
  * interleaves, because each event drains all ticks and microtasks before the next one starts.
  */
 import { REFUSED } from '@barksim/sim-core';
+import { withoutGuards } from '@barksim/sim-core/internal';
 import { watchRefusals } from '../errors/not-simulated.ts';
 import type { Guest, GuestGlobals } from './guest.ts';
 
@@ -85,4 +86,9 @@ export function endTerminatedCode(): void {
   exposing = waiting = null;
   current?.endTerminated();
   current = null;
+}
+
+/** Runs barksim's own work outside of any process, with access to the real disk and clock. */
+export function onRealMachine<Result>(work: () => Result): Result {
+  return outsideOfGuests(() => withoutGuards(work));
 }

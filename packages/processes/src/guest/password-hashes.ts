@@ -1,6 +1,5 @@
 /** Caches password hashes across all of a thread's runs, because logins and repeated runs compute the same ones. */
-import { withoutGuards } from '@barksim/sim-core/internal';
-import { outsideOfGuests } from './current-guest.ts';
+import { onRealMachine } from './current-guest.ts';
 
 /** Packages whose native functions are safe to cache, because they are stateless and only handle plain data. */
 export const PASSWORD_PACKAGES = ['argon2', 'bcrypt', '@node-rs/argon2', '@node-rs/bcrypt'];
@@ -22,7 +21,7 @@ export function rememberHash<Result>(inputs: readonly unknown[], compute: () => 
     results.set(key, result);
     return structuredClone(result) as Result;
   };
-  return outsideOfGuests(() => withoutGuards(find));
+  return onRealMachine(find);
 }
 
 /** Returns a cache key, or undefined if the value might have hidden state, as a `KeyObject` does. */

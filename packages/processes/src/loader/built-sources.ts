@@ -3,8 +3,7 @@ import fs from 'node:fs';
 import { SourceMap, type SourceMapping } from 'node:module';
 import path from 'node:path';
 import { unescape } from 'node:querystring';
-import { withoutGuards } from '@barksim/sim-core/internal';
-import { outsideOfGuests } from '../guest/current-guest.ts';
+import { onRealMachine } from '../guest/current-guest.ts';
 import { toProjectPath } from '../paths/build-overlay.ts';
 import { isBundle, registerBundle } from '../source-positions.ts';
 
@@ -18,21 +17,17 @@ export function followBuildMap(file: string): void {
   const sources = new Map<string, string>();
   let read: { readonly map: SourceMap | undefined } | undefined;
   registerBundle(file, (line, column) => {
-    read ??= { map: onRealDisk(() => readMap(file)) };
+    read ??= { map: onRealMachine(() => readMap(file)) };
     const { originalSource: name, originalLine }: Partial<SourceMapping> =
       read.map?.findEntry(line - 1, column - 1) ?? {};
     if (name === undefined) return { file, line };
     if (!sources.has(name))
       sources.set(
         name,
-        onRealDisk(() => findSource(toProjectPath(file), name)),
+        onRealMachine(() => findSource(toProjectPath(file), name)),
       );
     return { file: sources.get(name)!, line: originalLine! + 1 };
   });
-}
-
-function onRealDisk<Result>(read: () => Result): Result {
-  return outsideOfGuests(() => withoutGuards(read));
 }
 
 function readMap(file: string): SourceMap | undefined {

@@ -3,9 +3,8 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import v8 from 'node:v8';
-import { withoutGuards } from '@barksim/sim-core/internal';
 import { findCache, markUsed, storeInCache } from '../cache-directory.ts';
-import { outsideOfGuests } from '../guest/current-guest.ts';
+import { onRealMachine } from '../guest/current-guest.ts';
 
 /** A digest of barksim's own code, which the bundler inserts. Without it, nothing is cached. */
 declare const BARKSIM_BUILD: string | undefined;
@@ -17,16 +16,12 @@ const MIN_LENGTH = 100_000;
 export function cachedOnDisk<Value>(key: string, source: string, compute: () => Value): Value {
   if (source.length < MIN_LENGTH || typeof BARKSIM_BUILD === 'undefined') return compute();
   const digest = createHash('sha256').update(`${BARKSIM_BUILD} ${key} `).update(source).digest('hex');
-  const file = onMachine(() => path.join(findCache('modules'), `module-${digest}.bin`));
-  const known = onMachine(() => read<Value>(file));
+  const file = onRealMachine(() => path.join(findCache('modules'), `module-${digest}.bin`));
+  const known = onRealMachine(() => read<Value>(file));
   if (known !== undefined) return known;
   const value = compute();
-  onMachine(() => storeInCache(file, v8.serialize(value)));
+  onRealMachine(() => storeInCache(file, v8.serialize(value)));
   return value;
-}
-
-function onMachine<Result>(work: () => Result): Result {
-  return outsideOfGuests(() => withoutGuards(work));
 }
 
 function read<Value>(file: string): Value | undefined {

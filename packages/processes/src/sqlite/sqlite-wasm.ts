@@ -4,8 +4,7 @@
  */
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
-import { withoutGuards } from '@barksim/sim-core/internal';
-import { outsideOfGuests } from '../guest/current-guest.ts';
+import { onRealMachine } from '../guest/current-guest.ts';
 
 export type Pointer = number;
 
@@ -54,7 +53,7 @@ export class SqliteWasm {
   #thrown: { readonly error: unknown } | undefined = undefined;
 
   constructor() {
-    compiled ??= outsideOfGuests(() => withoutGuards(compile));
+    compiled ??= onRealMachine(compile);
     const given: Readonly<Record<string, WebAssembly.ImportValue>> = {
       memory: this.#memory,
       emscripten_get_heap_max: () => MEMORY_PAGES.maximum * PAGE_BYTES,

@@ -6,7 +6,7 @@
  * expensive, so events are only sampled until one turns out to belong to a long exchange.
  */
 import { MESSAGE, SYNC, TIMER } from '../events/event-kind.ts';
-import { digest } from '../fingerprint/digest.ts';
+import { tryDigest } from '../fingerprint/digest.ts';
 import type { RuleFinding } from '../properties/findings.ts';
 import { isRuleOn, type DisabledRule } from '../properties/rules.ts';
 import type { NodeId, Typed } from '../values/ids.ts';
@@ -211,12 +211,12 @@ export class ExchangeWatch {
     const { inspector } = this.#world.nodes[to]!.nodeKind;
     if (inspector.isRoutine?.(message) === true) return 0;
     if (from !== to) routes.set(`${from} ${to} ${message.type}`, { from, to, type: message.type });
-    return digestIfPlain(inspector.contentOf?.(message) ?? message);
+    return tryDigest(inspector.contentOf?.(message) ?? message, Number.NaN);
   }
 
   #digestState({ events }: Exchange): number {
     const { nodes, queue } = this.#world;
-    return events < COMPARED_EVENTS ? digestIfPlain(nodes[queue.node]!.state) : 0;
+    return events < COMPARED_EVENTS ? tryDigest(nodes[queue.node]!.state, Number.NaN) : 0;
   }
 
   #countInFlight({ origin }: Exchange): number {
@@ -281,15 +281,6 @@ function findCycles(exchange: Exchange): Route[] {
     const inner = routes.filter(({ from, to }) => receivers.has(from) && senders.has(to));
     if (inner.length === routes.length) return routes;
     routes = inner;
-  }
-}
-
-/** Returns the value's digest, or NaN if it is not plain data, which only strict runs reject. */
-function digestIfPlain(value: unknown): number {
-  try {
-    return digest(value);
-  } catch {
-    return Number.NaN;
   }
 }
 

@@ -45,6 +45,15 @@ export function digest(value: unknown, name = 'value'): number {
   }
 }
 
+/** Returns the value's digest, or `fallback` if it isn't plain data. Strict runs report that problem. */
+export function tryDigest(value: unknown, fallback = 0): number {
+  try {
+    return digest(value);
+  } catch {
+    return fallback;
+  }
+}
+
 function mix(hash: number, word: number): number {
   let h = Math.imul(hash ^ word, 0x85ebca6b);
   h = (h << 15) | (h >>> 17);

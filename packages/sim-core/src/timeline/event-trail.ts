@@ -10,7 +10,7 @@ import { WorldSource } from '../run/build-world.ts';
 import { ImmerRunner } from '../engine/handlers/immer-runner.ts';
 import type { SimNode } from '../engine/node/sim-node.ts';
 import type { World } from '../engine/world.ts';
-import { digest } from '../fingerprint/digest.ts';
+import { digest, tryDigest } from '../fingerprint/digest.ts';
 import { execute } from '../run/run-seed.ts';
 import type { RunOptions } from '../run/run.ts';
 import type { Scenario } from '../run/scenario.ts';
@@ -207,15 +207,6 @@ class TrailBuilder {
   #streamsOf(node: SimNode | undefined): number {
     const nodes = node === undefined ? this.#world.nodes : [node];
     return digest(nodes.map(({ random, schedule }) => [random.save(), schedule.save()]));
-  }
-}
-
-/** Returns the value's digest, or 0 if it isn't plain data. That problem is reported elsewhere. */
-function tryDigest(value: unknown): number {
-  try {
-    return digest(value);
-  } catch {
-    return 0;
   }
 }
 

@@ -1,7 +1,7 @@
 /** Re-executes a run's events and checks that they match the first execution. */
 import { visit } from '../engine/handlers/state-parts.ts';
 import type { World } from '../engine/world.ts';
-import { digest } from '../fingerprint/digest.ts';
+import { tryDigest } from '../fingerprint/digest.ts';
 import type { ReportedViolation, Violation } from '../properties/observer.ts';
 import { execute, NO_EXCEPTION } from '../run/run-seed.ts';
 import type { Micros } from '../values/time.ts';
@@ -36,7 +36,7 @@ export class Repetition {
     this.#createWorld = createWorld;
     this.#first = first;
     this.#totalEvents = world.eventCount;
-    this.#lastStates = world.canCheckpoint ? world.nodes.map(({ state }) => digestOfState(state)) : [];
+    this.#lastStates = world.canCheckpoint ? world.nodes.map(({ state }) => tryDigest(state)) : [];
   }
 
   /** Executes the next event and verifies its hash. Returns false at the end of the run. */
@@ -58,7 +58,7 @@ export class Repetition {
     const hasThrown = this.#first.violation?.property === NO_EXCEPTION;
     const differing = nodes.find(
       ({ id, state }) =>
-        id in this.#lastStates && !(hasThrown && id === queue.node) && digestOfState(state) !== this.#lastStates[id],
+        id in this.#lastStates && !(hasThrown && id === queue.node) && tryDigest(state) !== this.#lastStates[id],
     );
     if (differing !== undefined) throw this.#explain(`the state of ${differing.name}`, world);
   }
@@ -93,7 +93,7 @@ function findSharedChange(world: World, maxEvents: number): string | undefined {
     while (found === undefined && world.eventCount < maxEvents && world.step(Infinity)) {
       const node = world.nodes[world.queue.node];
       if (node === undefined) continue;
-      const changed = shared[node.id]!.find(({ part, before }) => digestOfState(part) !== before);
+      const changed = shared[node.id]!.find(({ part, before }) => tryDigest(part) !== before);
       found = changed && `In event ${world.eventCount}, ${node.name} changes an object that is both ${changed.paths}`;
       shared[node.id] = listSharedParts(node.state);
     }
@@ -107,19 +107,9 @@ function listSharedParts(state: unknown): { part: object; before: number; paths:
   visit(
     state,
     () => true,
-    (part, path, first) =>
-      shared.push({ part, before: digestOfState(part), paths: `state.${first} and state.${path}` }),
+    (part, path, first) => shared.push({ part, before: tryDigest(part), paths: `state.${first} and state.${path}` }),
   );
   return shared;
-}
-
-/** Returns the state's digest, or 0 if it isn't plain data. That problem is reported elsewhere. */
-function digestOfState(state: unknown): number {
-  try {
-    return digest(state, 'state');
-  } catch {
-    return 0;
-  }
 }
 
 /** Returns a hash of all events so far. */

@@ -1,6 +1,6 @@
 /** File operations and their results. Simulated runs also use these types to record what each client did. */
-import type { Micros, NodeId } from '@barksim/authoring';
-import type { Payload } from '@barksim/authoring/protocols';
+import type { Micros, NodeId, OperationId } from '@barksim/authoring';
+import type { Host, Payload } from '@barksim/authoring/protocols';
 import type { Attributes } from '../metadata/attributes.ts';
 import type { Reports } from '../master/reports.ts';
 import type { ReportSubject } from '../messages.ts';
@@ -141,6 +141,15 @@ export type EndedOperation = FileOutcome & {
   /** The id that `start` returned. */
   readonly id: number;
 };
+
+/** Ends an operation in the history and removes it from `ids`, which maps the library's ids to the history's. */
+export function recordOutcome(ended: EndedOperation, ids: Map<number, OperationId>, history: Host['history']): void {
+  const id = ids.get(ended.id)!;
+  ids.delete(ended.id);
+  if (ended.outcome === 'ok') history.ok(id, ended.result);
+  else if (ended.outcome === 'failed') history.fail(id, ended.errno);
+  else history.unknown(id, ended.errno);
+}
 
 export function changesNamespace(operation: ClientOperation): operation is NamespaceRequest {
   return NAMESPACE_CHANGES.includes(operation.f);

@@ -3,6 +3,7 @@ import {
   BARKFS_MESSAGE_TYPES,
   FILE_CLIENT_TIMER_TYPES,
   makeFileClient,
+  recordOutcome,
   type BarkfsMessage,
   type BarkfsOptions,
   type EndedOperation,
@@ -120,11 +121,7 @@ const NEXT: WorkloadTimer = { type: 'next-operation' };
 function record(state: WorkloadState, ended: readonly EndedOperation[], host: WorkloadHost): void {
   const { workload } = state.options;
   for (const operation of ended) {
-    const id = state.recorded.get(operation.id)!;
-    state.recorded.delete(operation.id);
-    if (operation.outcome === 'ok') host.history.ok(id, operation.result);
-    else if (operation.outcome === 'failed') host.history.fail(id, operation.errno);
-    else host.history.unknown(id, operation.errno);
+    recordOutcome(operation, state.recorded, host.history);
     if (workload.kind === 'operator') onOperatorOutcome(workload, state.operator, operation, host);
     host.after(drawPause(workload, host), NEXT);
   }
