@@ -106,7 +106,7 @@ const SCENARIO: s.Entries<Omit<Options, keyof AddedOptions<unknown>>> = {
   localhost: s.recordOf(s.text, NODES_BY_PORT, PORT_KEY),
   disk: s.anything,
   startDate: START_DATE,
-  faults: s.either([FAULTS, KINDS], "'all', or a list such as ['crash']"),
+  faults: s.either([FAULTS, KINDS], "'common', 'all', a list such as ['crash'], [] for none, or { kinds, on, … }"),
   duration: DURATION,
   recoversWithin: DURATION,
   // A check is a function too, but not one that returns a list.
@@ -118,7 +118,7 @@ const SCENARIO: s.Entries<Omit<Options, keyof AddedOptions<unknown>>> = {
 const WITHOUT_EXTENSION = s.object(SCENARIO, {
   required: ['name', 'nodes'],
   hints: new Map([...CHECK_HINTS, ['clients', 'a group in `nodes`, such as nodes: { server, client: [2, client] }']]),
-  remark: '. Options for services, such as `test`, need a nodeProcess()',
+  remark: '. Options for services, such as `workload` and `test`, need a nodeProcess()',
 });
 
 const LIST = s.listOf(s.anything);

@@ -16,10 +16,12 @@ import type { CheckList } from './checks/check.ts';
 import type { RuleFacts } from './checks/end-rules.ts';
 import type { FaultExtension, FaultOptions, FaultPlan } from './faults.ts';
 import {
+  checkProgram,
   programsIn,
   type Cluster,
   type ClusterFor,
   type DriverNode,
+  type GroupProgram,
   type Groups,
   type PlacedProgram,
 } from './groups.ts';
@@ -96,7 +98,12 @@ export interface Driver extends DriverNode {
 /** Returns the extension that the groups' programs provide, if any. Throws ContractError if an option is unknown. */
 export function extend(groups: Groups, scenario: ExtendedScenario): ScenarioExtension | undefined {
   const program = findExtending(groups);
-  if (program === undefined) checkAddedOptions(scenario.options);
+  if (program === undefined) {
+    // An invalid node may be the reason that there is no extension, so report it first.
+    const names = Object.keys(groups);
+    for (const [index, each] of programsIn(groups).entries()) checkProgram(each as GroupProgram, names[index]!);
+    checkAddedOptions(scenario.options);
+  }
   return program?.extend(scenario, programsIn(groups));
 }
 

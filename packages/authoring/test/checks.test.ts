@@ -98,18 +98,19 @@ it("the first line of the description is the scenario's summary", () => {
 const kit = raftKit({ group: 'clock', view: (state) => state });
 
 it.each<[object, string]>([
-  [{ always: {} }, "unknown option 'always' of defineScenario(); expected it in `checks`, such as checks: [always("],
+  [{ always: {} }, "unknown option 'always' in defineScenario(); expected it in `checks`, such as checks: [always("],
   [{ properties: [] }, 'expected `checks`, such as checks: [linearizable()]'],
-  [{ startDate: null }, '`startDate` of defineScenario() is null; expected a date from 1970'],
-  [{ bugs: true }, '`bugs` of defineScenario() is true; expected programs by bug name'],
-  [{ bugs: [{ id: 'a' }] }, '`bugs[0].programs` of defineScenario() is missing; expected a function'],
+  [{ startDate: null }, '`startDate` in defineScenario() is null; expected a date from 1970'],
+  [{ bugs: true }, '`bugs` in defineScenario() is true; expected programs by bug name'],
+  [{ bugs: [{ id: 'a' }] }, '`bugs[0].programs` in defineScenario() is missing; expected a function'],
+  [{ nodes: { notes: './notes.ts' }, workload: {} }, "invalid group notes: expected nodeProcess('./file.js')"],
   [{ until: '6s' }, 'did you mean faults.until?'],
-  [{ clients: 2 }, "unknown option 'clients' of defineScenario(); expected a group in `nodes`"],
-  [{ accept: {} }, "unknown option 'accept' of defineScenario(); did you mean rules.accept?"],
+  [{ clients: 2 }, "unknown option 'clients' in defineScenario(); expected a group in `nodes`"],
+  [{ accept: {} }, "unknown option 'accept' in defineScenario(); did you mean rules.accept?"],
   [{ rules: { accept: { 'is small': '' } } }, 'expected a reason'],
   [{ rules: { disabled: [] } }, 'did you mean disable?'],
   [{ checks: { a: () => true } }, '`checks` is {"a":"[function]"}; expected a list'],
-  [{ checks: linearizable() }, '`checks` of defineScenario() is a function; expected a list'],
+  [{ checks: linearizable() }, '`checks` in defineScenario() is a function; expected a list'],
   [{ checks: [() => true] }, '`checks[0]` is a function: expected a call'],
   [
     { checks: [kit, undefined] },

@@ -297,7 +297,7 @@ it.each([
   ['more are available in scenarios with a nodeProcess()', { faults: ['slow-commits'] }],
   ["'crash' is in both `faults.kinds` and `faults.except`", { faults: { kinds: ['crash'], except: ['crash'] } }],
   [
-    '`faults.timeouts` of defineScenario() is "150ms"; expected a list, such as [\'150ms\']',
+    '`faults.timeouts` in defineScenario() is "150ms"; expected a list, such as [\'150ms\']',
     { faults: { timeouts: '150ms' } },
   ],
   ['faults[0].at is "1s"', { faults: [{ ...crash, at: '1s' }] }],
@@ -305,7 +305,10 @@ it.each([
   ["the check 'ready' returned undefined", { checks: [eventually('ready', ({ idle: { state } }) => state.isReady)] }],
   ['end it with `return true`', { checks: [at('1s', 'asserts', (() => {}) as never)] }],
   ["the check 'ready' returned a promise", { checks: [eventually('ready', (async () => false) as never)] }],
-  ["`faults` of defineScenario() is null; expected 'all', or a list such as ['crash']", { faults: null }],
+  [
+    "`faults` in defineScenario() is null; expected 'common', 'all', a list such as ['crash'], [] for none",
+    { faults: null },
+  ],
   ['group idle has undefined nodes', { nodes: { idle: [undefined, idle] } }],
   ['`faults.on` have no nodes', { nodes: () => ({ idle, none: [0, idle] }), faults: { on: ['none'] } }],
   ['invalid argument to observer()', { checks: [observer({} as never)] }],
@@ -327,18 +330,18 @@ it.each([
   ],
   ['threw TypeError', { faults: { draw: (streams: any) => streams.int(1, 2) } }],
   [
-    "unknown option 'clock.drift' of group idle; did you mean driftPpm?",
+    "unknown option 'clock.drift' in group idle; did you mean driftPpm?",
     { nodes: { idle: group(idle, { clock: { drift: 5 } as never }) } },
   ],
   ["two bugs have the id 'a'", { bugs: [0, 1].map(() => ({ id: 'a', programs: () => ({ idle }) })) }],
   ['group idle has `options`', { nodes: { idle: group(idle, { options: 1 as never }) } }],
   [
-    '`faults.roles.leader` of defineScenario() is "idle"; expected a function',
+    '`faults.roles.leader` in defineScenario() is "idle"; expected a function',
     { faults: { roles: { leader: 'idle' } } },
   ],
-  ['`ppm` of liveness() is 0.5', { checks: [liveness({ within: '1s', ppm: 0.5 })] }],
-  ["liveness()'s `within` option", { checks: [liveness({} as never)] }],
-  ["unknown option 'network.loss' of defineScenario(); did you mean lossPpm?", { network: () => ({ loss: 1 }) }],
+  ['`ppm` in liveness() is 0.5', { checks: [liveness({ within: '1s', ppm: 0.5 })] }],
+  ['`within` in liveness() is missing', { checks: [liveness({} as never)] }],
+  ["unknown option 'network.loss' in defineScenario(); did you mean lossPpm?", { network: () => ({ loss: 1 }) }],
   ['`faults.until` is 20', { duration: '10s', faults: { until: '20s' } }],
 ])('an invalid option is rejected: %s', (text, options) => {
   expect(() =>

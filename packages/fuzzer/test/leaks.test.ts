@@ -22,7 +22,7 @@ function strictRun(leak: string, handlers: 'direct' | 'immer' = 'direct'): strin
   }
 }
 
-const TICK = String.raw`in n1's onTimer, handling 'Tick', event \d+ at 0\.\d+s`;
+const TICK = String.raw`in n1's timer handler for 'Tick', event \d+ at 0\.\d+s`;
 const HANDED = "handed it to its host in event 1, in 'Value'";
 
 /** Forbidden calls, and the replacement that the error suggests. */
@@ -59,7 +59,7 @@ const CALLS: Record<string, [call: string, instead: string]> = {
 /** Other node contract violations, and the error that each one produces. */
 const CONTRACT_ERRORS: Record<string, RegExp> = {
   'async handler':
-    /^ContractError: a handler of n1 \(leaky\) returned \[object Promise\]: expected nothing.*on 'Tick', event 1/,
+    /^ContractError: a handler of n1 \(leaky\) returned \[object Promise\]: expected nothing.*for 'Tick', event 1/,
   'async helper that nobody waits for': new RegExp(
     `^ContractError: a handler created a promise: handlers must be synchronous.*${TICK}.*leaky-catalog`,
   ),

@@ -27,7 +27,9 @@ export function absolutePathOf(file: string | URL, base: string): string {
 export function findFile(what: string, file: string | URL, base: string): string {
   const absolute = absolutePathOf(file, base);
   if (withoutGuards(() => fs.existsSync(absolute))) return absolute;
-  throw new ContractError(`unknown ${what} ${String(file)}: expected a path relative to ${base}`);
+  throw new ContractError(
+    `unknown ${what} ${String(file)}: ${absolute} doesn't exist. Check the path, or build it first`,
+  );
 }
 
 /** Resolves a package, or a file inside one, from the file `importer`. */

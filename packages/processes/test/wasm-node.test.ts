@@ -232,7 +232,7 @@ describe('wasmNode rejects', () => {
 
   it('missing and unknown options', () => {
     expect(() => wasmNode(fileOf(COMPLETE), undefined as never)).toThrow(
-      '`messageTypes` of wasmNode() is missing; expected the types that the module sends or receives',
+      '`messageTypes` in wasmNode() is missing; expected the types that the module sends or receives',
     );
     expect(() => wasmNode(fileOf(COMPLETE), { messages: [] } as never)).toThrow("'messages'");
   });

@@ -44,10 +44,10 @@ describe('the config', () => {
   });
 
   it.each([
-    [{ scenario: 'a' }, "unknown option 'scenario' of barksim.config.ts; did you mean scenarios?"],
-    [{ seeds: 5 }, "unknown option 'seeds' of barksim.config.ts; expected one of scenarios, failures"],
-    [{ scenarios: [1] }, '`scenarios[0]` of barksim.config.ts is 1; expected a glob pattern'],
-    [{ failures: '' }, '`failures` of barksim.config.ts is ""; expected a directory such as \'sim/failures\''],
+    [{ scenario: 'a' }, "unknown option 'scenario' in barksim.config.ts; did you mean scenarios?"],
+    [{ seeds: 5 }, "unknown option 'seeds' in barksim.config.ts; expected one of scenarios, failures"],
+    [{ scenarios: [1] }, '`scenarios[0]` in barksim.config.ts is 1; expected a glob pattern'],
+    [{ failures: '' }, '`failures` in barksim.config.ts is ""; expected a directory such as \'sim/failures\''],
     [null, 'expected `export default'],
     [[], 'expected `export default'],
     [undefined, 'invalid barksim.config.ts: expected `export default defineConfig({ … })`'],

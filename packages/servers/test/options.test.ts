@@ -21,14 +21,14 @@ describe('postgresServer', () => {
     [{ version: 14 }, 'invalid version 14 of PostgreSQL: expected one of 15, 16, 17, 18'],
     [
       { sql: 'create table item (name text);' },
-      '`sql` of postgresServer() is "create table item (name text);"; expected paths',
+      '`sql` in postgresServer() is "create table item (name text);"; expected paths',
     ],
     [{ sql: 'missing.sql' }, /SQL file.*missing\.sql/],
     [
       { migrate: 'prisma migrate deploy' },
-      '`migrate` of postgresServer() is "prisma migrate deploy"; expected a command',
+      '`migrate` in postgresServer() is "prisma migrate deploy"; expected a command',
     ],
-    [{ always: { paid: () => true } }, '`always.paid` of postgresServer() is a function; expected a SQL query'],
+    [{ always: { paid: () => true } }, '`always.paid` in postgresServer() is a function; expected a SQL query'],
     [{ settings: { Listen_Addresses: '*' } }, 'the setting listen_addresses cannot be changed'],
     [{ settings: { 'data-directory': '/var/lib/postgresql' } }, 'the setting data_directory cannot be changed'],
   ])('refuses the options %j', (options, message) => {
@@ -48,13 +48,13 @@ describe('etcdServer', () => {
 
 describe('linuxServer', () => {
   it.each<[object, string]>([
-    [{ port: undefined }, '`port` of linuxServer() is missing; expected a port, an integer from 1 to 65535'],
+    [{ port: undefined }, '`port` in linuxServer() is missing; expected a port, an integer from 1 to 65535'],
     [{ command: ['memcached', '-v'] }, 'Put its arguments in `args`'],
     [{ agree: { leader: /term (\d+)/ } }, 'expected a regular expression with a group named key'],
     [{ args: '-v' }, 'expected a list of strings'],
     [
       { files: { '../outside': '' } },
-      '`files` of linuxServer() has the key "../outside"; expected a relative path inside /data',
+      '`files` in linuxServer() has the key "../outside"; expected a relative path inside /data',
     ],
   ])('refuses the options %o', (options, message) => {
     expect(() => linuxServer({ command: 'memcached', port: 1, ...options })).toThrow(message);
@@ -88,61 +88,61 @@ const program = { command: 'sh', port: 80 };
 
 it.each<[keyof typeof DEFINITIONS, object, string]>([
   ['postgresServer', { migrate: { run: 'migrate' } }, 'did you mean command?'],
-  ['postgresServer', { user: '' }, '`user` of postgresServer() is ""; expected a name'],
-  ['postgresServer', { binary: 1 }, '`binary` of postgresServer() is 1; expected a path'],
-  ['postgresServer', { settings: null }, '`settings` of postgresServer() is null; expected values by name'],
+  ['postgresServer', { user: '' }, '`user` in postgresServer() is ""; expected a name'],
+  ['postgresServer', { binary: 1 }, '`binary` in postgresServer() is 1; expected a path'],
+  ['postgresServer', { settings: null }, '`settings` in postgresServer() is null; expected values by name'],
   ['postgresServer', { settings: { tcp_keepalives_idle: '1s' } }, 'expected a number of seconds'],
   [
     'postgresServer',
     { migrate: { ...migrate, inputs: [] } },
-    '`migrate.inputs` of postgresServer() is []; expected at least one path',
+    '`migrate.inputs` in postgresServer() is []; expected at least one path',
   ],
   [
     'postgresServer',
     { migrate: { ...migrate, stopAfter: '' } },
-    '`migrate.stopAfter` of postgresServer() is ""; expected a string that the command prints',
+    '`migrate.stopAfter` in postgresServer() is ""; expected a string that the command prints',
   ],
   [
     'postgresServer',
     { migrate: { ...migrate, env: { PORT: 1 } } },
-    '`migrate.env.PORT` of postgresServer() is 1; expected a string',
+    '`migrate.env.PORT` in postgresServer() is 1; expected a string',
   ],
   [
     'postgresServer',
     { migrate: { ...migrate, cwd: '' } },
-    '`migrate.cwd` of postgresServer() is ""; expected a directory, such as \'apps/web\'',
+    '`migrate.cwd` in postgresServer() is ""; expected a directory, such as \'apps/web\'',
   ],
   ['postgresServer', { migrate: { ...migrate, cwd: 'missing' } }, 'migration directory'],
   ['postgresServer', { migrate: { ...migrate, sql: 'missing' } }, 'SQL file'],
   [
     'mongoServer',
     { migrate: { ...migrate, sql: 'src' } },
-    "unknown option 'migrate.sql' of mongoServer(); expected one of command, inputs",
+    "unknown option 'migrate.sql' in mongoServer(); expected one of command, inputs",
   ],
-  ['mongoServer', { always: { paid: 1 } }, '`always.paid` of mongoServer() is 1; expected a query, as a string'],
+  ['mongoServer', { always: { paid: 1 } }, '`always.paid` in mongoServer() is 1; expected a query, as a string'],
   ['mysqlServer', { settings: { port: 1 } }, 'the setting port cannot be changed'],
   ['natsServer', { settings: { cluster: {} } }, 'the setting cluster cannot be changed'],
   [
     'redisServer',
     { settings: { save: [] } },
-    '`settings.save` of redisServer() is []; expected a string, number or boolean',
+    '`settings.save` in redisServer() is []; expected a string, number or boolean',
   ],
   [
     'redisServer',
     { persistence: 'often' },
-    '`persistence` of redisServer() is "often"; expected one of always, everysec, never',
+    '`persistence` in redisServer() is "often"; expected one of always, everysec, never',
   ],
   ['smtpServer', { port: 8025 }, 'use another port'],
-  ['linuxClient', {}, '`command` of linuxClient() is missing; expected a program'],
+  ['linuxClient', {}, '`command` in linuxClient() is missing; expected a program'],
   ['linuxServer', { ...program, port: 0 }, 'expected a port'],
   ['linuxServer', { ...program, port: 65_536 }, 'expected a port'],
-  ['linuxServer', { ...program, env: { PORT: 1 } }, '`env.PORT` of linuxServer() is 1; expected a string'],
+  ['linuxServer', { ...program, env: { PORT: 1 } }, '`env.PORT` in linuxServer() is 1; expected a string'],
   ['linuxServer', { ...program, command: './missing' }, 'unknown program'],
   ['cachedBuild', {}, 'invalid cachedBuild() step'],
-  ['cachedBuild', { sql: { 'a.db': 1 } }, '`sql.a.db` of cachedBuild() is 1; expected a path'],
+  ['cachedBuild', { sql: { 'a.db': 1 } }, '`sql.a.db` in cachedBuild() is 1; expected a path'],
   ['cachedBuild', { sql: { 'a.db': 'src' }, env: {} }, '`env` and `inputs` require a `command`'],
-  ['cachedBuild', { command: 'make', env: { A: 1 } }, '`env.A` of cachedBuild() is 1; expected a string'],
-  ['cachedBuild', { command: 'make', inputs: [] }, '`inputs` of cachedBuild() is []; expected at least one path'],
+  ['cachedBuild', { command: 'make', env: { A: 1 } }, '`env.A` in cachedBuild() is 1; expected a string'],
+  ['cachedBuild', { command: 'make', inputs: [] }, '`inputs` in cachedBuild() is []; expected at least one path'],
   ['cachedBuild', { command: 'make', inputs: ['missing'] }, 'build input'],
 ])('%s refuses %j', (name, options, message) => {
   expect(() => DEFINITIONS[name](options as never)).toThrow(message);

@@ -28,7 +28,7 @@ it("resolves program files from the scenario's package, regardless of the workin
   write('src/server.js', '');
   expect(() => scenario(nodeProcess, './src/server.js')).not.toThrow();
   expect(() => scenario(nodeProcess, './src/sever.js')).toThrow(
-    `unknown program file ./src/sever.js: expected a path relative to ${project}`,
+    `unknown program file ./src/sever.js: ${project}/src/sever.js doesn't exist`,
   );
 });
 
@@ -88,20 +88,20 @@ it("explains when the build doesn't create the gitignored program", () => {
 it.each([
   [
     { nodeOptions: '--require a' },
-    '`nodeOptions` of nodeProcess() is "--require a"; expected a list with one string per argument',
+    '`nodeOptions` in nodeProcess() is "--require a"; expected a list with one string per argument',
   ],
   [{ nodeOptions: ['--require a'] }, 'one string per argument'],
-  [{ env: ['TOKEN=opensesame'] }, '`env` of nodeProcess() is ["TOKEN=**********"]; expected'],
-  [{ env: 'STRIPE_KEY=opensesame12' }, '`env` of nodeProcess() is "STRIPE_KEY=************"; expected'],
-  [{ env: [{ STRIPE_KEY: 'opensesame12' }] }, '`env` of nodeProcess() is [{"STRIPE_KEY":"************"}]; expected'],
+  [{ env: ['TOKEN=opensesame'] }, '`env` in nodeProcess() is ["TOKEN=**********"]; expected'],
+  [{ env: 'STRIPE_KEY=opensesame12' }, '`env` in nodeProcess() is "STRIPE_KEY=************"; expected'],
+  [{ env: [{ STRIPE_KEY: 'opensesame12' }] }, '`env` in nodeProcess() is [{"STRIPE_KEY":"************"}]; expected'],
   [
     { env: [`DB=postgres://app:${'x'.repeat(30)}@db`] },
-    '`env` of nodeProcess() is ["DB=postgres://app:*****************...; expected',
+    '`env` in nodeProcess() is ["DB=postgres://app:*****************...; expected',
   ],
-  [{ args: [['--password', 'opensesame']] }, '`args[0]` of nodeProcess() is ["--password","**********"]; expected'],
-  [{ addons: { a: true } }, '`addons.a` of nodeProcess() is true; expected one of run, hide'],
-  [{ substitutes: { pg: {} } }, '`substitutes.pg` of nodeProcess() is {}; expected a path or a URL'],
-  [{ maxDescriptors: '64' }, '`maxDescriptors` of nodeProcess() is "64"; expected an integer >= 21'],
+  [{ args: [['--password', 'opensesame']] }, '`args[0]` in nodeProcess() is ["--password","**********"]; expected'],
+  [{ addons: { a: true } }, '`addons.a` in nodeProcess() is true; expected one of run, hide'],
+  [{ substitutes: { pg: {} } }, '`substitutes.pg` in nodeProcess() is {}; expected a path or a URL'],
+  [{ maxDescriptors: '64' }, '`maxDescriptors` in nodeProcess() is "64"; expected an integer >= 21'],
   [{ visibleFiles: ['.evn'] }, 'unknown visible file .evn'],
 ])('rejects the option %j', (options, message) => {
   expect(() => nodeProcess('src/index.ts', options as object)).toThrow(message);

@@ -3,10 +3,20 @@ import { unknownName, UsageError } from '@barksim/project';
 import { didYouMean } from '@barksim/sim-core';
 import { nameOfCommand, type ListedCommand } from './command.ts';
 
+/** Advice for options that belong to another command. The option with the closest spelling means something else. */
+const OPTION_HINTS: Readonly<Record<string, string>> = {
+  'run --seeds': '; to run several seeds, use `barksim fuzz --seeds`',
+  'fuzz --seed': '; use --seeds for a count or a range, or `barksim run --seed` for one seed',
+  'explore --time': '; to limit the search, use --states',
+};
+
 /** Turns a yargs `message` into a UsageError. `args` are the arguments that the user typed. */
 export function explainUsage(message: string, args: readonly string[], commands: readonly ListedCommand[]): UsageError {
   const names = commands.map(nameOfCommand);
   const typed = args.find((word) => !word.startsWith('-'));
+  if (typed === 'help') return new UsageError('for help, run `barksim --help` or `barksim <command> --help`');
+  if (typed === undefined && args.length > 0)
+    return new UsageError(`unexpected ${args[0]}: expected a command, --help or --version`);
   if (typed === undefined)
     return new UsageError(`missing command: expected one of ${names.join(', ')}; see \`barksim --help\``);
   const command = commands.find((candidate) => nameOfCommand(candidate) === typed);
@@ -21,7 +31,9 @@ function explainArguments(message: string, args: readonly string[], command: Lis
   if (unknown !== undefined) {
     const option = args.find((word) => /^-+/.test(word) && word.replace(/^-+/, '').split('=')[0] === unknown);
     if (option === undefined) return `unexpected argument ${JSON.stringify(unknown)}; ${usage} [options]`;
-    const near = didYouMean(unknown, Object.keys(command.options ?? {})).replaceAll(/(mean | or )/g, '$1--');
+    const near =
+      OPTION_HINTS[`${nameOfCommand(command)} --${unknown}`] ??
+      didYouMean(unknown, Object.keys(command.options ?? {})).replaceAll(/(mean | or )/g, '$1--');
     return `unknown option ${option.split('=')[0]} for ${nameOfCommand(command)}${near || `; ${help}`}`;
   }
   if (message.startsWith('Not enough non-option arguments'))

@@ -177,9 +177,10 @@ async function withNamed(
       named,
       terminal: { ...terminal, namedScenario: { option: '--programs', words: wordsOfPrograms(named) } },
     };
+  refuseOptions(args, ['duration'], "is only for program files: set the scenario's `duration`, or run it with --until");
   refuseOptions(
     args,
-    ['maelstrom', 'nodes', 'env', 'stub', 'faults', 'duration', 'disable'],
+    ['maelstrom', 'nodes', 'env', 'stub', 'faults', 'disable'],
     'is only for program files: configure this in the scenario instead',
   );
   if (named === undefined) return context;

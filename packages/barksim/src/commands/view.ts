@@ -83,7 +83,7 @@ export const viewCommand = defineCommand({
     if (format === 'html') refuseOptions(args, ['all'], 'cannot be used with HTML output: add --format');
     else if (args.out === undefined)
       refuseOptions(args, ['open', 'json'], `needs a file: add --out to --format ${format}`);
-    if (format === 'html' && /\.(svg|mmd|jsonl?)$/.test(args.out ?? ''))
+    if (format === 'html' && args.out !== undefined && !/\.html?$/i.test(args.out))
       throw new UsageError(`--out ${args.out} would contain an HTML page: use a .html name, or add --format`);
     const isFile = words.length === 1 && isFailureFile(words[0]!);
     const target = await (isFile ? openFile(context, words[0]!, args) : openSeed(context, words, args));

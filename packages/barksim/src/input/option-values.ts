@@ -1,7 +1,7 @@
 /** Parses and validates options and environment variables. The parsers work as yargs `coerce` functions. */
 import type { SeedSequence, Shard } from '@barksim/fuzzer';
 import { UsageError } from '@barksim/project';
-import { parseMicros, type Micros } from '@barksim/sim-core';
+import { NO_FAULTS, parseMicros, type Micros } from '@barksim/sim-core';
 
 /** Thrown by parsers, with a message that describes the valid values. */
 class InvalidValue extends Error {}
@@ -37,11 +37,16 @@ export function asMillis(typed: string): number {
   return asMicros(typed) / 1_000;
 }
 
+/** Parses a path to write to. */
 export function asPath(typed: string): string {
+  if (/\.[cm]?[jt]sx?$/.test(typed)) expected('a path to write to, not a source file');
   return typed || expected('a path');
 }
 
+/** Rejects strings that look as if they had a special meaning, but would run as one ordinary seed. */
 export function asSeed(typed: string): string {
+  if (/^\d+\.\.\d+$/.test(typed)) expected(`one seed; for a range, use \`barksim fuzz --seeds ${typed}\``);
+  if (typed !== NO_FAULTS && /^no[-_ ]?faults?$/i.test(typed)) expected(`${NO_FAULTS}, which turns off random faults`);
   return typed || expected('any string or number');
 }
 

@@ -74,7 +74,7 @@ function verdictOf({ saved, replay, other }: ReplayReport): string {
   const { outcome, report, isSameRun } = replay;
   const [found] = report.violations;
   if (other !== undefined)
-    return `Reproduced: the saved run no longer fails, but a similar one with seed ${other.failure.seed} does.`;
+    return `Reproduced: the saved run now passes, but a variation of it (seed ${other.failure.seed}) still fails.`;
   switch (outcome) {
     case 'reproduced': {
       const position = `at event ${grouped(found!.eventIndex)} instead of ${grouped(eventIndex)}`;

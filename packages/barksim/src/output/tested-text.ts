@@ -245,5 +245,5 @@ export function describeMissingTrials(result: CampaignResult): string {
 export function describeFirstRun({ failures, faults, coverage }: CampaignResult): string {
   const isHealthy = Object.keys(faults).length === 0 && coverage['network/lost'] === undefined;
   const conditions = isHealthy ? 'even without faults' : 'even with only the faults common to all runs';
-  return `${failures.length > 0 ? 'fails' : 'tests too little'} ${conditions}`;
+  return `${failures.length > 0 ? 'fails' : 'not fully tested,'} ${conditions}`;
 }

@@ -45,7 +45,7 @@ function readProcesses(words: readonly string[], env: Readonly<Record<string, st
     if (file === undefined)
       throw new UsageError(`invalid process ${JSON.stringify(word)}: expected NAMES=FILE, such as n1,n2=src/server.ts`);
     if (!fs.existsSync(file) || fs.statSync(file).isDirectory())
-      throw new UsageError(`unknown program file ${file}: expected a path relative to ${process.cwd()}`);
+      throw new UsageError(`unknown program file ${file}: no such file in ${process.cwd()}`);
     for (const name of (typedNames ?? path.parse(file).name).split(',')) {
       if (!/^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/i.test(name))
         throw new UsageError(`invalid name ${JSON.stringify(name)} in ${word}: expected a host name such as n1`);

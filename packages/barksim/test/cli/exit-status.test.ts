@@ -107,7 +107,7 @@ describe('exit status 2', () => {
   type Mistake = [handler: string, options: string, message: RegExp];
 
   it.each<Mistake>([
-    ['return { ...state }', '', /returned a new state, .* in place .* on 'tick', event 1 at [\d.]+s\)/],
+    ['return { ...state }', '', /returned a new state, .* in place .* for 'tick', event 1 at [\d.]+s\)/],
     ['return (async () => typo)()', '', /a handler returned a promise/],
     ['state.counter = new (class Counter {})()', '', /state\.counter is a Counter: expected plain data/],
     ['Date.now()', '', /Date\.now was called during a run/],
@@ -115,7 +115,7 @@ describe('exit status 2', () => {
     ['node.send(0, undefined)', '', /the message is undefined: expected an object/],
     ["node.send(0, { type: 'pign' })", '', /unknown message type 'pign', .*; there is a handler for 'ping'/],
     ['', "recoversWithin: 'soon'", /`recoversWithin` .*is "soon"; expected a duration/],
-    ['', "checks: [progress({ timeout: '5s' })]", /mjs: unknown option 'timeout' of progress\(\); expected within/],
+    ['', "checks: [progress({ timeout: '5s' })]", /mjs: unknown option 'timeout' in progress\(\); expected within/],
     ['', 'invariants: []', /unknown option 'invariants'/],
     ...[
       'observer(() => ({ afterEvent: () => typo, save() {}, load() {} }))',

@@ -49,5 +49,5 @@ it('a trap is found by workers, shrunk, replayed, debugged and viewed', async ()
 it('an infinite loop is reported with its node', async () => {
   await writeProject('(loop (br 0))');
   const { error } = parsed(await barksim(['fuzz', 'ticks.sim.ts', '--workers', '1', '--seed-time', '1s', '--json']));
-  expect(error.message).toMatch(/infinite loop.* in n\d's onTimer/);
+  expect(error.message).toMatch(/infinite loop.* in n\d's timer handler/);
 });

@@ -28,7 +28,7 @@ it.each([
   ['stopped at seed 3, after 20 seeds', 4, { broken: { ...BROKEN, isTimedOut: true } }, ['failure time limit']],
   ['20 seeds, inconclusive', 4, { undecided: UNDECIDED }, ['failure inconclusive']],
   ['20 seeds, inconclusive', 4, { gaps: [gapOf('runs')] }, ['failure runs']],
-  ['tests too little even without faults', 4, { endedBy: 'first-run', gaps: [gapOf('runs')] }, ['failure runs']],
+  ['not fully tested, even without faults', 4, { endedBy: 'first-run', gaps: [gapOf('runs')] }, ['failure runs']],
   ['incomplete after 20 seeds. Missing: pay', 4, { gaps: [gapOf('runs', { pending: 'pay' })] }, ['failure runs']],
   ['no seeds ran (interrupted)', 130, { endedBy: 'interrupted', seedsRun: 0 }, ['error interrupted']],
 ])('the verdict "%s" has status %i, and a matching JUnit report', (verdict, status, result, findings) => {
@@ -141,7 +141,7 @@ it('says how to reproduce whatever kept the campaign from passing', () => {
 
     Reproduce: barksim run shop --seed no-faults
 
-    shop: tests too little even without faults
+    shop: not fully tested, even without faults
       5,000 events, 60.0s of virtual time
       in 2.0s with 2 workers
 

@@ -55,7 +55,7 @@ it.each([
 it('a failure still counts as reproduced if only a similar run hits it', () => {
   const report = { ...reportWith({ outcome: 'gone' }), other: { failure: saved, file: 'b.json' } };
   expect(describeReplay(terminal, report)).toMatch(
-    /replay b\.json\n\nReproduced: .* a similar one with seed 7 does\.$/,
+    /replay b\.json\n\nReproduced: .* a variation of it \(seed 7\) still fails\.$/,
   );
   expect(replayAsJson(report, 0)).toMatchObject({ outcome: 'reproduced', otherSeed: { seed: '7', file: 'b.json' } });
 });

@@ -53,8 +53,8 @@ it.each([
 
 it.each([
   ['fails even without faults', { failures: [failedSeed('no-faults')] }],
-  ['tests too little even with only the faults common to all runs', { faults: { crash: {} } }],
-  ['tests too little even with only the faults common to all runs', { coverage: { 'network/lost': 1 } }],
+  ['not fully tested, even with only the faults common to all runs', { faults: { crash: {} } }],
+  ['not fully tested, even with only the faults common to all runs', { coverage: { 'network/lost': 1 } }],
 ])('a first run %s', (text, changes) => expect(describeFirstRun(resultWith(changes))).toBe(text));
 
 it('a passing report lists all its caveats', () => {

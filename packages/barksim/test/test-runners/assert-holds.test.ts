@@ -167,12 +167,12 @@ dice ran 20 seeds, but none reached these mustCover entries:
   });
 
   it.each([
-    [{ seed: 5 }, "unknown option 'seed' of the test; did you mean seeds or seedLimitMillis?"],
+    [{ seed: 5 }, "unknown option 'seed' in the test; did you mean seeds or seedLimitMillis?"],
     [
       { mustCover: 'dice/six' },
-      '`mustCover` of the test is "dice/six"; expected a list of names, such as [\'fault/crash\']',
+      '`mustCover` in the test is "dice/six"; expected a list of names, such as [\'fault/crash\']',
     ],
-    [{ violates: true }, '`violates` of the test is true; expected the name of a property'],
+    [{ violates: true }, '`violates` in the test is true; expected the name of a property'],
     [{ violates: 'dice/fair', mustCover: ['dice/six'] }, 'before `mustCover` is checked: write two tests'],
   ])('refuses the options %j', async (options, message) => {
     expect((await errorOf(dice(), options as SimulationOptions)).message).toContain(message);
@@ -183,7 +183,7 @@ dice ran 20 seeds, but none reached these mustCover entries:
       'SimulationError: the scenario is undefined; expected a scenario, such as the result of defineScenario()',
     );
     expect((await errorOf(dice(), { seeds: 0 })).stack).toBe(
-      'SimulationError: `seeds` of the test is 0; expected an integer >= 1',
+      'SimulationError: `seeds` in the test is 0; expected an integer >= 1',
     );
     expect((await errorOf(dice(), { bug: 'laoded' })).stack).toBe(
       'SimulationError: unknown bug "laoded" for dice; did you mean loaded?',

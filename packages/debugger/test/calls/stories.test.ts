@@ -118,6 +118,12 @@ describe("a service's story", () => {
     ]);
   });
 
+  it('does not round a short delay down to zero', () => {
+    const arrival = { ...at(30), atMicros: at(10).atMicros + 670 };
+    const calls = [call(10, 'PUT /job7', { ...failed(20, 'timeout'), arrival })];
+    expect(storyOf({ calls, violation: { seen: 'job7 exists' } }).join()).toContain('0.67ms after it was sent');
+  });
+
   it('shows a request that arrives after its timeout', () => {
     const calls = [
       call(10, 'PUT /job7', { ...failed(20, 'timeout'), arrival: at(30) }),

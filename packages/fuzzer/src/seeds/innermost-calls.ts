@@ -18,7 +18,7 @@ interface DebuggerMessage {
 interface ThreadReply {
   /** The original source location of each call, for files that the thread compiled itself. */
   readonly originals?: readonly (string | null)[];
-  /** The running handler, if any, such as `in n2's onTimer, handling 'tick', event 14 at 0.000212s`. */
+  /** The running handler, if any, such as `in n2's timer handler for 'tick', event 14 at 0.000212s`. */
   readonly handler?: string | undefined;
 }
 

@@ -136,10 +136,10 @@ describe('a faulty machine', () => {
 
 describe('bad input', () => {
   it.each([
-    [{ initial: 0 }, '`initial` of raftServers() is 0; expected an object'],
+    [{ initial: 0 }, '`initial` in raftServers() is 0; expected an object'],
     [{ initial: { at: new Date(0) } }, 'initial.at is a Date'],
-    [{ apply: () => {} }, '`apply` of raftServers() is a function; expected a function for each operation'],
-    [{ reads: {} }, "unknown option 'reads' of raftServers(); did you mean read?"],
+    [{ apply: () => {} }, '`apply` in raftServers() is a function; expected a function for each operation'],
+    [{ reads: {} }, "unknown option 'reads' in raftServers(); did you mean read?"],
     [{ read: STORE.apply }, "'put' is in both"],
   ])('%o is rejected', (changes, message) => {
     expect(() => raftServers({ ...STORE, ...changes } as never)).toThrow(message);

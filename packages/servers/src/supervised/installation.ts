@@ -129,7 +129,10 @@ export function findAccessProblem(binary: string, reinstall?: string): string | 
     spawnSync('/bin/sh', ['-c', 'test -x "$0"', binary], { ...user, cwd: '/', env: {} }).status === 0;
   if (canRun(SERVER_USER)) return undefined;
   if (!canRun({}))
-    return `${binary} is not executable. Run \`chmod a+x\` on it, and check that its file system isn't mounted noexec`;
+    return (
+      `${binary} is not executable. If it is source code, compile it and use the result. ` +
+      `Otherwise, run \`chmod a+x\` on it, and check that its file system isn't mounted noexec`
+    );
   const install = reinstall === undefined ? '' : `: ${reinstall}`;
   return (
     `the user nobody cannot run ${binary}, and servers run as that user when barksim runs as root. ` +

@@ -72,7 +72,7 @@ it.for([
   [{ command: 'echo no compiler; exit 3' }, /failed with exit status 3.*\| no compiler/s],
   [{ sql: { '../notes.db': 'package.json' } }, /expected a path inside the project/],
   [{ sql: { 'notes.db': 'package.json' } }, /package.json failed: unrecognized token/],
-  [{ inputs: [] }, /`inputs` of cachedBuild\(\) is \[\]; expected at least one path/],
+  [{ inputs: [] }, /`inputs` in cachedBuild\(\) is \[\]; expected at least one path/],
   [{ command: 'true' }, /unknown program file main.js/],
 ] as const)('explains why the step %j fails', async ([step, message]) => {
   writeBuild('main.js', step);

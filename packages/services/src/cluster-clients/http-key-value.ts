@@ -5,6 +5,7 @@ import { DURATION, toMicros, type Cluster } from '@barksim/authoring/internal';
 import { register } from '@barksim/checkers';
 import { checkArguments, checkName, ContractError, rememberCaller } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
+import { TEST_NODE } from '../workload/planned-steps.ts';
 import type { TestContext, TestFunctions } from '../workload/test-options.ts';
 import { CLIENT_HOST, ClusterClient, type ClientContext, type ClientHost } from './cluster-client.ts';
 import { KeyValueClient } from './key-value-client.ts';
@@ -112,7 +113,8 @@ export function checksOf(functions: TestFunctions): Check[] {
 /** Throws ContractError if the `httpKeyValue` requests are addressed to a node group that isn't in the scenario. */
 export function bindGroup(functions: TestFunctions, { roster }: Cluster): void {
   const group = findStore(functions)?.group;
-  if (group !== undefined) checkName(group, Object.keys(roster.groups), `group '${group}' in \`write\``);
+  const servers = Object.keys(roster.groups).filter((name) => name !== TEST_NODE);
+  if (group !== undefined) checkName(group, servers, `group '${group}' in \`write\``);
 }
 
 function listFunctions({ setup, workload = {}, finalCheck }: TestFunctions): object[] {

@@ -71,7 +71,7 @@ function describeUntested(step: string, activity: StepActivity, { inconclusive }
   if (outcomes['unknown'] !== undefined && inconclusive.length > 0)
     return (
       `The step '${step}' fails without any fault (${describeOutcomes(errors)}). ` +
-      "If that's expected, catch the error in the step."
+      'Check its host and port. If the error is expected, catch it in the step.'
     );
   if (outcomes['ok'] === undefined) return `The step '${step}' never succeeds (${describeOutcomes(outcomes)}).`;
   if (effects?.sends === 0) return `The step '${step}' does nothing: it never sends a request or makes a call.`;

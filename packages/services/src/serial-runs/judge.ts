@@ -91,7 +91,8 @@ function judgeRace(
     ];
     return violationOf(name, lines, closest.difference, noise);
   }
-  const seen = `This happens if ${expected.how} (${statuses}). The data is correct.`;
+  const data = noise.ignore.length === 0 ? 'The data' : "The data that isn't ignored";
+  const seen = `This happens if ${expected.how} (${statuses}). ${data} is correct.`;
   if (hasError(outcome) && !expected.serial.some(hasError))
     return { subject: `${name}: one fails`, seen, isWarning: true };
   const alike = comparisons.filter((each) => isSame(each) && countAccepted(each.serial) >= countAccepted(outcome));

@@ -272,7 +272,7 @@ export class TestRun {
         isWarning: true,
       });
     if (!probe.isUndisturbed()) return;
-    const advice = "If that's expected, catch the error in the step";
+    const advice = 'Check its host and port. If the error is expected, catch it in the step';
     probe.giveUp('steps/succeed', `the step '${name}' fails before any fault: ${this.#describe(error)}. ${advice}`);
   }
 

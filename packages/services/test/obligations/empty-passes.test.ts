@@ -416,20 +416,20 @@ describe('an invalid option', () => {
       () => ({ faults: [{ kind: 'crash', nodes: ['server'], at: 30e6, until: 31e6 }] }),
     ],
     [
-      '`faults.on` of defineScenario() is []; expected at least one group (or omit the option)',
+      '`faults.on` in defineScenario() is []; expected at least one group (or omit the option)',
       () => ({ faults: { on: [] } }),
     ],
     ['parts per million', () => ({ network: { lossPpm: 0.5 } })],
     ['after the end of the run', () => ({ checks: [progress({ within: '30s' })] })],
     ['`checks[0]` is a function', () => ({ checks: [linearizable] })],
     [
-      "`faults` of defineScenario() is \"crash\"; expected 'all', or a list such as ['crash']",
+      "`faults` in defineScenario() is \"crash\"; expected 'common', 'all', a list such as ['crash'], [] for none",
       () => ({ faults: 'crash' }),
     ],
     ['did you mean kinds?', () => ({ faults: { kind: ['crash'] } })],
     ["unknown group 'sever' in `faults.on`", () => ({ faults: { on: ['sever'] } })],
     ["unknown group 'sever' in the bug", () => ({ bugs: { slow: { sever: server } } })],
-    ["unknown option 'network.loss' of defineScenario(); did you mean lossPpm?", () => ({ network: { loss: 0.5 } })],
+    ["unknown option 'network.loss' in defineScenario(); did you mean lossPpm?", () => ({ network: { loss: 0.5 } })],
     ['invalid group server', () => ({ nodes: { server: './server.js' } })],
     ["unknown rule 'process/answer'", () => ({ rules: { disable: ['process/answer'] } })],
     [
@@ -457,7 +457,7 @@ describe('an invalid option', () => {
 
   it('is also rejected by nodeProcess()', () => {
     expect(() => run('', { evn: {} } as ProcessOptions)).toThrow(
-      "unknown option 'evn' of nodeProcess(); did you mean env?",
+      "unknown option 'evn' in nodeProcess(); did you mean env?",
     );
   });
 });

@@ -145,7 +145,7 @@ describe('a recording', () => {
     const baseUrl = 'http://shop';
     expect(() => recordedRequests('.', { baseUrl })).toThrow('cannot read the recording .');
     expect(() => recordedRequests(file, { baseUrl: 'shop:80' })).toThrow(
-      '`baseUrl` of recordedRequests() is "shop:80"; expected an address without a query',
+      '`baseUrl` in recordedRequests() is "shop:80"; expected an address without a query',
     );
     expect(() => recordedRequests(file, { baseUrl, openApi: 'package.json' })).toThrow('cannot read the OpenAPI');
   });

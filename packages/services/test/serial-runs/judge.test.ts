@@ -18,9 +18,13 @@ function outcomeOf(statuses: readonly number[], balance: number, more: Partial<O
 /** Each payment adds 5. */
 const SERIAL = [outcomeOf([], 0), outcomeOf([200], 5), outcomeOf([200, 200], 10, { bodies: data(10) })];
 
-function findingsOf(mode: string, outcome: Outcome, { serial = SERIAL, route = 'POST /pay' } = {}) {
+function findingsOf(
+  mode: string,
+  outcome: Outcome,
+  { serial = SERIAL, route = 'POST /pay', ignore = [] as string[] } = {},
+) {
   const sending = { mode, order: [0, 0], examples: [{ route }] };
-  return [judge(sending as never, outcome, { ...NO_NOISE, serial, how: 'it is delayed' }, []) ?? []].flat();
+  return [judge(sending as never, outcome, { ...NO_NOISE, serial, how: 'it is delayed' }, ignore) ?? []].flat();
 }
 
 it.each([
@@ -63,6 +67,11 @@ describe('a race', () => {
       'warning: POST /pay twice at once: more succeed than in a serial run',
       'warning: POST /pay twice at once: a reply differs',
     ]);
+  });
+
+  it('does not call ignored data correct', () => {
+    const [warning] = findingsOf('race', outcomeOf([200, 500], 7), { ignore: ['accounts.balance'] });
+    expect(warning!.seen).toContain("The data that isn't ignored is correct.");
   });
 
   it('is reported with its statuses, its data and an `ignore` suggestion', () => {

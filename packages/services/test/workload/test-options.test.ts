@@ -21,21 +21,21 @@ it.each([
   ['`test.env` is for `setup`', { test: { env: {} } }],
   ['`test.pause` has no effect', { test: { pause: '1s' } }],
   ['`serialRuns` has no requests', { serialRuns: true }],
-  ['`workload.read` of defineScenario() is 1; expected a function', { workload: { ...workload, read: 1 } }],
-  ['`test.steps` of defineScenario() is 1.5; expected an integer >= 1', { workload, test: { steps: 1.5 } }],
+  ['`workload.read` in defineScenario() is 1; expected a function', { workload: { ...workload, read: 1 } }],
+  ['`test.steps` in defineScenario() is 1.5; expected an integer >= 1', { workload, test: { steps: 1.5 } }],
   [
-    '`test.env.PORT` of defineScenario() is 80; expected a string',
+    '`test.env.PORT` in defineScenario() is 80; expected a string',
     { workload, test: { env: { HOST: 'a', PORT: 80 } } },
   ],
   [
-    '`serialRuns` of defineScenario() is ["log"]; expected true, or tables and columns',
+    '`serialRuns` in defineScenario() is ["log"]; expected true, or tables and columns',
     { workload, serialRuns: ['log'] },
   ],
   [
-    '`serialRuns.ignore[1]` of defineScenario() is ""; expected a table or a column',
+    '`serialRuns.ignore[1]` in defineScenario() is ""; expected a table or a column',
     { workload, serialRuns: { ignore: ['log', ''] } },
   ],
-  ['`setup` of defineScenario() is true; expected a function', { setup: true }],
+  ['`setup` in defineScenario() is true; expected a function', { setup: true }],
   ['a generator would never run', { *finalCheck() {} }],
   ['would hide every error', { workload, rules: { accept: { 'step add': 'known' } } }],
 ])('rejects a test with: %s', (message, options) => {
@@ -55,7 +55,7 @@ it.each<[object, string]>([
   [{ longLived: ['GET /a', '/events'] }, 'a list of methods with paths'],
   [{ longLived: ['GET /rooms/:id'] }, 'use * instead of a parameter'],
   [{ ownPackages: ['ws', './lib'] }, 'a list of package names'],
-  [{ sidecars: ['proxy.js'] }, '`sidecars[0]` of nodeProcess() is "proxy.js"; expected a process'],
+  [{ sidecars: ['proxy.js'] }, '`sidecars[0]` in nodeProcess() is "proxy.js"; expected a process'],
 ])('rejects a process with %j', (options, message) => {
   expect(() => stub(PROGRAM, options)).toThrow(message);
 });

@@ -293,15 +293,15 @@ describe('defineScenario', () => {
   const workload = { add: () => seen.push('x') };
 
   it.each([
-    [{ workload: async () => {} }, '`workload` of defineScenario() is a function; expected steps by name'],
+    [{ workload: async () => {} }, '`workload` in defineScenario() is a function; expected steps by name'],
     [{ workload, duration: '5s' }, 'ends automatically, so it cannot use `duration`'],
     [
       { workload: { ...workload, finalCheck: () => false } },
-      '`workload` of defineScenario() has the key "finalCheck"; expected only steps here, so move it out of `workload`',
+      '`workload` in defineScenario() has the key "finalCheck"; expected only steps here, so move it out of `workload`',
     ],
     [{ rules: { disable: ['steps/succeed:ad'] } }, "unknown step 'ad' in the `rules.disable` entry 'steps/succeed:ad'"],
     [{ faults: { on: ['test'] } }, "unknown group 'test' in `faults.on`"],
-    [{ workload, test: { clients: 0 } }, '`test.clients` of defineScenario() is 0; expected an integer >= 1'],
+    [{ workload, test: { clients: 0 } }, '`test.clients` in defineScenario() is 0; expected an integer >= 1'],
     [
       { workload, checks: [eventually('few', () => seen.length < 5)] },
       'eventually() in `checks` runs outside of the simulation',
@@ -310,7 +310,7 @@ describe('defineScenario', () => {
     [{ workload, nodes: { test: nodes.store } }, "the group name 'test' is reserved"],
     [
       { workload, nodes: { idle: program({ start: () => ({}) }) } },
-      'Options for services, such as `test`, need a nodeProcess()',
+      'Options for services, such as `workload` and `test`, need a nodeProcess()',
     ],
   ])('rejects mistake %#', (options, message) => {
     expect(() => scenarios.store('mistake', options as never)).toThrow(message);

@@ -8,8 +8,9 @@ import {
 } from '../validation/contract-error.ts';
 import { withoutGuards } from './guards.ts';
 
-/** Matches stack frames from the engine's guards and from Node.js itself. */
-const PLATFORM = /guards\/(guards|guarded-calls|traps|promise-watch)\.[jt]s|[( ]node:|<anonymous>\)?$|at Array\./;
+/** Matches stack frames from the engine's guards and random streams, and from Node.js itself. */
+const PLATFORM =
+  /guards\/(guards|guarded-calls|traps|promise-watch)\.[jt]s|random\/stream\.|[( ]node:|<anonymous>\)?$|at Array\./;
 
 function framesOf(stack: string | undefined): string[] {
   return (stack ?? '').split('\n').filter((line) => /^\s+at /.test(line) && !PLATFORM.test(line));

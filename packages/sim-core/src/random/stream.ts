@@ -2,6 +2,7 @@
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plusFromState } from 'pure-rand/generator/xoroshiro128plus';
 import type { RandomGenerator } from 'pure-rand/types/RandomGenerator';
+import { ContractError } from '../validation/contract-error.ts';
 import { asSmallInteger } from '../values/small-integer.ts';
 
 /** The state of a stream: 128 bits, as four signed 32-bit integers. */
@@ -39,6 +40,7 @@ export class Stream implements RandomStream {
   }
 
   chance(ppm: number): boolean {
+    if (ppm < 1 && ppm > 0) refuseFraction(ppm);
     return this.#below(1_000_000) < ppm;
   }
 
@@ -58,6 +60,10 @@ export class Stream implements RandomStream {
 
 function refuseRange(low: number, high: number): never {
   throw new RangeError(`RandomStream.int(${low}, ${high}): expected low <= high, at most 2^53 - 1 apart`);
+}
+
+function refuseFraction(ppm: number): never {
+  throw new ContractError(`random.chance(${ppm}): expected parts per million, such as 900_000 for 90%`);
 }
 
 /** A stream of random numbers determined by the seed. */

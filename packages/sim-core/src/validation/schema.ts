@@ -222,8 +222,8 @@ export function findProblem(value: unknown, schema: Schema, { owner, root = '' }
   const parts = keys.map((key) => (typeof key === 'number' ? `[${key}]` : `.${key}`));
   const path = (root + parts.join('')).replace(/^\./, '');
   if (isUnknownKey(issue))
-    return owner ? `unknown option '${path}' of ${owner}; ${message}` : `${path} is not a known field; ${message}`;
-  const subject = owner ? `${path ? `\`${path}\`` : 'the options argument'} of ${owner}` : path || 'it';
+    return owner ? `unknown option '${path}' in ${owner}; ${message}` : `${path} is not a known field; ${message}`;
+  const subject = owner ? `${path ? `\`${path}\` in` : 'the options argument for'} ${owner}` : path || 'it';
   const name = keys.findLast((key) => typeof key === 'string');
   const found = isInvalidKey ? `has the key ${show(last.key)}` : `is ${show(last ? last.value : value, name)}`;
   return `${subject} ${found}; expected ${message}`;

@@ -141,6 +141,10 @@ describe('a random stream', () => {
     }
   });
 
+  it('rejects a probability that is written as a fraction', () => {
+    expect(() => stream().chance(0.9)).toThrow('random.chance(0.9): expected parts per million');
+  });
+
   it('returns true with the given probability', () => {
     const source = stream();
     const rate = (ppm: number): number => {

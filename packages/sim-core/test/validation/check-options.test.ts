@@ -6,31 +6,31 @@ const run = (link: Partial<LinkOptions>) => () => runSeed(ringScenario({ link })
 
 describe('invalid network options are rejected', () => {
   it.each<[string, Partial<LinkOptions>]>([
-    ['`lossPpm` of the network is 1000001; expected parts per million', { lossPpm: 1_000_001 }],
-    ['`duplicatePpm` of the network is -1; expected parts per million', { duplicatePpm: -1 }],
-    ['`reorderPpm` of the network is 0.5; expected parts per million', { reorderPpm: 0.5 }],
-    ['`duplicateSpreadMicros` of the network is -1; expected microseconds', { duplicateSpreadMicros: -1 }],
+    ['`lossPpm` in the network is 1000001; expected parts per million', { lossPpm: 1_000_001 }],
+    ['`duplicatePpm` in the network is -1; expected parts per million', { duplicatePpm: -1 }],
+    ['`reorderPpm` in the network is 0.5; expected parts per million', { reorderPpm: 0.5 }],
+    ['`duplicateSpreadMicros` in the network is -1; expected microseconds', { duplicateSpreadMicros: -1 }],
     [
-      '`duplicateSpreadMicros` of the network is 5000000000; expected microseconds',
+      '`duplicateSpreadMicros` in the network is 5000000000; expected microseconds',
       { duplicateSpreadMicros: 5_000_000_000 },
     ],
-    ['`reorderWindowMicros` of the network is NaN; expected microseconds', { reorderWindowMicros: Number.NaN }],
-    ['`corruptPpm` of the network is 1.5; expected parts per million', { corruptPpm: 1.5 }],
+    ['`reorderWindowMicros` in the network is NaN; expected microseconds', { reorderWindowMicros: Number.NaN }],
+    ['`corruptPpm` in the network is 1.5; expected parts per million', { corruptPpm: 1.5 }],
     [
-      '`burstLoss.leavePpm` of the network is -1; expected parts per million',
+      '`burstLoss.leavePpm` in the network is -1; expected parts per million',
       { burstLoss: { enterPpm: 1, leavePpm: -1, badLossPpm: 1, goodLossPpm: 0 } },
     ],
-    ['`bytesPerSecond` of the network is 0; expected an integer >= 1', { bytesPerSecond: 0 }],
+    ['`bytesPerSecond` in the network is 0; expected an integer >= 1', { bytesPerSecond: 0 }],
     [
-      '`queueLimit.messages` of the network is -1; expected an integer >= 0',
+      '`queueLimit.messages` in the network is -1; expected an integer >= 0',
       { queueLimit: { messages: -1, drop: 'newest' } },
     ],
     [
-      '`queueLimit.bytes` of the network is 0.5; expected an integer >= 0',
+      '`queueLimit.bytes` in the network is 0.5; expected an integer >= 0',
       { queueLimit: { bytes: 0.5, drop: 'newest' } },
     ],
     [
-      '`queueLimit.drop` of the network is "middle"; expected one of newest, oldest, random',
+      '`queueLimit.drop` in the network is "middle"; expected one of newest, oldest, random',
       { queueLimit: { drop: 'middle' as 'newest' } },
     ],
   ])('%s', (message, link) => {
@@ -38,22 +38,22 @@ describe('invalid network options are rejected', () => {
   });
 
   it.each<[string, DelayShape]>([
-    ['`delay.micros` of the network is -5; expected microseconds, an integer >= 0', { kind: 'constant', micros: -5 }],
+    ['`delay.micros` in the network is -5; expected microseconds, an integer >= 0', { kind: 'constant', micros: -5 }],
     [
-      '`delay.maxMicros` of the network is 8; expected at least 9 (its "minMicros")',
+      '`delay.maxMicros` in the network is 8; expected at least 9 (its "minMicros")',
       { kind: 'uniform', minMicros: 9, maxMicros: 8 },
     ],
     [
-      '`delay.maxMicros` of the network is 8; expected at least 9 (its "minMicros")',
+      '`delay.maxMicros` in the network is 8; expected at least 9 (its "minMicros")',
       { kind: 'heavy-tailed', minMicros: 9, maxMicros: 8 },
     ],
-    ['`delay.meanMicros` of the network is -1', { kind: 'exponential', minMicros: 1, meanMicros: -1, maxMicros: 8 }],
+    ['`delay.meanMicros` in the network is -1', { kind: 'exponential', minMicros: 1, meanMicros: -1, maxMicros: 8 }],
     [
-      '`delay.slowPpm` of the network is 2000000; expected parts per million',
+      '`delay.slowPpm` in the network is 2000000; expected parts per million',
       { kind: 'bimodal', fastMinMicros: 1, fastMaxMicros: 2, slowMinMicros: 3, slowMaxMicros: 4, slowPpm: 2_000_000 },
     ],
     [
-      '`delay.kind` of the network is "gamma"; expected one of constant, uniform',
+      '`delay.kind` in the network is "gamma"; expected one of constant, uniform',
       { kind: 'gamma' } as unknown as DelayShape,
     ],
   ])('%s', (message, delay) => {
@@ -66,7 +66,7 @@ describe('invalid network options are rejected', () => {
       links: [{ from: 1, to: 2, options: { lossPpm: 2e6 } }],
     };
     expect(() => runSeed(ringScenario({ spec: { network } }), '1')).toThrow(
-      '`lossPpm` of the link n2>n3 is 2000000; expected parts per million',
+      '`lossPpm` in the link n2>n3 is 2000000; expected parts per million',
     );
   });
 });

@@ -17,21 +17,21 @@ it('treats an undefined option as absent', () => {
 });
 
 it('reports a misspelled key rather than the missing one', () => {
-  expect(problemOf({ cmd: 'a' })).toBe("unknown option 'cmd' of run(); did you mean command?");
+  expect(problemOf({ cmd: 'a' })).toBe("unknown option 'cmd' in run(); did you mean command?");
 });
 
 it.each<[string, object]>([
-  ['`command` of run() is missing; expected a string', { command: undefined }],
-  ['`command` of run() is of type Array; expected a string', { command: [1n] }],
-  ['`mode` of run() is "save"; expected one of fast, safe; did you mean safe?', { mode: 'save' }],
-  ['`env` of run() is ["A=1"]; expected strings by name', { env: ['A=1'] }],
-  ['`env` of run() is of type Map; expected strings by name', { env: new Map() }],
-  ['`env` of run() has the key "A B"; expected a variable name', { env: { 'A B': '' } }],
-  ['`env.constructor` of run() is 1; expected a string', { env: { constructor: 1 } }],
-  ['`retry` of run() is 3; expected true, false or { delays }', { retry: 3 }],
-  ['`retry.delays[1]` of run() is -1; expected an integer >= 0', { retry: { delays: [1, -1] } }],
-  ["unknown option 'delays' of run(); did you mean retry.delays?", { delays: [] }],
-  ["unknown option 'valueOf' of run(); expected one of command, mode, env, retry", { valueOf: 1 }],
+  ['`command` in run() is missing; expected a string', { command: undefined }],
+  ['`command` in run() is of type Array; expected a string', { command: [1n] }],
+  ['`mode` in run() is "save"; expected one of fast, safe; did you mean safe?', { mode: 'save' }],
+  ['`env` in run() is ["A=1"]; expected strings by name', { env: ['A=1'] }],
+  ['`env` in run() is of type Map; expected strings by name', { env: new Map() }],
+  ['`env` in run() has the key "A B"; expected a variable name', { env: { 'A B': '' } }],
+  ['`env.constructor` in run() is 1; expected a string', { env: { constructor: 1 } }],
+  ['`retry` in run() is 3; expected true, false or { delays }', { retry: 3 }],
+  ['`retry.delays[1]` in run() is -1; expected an integer >= 0', { retry: { delays: [1, -1] } }],
+  ["unknown option 'delays' in run(); did you mean retry.delays?", { delays: [] }],
+  ["unknown option 'valueOf' in run(); expected one of command, mode, env, retry", { valueOf: 1 }],
 ])('reports: %s', (problem, options) => {
   expect(problemOf({ command: 'a', ...options })).toBe(problem);
 });

@@ -5,6 +5,8 @@ import { counted, grouped, MILLISECOND, type Scenario } from '@barksim/sim-core'
 import { rate, span } from '../../output/numbers.ts';
 import type { Terminal } from '../../output/terminal.ts';
 
+const CHOSEN_ORDER = 'the search chose the order of events, so timers may fire early and the seed alone may pass';
+
 export function describeSearch(
   { style, width }: Terminal,
   { name }: Scenario,
@@ -24,7 +26,7 @@ export function describeSearch(
   return [
     verdict,
     wrapped(`bounds: ${describeBounds(result)}`, width, '  '),
-    ...(end === 'violation' ? [] : describeMethod(result).map((line) => wrapped(line, width, '  '))),
+    ...(end === 'violation' ? [CHOSEN_ORDER] : describeMethod(result)).map((line) => wrapped(line, width, '  ')),
     `  ${grouped(states)} states, up to ${counted(depth, 'event')}, in ${span(wallMillis * MILLISECOND)}: ${speed}`,
   ].join('\n');
 }

@@ -69,7 +69,7 @@ describe('with program files, barksim', () => {
   });
 
   it.each([
-    [['sever.ts', 'client.ts'], 'unknown program file sever.ts: expected a path relative to '],
+    [['sever.ts', 'client.ts'], 'unknown program file sever.ts: no such file in '],
     [['n1,n1=server.ts'], 'two processes are named n1: give each a unique name'],
     [['n 1=server.ts'], 'invalid name "n 1" in n 1=server.ts: expected a host name such as n1'],
     [['n1=server.ts', '--stub', 'n2'], 'unknown --stub host "n2"'],

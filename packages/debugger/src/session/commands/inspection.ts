@@ -271,8 +271,9 @@ const faults: Command = {
       style.palette.type(kind),
       details.filter(Boolean).join(', '),
     ];
+    const byTime = faultStatuses(world).toSorted((a, b) => a.fault.at - b.fault.at);
     const rows = [
-      ...faultStatuses(world).map(({ fault, status }) =>
+      ...byTime.map(({ fault, status }) =>
         row(
           status,
           fault.kind,

@@ -106,5 +106,6 @@ function describeWait({ node, orphaned, call, isIdle }: CallFact, waitedMicros: 
 }
 
 function describeDuration(micros: Micros): string {
+  if (micros > 0 && micros < 1_000) return `${micros / 1_000}ms`;
   return formatMicros(micros).replace(/\.?0{0,3}\d{3}s$/, 's');
 }

@@ -74,7 +74,10 @@ export class StoryWriter {
     });
     const linesOf = (fact: Fact): OrderedLine[] => {
       if (fact.kind === 'step') return stepLines(fact);
-      const parents = findParent(fact, shown).map((parent) => `for #${this.#whenOf(parent).eventIndex}`);
+      const parents = findParent(fact, shown)
+        .map((parent) => this.#whenOf(parent).eventIndex)
+        .filter((event) => event !== this.#whenOf(fact).eventIndex)
+        .map((event) => `for #${event}`);
       const remarks = [...parents, ...this.#describeRepeats(fact, shown)];
       if (!isCall(fact)) {
         const sentence = this.#sentenceOf(fact, shown);

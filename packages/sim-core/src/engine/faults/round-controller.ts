@@ -153,7 +153,7 @@ export class RoundController {
     const mayRestart = isUnsynced && !isOver && this.#style.unsyncedPpm > 0;
     if (mayRestart && random.chance(600_000)) this.#restart([it]);
     const overlap = this.#majority.filter((node) => lastMajority.includes(node));
-    for (let ppm = isOver ? 0 : hitPpm; random.chance(ppm); ppm /= 3)
+    for (let ppm = isOver ? 0 : hitPpm; random.chance(ppm); ppm = Math.ceil(ppm / 3))
       this.#hit(random.pick(hits), this.#chooseVictims(random.pick(victims), it, partners, overlap));
     // End the old faults last, so that the messages they held back arrive under the new faults.
     if (replaced !== undefined) this.#end(replaced);

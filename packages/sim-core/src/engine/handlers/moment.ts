@@ -32,7 +32,7 @@ export function runningNode({ nodes, bootingNode, queue }: Execution): SimNode |
 }
 
 /**
- * Returns text such as `in n2's onMessage, handling 'vote' from n1, event 14 at 0.000212s`. Returns undefined if no
+ * Returns text such as `in n2's handler for 'vote' from n1, event 14 at 0.000212s`. Returns undefined if no
  * handler is running.
  */
 function describeMoment(world: Execution): string | undefined {
@@ -45,8 +45,8 @@ function describeMoment(world: Execution): string | undefined {
   const type =
     queue.kind === MESSAGE ? world.codes.messageNames[queue.code] : (world.handled as Typed | undefined)?.type;
   if (queue.kind === MESSAGE)
-    return `in ${node.name}'s onMessage, handling '${type}' from ${(world.nodes[queue.source] as SimNode).name}, ${at}`;
-  return `in ${node.name}'s onTimer${queue.kind === TIMER ? `, handling '${type}'` : ''}, ${at}`;
+    return `in ${node.name}'s handler for '${type}' from ${(world.nodes[queue.source] as SimNode).name}, ${at}`;
+  return `in ${node.name}'s timer handler${queue.kind === TIMER ? ` for '${type}'` : ''}, ${at}`;
 }
 
 /** Describes what a slow run is doing, including any overdue check that it is still waiting for. */

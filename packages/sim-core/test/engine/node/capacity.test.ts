@@ -137,16 +137,16 @@ describe('a node with limited capacity', () => {
   });
 
   it.each([
-    [{ workers: 0 }, '`workers` of the capacity of n2 is 0; expected an integer >= 1'],
-    [{ queueLimit: -1 }, '`queueLimit` of the capacity of n2 is -1; expected an integer >= 0'],
-    [{ dropPolicy: 'none' }, '`dropPolicy` of the capacity of n2 is "none"; expected one of newest, oldest, random'],
+    [{ workers: 0 }, '`workers` in the capacity of n2 is 0; expected an integer >= 1'],
+    [{ queueLimit: -1 }, '`queueLimit` in the capacity of n2 is -1; expected an integer >= 0'],
+    [{ dropPolicy: 'none' }, '`dropPolicy` in the capacity of n2 is "none"; expected one of newest, oldest, random'],
     [
       { serviceByType: { Nope: plain.service } },
       "unknown message type 'Nope' in `serviceByType` of n2; did you mean Note?",
     ],
     [
       { service: { kind: 'constant', micros: -1 } },
-      '`service.micros` of the capacity of n2 is -1; expected microseconds, an integer >= 0',
+      '`service.micros` in the capacity of n2 is -1; expected microseconds, an integer >= 0',
     ],
   ])('is rejected if its options are invalid: %j', (capacity, message) => {
     expect(() => worldWith(capacity as Partial<CapacityOptions>)).toThrow(message);
