@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { Comparison } from '../src/real-servers/comparison.ts';
+import { ownSeconds, treeSeconds } from '../src/real-servers/tree-time.ts';
 
 it('comparing two runs reports which server recording differs, even if the fingerprints match', () => {
   const comparison = new Comparison();
@@ -17,4 +18,13 @@ it('comparing two runs reports which server recording differs, even if the finge
     [],
   ]);
   expect(comparison.mismatches).toEqual([2]);
+});
+
+it.runIf(process.platform === 'linux')("a process's CPU time matches Node's figure, and counts toward its tree", () => {
+  const nodeSeconds = () => (process.cpuUsage().user + process.cpuUsage().system) / 1e6;
+  const before = nodeSeconds();
+  const own = ownSeconds(process.pid);
+  // Linux rounds both user and system time down to 10 ms.
+  expect(own).toBeGreaterThan(before - 0.03);
+  expect(own).toBeLessThanOrEqual(Math.min(nodeSeconds(), treeSeconds()));
 });

@@ -12,6 +12,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { casRegister, keyValue } from '@barksim/checkers';
 import { checkHistory, operationsOf, prepareHistory } from '@barksim/checkers/internal';
+import { THIS_CHECKOUT } from '../project-copy.ts';
 import { processorMillis } from '../stopwatch.ts';
 import { generateHistory, type HistoryShape } from './generate-history.ts';
 
@@ -23,7 +24,7 @@ interface Row {
 }
 
 const CORPUS_RUNS = 40;
-const DEFAULT_FOLDER = fileURLToPath(new URL('../../../../../shared/data/porcupine', import.meta.url));
+const DEFAULT_FOLDER = join(THIS_CHECKOUT, '.barksim/oracles/porcupine');
 const FIRST_RUN = '--first-run';
 const FIRST_RUN_SHAPE: HistoryShape = { operations: 100_000, clients: 5, keys: 100, writes: 'unique' };
 
@@ -46,7 +47,7 @@ function main([folder = DEFAULT_FOLDER]: readonly string[]): void {
   printRow('data', 'Porcupine ms', 'barksim ms', '');
   for (const { data, porcupineMillis, ourMillis, note = '' } of [...corpusRows(folder), ...generatedRows()]) {
     const theirs = typeof porcupineMillis === 'number' ? porcupineMillis.toFixed(2) : porcupineMillis;
-    printRow(data, theirs, ourMillis.toFixed(2), note);
+    printRow(data, Number.isNaN(porcupineMillis) ? '' : theirs, ourMillis.toFixed(2), note);
   }
 }
 
@@ -63,14 +64,15 @@ function measure(runs: number, run: () => void): number {
 function corpusRows(folder: string): Row[] {
   const verdicts = join(folder, 'verdicts.json');
   if (!existsSync(verdicts)) {
-    console.log(`skipping Porcupine's histories: ${verdicts} does not exist; pass their folder as an argument`);
+    console.log(`skipping Porcupine's histories: ${verdicts} does not exist; run \`npm run fetch-oracles\``);
     return [];
   }
   const { histories } = JSON.parse(readFileSync(verdicts, 'utf8')) as {
-    histories: { readonly file: string; readonly porcupineMinMicros: number }[];
+    histories: { readonly file: string; readonly porcupineMinMicros?: number }[];
   };
   const rows = [...new Map(histories.map((history) => [history.file, history])).values()].map(
-    ({ file, porcupineMinMicros }): Row => {
+    // `npm run fetch-oracles` doesn't run Porcupine, so its verdicts have no times.
+    ({ file, porcupineMinMicros = NaN }): Row => {
       const { operations } = operationsOf(prepareHistory(readFileSync(join(folder, file), 'utf8'), {}));
       const specification = isEtcd(file) ? casRegister() : keyValue('');
       const ourMillis = measure(CORPUS_RUNS, () => void checkHistory(operations, specification));

@@ -1,9 +1,9 @@
 /** Benchmarks each file store in turn with the same HTTP client, and prints the median results. */
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import fs from 'node:fs';
 import http from 'node:http';
 import { text } from 'node:stream/consumers';
+import { ownSeconds } from '../real-servers/tree-time.ts';
 import { markdownRow } from '../script.ts';
 import { median, quantile } from '../stopwatch.ts';
 import { FILE_STORES, type FileStore } from './file-stores.ts';
@@ -102,10 +102,9 @@ async function transfer({ urlOf, headers }: FileStore, method: string, file: str
   if (method === 'GET' && !(isEqual && offset === data.length)) throw new Error(`${file} has the wrong content`);
 }
 
-/** Sums the CPU time of all servers. Linux counts user and system time in units of 10 ms. */
+/** Sums the CPU time of all servers. */
 function processorMillis({ pids }: FileStore): number {
-  const ticks = pids.flatMap((pid) => fs.readFileSync(`/proc/${pid}/stat`, 'utf8').split(' ').slice(13, 15));
-  return ticks.reduce((sum, count) => sum + 10 * Number(count), 0);
+  return pids.reduce((sum, pid) => sum + 1_000 * ownSeconds(pid), 0);
 }
 
 function rounded(value: number): number {
