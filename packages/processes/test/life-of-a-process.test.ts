@@ -1,7 +1,9 @@
 /** How time, timers, errors and exiting behave in a simulated process. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import { callFromEventLoop, runSeed, SECOND, Timeline } from '@barksim/sim-core';
+import { callFromEventLoop, runSeed, SECOND, STREAM_PIECES, Timeline } from '@barksim/sim-core';
+import type { Data } from '../src/tcp/segment.ts';
+import { TcpConnection } from '../src/tcp/tcp-connection.ts';
 import { runPrograms, scenarioOf } from './support/run-programs.ts';
 
 async function outputOf(program: string): Promise<readonly string[]> {
@@ -206,4 +208,16 @@ it('shows the original line numbers in stack traces', async () => {
     `console.log(/:(\\d+):\\d+/.exec(new Error(os.EOL).stack!)![1]);`,
   ].join('\n');
   expect((await runPrograms({ program })).output['program']).toEqual(['5']);
+});
+
+it('keeps the text around the segments sent at exit, so that a split credential can be masked', () => {
+  const stack = { drawSegmentBytes: () => 4, searchForSecrets() {} };
+  const connection = new TcpConnection(stack as never, { side: 'server' } as never, false);
+  connection.write('hunter2', () => {});
+  connection.isOpen = true;
+  expect(connection.abandon().map((segment) => [(segment as Data).bytes, STREAM_PIECES.get(segment)])).toEqual([
+    ['hunt', { before: '', after: 'er2' }],
+    ['er2', { before: 'hunt', after: '' }],
+    ['', undefined],
+  ]);
 });

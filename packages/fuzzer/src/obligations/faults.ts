@@ -32,7 +32,7 @@ export function faultObligations(declared: DeclaredFaults, coverage: Counts, dra
     ...written.map((fault, position): Obligation => ({
       rule,
       subject: names[position],
-      missing: describeWritten(fault, position, coverage),
+      missing: describeWritten(fault, position, names[position]!, coverage),
     })),
     ...kinds.map((kind): Obligation => ({
       rule,
@@ -49,14 +49,15 @@ export function faultObligations(declared: DeclaredFaults, coverage: Counts, dra
 }
 
 /** Explains why a handwritten fault had no effect, or returns undefined if it had one. */
-function describeWritten(fault: Fault, position: number, coverage: Counts): string | undefined {
+function describeWritten(fault: Fault, position: number, subject: string, coverage: Counts): string | undefined {
   const has = (outcome: RunReport['faultOutcomes'][number]): boolean => `faults[${position}]/${outcome}` in coverage;
   if (has('effective')) return undefined;
   const name = `The fault '${fault.kind}' at ${formatMicros(fault.at)}`;
   if (!has('idle')) return `${name} never started. ${WHY_UNFIRED}`;
+  // The call isn't quoted, because it may contain a credential that only a run can redact.
   const advice =
     fault.kind === 'call-fault' && fault.call !== undefined
-      ? `Its nodes did not make the call '${fault.call}' often enough while it was active, ` +
+      ? `Its nodes did not make the \`call\` of ${subject} often enough while it was active, ` +
         'or its action does not apply to that call.'
       : 'Schedule it for a time when its nodes are busy.';
   return `${name} had no effect in any seed. ${advice}`;

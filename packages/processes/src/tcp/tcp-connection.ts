@@ -287,9 +287,10 @@ export class TcpConnection {
   }
 
   /** Records the text around a segment, so that reports can redact a credential that is split across segments. */
-  #notePiece(segment: Data): void {
+  #notePiece(segment: Data, unsentOffset = 0): void {
     const { bytes } = segment;
-    const after = this.#unsent.slice(bytes.length, bytes.length + USUAL_SEGMENT_BYTES);
+    const end = unsentOffset + bytes.length;
+    const after = this.#unsent.slice(end, end + USUAL_SEGMENT_BYTES);
     STREAM_PIECES.set(segment, { before: this.#sentLine, after });
     const sent = (this.#sentLine += bytes);
     // Trim only occasionally: binary protocols have no line breaks, and each trim copies the whole string.
@@ -554,12 +555,14 @@ export class TcpConnection {
     if (this.#hasUnreadData || !this.isOpen) return [{ type: 'rst', ...this.#address, isRefused: false }];
     if (this.#hasSentEnd) return [];
     const segments: Segment[] = [];
-    const add = (type: 'data' | 'fin', bytes: string): void => {
+    const add = (type: 'data' | 'fin', bytes: string): Data => {
       const sequence = this.#nextSequence + segments.length;
-      segments.push({ type, ...this.#address, sequence, ack: this.#expected, bytes });
+      const segment = { type, ...this.#address, sequence, ack: this.#expected, bytes };
+      segments.push(segment);
+      return segment;
     };
     for (let at = 0; at < this.#unsent.length; at += this.#segmentBytes)
-      add('data', this.#unsent.slice(at, at + this.#segmentBytes));
+      this.#notePiece(add('data', this.#unsent.slice(at, at + this.#segmentBytes)), at);
     add('fin', '');
     return segments;
   }

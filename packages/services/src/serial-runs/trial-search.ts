@@ -255,7 +255,7 @@ export class TrialSearch {
     const serial = runs.map((each) => mapSnapshots(each, (snapshot) => maskCells(snapshot, secrets)));
     const { plan } = run.report;
     const { span } = noiseOf(this.#stage, run, this.variation);
-    const expected = { serial, ...this.variation, span, routes: run.routes, how: schedule.how };
+    const expected = { serial, ...this.variation, span, routes: run.routes, how: describeMasked(schedule, plan) };
     return { ...plan, script: { ...plan.script!, expected } };
   }
 
@@ -273,6 +273,13 @@ export class TrialSearch {
     const { prefix, shiftsIds, ...requests } = this.#subject;
     return { variant: 0, shiftsIds, prefix, sending: { ...requests, ...timing } };
   }
+}
+
+/** Returns a schedule's description, with the call named as in the reported `plan`, where credentials are redacted. */
+function describeMasked({ how, fault }: Schedule, plan: Plan): string {
+  if (fault?.kind !== 'call-fault' || fault.call === undefined) return how;
+  const masked = plan.faults.find((each) => each.kind === 'call-fault');
+  return how.replaceAll(fault.call, () => masked?.call ?? 'a call');
 }
 
 function describeFault(fault: TrialFault, calls: ScriptRun['calls']): string {

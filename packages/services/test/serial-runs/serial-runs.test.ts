@@ -96,6 +96,13 @@ describe('serialRuns', () => {
     expect(await run(bank.withKey, 'trial-1')).toMatchObject({ verdict: 'pass', affectedCalls: [{}] });
   });
 
+  it('masks a secret in the call that a trial delays, and still replays', async () => {
+    const failure = failureOf(bank.secretPath, await run(bank.secretPath, 'trial-0'))!;
+    expect(failure.plan.script!.expected!.how).toContain('waits before POST ledger/**********');
+    const replayed = await callFromEventLoop(() => replayFailure(bank.secretPath, failure));
+    expect(replayed).toMatchObject({ outcome: 'reproduced', isSameRun: true });
+  });
+
   it('only warns if a reply differs', SLOW, async () => {
     expect(await run(bank.staleReply, 'trial-0')).toMatchObject({
       violations: [],
