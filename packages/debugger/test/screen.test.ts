@@ -61,7 +61,7 @@ describe('the screen', () => {
     const terminal = new EmulatedTerminal([failing], 80, 60);
     await terminal.press('?');
     const lines = await terminal.lines();
-    expect(lines).toContain('tab          switch between the story and all events');
+    expect(lines).toContain('tab          switch between the story (key events only) and all events');
     expect(lines).toContainEqual(expect.stringMatching(/^ {2}step \[n\] \(s\) +go forward/));
   });
 

@@ -47,7 +47,9 @@ export class Symmetry {
       if (!isMirrored || left.length > 0)
         throw notSymmetric(`when ${this.#nodes.describe(handled)}, the result depends on node ids`);
       if (image.node !== node && outcomes.some(({ historySteps }) => historySteps.length > 0))
-        throw notSymmetric(`when ${this.#nodes.describe(handled)}, it records an operation under its own id`);
+        throw notSymmetric(
+          `when ${this.#nodes.describe(handled)}, it records a client operation, so the history depends on its node id`,
+        );
     }
   }
 

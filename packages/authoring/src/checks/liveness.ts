@@ -110,7 +110,7 @@ export function demandOf(
   const goal = options.check === undefined ? 'each client completes an operation' : 'the healed nodes make progress';
   const {
     property = 'a healed core makes progress',
-    expected = `${goal} within ${formatMicros(boundMicros)}, while the other nodes stay faulty`,
+    expected = `${goal} within ${formatMicros(boundMicros)}, even if some nodes stay faulty`,
     chooseCore = (view, random) => chooseMajorities(view, random, servers),
     check = (view, { clients }) => checkClients(view, clients, boundMicros) ?? true,
     begin,
@@ -148,6 +148,6 @@ function checkClients(view: WorldView, clients: readonly NodeId[], withinMicros:
   if (operations.length > 0) return findWaitingClient(view, operations, view.nowMicros - withinMicros, withinMicros);
   throw new ContractError(
     'the liveness phase has nothing to check, because no client recorded an operation: add clients such as ' +
-      'storeClients(), list the servers in `faults.on`, or pass `check` to liveness()',
+      'storeClients(), list only servers in `faults.on` (other nodes count as clients), or pass `check` to liveness()',
   );
 }

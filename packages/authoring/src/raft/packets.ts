@@ -39,7 +39,9 @@ export class PacketReader {
   constructor({ frameLength }: RaftKitOptions, reader: PacketViews) {
     this.#reader = reader;
     const refuse = (): never =>
-      reader.refuse('a connection between the nodes carries neither HTTP nor JSON: set the `frameLength` option');
+      reader.refuse(
+        'traffic between the nodes is neither HTTP nor JSON: set the `frameLength` option to split it into messages',
+      );
     this.#createSplitter = () =>
       frameLength === undefined ? new JsonSplitter(refuse) : new Framer((bytes) => reader.frameLength(toBuffer(bytes)));
   }

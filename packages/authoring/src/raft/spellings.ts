@@ -12,7 +12,9 @@ export function withKitSpelling(options: KitOptions): KitOptions {
     id === undefined ? id : (names.get(String(id)) ?? (!id || id === -1 ? null : String(id)));
   const listOf = (byId: any): any => {
     if (Array.isArray(byId) && byId.length > names.size)
-      throw new RangeError('an array of indexes is longer than the group: expected an object or a Map keyed by id');
+      throw new RangeError(
+        '`matchIndex` or `nextIndex` has more items than there are nodes: to index it by id, use an object or a Map',
+      );
     if (typeof byId !== 'object' || byId === null || Array.isArray(byId)) return byId;
     return Object.values(ids!).map((id) => (typeof byId.get === 'function' ? byId.get(id) : byId[id]));
   };

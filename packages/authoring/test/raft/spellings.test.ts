@@ -20,5 +20,5 @@ it('treats 0 as "no node" unless a node has that id', () => {
 });
 
 it('rejects an array indexed by one-based ids', () => {
-  expect(() => view({ term: 1, role: 'LEADER', matchIndex: [0, 7, 8, 9] })).toThrow('longer than the group');
+  expect(() => view({ term: 1, role: 'LEADER', matchIndex: [0, 7, 8, 9] })).toThrow('more items than there are nodes');
 });

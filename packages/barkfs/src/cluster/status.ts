@@ -215,7 +215,7 @@ export function problemsOf({ nodes, leader }: Pick<ClusterStatus, 'nodes' | 'lea
     add(
       role === 'master' && leader?.voters.includes(id) === false,
       'warning',
-      `${name} has not replaced a master yet.`,
+      `${name} cannot vote until it replaces an existing master.`,
     );
     add(outdated.includes(name), 'warning', `${name} has an outdated cluster.json.`);
     add(isRetired, 'warning', `${name} lost its disk and is retired.`);
@@ -223,7 +223,11 @@ export function problemsOf({ nodes, leader }: Pick<ClusterStatus, 'nodes' | 'lea
     add(corrupt + failedReads > 0, 'warning', `${name} has found corrupt data since it started.`);
   }
   add(underReplicated > 0, 'warning', 'Some chunks are under-replicated.');
-  add(typeof leader?.orphans === 'number', 'warning', 'Orphaned chunks are being kept after a restore.');
+  add(
+    typeof leader?.orphans === 'number',
+    'warning',
+    'After a restore, chunks that no file uses are kept until you run `barkfs purge --orphans`.',
+  );
   return problems;
 }
 

@@ -44,6 +44,6 @@ function decodeName(encoded: string): string {
   }
   throw new HttpError(
     400,
-    `invalid name "${encoded}": expected UTF-8 without slashes or control characters, other than . or ..`,
+    `invalid name "${encoded}": expected UTF-8 without slashes or control characters. A name cannot be "." or ".."`,
   );
 }

@@ -87,7 +87,8 @@ export function describeCodeCoverage(
 ): string {
   const { file, sourceFiles, lines, reachedLines, handlers, unreachedHandlers: unreached } = report;
   const title = style.strong('Code coverage');
-  if (lines === 0) return `${title}: none of your code ran in a process. Packages and test files don't count.`;
+  if (lines === 0)
+    return `${title}: none of your code ran in a simulated Node.js process. Dependencies and test files don't count.`;
   const shown = showsAll ? unreached : unreached.slice(0, SHOWN_HANDLERS);
   const rows = shown.map((handler) => [printable(`${handler.file}:${handler.line}`), printable(handler.kind)]);
   const reached = `${grouped(handlers - unreached.length)} of ${counted(handlers, 'error handler')}`;

@@ -119,7 +119,9 @@ const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Prom
         `${result.scenario} ${describeFirstRun(result)}\n\n${gaps}\n\nReplay: ${howToRepeat(NO_FAULTS)}`,
       );
     const seeds = counted(result.seedsRun, 'seed');
-    throw new SimulationError(`${result.scenario} ran ${seeds} without a violation, but tested too little\n\n${gaps}`);
+    throw new SimulationError(
+      `${result.scenario} ran ${seeds} without a violation, but left parts of the scenario untested\n\n${gaps}`,
+    );
   },
   incomplete({ result }) {
     const verdict = describeIncomplete(result) + describeMissingTrials(result);
@@ -178,7 +180,7 @@ function describeUndecided({ scenario, seedsRun, undecided }: CampaignResult): s
   const more = undecided.length - SHOWN_UNDECIDED;
   const seeds = counted(seedsRun, 'seed');
   return [
-    `${scenario} ran ${seeds} without a violation, but could not decide ${undecided.length} of them:`,
+    `${scenario} ran ${seeds} without a violation, but the checks were inconclusive for ${undecided.length} of them:`,
     ...undecided.slice(0, SHOWN_UNDECIDED).map(({ seed, reasons }) => `  seed ${seed}: ${reasons.join('; ')}`),
     ...(more > 0 ? [`  and ${more} more`] : []),
     'Set the allowsUndecided option to accept them.',

@@ -150,7 +150,9 @@ dice ran 20 seeds, but none reached these mustCover entries:
       }),
     });
     const { message } = await errorOf(undecided, { seeds: 7 });
-    expect(message).toMatch(/^dice ran 7 seeds without a violation, but could not decide 7 of them:\n {2}seed 0: /);
+    expect(message).toMatch(
+      /^dice ran 7 seeds without a violation, but the checks were inconclusive for 7 of them:\n {2}seed 0: /,
+    );
     expect(message).toContain('the search ran out of its budget');
     await assertHolds(undecided, { seeds: 7, allowsUndecided: true });
   });

@@ -8,7 +8,7 @@ import { describeComparisons, isTooSlow, ratioOf, takeTurns, type Comparison } f
 const SCENARIOS = CAMPAIGNS.map(({ scenario }) => scenario);
 const USAGE = `usage: npm run bench -- [--against COMMIT] [--seeds N] [SCENARIO ...]
          Compares this checkout with a commit, and fails if the checkout is more than 10% slower.
-         Scenarios: ${SCENARIOS.join(', ')}. Without --against, each is compared with its own baseline.`;
+         Scenarios: ${SCENARIOS.join(', ')}. Without --against, each uses its baseline commit from campaigns.ts.`;
 const OPTIONS = {
   against: { type: 'string' },
   seeds: { type: 'string' },

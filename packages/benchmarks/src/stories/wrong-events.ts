@@ -55,7 +55,9 @@ function askWitness({ witnessed, seed }: ProcessRun, failure: Failure): (index: 
   }
   const { fingerprint } = runSeed(witnessed, seed, { ...replayOptions(failure), trace });
   if (fingerprint !== failure.fingerprint || wrongEvents.size === 0)
-    throw new Error(`${witnessed.name}, seed ${seed}: the "witness" edit in bugs.json changed the run or never logged`);
+    throw new Error(
+      `${witnessed.name}, seed ${seed}: the logging added by "witness" in bugs.json changed the run or never ran`,
+    );
   return (index) => wrongEvents.has(index);
 }
 

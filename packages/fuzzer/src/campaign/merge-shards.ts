@@ -40,7 +40,11 @@ function checkSameCampaign(shards: ReadonlyMap<string, ShardResult>): void {
     const one = first.campaign.firstFingerprint;
     const other = campaign.firstFingerprint;
     if (one !== null && other !== null)
-      check("their code differs or is nondeterministic. The first seed's fingerprints are", one, other);
+      check(
+        'their code differs or is nondeterministic. The same seed gave different runs, with fingerprints',
+        one,
+        other,
+      );
   }
 }
 

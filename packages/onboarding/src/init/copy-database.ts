@@ -52,8 +52,8 @@ function describeMasks(dump: string, masked: string): string {
       secret.variable ?? secrets.find(({ value }) => value.includes(secret.value))?.variable ?? 'a private variable',
   );
   return (
-    `barksim masked the values of ${[...new Set(names)].join(', ')} in the copy, which can break table names ` +
-    "and data. If a value isn't a secret, add it to .env.example and copy the database again."
+    `barksim masked the values of ${[...new Set(names)].join(', ')} in the copy, even in table names or data that ` +
+    "match by coincidence. If a value isn't a secret, add it to .env.example and copy the database again."
   );
 }
 

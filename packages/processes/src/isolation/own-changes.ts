@@ -128,9 +128,9 @@ export function checkIsolation(): void {
   const names = leaks.map(({ shared, key }) => describeProperty(shared, key));
   leaks = [];
   throw new ContractError(
-    `${names.join(', ')} changed during the run, and other nodes may have seen the change. In a process, patch ` +
-      `built-ins while modules are loading, or directly, as in \`Array.prototype.x = …\`. In a scenario, ` +
-      `patch them before the run`,
+    `${names.join(', ')} changed during the run, and other nodes may have seen the change. In application code, ` +
+      `patch built-ins while modules are loading, or with a direct assignment such as \`Array.prototype.x = …\`. ` +
+      `In scenario code, patch them before the run starts`,
   );
 }
 

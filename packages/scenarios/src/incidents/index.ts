@@ -56,7 +56,7 @@ const REPORTS: readonly (readonly [Scenario, title: string, source: string])[] =
     'A Ceph lease expires too late on a node whose clock is behind',
     'https://docs.ceph.com/en/latest/rados/configuration/mon-config-ref/',
   ],
-  [etcd2025, 'An old reply lets etcd serve a stale read', 'https://github.com/etcd-io/etcd/issues/20418'],
+  [etcd2025, 'A delayed heartbeat reply lets etcd serve a stale read', 'https://github.com/etcd-io/etcd/issues/20418'],
 ];
 
 /** Keeps a failure report's timeline short by showing only `probe.note()` output and the sentences from `own`. */

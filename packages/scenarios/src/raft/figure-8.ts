@@ -33,8 +33,8 @@ export const raftFigure8: Scenario = defineScenario({
     'each leader is cut off at its first commit, to provoke data loss (Raft paper, figure 8)\n' +
     'At the same moment, the previous leader rejoins with entries that no other server has. Later leaders may ' +
     'replicate or overwrite them, so counting replicas is not enough to commit an entry from an earlier term ' +
-    '(§5.4.2). Each message carries one entry. A run ignores internal rules and continues until a committed entry is ' +
-    'lost.',
+    '(§5.4.2). Each message carries one entry. A run ignores violations that clients cannot observe, and continues ' +
+    'until a committed entry is lost.',
   rules: { expectedCoverage: ['trigger/raft/first-commit', 'raft/log-truncated', 'raft/leader-to-follower'] },
   faults: {
     ...raftCluster.faults,

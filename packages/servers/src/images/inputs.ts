@@ -56,10 +56,10 @@ export function describeHidden(sources: Sources, option: string): string {
   // Build outputs and settings files are usually in a package's root folder.
   const isNotable = (file: string): boolean => fs.existsSync(path.join(file, '../package.json')) && !isOwnFile(file);
   const ignored = listIgnored(withWorkspace(sources.cwd).at(-1)!).filter((file) => isNotable(file) && isHidden(file));
-  const rule = ` It can't see \`sim\` or git-ignored files unless you list them in \`${option}\`.`;
+  const rule = ` It can't see the \`sim\` folder or git-ignored files unless you list them in \`${option}\`.`;
   if (ignored.length === 0) return rule;
   const names = ignored.slice(0, SHOWN_FILES).map((file) => path.relative(sources.base ?? '', file));
-  return `${rule} These include ${names.join(', ')}. If it needs another package's build, list it or build it first.`;
+  return `${rule} These include ${names.join(', ')}. To use another package's output, list it or build it first.`;
 }
 
 /** Returns the step's directories, workspace and repository, innermost first. */

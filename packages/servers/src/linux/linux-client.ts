@@ -77,11 +77,11 @@ class PrintedHistory {
   #complete({ process, type, value = null, error }: Record<string, unknown>): string | undefined {
     const { history } = this.#host;
     const open = this.#open.get(process);
-    if (type !== 'ok' && type !== 'fail' && type !== 'info') return 'the type invoke, ok, fail or info';
+    if (type !== 'ok' && type !== 'fail' && type !== 'info') return '"type" to be "invoke", "ok", "fail" or "info"';
     if (open === undefined) return `an "invoke" from this process first, such as ${EXAMPLE}`;
     // Buffered output would make a correct history look impossible.
     if (type === 'ok' && open.atMicros === this.#host.monotonicMicros())
-      return 'its "invoke" before the request, but both lines arrived together. Flush the output after each line';
+      return 'the "invoke" line earlier, but it arrived together with this "ok". Flush the output after each line';
     this.#open.delete(process);
     if (type === 'ok') history.ok(open.id, open.f === 'cas' ? value !== false : value);
     else history[type === 'fail' ? 'fail' : 'unknown'](open.id, typeof error === 'string' ? error : type);

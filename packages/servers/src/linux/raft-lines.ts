@@ -39,7 +39,7 @@ export class RaftLines {
     this.#host.report({
       rule: 'process/has-kit',
       subject: 'prints its Raft state, but has no Raft kit',
-      expected: 'the Raft kit checks the barksim-raft lines',
+      expected: 'raftKit() checks the Raft state that the server prints',
       seen: `Raft's rules are not checked for ${this.#host.name}. ${adviseKit(this.#host)}`,
       isWarning: true,
     });

@@ -263,7 +263,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
 
   #noteFailedJoin({ code, log }: ServerExit): void {
     const subject = `exits with code ${code} while its peers start, and is started again`;
-    const seen = `its last line is "${log.split('\n').at(-1)}". If it simply couldn't join yet, accept this warning`;
+    const seen = `it last logged "${log.split('\n').at(-1)}". This is harmless if its peers just weren't ready`;
     this.#host.probe.note(subject);
     if (!this.#joins.wasRefused)
       this.#host.report({ rule: 'process/no-crash', subject, expected: 'a member starts', seen, isWarning: true });

@@ -35,7 +35,7 @@ export function reportLostFiles(host: DeviceHost, { paths, hasData }: LostFiles)
     rule: 'process/keeps-files',
     subject: 'writes to a temporary folder, and creates no file in /data',
     expected: 'a store keeps its data in /data, which is its working directory',
-    seen: `${host.name} ${loss}. If it stores its data there, point it to /data in \`args\``,
+    seen: `${host.name} ${loss}. If that data must survive a restart, set the data directory to /data in \`args\``,
     isWarning: true,
   });
 }

@@ -81,7 +81,7 @@ describe('when PostgreSQL loses its primary', SLOW, () => {
     const [violation] = (await lose(stubborn)).violations;
     expect(violation).toMatchObject({ property: 'finalCheck' });
     expect(violation!.seen).toMatch(
-      /db1 will not return, but app has not tried any other member.*except: \['lost-member'\]/s,
+      /db1 went down permanently, but app has not tried any other cluster member.*except: \['lost-member'\]/s,
     );
   });
 

@@ -151,9 +151,9 @@ describe('a client', () => {
     [[{ type: 'invoke' }], 'the name of the operation'],
     [[READ, READ], 'its previous operation to complete first'],
     [[{ ...CAS, value: 3 }], 'the old and the new value'],
-    [[READ, { type: 'done' }], 'the type invoke, ok, fail or info'],
+    [[READ, { type: 'done' }], '"type" to be "invoke", "ok", "fail" or "info"'],
     [[{ type: 'ok' }], 'an "invoke" from this process first'],
-    [[READ, { type: 'ok' }], 'its "invoke" before the request'],
+    [[READ, { type: 'ok' }], 'the "invoke" line earlier'],
   ])('must not print %j all at once', (events, expected) => {
     expect(() => historyOf(events, 0)).toThrow(`expected ${expected}`);
   });

@@ -148,8 +148,8 @@ function readStore(options: HttpKeyValueOptions): Store {
       const store = host.findStore();
       if (store === undefined)
         host.refuse(
-          'all functions of httpKeyValue() are wrapped, so nothing checks its history: ' +
-            'use at least one of them directly in `setup`, `workload` or `finalCheck`',
+          'barksim cannot check the history if httpKeyValue() functions are only called from your own functions: ' +
+            'pass at least one of them directly to `setup`, `workload` or `finalCheck`',
         );
       if (store !== this) host.refuse('the scenario uses two httpKeyValue() clients, but only one is supported');
       if (!clients.has(host))

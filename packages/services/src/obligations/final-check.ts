@@ -21,7 +21,7 @@ export function finalCheckReads({ checks, finalCheckReads: reads = 0 }: Tested):
   if ((checks['finalCheck'] ?? 0) === 0) return [];
   const missing =
     'The final check never read anything from the system. If it loops over a list, make sure that the steps fill ' +
-    'that list. If it makes requests, await them. No reads are needed if it only checks what the steps collected.';
+    'that list. If it makes requests, await them. If it only checks data that the steps collected, disable this rule.';
   return [{ rule: 'checks/read', missing: reads > 0 ? undefined : missing, pending: 'a read by the final check' }];
 }
 

@@ -13,7 +13,7 @@ export function stopBusyProcess(watched: WatchedProcess, step: BusyStep, limit: 
   watched.reportAndRestart({
     rule: RULE,
     subject: `loops${inFile(place)}`,
-    expected: 'the process waits for an event',
+    expected: 'the process eventually goes idle and waits for I/O or a timer',
     seen: `${limit} ${step} ${where} ${place ?? 'an unknown place'}`,
   });
   return true;

@@ -16,9 +16,9 @@ export function explainLoss(view: WorldView): string | undefined {
   const names = listLostMembers(view).map((node) => view.nameOf(node));
   if (names.length === 0) return undefined;
   const [stuck] = listStuck(view, MIN_WAIT.micros, 1);
-  const client = stuck === undefined ? '' : `, but ${stuck.hostName} has not tried any other member`;
+  const client = stuck === undefined ? '' : `, but ${stuck.hostName} has not tried any other cluster member`;
   const advice = "If your service is not meant to fail over, set `faults: { except: ['lost-member'] }`";
-  return `${names.join(' and ')} will not return${client}. ${advice}`;
+  return `${names.join(' and ')} went down permanently${client}. ${advice}`;
 }
 
 /**

@@ -169,12 +169,12 @@ export function describeLeftover(watched: WatchedProcess, leftover: Leftover): P
   // The line that opened a pooled connection has nothing to do with the leak.
   const isPooled = connection !== undefined && !(isOwnCode(site) && resource.openedMicros >= request.receivedMicros);
   const held = isPooled ? `a connection to ${target}` : describeResource(resource);
-  const proof = 'Other requests open and close their own, so it is not being kept for reuse. ';
+  const proof = 'It is not being kept for reuse, because other requests each open and close a separate one. ';
   const duty = connection === undefined ? 'opened it must close' : 'acquired it must release or close';
   const advice =
     connection === undefined && isOwnCode(site)
       ? ADVICE[site.kind]
-      : `The code that ${duty} it after this failure too. If that is a library, try a later version`;
+      : `The code that ${duty} it even after this failure. If that code is in a library, try a later version`;
   return {
     subject: `leaks ${subject}`,
     seen: `still holds ${held} from the request ${request.name}, which ${describeFailure(leftover)}. ${proof}${advice}`,

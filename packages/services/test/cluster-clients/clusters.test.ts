@@ -87,7 +87,7 @@ it.each([undefined, 'a'])('requires a one-node group to join unless it is the on
 });
 
 it('rejects a client whose history cannot be checked', SLOW, async () => {
-  await expect(run(scenarios.wrapped)).rejects.toThrow('all functions of httpKeyValue() are wrapped');
+  await expect(run(scenarios.wrapped)).rejects.toThrow('httpKeyValue() functions are only called from your own');
   await expect(run(scenarios.twoClients)).rejects.toThrow('two httpKeyValue() clients');
 });
 

@@ -93,6 +93,8 @@ it.each([
       gracePeriod: { isExplicit: false },
     } as never);
     expect(gracePeriod!.isExhausted!(view, waited * SECOND, 0)).toBe(isOver);
-    expect(check(view)).toContain('no order. db1 will not return, but shop has not tried any other member.');
+    expect(check(view)).toContain(
+      'no order. db1 went down permanently, but shop has not tried any other cluster member.',
+    );
   },
 );

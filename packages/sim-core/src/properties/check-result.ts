@@ -75,7 +75,7 @@ function describeInvalid(result: unknown): string {
   // Swallow any rejection, which would otherwise crash the process before our error is shown.
   // oxlint-disable-next-line eslint/no-restricted-globals -- only used to detect a promise
   if (result instanceof Promise) withoutGuards(() => void result.catch(() => {}));
-  return "returned a promise, but checks aren't awaited. Make it synchronous, or await the value inside a process";
+  return "returned a promise, but checks aren't awaited. Make it synchronous, or await the value in application code";
 }
 
 function describeThrown(error: unknown): string {

@@ -57,7 +57,7 @@ function describeEmptyRestart(run: WatchedRun): string | undefined {
   const { term, terms, lastIndex, commitIndex } = nodes[node]!;
   if (term > 0 && (terms.length > 0 || lastIndex > 0 || commitIndex === undefined)) return undefined;
   const hint = run.viewsLag
-    ? 'it either lost its data or printed its state before loading it'
+    ? 'it either lost its data or printed its state before reading its storage'
     : '`view` must return undefined until a node has read its storage';
   return `the first view of ${run.name(node)} after booting has ${term === 0 ? 'term 0' : 'no entries'} (${hint})`;
 }

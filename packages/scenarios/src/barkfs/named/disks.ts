@@ -43,7 +43,7 @@ export const barkfsDiskFull = underLoad({
   name: 'barkfs/disk-full',
   description:
     'a primary or secondary runs out of disk space while clients append\n' +
-    'A failed append may leave its record on only some replicas. The client retries without the full server. ' +
+    'A failed append may leave its record on only some replicas. The client retries on servers that have space. ' +
     'Every acknowledged record must remain intact at its offset.',
   workload: { weights: { append: 4, read: 3, create: 1 } },
   expectedCoverage: ['barkfs/disk-full', 'barkfs/mutation-failed'],

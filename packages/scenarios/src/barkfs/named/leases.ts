@@ -7,8 +7,8 @@ export const barkfsLeaderLost = underLoad({
   name: 'barkfs/leader-lost',
   description:
     'the Raft leader crashes while granting a lease\n' +
-    'The leader crashes after replicas have adopted a version, or after the primary has accepted its lease. The next ' +
-    'leader must not mistake good replicas for stale ones or appoint a second primary.',
+    'The leader crashes after replicas have stored the new chunk version, or after the primary has accepted its ' +
+    'lease. The next leader must not mistake good replicas for stale ones or appoint a second primary.',
   // With a leader lease, the master handles a report as soon as it arrives, within the same event.
   raft: { readMode: 'lease' },
   expectedCoverage: ['effect/crash-at', 'barkfs/other-master-followed', 'barkfs/lease-taken-over'],

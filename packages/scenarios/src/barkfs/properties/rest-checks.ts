@@ -48,9 +48,9 @@ function findLeftover(context: ObserverContext, server: NodeId): string | undefi
   if (lastIndex - firstIndex > context.options.checkpointRecords)
     return `a log of ${lastIndex - firstIndex + 1} records`;
   if (inFlight.length + fileChanges.length > 0) return 'a mutation in progress';
-  if (watchedServer(context, server).owedAcks.size > 0) return 'a version that it has not confirmed';
+  if (watchedServer(context, server).owedAcks.size > 0) return 'a new chunk version that it has not acknowledged';
   if (clones.length > 0) return 'a copy in progress';
-  return unreported.size > 0 ? 'a change that it is still reporting' : undefined;
+  return unreported.size > 0 ? 'a replica change that it is still reporting to the master' : undefined;
 }
 
 /** Checks that a server scrubbed all its replicas, if it was idle long enough to do so. */

@@ -13,7 +13,7 @@ import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 export const leaseBugs: readonly PlantedBarkfsBug[] = [
   barkfsBug({
     id: 'P1',
-    summary: "a new primary gets the lease once any replica has the new version, even if the old primary doesn't",
+    summary: 'the master regrants a lease once any replica has the new chunk version, even if the old primary lacks it',
     source: 'a textbook mutation of GFS §3.1',
     expectedProperties: [UNIQUE_PRIMARY],
     needs: ['crash or partition'],
@@ -40,7 +40,7 @@ export const leaseBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'P3',
-    summary: 'the previous primary gets the lease again even though its replica missed the new version',
+    summary: 'the previous primary gets the lease again even though its replica has an outdated chunk version',
     source: 'a textbook mutation of GFS §3.1',
     expectedProperties: [NO_STALE_PARTICIPATION, USABLE_AGAIN, CORE_CONVERGES],
     needs: ['crash or partition'],

@@ -101,7 +101,7 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'S6',
-    summary: 'a secondary applies mutations in the order in which they arrive',
+    summary: 'a secondary applies mutations as they arrive instead of in the order the primary chose',
     source: 'GFS §3.1',
     expectedProperties: [REPLICA_ORDER, DURABILITY, REDUNDANCY, REPLICAS_EQUAL, APPEND, REPLICATION_RESTORED],
     needs: ['delay or duplication'],

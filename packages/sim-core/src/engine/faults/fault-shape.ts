@@ -14,7 +14,7 @@ const TARGETS = s.listOf(TARGET);
 const TWO_ITEMS = s.satisfying((value) => Array.isArray(value) && value.length === 2, 'a list of two items');
 const NO_TRIGGER = s.satisfying(
   (value) => value?.when === undefined,
-  'a fault. To add a trigger, return it from `faults.draw` under `triggers`',
+  'a fault. An object with `when` is a trigger, and belongs in the `triggers` list that `faults.draw` returns',
 );
 
 const FIELD_SCHEMAS: Readonly<Record<FaultField['type'], (field: FaultField) => s.Schema>> = {

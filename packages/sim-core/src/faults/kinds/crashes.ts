@@ -27,7 +27,7 @@ const LOSS_FIELD: FaultField = choice(
   'loss',
   ['process', 'power'],
   'power',
-  'whether only the process dies, or the machine loses power and unsynced writes',
+  'whether only the process dies, or the machine loses power, which also discards unsynced writes',
 );
 
 function endOutages(_fault: AnyFault, nodes: readonly SimNode[], world: World): void {

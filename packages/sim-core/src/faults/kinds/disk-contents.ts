@@ -13,7 +13,7 @@ const PLACE_FIELDS: readonly FaultField[] = ['cell', 'log', 'file'].map((type) =
     `${type}Prefix`,
     'text',
     `${type}s whose names start with this prefix`,
-    'none, unless all three prefixes are omitted',
+    'none, or all if `cellPrefix`, `logPrefix` and `filePrefix` are all omitted',
   ),
 );
 
@@ -99,7 +99,7 @@ const reorderedWrites: FaultDefinition<ReorderedWritesFault> = {
       choices: ['any', 'metadata'],
       default: 'any',
       description: 'which writes are reordered',
-      details: 'metadata: only cells, truncations and removals, as in a file system journal',
+      details: 'metadata: only `disk.cell()` writes, truncations and removals, as in a file system journal',
     },
   ],
   applyToDisk({ ppm = 500_000, survivors = 'any' }, disk) {
@@ -144,7 +144,7 @@ export interface BitRotFault extends FaultWindow, Places {
 const bitRot: FaultDefinition<BitRotFault> = {
   kind: 'bit-rot',
   family: 'disks',
-  summary: 'a bit flips in a cell, file or log record, and stays flipped until the data is rewritten',
+  summary: 'a bit flips in a file, log record or `disk.cell()` value, and stays flipped until the data is rewritten',
   source: 'Bairavasundaram et al., An Analysis of Data Corruption in the Storage Stack, FAST 2008',
   fields: [
     { name: 'node', type: 'target', description: 'affected node' },
@@ -164,7 +164,7 @@ export interface LatentSectorFault extends NodesFault, Places {
 const latentSector: FaultDefinition<LatentSectorFault> = {
   kind: 'latent-sector',
   family: 'disks',
-  summary: 'reads of one log record, cell or file sector fail with EIO, until the data is rewritten',
+  summary: 'reads of one log record, file sector or `disk.cell()` value fail with EIO, until the data is rewritten',
   source: 'Bairavasundaram et al., An Analysis of Latent Sector Errors in Disk Drives, SIGMETRICS 2007',
   fields: [NODES_FIELD, ...PLACE_FIELDS],
   damagesDurable: () => true,

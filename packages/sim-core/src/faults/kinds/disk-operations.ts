@@ -19,7 +19,7 @@ function operationFields(operation: 'read' | 'write'): readonly FaultField[] {
       name: 'prefix',
       type: 'text',
       default: '',
-      description: 'only logs, cells and files whose names start with this prefix',
+      description: 'only logs, files and `disk.cell()` values whose names start with this prefix',
     },
   ];
 }
@@ -126,7 +126,7 @@ const syncFails: FaultDefinition<SyncFailsFault> = {
       'cache',
       ['kept', 'reverted'],
       'kept',
-      'whether later reads return the lost writes (ext4, XFS) or the durable data (btrfs)',
+      'whether later reads still see the lost writes in the page cache (ext4, XFS) or see what is on disk (btrfs)',
     ),
   ],
   damagesDurable: () => true,
