@@ -48,7 +48,7 @@ const RULES = s.object<RuleOptions>({
   disable: s.listOf(s.text, "a list such as ['process/answers']"),
   accept: s.recordOf(
     s.nonBlank('a reason'),
-    "a reason for each title, such as { 'title from the report': 'clients retry' }",
+    "an object that maps finding titles to reasons, such as { 'title from the report': 'clients retry' }",
     s.satisfying(
       (title) => title !== NO_EXCEPTION && title !== NO_RUNAWAY,
       "a different finding; this one has to be fixed, because a run can't continue after it",
@@ -184,7 +184,8 @@ function checkSimplified(simpler: Plan | undefined, plan: Plan): void {
     isPlan && Object.keys(plan.settings ?? {}).some((name) => name in simpler && !(name in plan));
   if (isPlan && !hasSettingsOnTop) return;
   throw new ContractError(
-    'a simplification did not return a plan: expected (plan) => ({ ...plan, settings }), or simplifySettings([ … ])',
+    'a function in `simplifications` did not return a plan: ' +
+      'expected (plan) => ({ ...plan, settings }), or simplifySettings([ … ])',
   );
 }
 

@@ -77,7 +77,7 @@ describe('formatTraceLines', () => {
     ).toEqual([
       'n1 -> n2  Vote  lost (burst)',
       'n1 -> n2  Vote  lost (queue-full)',
-      'n1 -> n2  Vote  blocked: the link is clogged, or the message is late',
+      'n1 -> n2  Vote  blocked: a fault is delaying this message or its link',
       'n1 -> n2  Vote  duplicated; the copy arrives much later',
       'n1 -> n2  Vote  corrupted in flight:  { term: 19 }',
       'fault partial-partition  between n1 and n2, n2 and n3 permanently (messages are ...',

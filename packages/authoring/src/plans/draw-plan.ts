@@ -85,7 +85,7 @@ function drawKinds(
     durationMicros: definition.durationOf(plan) - startMicros,
   };
   if (targets.servers.length === 0)
-    throw new ContractError('the groups in `faults.on` have no nodes for some settings: expected at least one');
+    throw new ContractError("with this run's settings, the groups in `faults.on` have no nodes: expected at least one");
   const profile = definition.profile;
   const protocol = describeProtocol(definition, plan, targets);
   // A kit's triggers, or the scenario's own, take the place of rounds.

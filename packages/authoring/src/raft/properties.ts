@@ -26,11 +26,11 @@ const DEFINITIONS = {
 
   'raft/monotone-term': { expected: 'the term of a running node never decreases (§5.1)', needs: [] },
   'raft/later-term-adopted': {
-    expected: 'a node that receives a later term from a member adopts it, except from a vote request (§5.1)',
+    expected: 'a node adopts any later term that a member sends it, though it may ignore vote requests (§5.1)',
     needs: ['message'],
   },
   'raft/role-transitions': {
-    expected: 'only candidates become leader; they win on a quorum and step down if their term has a leader (figure 4)',
+    expected: 'only a candidate becomes leader; it must win if it has a quorum, or yield to the winner (figure 4)',
     needs: [],
   },
   'raft/follows-leader': { expected: 'a node follows only the leader of its term (§5.1)', needs: ['leader'] },
@@ -39,7 +39,7 @@ const DEFINITIONS = {
     needs: ['message', 'electionTimeout'],
   },
   'raft/elected-by-quorum': {
-    expected: 'a quorum has voted for each leader, and does not forget it (§5.2)',
+    expected: 'each leader is elected by a quorum of nodes that remember their votes (§5.2)',
     needs: [],
   },
   'raft/vote-once': { expected: 'a node keeps its vote until its term ends (§5.2)', needs: ['votedFor'] },
@@ -54,7 +54,7 @@ const DEFINITIONS = {
   },
 
   'raft/log-terms-ordered': {
-    expected: 'terms never decrease along a log, and a new entry never exceeds the current term (figure 2)',
+    expected: 'terms never decrease within a log, and new entries are never from a future term (figure 2)',
     needs: ['log'],
   },
   'raft/entries-from-leader': {

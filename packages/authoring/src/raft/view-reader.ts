@@ -131,7 +131,8 @@ export class ViewReader {
   /** Returns the match index or next index that the leader has for the peer. */
   progress(leader: number, field: 'matchIndex' | 'nextIndex', list: RaftView['matchIndex'], peer: number) {
     if (list === undefined) return undefined;
-    if (!Array.isArray(list)) this.#refuseField(leader, field, list, 'an array in group order, or the `ids` option');
+    if (!Array.isArray(list))
+      this.#refuseField(leader, field, list, 'an array with one item per node, or set the `ids` option');
     const index: number | undefined = list[peer] ?? undefined;
     if (index !== undefined && !isAtLeast(index, -1))
       this.#refuseField(leader, `${field}[${peer}]`, index, 'an integer');

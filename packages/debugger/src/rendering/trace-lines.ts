@@ -112,7 +112,7 @@ function wordLine(line: TraceLine, style: LineStyle): Wording {
     case 'sync':
       return [[node, 'sync ends']];
     case 'release':
-      return [[node, 'resumes work that awaited a sync']];
+      return [[node, 'resumes work that was waiting for a disk sync']];
     case 'restart':
       return [[node, 'restarts']];
     case 'fault':
@@ -137,7 +137,7 @@ function wordLine(line: TraceLine, style: LineStyle): Wording {
     case 'replay':
       return [[link, type, 'duplicated; the copy arrives much later']];
     case 'hold':
-      return [[link, type, 'blocked: the link is clogged, or the message is late']];
+      return [[link, type, 'blocked: a fault is delaying this message or its link']];
     case 'damage':
       return [[link, type, palette.bad('corrupted in flight:')], fields];
     case 'note':

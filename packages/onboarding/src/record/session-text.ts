@@ -20,7 +20,8 @@ const OMISSIONS: Readonly<Record<Omission, string>> = {
 };
 
 const NO_REQUESTS =
-  'Nothing was recorded, because no Node.js HTTP server in the command responded to a request. No files were changed.';
+  'Nothing was recorded, because no Node.js HTTP server started by the command responded to a request. ' +
+  'No files were changed.';
 const NO_SERVER =
   'The command has to start the service itself. ' +
   "If your tests don't, record your start script instead, send it some requests, and press Ctrl-C.";
@@ -30,7 +31,7 @@ export const NO_WRITES =
   "A scenario can't pass without a successful write. Record again, and log in first if your service requires it.";
 
 export const NO_CHANGES =
-  'None of the successful writes committed a change before responding. ' +
+  'Some write requests succeeded, but none committed a database change before responding. ' +
   'If your tests mock the database or roll back their changes, record your start script instead.';
 
 const ONLY_COPY = 'It ran in a temporary copy of your project and could only write there and to $TMPDIR.';
@@ -56,7 +57,7 @@ export function describeEmptyRecording({ end }: Session, { packages }: Package, 
   if (program === undefined) return [NO_REQUESTS];
   const runner = program[0]!.endsWith('ts') && 'tsx' in packages ? 'npx tsx' : 'node';
   const plain = `\`${runner} ${program.join(' ')}\``;
-  return [NO_REQUESTS, `If the script fails before it starts the service, record a plain command, such as ${plain}.`];
+  return [NO_REQUESTS, `If the script fails before it starts the service, record the service directly with ${plain}.`];
 }
 
 export function describeGaps({ end, refusedPorts, others, unanswered, fixtures }: Session): string[] {

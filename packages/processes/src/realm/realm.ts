@@ -231,7 +231,7 @@ export const processRealm: Realm = {
     runTicksAndReactions();
     if (hasRun) return;
     throw new Error(
-      'a run with Node.js processes was started in a promise reaction, for example after `await`: ' +
+      'a run with Node.js processes was started from a microtask, for example after `await`: ' +
         'start it with `await callFromEventLoop(() => runSeed(…))`',
     );
   },

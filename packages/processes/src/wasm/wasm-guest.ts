@@ -95,7 +95,7 @@ export class WasmGuest implements Caller {
     this.#countCall(name);
     const call = SYSTEM_CALLS[name];
     if (call !== undefined) return call(this, ...args);
-    throw new Error(`the WASI function ${name} is not simulated: use effects instead of files and sockets`);
+    throw new Error(`the WASI function ${name} is not simulated: to use the disk or network, call barksim's emit()`);
   }
 
   #countCall(name: string): void {

@@ -87,7 +87,7 @@ function findFileDifference(view: WorldView): string | undefined {
 
 const FILE_WHOLE_AT_END: Check = at(
   RUN_MICROS,
-  { name: FILE_WHOLE, expected: 'after all faults, the file reads back with every acknowledged byte and record' },
+  { name: FILE_WHOLE, expected: 'after all faults, the file contains every acknowledged byte and record' },
   (_nodes, { view }) => findFileDifference(view) ?? true,
 );
 

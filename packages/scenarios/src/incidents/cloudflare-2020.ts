@@ -19,10 +19,12 @@ const withoutPreVote: RaftProgram = {
 const narrator: Narrator<RaftState> = {
   event({ node, before, after: { role, currentTerm } }) {
     if (role === 'candidate' && currentTerm > before.currentTerm)
-      return [{ text: `${node} doesn't hear from a leader and starts election ${currentTerm}`, importance: 2 }];
+      return [
+        { text: `${node} doesn't hear from a leader and starts an election for term ${currentTerm}`, importance: 2 },
+      ];
     if ((before.role === 'leader') === (role === 'leader')) return [];
     const text =
-      role === 'leader' ? `wins election ${currentTerm}` : `learns of election ${currentTerm} and steps down`;
+      role === 'leader' ? `becomes leader in term ${currentTerm}` : `learns of term ${currentTerm} and steps down`;
     return [{ text: `${node} ${text}`, importance: 3 }];
   },
 };

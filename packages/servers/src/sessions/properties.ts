@@ -28,7 +28,7 @@ const DATABASE_RULES: readonly EndRule[] = [
   endRule('database/locks-end', 'when all faults are over, each advisory lock is released', findHeldLock, true),
 ];
 
-const AFTER_PROMOTION = '. Another node has been promoted. If only its data counts, query it in `finalCheck` instead';
+const AFTER_PROMOTION = '. Another node has been promoted. To check only the new primary, query it in `finalCheck`';
 
 /**
  * Prevents a check from passing because of a misspelled table or database name. Skips runs with faults, which may
@@ -137,7 +137,7 @@ function findHeldLock({ locks }: DatabaseWatch, sinceMicros: Micros, nowMicros: 
   const age = formatMicros(nowMicros - lock.sinceMicros);
   const held = `${lock.session.client} has held the advisory lock ${lock.key} for ${age}`;
   const seen = `${held}. Unlock it on the same connection, or disable this rule if a leader keeps the lock`;
-  return { subject: 'has an advisory lock that stays held', seen };
+  return { subject: 'has an advisory lock that is never released', seen };
 }
 
 function namesOf(sessions: readonly ClientSession[]): string {

@@ -199,7 +199,7 @@ export class SupervisedRecording implements ServerRecording {
 
   #staleFor({ name }: Instance): StaleRecordingError {
     const problem = `the failure file has replies from ${this.#server ?? 'another server'} for ${this.#node}`;
-    const remedy = 'Use the same build, or remove `serverRecordings` from the file to run its plan with this one';
+    const remedy = 'Use the original build, or remove `serverRecordings` from the file to run with the installed one';
     return new StaleRecordingError(`${problem}, and the installed ${name} replies differently. ${remedy}`);
   }
 }

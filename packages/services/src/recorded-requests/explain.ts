@@ -54,7 +54,7 @@ function findMasked({ request, links }: LinkedExchange): string | undefined {
   return variable === undefined
     ? `Its \`${masked.name}\` was masked, because it didn't come from a response. ` +
         'If it is a dummy value, add it to .env.example and record again'
-    : `Its \`${masked.name}\` was masked, and needs the variable ${variable} in the service's \`env\``;
+    : `Its \`${masked.name}\` was masked, so replaying it needs the variable ${variable} in the service's \`env\``;
 }
 
 function findCredential(exchange: LinkedExchange): string | undefined {
@@ -68,6 +68,6 @@ function findCredential(exchange: LinkedExchange): string | undefined {
   return (
     unlinked &&
     `Its \`${unlinked.name}\` didn't come from an earlier response: ` +
-      'it may be expired, signed with a different secret, or belong to a missing account'
+      'it may have expired, be signed with a different secret, or belong to a missing account'
   );
 }

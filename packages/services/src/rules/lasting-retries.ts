@@ -17,7 +17,7 @@ export function findLastingRetries({ resources, callHistory }: WatchedProcess): 
     .map(({ site, target, openedMicros }) => ({
       subject: `never clears a retry interval${inFile(site.place)}`,
       seen:
-        `is still running an interval of ${target}${at(site.place)} that it started when a call failed. ` +
+        `still has a timer that repeats every ${target}${at(site.place)}, which it started when a call failed. ` +
         'Clear the earlier interval before you start another one, or retry with setTimeout()',
       sinceMicros: openedMicros,
       isWarning: true,

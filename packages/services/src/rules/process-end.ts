@@ -35,7 +35,7 @@ export function checkEnd(watched: WatchedProcess): void {
   watched.report({
     rule: 'process/finishes',
     subject: `exits while a call${inFile(pending)} is still pending`,
-    expected: 'every function that a program starts returns (disable this rule for background loops)',
+    expected: 'every top-level async call, such as main(), finishes (disable this rule for background loops)',
     seen: `${watched.hostName} exits with nothing left to do, but the call at ${pending} is still pending`,
   });
 }

@@ -33,8 +33,8 @@ export function expectationFor(error: unknown, isUndisturbed: boolean, unknown: 
   if (isUndisturbed) return 'without faults, the step does not throw';
   if (unknown.isCauseOf(error))
     return (
-      'the step does not throw. This error wraps one that a fault can cause. ' +
-      'Rethrow its `cause`, or put attempt(() => …) around the call that wraps it'
+      'the step does not throw. This error wraps another that is expected under faults. ' +
+      'Rethrow its `cause`, or put attempt(() => …) around the call that threw the outer error'
     );
   return 'the step does not throw. If a fault can make a call fail, wrap it: attempt(() => client.call())';
 }

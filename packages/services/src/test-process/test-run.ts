@@ -265,9 +265,9 @@ export class TestRun {
       probe.report({
         rule: 'steps/succeed',
         subject: `the step ${name} ends as unknown after status ${last.status}`,
-        expected: 'attempt() only excuses errors caused by faults',
+        expected: 'attempt() only suppresses errors caused by faults',
         seen:
-          `${last.route} gets status ${last.status}, and attempt() excuses ${this.#describe(error)}. ` +
+          `${last.route} gets status ${last.status}, and attempt() suppresses ${this.#describe(error)}. ` +
           'If that is a bug, catch the error inside attempt(), and check the status outside',
         isWarning: true,
       });
@@ -351,7 +351,7 @@ export class TestRun {
     this.#guest.probe.report({
       rule: 'process/recovers',
       subject: `the step ${step} throws after the final check`,
-      expected: 'a failed step eventually succeeds again',
+      expected: 'a step that failed earlier succeeds when it is retried after the faults',
       seen: this.#describe(error),
       isWarning: true,
     });

@@ -286,7 +286,7 @@ describe('process/retries-subside', () => {
       void send();`;
     const server = `await sleep(5000); serve((_, response) => response.end());`;
     expect(await verdictOf({ server, client: client('') })).toContain(
-      'warning process/retries-subside: client is still running an interval of 4000 ms (client.ts:6)',
+      'warning process/retries-subside: client still has a timer that repeats every 4000 ms (client.ts:6)',
     );
     expect(await verdictOf({ server, client: client('clearInterval(timer);') })).toBe('pass');
   });

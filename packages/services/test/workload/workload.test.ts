@@ -206,7 +206,11 @@ describe('a step', () => {
 
   it.each([
     ['a forgotten attempt', scenarios.unwrapped, 'wrap it: attempt(() =>'],
-    ['an error that wraps a network error', scenarios.rewrapped, 'This error wraps one that a fault can cause'],
+    [
+      'an error that wraps a network error',
+      scenarios.rewrapped,
+      'This error wraps another that is expected under faults',
+    ],
   ])('fails with %s, and the violation suggests the fix', SLOW, async (_what, scenario, fix) => {
     expect((await runInOutage(scenario)).violations).toMatchObject([
       { property: 'step add', expected: expect.stringContaining(fix) },

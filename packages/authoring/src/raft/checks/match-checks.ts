@@ -37,7 +37,7 @@ function findProblem(run: WatchedRun, leader: number, peer: number, before: numb
   const match = known.matchIndex[peer]!;
   if (run.kit.followsFigure2 === true) {
     if (match < before) return follower.hasEverLostData ? undefined : `it was ${before} before`;
-    if (next <= match) return `its next index for that node is ${next}`;
+    if (next <= match) return `its next index for that node is only ${next}`;
   }
   // A match index that didn't increase doesn't need to be checked again.
   if (match <= before) return undefined;

@@ -154,11 +154,11 @@ const changed: Command = {
     if (change === undefined)
       return [
         hasThrown
-          ? 'The handler threw, so its changes are not recorded (see state).'
+          ? 'The handler threw, so its changes are not recorded. Use `state` to inspect the node.'
           : 'This event did not run a handler.',
       ];
     const { name, canCheckpoint } = parseNode(context, header.node).nodeKind;
-    if (!canCheckpoint) return [`Changes are not recorded for a ${name} (see state).`];
+    if (!canCheckpoint) return [`Changes are not recorded for a ${name}. Use \`state\` to inspect it.`];
     if (change.patches.length === 0)
       return [`${style.palette.node(header.node ?? '')}: this event did not change the state.`];
     const lines = describeChange(change, cursor.world.secrets.mask);
@@ -261,7 +261,7 @@ const faults: Command = {
   summary: "show the run's faults and their status",
   details: [
     'If a fault targets a role such as leader, the node is chosen when the fault starts.',
-    'Faults without a time target individual messages, timers or operations: #3 means the third, and * means all.',
+    'If no time is shown, the fault hits specific messages, timers or operations: #3 means the third, and * means all.',
   ],
   examples: ['faults'],
   run({ cursor: { world, timeline }, style }) {

@@ -80,7 +80,7 @@ function checkWrite(context: ObserverContext, record: OperationRecord, result: M
   const candidates = files.map(({ fileId }) => `file ${fileId}`).join(', then ');
   report.violation(
     WRITE_WHOLE,
-    `the acknowledged write to ${record.operation.path} goes entirely to one file at that path`,
+    `the acknowledged write to ${record.operation.path} goes to a single file that the path referred to`,
     `${view.nameOf(record.client)} wrote to file ${written.join(' and file ')}; the path referred to ${candidates}`,
     [record.client],
   );

@@ -16,7 +16,7 @@ export const chainBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'CH2',
-    summary: 'a restarted chunk server assumes that the log it read is durable and updates its files',
+    summary: 'a restarted chunk server applies its log to its files without syncing the log first',
     source: 'a variant of S2',
     expectedProperties: [REPLICAS_STAY_INTACT, DURABILITY, REDUNDANCY],
     needs: ['a slow sync', 'restart', 'power loss'],

@@ -6,7 +6,7 @@ import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 export const placementBugs: readonly PlantedBarkfsBug[] = [
   barkfsBug({
     id: 'B13',
-    summary: 'draining skips chunks that have had a lease',
+    summary: 'when draining a server, the master skips chunks that have had a lease',
     source: 'HDFS-17658',
     expectedProperties: [DRAINED, PLACEMENT],
     needs: [],

@@ -47,7 +47,7 @@ export const commitBugs: readonly PlantedRaftBug[] = [
   raftBug({
     id: 'R48',
     summary: 'a leader commits with one replica fewer than a majority',
-    source: 'a textbook mutation of §5.3: off-by-one rank',
+    source: 'a textbook mutation of §5.3: off-by-one quorum',
     expectedProperties: ['raft/committed-on-quorum'],
     needs: [],
     rules: {
@@ -62,7 +62,7 @@ export const commitBugs: readonly PlantedRaftBug[] = [
   raftBug({
     id: 'R50',
     summary: 'a leader commits an entry that only half of the voters have',
-    source: 'a textbook mutation of §5.3: off-by-one rank',
+    source: 'a textbook mutation of §5.3: off-by-one quorum',
     expectedProperties: ['raft/committed-on-quorum'],
     needs: [],
     rules: {
@@ -84,7 +84,7 @@ export const commitBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'R58',
-    summary: 'a leader commits only when a quorum has its whole log',
+    summary: 'a leader commits nothing until a quorum has caught up with its latest entry',
     source: 'a textbook mutation of §5.3',
     expectedProperties: [COMMITS_WHAT_QUORUM_HOLDS],
     needs: ['delay'],

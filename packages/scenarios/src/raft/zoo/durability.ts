@@ -37,7 +37,7 @@ export const durabilityBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'F3',
-    summary: 'a leader counts its own entries before they are durable',
+    summary: 'a leader counts its own entries toward a quorum before they are durable',
     source: 'etcd #10508',
     // Only shows up if the disk is slower than the network.
     expectedProperties: ['raft/committed-on-quorum', 'raft/match-index'],
@@ -88,7 +88,7 @@ export const durabilityBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'F8',
-    summary: 'a follower confirms its leader for a read before the term is durable',
+    summary: 'a follower replies to a ReadIndex heartbeat before its term is durable',
     source: 'a textbook mutation of figure 2',
     expectedProperties: ['raft/durable-term'],
     needs: ['crash', 'disk'],
@@ -224,7 +224,7 @@ export const durabilityBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'F22',
-    summary: 'a node keeps repairing until the commit index reaches the length of its damaged log',
+    summary: 'a node with a damaged log stays in repair mode until the commit index reaches the old end of that log',
     source: 'a real bug in our Raft until December 2026, which blocked elections while a majority was repairing',
     expectedProperties: [REPAIRS_END],
     needs: ['disk', 'crash'],

@@ -363,7 +363,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'E38',
-    summary: 'a voter ignores candidates for the maximum election timeout instead of the minimum',
+    summary: 'after a heartbeat, a voter ignores candidates until the maximum election timeout instead of the minimum',
     source: 'a textbook mutation of dissertation 4.2.3',
     expectedProperties: [CANDIDATES_HEARD],
     needs: ['partition'],

@@ -33,6 +33,6 @@ export function listChanges(before: Snapshot, after: Snapshot, ignore: readonly 
 export function describeLeftOut(names: readonly string[]): string {
   return (
     `it changes only ${names.join(', ')}. The comparison skips data that is generated, expires, ` +
-    'is listed in `ignore`, or shifts by less than a few minutes, so it would not notice a lost change'
+    'is listed in `ignore`, or is a timestamp that changes only slightly, so it would not notice a lost change'
   );
 }
