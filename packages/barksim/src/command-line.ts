@@ -46,7 +46,7 @@ const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
     },
     {
       usage: 'run <scenario..>',
-      summary: 'Run a scenario or program files with one seed',
+      summary: 'Run a scenario (or one or more programs) with a single seed',
       load: async () => (await import('./commands/run.ts')).runCommand,
     },
     {
@@ -161,7 +161,7 @@ async function runCommand(line: CommandLine): Promise<ExitStatus> {
   if (status !== EXIT.pass || masked === undefined) return status;
   printError(
     terminal,
-    `barksim: ${masked} was masked in this command, so the run may differ from the original. Pass its real value`,
+    `barksim: ${masked} is masked with **** in --env, so the run may differ from the original. Pass its real value`,
   );
   return EXIT.inconclusive;
 }

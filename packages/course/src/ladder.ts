@@ -34,8 +34,8 @@ export const LADDER: readonly Exercise[] = [
         'there is a worker in `state.free`. Hole 3 puts the worker back on that list.',
       "Hole 2: if the queue is full, reject the job immediately with `node.send(client, { type: 'busy', job })`. " +
         'What is the longest queue that still lets every job finish in time?',
-      'The last job might go to the slow worker, which uses up 40 of the 100 ms. In the other 60 ms, each fast ' +
-        'worker finishes five jobs, allowing for network delays.',
+      'The last job might go to the slow worker, which takes 40 of the 100 ms allowed. So it can wait in the ' +
+        'queue for 60 ms. In that time, each fast worker finishes five jobs, allowing for network delays.',
     ],
     afterwards:
       "You've built load shedding: an early no is better than a late yes. Web servers do this with status 503. " +
@@ -99,12 +99,13 @@ export const LADDER: readonly Exercise[] = [
       'Hole 2: suppose the client retries and the swap changes nothing. Look at `current`. Who holds the lock?',
       'Hole 1: suppose the client releases the lock and acquires it again. Then a duplicate of its old message ' +
         'arrives: "clear the register if it holds client1".',
-      "If each acquisition writes a unique mark, an old duplicate can't release the lock, but can still take it. The " +
-        'client can recognize its own old marks and put them in `state.expected`.',
+      "If each acquisition writes a unique `state.mark`, an old duplicate can't release the lock, but can still " +
+        'take it. If the client finds one of its own old marks in the register, it can set `state.expected` to that ' +
+        'mark, so that its next swap replaces it.',
     ],
     afterwards:
-      'You\'ve handled "maybe" by checking the state instead of guessing. Locks in etcd, ZooKeeper and DynamoDB ' +
-      'are built on the same operation.',
+      "You've handled a request that may or may not have succeeded by checking the state instead of guessing. " +
+      'Locks in etcd, ZooKeeper and DynamoDB also rely on conditional writes such as compare-and-swap.',
   },
   {
     name: 'broadcast',
@@ -115,7 +116,7 @@ export const LADDER: readonly Exercise[] = [
         'children. With five children each, the tree is shallow enough.',
       "Holes 2 and 3: put news in `state.outbox`, and send its contents every time `talk` runs. Don't remove the " +
         'news yet, because the message may get lost.',
-      'Hole 4: remove only the news that the message lists, because the outbox may also hold newer items. For ' +
+      'Hole 4: remove only the news that `from` has confirmed, because the outbox may also hold newer items. For ' +
         'hole 1, you can use `Math.floor((id - 1) / 5)` as the parent of `id`.',
     ],
     afterwards:
@@ -130,10 +131,10 @@ export const LADDER: readonly Exercise[] = [
     hints: [
       'Hole 1: if everyone pings the same member, nobody notices when a different one dies. Ping dead members ' +
         'too, since they may just have been unreachable.',
-      'Hole 2: send a `pingForMe` message to any peer other than `target`. It has the same fields as the ping in ' +
-        '`ask`.',
-      'Holes 3 and 4: an even number means alive. To mark a member as dead or alive again, add 1 to its number, ' +
-        'unless the number already shows the right state.',
+      'Hole 2: send a `pingForMe` message to any peer other than `target`. It has the same fields as the `ping` ' +
+        'message that the `ask` timer sends.',
+      'Holes 3 and 4: `state.lives` has a number for each member: even means alive, and odd means dead. To mark a ' +
+        'member as dead or alive again, add 1 to its number, unless the number already shows the right state.',
     ],
     afterwards:
       "You've built the core of SWIM (Das, Gupta and Motivala, 2002), which Consul and Nomad use to detect failed " +
@@ -214,8 +215,8 @@ export const LADDER: readonly Exercise[] = [
         "entry on a single node. An entry from the current term can't, because no log has a newer one.",
       'Hole 1: a majority is therefore only enough for an entry from the current term. Committing that entry also ' +
         'commits everything before it.',
-      'Hole 2: if entry number `before` has the wrong term, the node probably collected all entries with that ' +
-        'term while it was cut off. Skip them all.',
+      'Hole 2: if entry number `before` has the wrong term, the follower probably received all its entries from ' +
+        'that term while it was cut off from the majority. Go back past all of them in one step.',
     ],
     afterwards:
       "You've avoided Raft's best-known pitfall, figure 8 in the paper (Ongaro and Ousterhout, 2014). The paper " +
@@ -262,14 +263,14 @@ export const LADDER: readonly Exercise[] = [
       'Hole 1: an answer must survive a change of leader, so a majority has to store the command first. ' +
         '`request` should add the command to the log, and `execute` should answer.',
       'Hole 2: a new leader has to know about every lease, so all masters must call `handle`. Pass `atMicros` so ' +
-        'that they all use the same time. Only the leader needs to answer.',
+        'that they all agree on when a lease expires. Only the leader needs to answer.',
       'Hole 1: before adding a request, check `state.log` for a command with the same `client` and `request.id`. ' +
         'Reads go through the log too, because the leader may have been replaced.',
     ],
     afterwards:
       "You've used a replicated state machine (Lamport, 1978; Schneider, 1990) to build a file system that can " +
-      "survive losing any one machine. The GFS master was a single process. HDFS writes its master's log to a " +
-      'majority of several machines, so that another master can take over.',
+      "survive losing any one machine. The GFS master was a single process. HDFS writes its master's log to " +
+      'several machines and waits for a majority, so that another master can take over.',
   },
   {
     name: 'leaderless-store',

@@ -71,7 +71,7 @@ describe('disk', () => {
   it('shows writes that were lost despite a successful sync', async () => {
     const lied = target({ kind: 'sync-lies', at: 0, nodes: [0] });
     expect(await answerTo(lied, 'next sync', 'disk n1')).toContain(
-      'n1: 3 writes are not durable (3 of them after a sync that reported success)',
+      'n1: 3 writes are not durable (3 of them despite a sync that reported success)',
     );
   });
 });

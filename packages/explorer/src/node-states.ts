@@ -179,8 +179,9 @@ export class NodeStates {
       encode([this.#relevantPart(id, snapshot), effects, historySteps, finding?.property]);
     if (resultOf(later) === resultOf(run)) return;
     throw new ContractError(
-      `when ${this.describe(handled)}, the result depends on its clock, so states never repeat. Use timers instead, ` +
-        'exclude timestamps with `explore.relevant`, or set `explore.stopClocks` to search with frozen clocks',
+      `when ${this.describe(handled)}, the result depends on its clock, so the search cannot recognize states that ` +
+        'it has already seen. Use timers instead, exclude timestamps with `explore.relevant`, or set ' +
+        '`explore.stopClocks` to search with frozen clocks',
     );
   }
 

@@ -122,8 +122,8 @@ export class CheckList {
     const isLike = this.kit?.group === other.kit?.group && !this.phase === !other.phase && this.waits === other.waits;
     if (isLike) return;
     throw new ContractError(
-      '`checks` includes eventually(), liveness() or a kit only for some settings: include them in every run, ' +
-        'and turn them off with `applies` or `ppm: 0`',
+      '`checks` includes eventually(), liveness() or a kit such as raftKit() only for some settings. Include them ' +
+        'in every run. To turn one off, use `applies` for eventually(), or `ppm: 0` (zero probability) for liveness()',
     );
   }
 

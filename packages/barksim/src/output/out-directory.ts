@@ -62,8 +62,9 @@ export function describeCredentials(
 ): string | undefined {
   if (withheldRecordings !== undefined) {
     return (
-      `${file} replays only with installed servers, because ${withheldRecordings.join(' or ')} sent ` +
-      "a secret from .env or your shell, which barksim won't save. If it is a dummy value, add it to .env.example"
+      `${file} needs the servers installed to replay. Their replies were not saved, because ` +
+      `${withheldRecordings.join(' or ')} sent a secret from .env or your shell. ` +
+      'If it is a dummy value, add it to .env.example'
     );
   }
   if (nodes === undefined) return undefined;

@@ -56,8 +56,8 @@ function describeOtherCode(
 /** Explains why the replay needed more than one run, if it did. */
 function describeRepeats({ hasDroppedRecordings, isSameRun, outcome }: Replay): string {
   const serverRecordings =
-    ' The run no longer matches the server recording in its file, so it was restarted with the installed servers.';
-  const twice = ' The fingerprint differs from the saved one, so the replay ran twice, with the same result.';
+    ' The server replies in the failure file no longer match the run, so it was restarted with the installed servers.';
+  const twice = ' The events differ from the saved run, so the replay ran twice to confirm that it is deterministic.';
   return (hasDroppedRecordings ? serverRecordings : '') + (isSameRun || outcome === 'nondeterministic' ? '' : twice);
 }
 
@@ -65,7 +65,7 @@ function describeRepeats({ hasDroppedRecordings, isSameRun, outcome }: Replay): 
 function describeUnmatched({ report: { unmatchedInterventions: names } }: Replay): string {
   if (names.length === 0) return '';
   const more = names.length > 3 ? ` and ${names.length - 3} more` : '';
-  return ` These saved changes to individual events had no effect: ${names.slice(0, 3).join(', ')}${more}.`;
+  return ` The failure file drops or alters events that no longer occur: ${names.slice(0, 3).join(', ')}${more}.`;
 }
 
 function verdictOf({ saved, replay, other }: ReplayReport): string {
@@ -95,11 +95,11 @@ function verdictOf({ saved, replay, other }: ReplayReport): string {
       return 'Nondeterministic: two replays of the same file differ.';
     case 'gone':
       if (report.remarks.some(({ title }) => coversTitle(title, property)))
-        return `Accepted: ${property} still occurs, but does not fail this scenario.`;
+        return `Accepted: ${property} still occurs, but this scenario accepts it or only warns about it.`;
       if (saved.plan.sharedSeed !== undefined) return describeGone(saved, ' when compared with new serial runs');
       return describeGone(
         saved,
-        isSameRun ? ' in the same run' : `, even with the same faults and ${OTHER_SEEDS} other seeds`,
+        isSameRun ? ' in the same run' : `, even when the same faults are tried with ${OTHER_SEEDS} other seeds`,
       );
   }
 }

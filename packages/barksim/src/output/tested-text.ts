@@ -50,7 +50,7 @@ export function describeTested({ style, width }: Terminal, result: Result, shows
     ...describeNames('checks that never ran', '', idleChecks),
     ...describeRecoveries(coverage),
     ...describeRefusals(coverage),
-    ...describeNames('timers too long to test during an outage', UNREACHED_TIMER, coverage),
+    ...describeNames('timers that fire too late to be tested during an outage', UNREACHED_TIMER, coverage),
     ...describeNames('routes that were never exercised', '', unexercised),
     ...describeMissingRoutes(tested, waivers),
     ...describeAllowedErrors(coverage),
@@ -109,10 +109,12 @@ export function describeSerialRuns(
     ...(dependent === 0
       ? []
       : [`${counted(dependent, 'pair')} cannot overlap, because one request needs the reply to the other`]),
-    ...(faults === 0 ? ['testing faults requires `call-fault` in `faults` and a write to another node or a file'] : []),
+    ...(faults === 0
+      ? ['to test faults, put `call-fault` in `faults` and have a request write to another node or a file']
+      : []),
     ...(fields.length === 0
       ? []
-      : [`generated fields, in which a lost update would go unnoticed: ${fields.join(', ')}`]),
+      : [`generated fields (values vary by run, hiding lost updates): ${fields.join(', ')}`]),
     ...describeNames('`ignore` entries that match nothing in fault-free runs', '', unusedIgnores),
   ];
   return [
@@ -244,6 +246,6 @@ export function describeMissingTrials(result: CampaignResult): string {
 /** Explains why a campaign stopped after its initial run, which has no random faults but may have fixed ones. */
 export function describeFirstRun({ failures, faults, coverage }: CampaignResult): string {
   const isHealthy = Object.keys(faults).length === 0 && coverage['network/lost'] === undefined;
-  const conditions = isHealthy ? 'even without faults' : 'even with only the faults common to all runs';
+  const conditions = isHealthy ? 'even without faults' : 'even with only the faults that the scenario always injects';
   return `${failures.length > 0 ? 'fails' : 'not fully tested,'} ${conditions}`;
 }

@@ -93,7 +93,7 @@ describe('a usage error prints one line', () => {
     [['replay', 'FILE', 'extra'], /^unexpected argument "extra"; usage: `barksim replay <file>` \[options\]$/],
     [['debug', '--dap', '--seed', '1'], /^--dap cannot be used with --seed; see /],
     [['debug', '--dap', 'raft/swarm'], /^--dap takes no target/],
-    [['debug', 'raft/swarm', '--scenario', 'a.sim.ts'], /^--scenario needs a failure file or a capture/],
+    [['debug', 'raft/swarm', '--scenario', 'a.sim.ts'], /^--scenario needs a failure file or a folder captured from/],
     [['debug', '--install-extension=no-such-editor'], /^cannot run no-such-editor: pass --install-extension=COMMAND/],
     [['view', 'FILE', '--out', 'a.png'], /^--out a\.png would contain an HTML page/],
     [['view', 'FILE', '--out', 'a.svg'], /^--out a\.svg would contain an HTML page/],

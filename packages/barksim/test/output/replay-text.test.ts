@@ -28,8 +28,8 @@ it.each([
   [/^Gone: paid no longer fails in the same run\.$/, { outcome: 'gone' }, {}],
   [/^Accepted: paid still occurs/, { outcome: 'gone' }, { remarks: [{ title: 'sent' }, { title: 'paid' }] }],
   [/was restarted with the installed servers\.$/, { hasDroppedRecordings: true }, {}],
-  [/had no effect: a, b, c\.$/, {}, { unmatchedInterventions: ['a', 'b', 'c'] }],
-  [/had no effect: a, b, c and 1 more\.$/, {}, { unmatchedInterventions: ['a', 'b', 'c', 'd'] }],
+  [/no longer occur: a, b, c\.$/, {}, { unmatchedInterventions: ['a', 'b', 'c'] }],
+  [/no longer occur: a, b, c and 1 more\.$/, {}, { unmatchedInterventions: ['a', 'b', 'c', 'd'] }],
 ])('a replay says %s', (text, replay, run) => {
   expect(describeReplay(terminal, reportWith(replay, run))).toMatch(text);
 });

@@ -161,7 +161,10 @@ it.each([
 });
 
 it.each([
-  [{ withheldRecordings: ['db'] }, 'a.json replays only with installed servers, because db sent'],
+  [
+    { withheldRecordings: ['db'] },
+    'a.json needs the servers installed to replay. Their replies were not saved, because db sent',
+  ],
   [{ recordingsWithCredentials: ['db', 'cache'] }, 'a.json contains a credential that db or cache sent'],
 ])('a failure with %j triggers a warning', (changes, text) => {
   expect(describeCredentials(failureWith(changes), 'a.json')).toContain(text);

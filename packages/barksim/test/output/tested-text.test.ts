@@ -53,8 +53,8 @@ it.each([
 
 it.each([
   ['fails even without faults', { failures: [failedSeed('no-faults')] }],
-  ['not fully tested, even with only the faults common to all runs', { faults: { crash: {} } }],
-  ['not fully tested, even with only the faults common to all runs', { coverage: { 'network/lost': 1 } }],
+  ['not fully tested, even with only the faults that the scenario always injects', { faults: { crash: {} } }],
+  ['not fully tested, even with only the faults that the scenario always injects', { coverage: { 'network/lost': 1 } }],
 ])('a first run %s', (text, changes) => expect(describeFirstRun(resultWith(changes))).toBe(text));
 
 it('a passing report lists all its caveats', () => {
@@ -77,7 +77,7 @@ it('a passing report lists all its caveats', () => {
       checks that never ran: idle
       slow, but not stuck: 'paid' passed late in 3 runs, up to 12 s after the faults
       not simulated and therefore refused: fs.watch
-      timers too long to test during an outage: jobs.ts:7
+      timers that fire too late to be tested during an outage: jobs.ts:7
       routes that were never exercised: POST /refund
       allowed by onError, 2 times: a process exits"
   `);
@@ -125,8 +125,8 @@ it('serial runs report what they compared and what they cannot detect', () => {
       "Compared with serial runs
         0 of 6 pairs of requests, 0 of 0 faults
         2 pairs cannot overlap, because one request needs the reply to the other
-        testing faults requires \`call-fault\` in \`faults\` and a write to another node or a file
-        generated fields, in which a lost update would go unnoticed: a.hash, b.hash, id in 3 places
+        to test faults, put \`call-fault\` in \`faults\` and have a request write to another node or a file
+        generated fields (values vary by run, hiding lost updates): a.hash, b.hash, id in 3 places
         \`ignore\` entries that match nothing in fault-free runs: at"
     `);
 });

@@ -117,7 +117,7 @@ describe('credentials', () => {
       `import fs from 'node:fs'; fs.writeFileSync('done', '');`,
     );
     const masked = await barksim(['run', 'job=job.mjs', '--env', 'API_TOKEN=********', '--faults=none']);
-    expect(masked).toMatchObject({ status: 4, stderr: expect.stringContaining('API_TOKEN was masked') });
+    expect(masked).toMatchObject({ status: 4, stderr: expect.stringContaining('API_TOKEN is masked') });
 
     // These runs use the real values again.
     const real = `${args!.split(' ')[0]} --programs server.mjs client.mjs ${env.join(' ')} --faults none --duration 1s`;

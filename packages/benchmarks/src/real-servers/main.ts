@@ -45,7 +45,9 @@ prepareCache();
 for (let i = 0; i < loopCount; i += 1) new Worker('for (;;);', { eval: true }).unref();
 const rows: string[][] = [];
 for (const name of names) rows.push(await compare(name));
-console.log(`\nBusy loops: ${loopCount}. Boot and seed times are mean CPU times, including the servers.\n`);
+console.log(
+  `\nThreads adding CPU load: ${loopCount}. Boot and seed times are mean CPU times, including the servers.\n`,
+);
 console.log(markdown(HEAD, rows).join('\n'));
 
 function parseSeeds(typed: string): number[] {

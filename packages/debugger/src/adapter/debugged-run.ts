@@ -343,7 +343,7 @@ export class DebuggedRun {
     }
     // Hovering over or watching a variable called `s` or `next` must not run the command of that name.
     if (context === 'hover' || (context === 'watch' && word !== 'state'))
-      throw new Error('this frame is an event, not a line of code');
+      throw new Error('cannot evaluate expressions here, because this frame is an event, not a line of code');
     const { position, stop } = this.#cursor;
     const answer = await callFromEventLoop(() => this.#session.execute(expression));
     const { lines, isInvalid, isEnd } = (await answer.later) ?? answer;

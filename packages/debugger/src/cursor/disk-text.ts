@@ -20,7 +20,7 @@ export function describeDisk(node: DebugNode, style: DiskStyle, records = RECORD
   const saved = node.disk.save();
   const pending = saved.pending.length;
   const acknowledged = pending - (saved.writtenCount - saved.durableCount);
-  const silentlyLost = acknowledged > 0 ? ` (${acknowledged} of them after a sync that reported success)` : '';
+  const silentlyLost = acknowledged > 0 ? ` (${acknowledged} of them despite a sync that reported success)` : '';
   const sync = (saved.syncCovers >= 0 ? ', sync in progress' : '') + silentlyLost;
   const status =
     pending === 0 ? 'all durable' : `${pending} ${pending === 1 ? 'write is' : 'writes are'} not durable${sync}`;

@@ -47,6 +47,8 @@ export function exposedValues(coverage: Counts): Obligation[] {
       rule: 'checks/read-exposed',
       subject: name,
       missing:
-        EXPOSED + name in coverage ? undefined : `A check reads exposed.${name}, but the processes never expose it.`,
+        EXPOSED + name in coverage
+          ? undefined
+          : `A check reads exposed.${name}, but no process calls expose('${name}', …).`,
     }));
 }

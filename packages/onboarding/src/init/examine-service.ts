@@ -113,7 +113,7 @@ async function tryWorkload(
   const tried = await complete(boot.draft, first);
   const workload = { ...first, waivers: findWaivers(tried.dryRun) };
   if (workload.waivers.length === 0) return { attempt: tried, workload };
-  onProgress('Trying it again, without the parts that never succeed.');
+  onProgress('Trying it again, this time allowing routes and outgoing calls that always fail.');
   return { attempt: await complete(tried.draft, workload), workload };
 }
 

@@ -58,7 +58,10 @@ export function scenarioText(draft: Draft, options: TextOptions): string {
   const creators = [...new Set(servers.map(({ kind }) => kind.create)), ...only(build ?? sqlite, 'cachedBuild')].sort();
   return [
     ...todos.flatMap((todo) => commentOf(`TODO: ${todo}`)),
-    ...only(checksums, `// \`barksim init\` will ask again if a script you approved changes. (${checksums})`),
+    ...only(
+      checksums,
+      `// \`barksim init\` will ask for permission again if a script you approved changes. (${checksums})`,
+    ),
     ...only(answer, ANSWER_MARK + answer),
     `import { ${names.join(', ')} } from 'barksim';`,
     ...only(creators[0], `import { ${creators.join(', ')} } from 'barksim/servers';`),

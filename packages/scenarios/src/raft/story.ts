@@ -152,7 +152,7 @@ function describeRead({ header, after }: RaftEvent): string {
     case 'read-round-reply':
       return `, because ${header.from} confirmed it as leader`;
     case 'read-index-reply':
-      return `, because ${header.from} sent the read index, with entries applied up to ${after.lastApplied}`;
+      return `, because ${header.from} sent the read index, and the local log is applied up to ${after.lastApplied}`;
     default:
       return '';
   }

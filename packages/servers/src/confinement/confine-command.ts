@@ -74,7 +74,7 @@ function checkMachine(env: NodeJS.ProcessEnv): void {
   const reason = stdout
     ? `${explainLandlock(Number(stdout))}. \`barksim record\` and the \`migrate\` option ` +
       'need Landlock, but the `sql` option does not'
-    : `its library cannot be loaded from ${os.tmpdir()}. Set TMPDIR to a folder that allows executables`;
+    : `its sandbox library cannot be loaded from ${os.tmpdir()}. Set TMPDIR to a folder that allows executables`;
   throw new ScenarioError(`barksim cannot sandbox the command because ${reason}`, undefined);
 }
 

@@ -91,5 +91,7 @@ it("lists the writable folders, and refuses a user's command if the library does
     LD_LIBRARY_PATH: `${directory}:/lib`,
     BARKSIM_CONFINE_WRITABLE: `/copy\n${directory}/tmp\n/dev/shm`,
   });
-  expect(() => confineCommand({}, { ...confinement, isUserCommand: true })).toThrow('its library cannot be loaded');
+  expect(() => confineCommand({}, { ...confinement, isUserCommand: true })).toThrow(
+    'its sandbox library cannot be loaded',
+  );
 });

@@ -77,7 +77,7 @@ export class Liveness {
   /** Throws ContractError if the phase is invalid or the scenario has no liveness property. */
   constructor(phase: LivenessPhase, demand: LivenessDemand | undefined, world: WorldParts) {
     if (demand === undefined)
-      throw new ContractError('the plan has a liveness phase, but the scenario does not support one');
+      throw new ContractError('the plan has a liveness phase, but the scenario has no liveness() check');
     s.checkValue(phase.atMicros, s.micros, "the liveness phase's atMicros");
     s.checkValue(phase.boundMicros, s.micros, "the liveness phase's boundMicros");
     if (phase.core !== null) checkCore(phase.core, world.nodes.length);
@@ -139,7 +139,7 @@ function checkCore(core: LivenessCore, nodeCount: number): void {
   const { members, clients } = core ?? {};
   if (!Array.isArray(members) || !Array.isArray(clients))
     throw new ContractError(
-      "the liveness phase's core is invalid: expected { members, clients }, each a list of node ids",
+      "the liveness phase's core (nodes to heal) is invalid: expected { members, clients }, each a list of node ids",
     );
   const unknown = [...members, ...clients].find((node) => !(Number.isInteger(node) && node >= 0 && node < nodeCount));
   if (unknown !== undefined) {
@@ -150,7 +150,7 @@ function checkCore(core: LivenessCore, nodeCount: number): void {
   const outsider = clients.find((node) => !members.includes(node));
   if (outsider !== undefined) {
     throw new ContractError(
-      `the liveness phase's core lists node ${outsider} as a client but not as a member; add it to members`,
+      `the liveness phase lists node ${outsider} in core.clients but not in core.members; add it to core.members`,
     );
   }
 }

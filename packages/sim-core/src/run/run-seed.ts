@@ -186,7 +186,7 @@ export function reportExceptions(world: World, body: () => void): unknown {
       return undefined;
     }
     if ((error instanceof UnreadableStateError || error instanceof CyclicDataError) && isAfterFault) {
-      world.giveUp("a node's data is unreadable after a fault, so a bug may have damaged it", error.message);
+      world.giveUp("a node's data is unreadable after a fault, possibly because a bug damaged it", error.message);
       return undefined;
     }
     if (!world.isInHandler || error instanceof ScenarioError) throw error;

@@ -72,7 +72,7 @@ describe('a healed core', () => {
       world([], { liveness: { atMicros: AT, boundMicros: 1, core: { members, clients } } });
     expect(of([0, 9], [])).toThrow('contains unknown node 9: expected a node id from 0 to 3');
     expect(of([0], [0.5])).toThrow('contains unknown node 0.5: expected a node id from 0 to 3');
-    expect(of([0], [1])).toThrow('lists node 1 as a client but not as a member');
+    expect(of([0], [1])).toThrow('lists node 1 in core.clients but not in core.members');
   });
 });
 

@@ -81,7 +81,7 @@ function describeAck(step: Step): void {
     const key = `acknowledged by ${node} in term ${term}`;
     if (!success || (matchIndex ?? 0) <= (memory.get(key) ?? 0)) continue;
     memory.set(key, matchIndex);
-    step.say(1, `acknowledges the log up to entry ${matchIndex} to ${to}`);
+    step.say(1, `tells ${to} that it has the log up to entry ${matchIndex}`);
   }
 }
 

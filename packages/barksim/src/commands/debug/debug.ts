@@ -122,7 +122,11 @@ async function findRuns(
   const [name] = words;
   if (name === undefined) throw new UsageError('missing target; usage: `barksim debug <target>`');
   if (words.length > 1 || !(isCaptureFolder(name) || isFailureFile(name))) {
-    refuseOptions(args, ['scenario', 'programs'], `needs a failure file or a capture, but ${name} is a scenario`);
+    refuseOptions(
+      args,
+      ['scenario', 'programs'],
+      `needs a failure file or a folder captured from a real cluster, but ${name} is a scenario`,
+    );
     const { scenario, catalogUrl } = await openScenario(context, words, args);
     const target = {
       ...targetOfSeed(scenario, args.seed ?? '0', seedOptions(scenario, args)),

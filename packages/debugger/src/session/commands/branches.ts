@@ -183,7 +183,7 @@ const save: Command = {
   usage: 'save <branch> <file>',
   maxWords: 2,
   group: 'branches',
-  summary: 'write a branch that violates a property to a failure file',
+  summary: 'save a failing branch as a failure file',
   details: [],
   examples: ['save drop-357 drop-357.json'],
   run(context, [name, file]) {

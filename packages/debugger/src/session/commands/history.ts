@@ -12,7 +12,7 @@ export const history: Command = {
   summary: 'show the last n client operations (default 20)',
   details: [
     'open: the client is waiting for a reply. unknown: the client gave up, but the operation may still take effect.',
-    'Incremental checkers may remove completed operations from the history.',
+    'Completed operations may be missing, because some checks discard the ones that they have verified.',
   ],
   examples: ['history', 'h 100'],
   run({ cursor, style }, words) {

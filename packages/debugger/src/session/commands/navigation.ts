@@ -78,9 +78,9 @@ export function parseDestination(context: CommandContext, word: string | undefin
 }
 
 const SEARCH_DETAILS = [
-  'A node matches the events that it handles and the faults that target it. A type is a message, timer or fault type.',
-  'An event must match all words.',
-  '`next call` goes to the next request or statement. Add words to filter as in `calls`, for example `p call job1`.',
+  'Name a node to find the events it handles and the faults that target it. A type is a message, timer or fault type.',
+  'If you give several filters, an event must match all of them.',
+  '`next call` goes to the next request or SQL statement. It takes the same filters as `calls`: `next call job1`.',
 ];
 
 const next: Command = {

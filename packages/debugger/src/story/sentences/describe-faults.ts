@@ -31,7 +31,7 @@ export function describeInterventions(
     return {
       eventIndex: index,
       atMicros,
-      ...(last !== first && { remarks: [`the last one is lost at #${last!.index}`] }),
+      ...(last !== first && { remarks: [`the last message is lost at #${last!.index}`] }),
       text: `Fault (${kind}): ${names.slice(0, MAX_INTERVENTIONS).join('; ')}${more}`,
       isFault: true,
     };

@@ -96,7 +96,8 @@ export const barkfsEveryRpc: Scenario = defineScenario({
   description:
     'a fault at each message in the write path, one at a time\n' +
     `Writing to a new chunk involves ${MESSAGES.length} message types. A client writes ${ROUNDS.length} files. For ` +
-    'each file, one message type is either dropped or crashes its receivers. Every write must still succeed.',
+    'each file, either the messages of one type are dropped, or the nodes that receive them crash. Every write must ' +
+    'still succeed.',
   duration: RUN_MICROS,
   rules: {
     expectedCoverage: [

@@ -111,8 +111,8 @@ function searchOrder({ view, options, state, report }: ObserverContext, operatio
   const steps = witness.map((operation) => describeOperation(operation, view)).join('; ');
   report.violation(
     NAMESPACE_LINEARIZABLE,
-    "some sequential order of the operations explains their results and the master's final entries",
-    `no such order exists, starting from the entries ${before}: ${steps}`,
+    "some sequential order of the operations explains their results and the master's final namespace",
+    `no such order exists, starting from the namespace ${before}: ${steps}`,
     [...options.masters, ...clients],
     { about: witness.flatMap(({ id, client }) => (typeof client === 'number' ? { type: 'operation', id } : [])) },
   );

@@ -143,7 +143,8 @@ function checkSizeLimits(
   if (fits && (kind === 'write' || length <= appendMaxBytes)) return;
   report.violation(
     SIZE_LIMITS,
-    `chunks hold at most ${chunkBytes} bytes, records and padding at most ${appendMaxBytes}, and padding fills a chunk`,
+    `a chunk holds at most ${chunkBytes} bytes, each record append or padding adds at most ${appendMaxBytes} bytes, ` +
+      'and padding reaches the end of the chunk',
     `${view.nameOf(server)} applied a mutation (${kind}) to bytes ${offset} to ${offset + length} of chunk ${handle}`,
     [server],
   );
@@ -219,7 +220,7 @@ function checkLeaseMargin(
   const leftMicros = expiresAt - view.monotonicClockOf(server);
   const mostMicros = Math.ceil(options.leaseMicros * (1 - (2 * options.maxDriftPpm) / 1_000_000));
   if (leftMicros <= mostMicros) return;
-  const expected = `a primary holds a lease for at most ${formatMicros(mostMicros)}, because clocks drift`;
+  const expected = `a primary holds a lease for at most ${formatMicros(mostMicros)}, to allow for clock drift`;
   const seen = `${view.nameOf(server)} holds the lease on chunk ${handle} for ${formatMicros(leftMicros)}`;
   report.violation(UNIQUE_PRIMARY, expected, seen, [server]);
 }

@@ -137,7 +137,7 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
   barkfsBug({
     id: 'K4',
     summary: 'a non-empty directory can be deleted',
-    source: 'a textbook mutation of the error table',
+    source: 'a textbook mutation: a missing error check',
     expectedProperties: [NAMESPACE_LINEARIZABLE, MASTERS_AGREE, METADATA_FOLLOWS_LOG, WRITE_WHOLE, READ_CONTENTS],
     needs: [],
     wrapMetadata: (machine) => ({

@@ -82,7 +82,7 @@ export const snapshotBugs: readonly PlantedBarkfsBug[] = [
   barkfsBug({
     id: 'W2',
     summary: 'a truncated file keeps the old bytes of its last chunk',
-    source: 'a textbook mutation of truncation',
+    source: 'a textbook mutation: incomplete truncation',
     expectedProperties: [INTEGRITY, READ_CONTENTS, REPLICAS_EQUAL, DURABILITY, REDUNDANCY],
     needs: [],
     wrapChunkServer: (chunkServer) => ({

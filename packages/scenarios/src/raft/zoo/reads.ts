@@ -63,7 +63,7 @@ export const readBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'Q11',
-    summary: 'a reply from a later term counts as confirming the leader for a read',
+    summary: 'before a read, a leader takes a reply from a later term as confirmation that it is still the leader',
     source: 'hashicorp/raft #666',
     expectedProperties: [LINEARIZABLE, READ_FRESHNESS, 'raft/later-term-adopted', READS_CONFIRMED, LEADS_WITH_QUORUM],
     needs: ['partition'],
@@ -82,7 +82,7 @@ export const readBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'Q14',
-    summary: 'a node that has moved to a later term confirms a leadership check from the earlier term',
+    summary: 'a node that has moved to a later term still tells the old leader that it may serve reads',
     source: 'a real bug in our Raft',
     // LINEARIZABLE would fail in about one in 6,000 seeds.
     expectedProperties: [ROUNDS_OF_THIS_TERM, LEASE_EXCLUSIVE, READS_CONFIRMED],
@@ -91,7 +91,7 @@ export const readBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'Q16',
-    summary: 'a majority of the new voters alone confirms reads in a joint configuration',
+    summary: 'in a joint configuration, a leader serves reads without hearing from a majority of the old voters',
     source: 'a variant of M19 and M20',
     expectedProperties: [READS_CONFIRMED, READS_UP_TO_DATE, LINEARIZABLE, READ_FRESHNESS, LEASE_EXCLUSIVE],
     needs: ['membership'],

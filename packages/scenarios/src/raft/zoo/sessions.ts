@@ -64,7 +64,7 @@ export const sessionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'X6',
-    summary: 'a request refreshes its session on the leader when it arrives, not when it is applied',
+    summary: 'a leader renews a client session when a request arrives, not when the request is applied',
     source: 'dissertation 6.3; a variant of X3',
     expectedProperties: [STORES_AGREE, SNAPSHOT_SOUND, EXACTLY_ONCE],
     needs: ['sessions'],
@@ -114,7 +114,7 @@ export const sessionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'X14',
-    summary: 'a late retry of an earlier operation is executed twice',
+    summary: 'an operation is executed again if its retry arrives after a newer one from the same client',
     source: 'a textbook mutation of dissertation 6.3',
     expectedProperties: [EXACTLY_ONCE, STORES_AGREE, SNAPSHOT_SOUND, LINEARIZABLE],
     needs: ['retries', 'delay'],
@@ -122,7 +122,7 @@ export const sessionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'X16',
-    summary: 'a retry of the latest operation is executed twice',
+    summary: 'the latest operation from a client is executed again if the client retries it',
     source: 'a textbook mutation of dissertation 6.3: off-by-one comparison',
     expectedProperties: [EXACTLY_ONCE, STORES_AGREE, SNAPSHOT_SOUND, LINEARIZABLE],
     needs: ['retries'],

@@ -24,9 +24,12 @@ const stalledThreads: AddedFaultKind<'stalled-threads'> = {
 const batchedInputs: AddedFaultKind<'batched-inputs'> = {
   kind: 'batched-inputs',
   family: 'processes',
-  summary: 'a Linux program wakes up late, and finds several messages and timers at once',
+  summary: 'a Linux program wakes up late, and has to handle several messages and expired timers at once',
   source: 'containers that have used up their CPU quota; interrupt coalescing',
-  fields: [NODES_FIELD, { name: 'maxMicros', type: 'micros', description: 'longest input delay' }],
+  fields: [
+    NODES_FIELD,
+    { name: 'maxMicros', type: 'micros', description: 'longest time that a message or timer is delayed' },
+  ],
   needs: 'threads',
   inWords: ({ nodes, maxMicros }, namesOf) =>
     `inputs to ${namesOf(nodes)} wait for up to ${formatDuration(maxMicros)}, and arrive together`,
