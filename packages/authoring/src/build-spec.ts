@@ -147,7 +147,9 @@ export class SpecBuilder {
 function withoutRules({ endRules: _endRules, ...spec }: WorldSpec, clients: readonly NodeId[]): WorldSpec {
   const { harms = {}, deadlines = [], liveness } = spec;
   if (Object.keys(harms).length === 0)
-    throw new ContractError('`onlyHarm` is set, but no check is marked as harm: add a check such as linearizable()');
+    throw new ContractError(
+      '`onlyHarm` is set, but no check detects user-visible harm: add one, such as linearizable()',
+    );
   return {
     ...spec,
     onlyHarm: { clients },

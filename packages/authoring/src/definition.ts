@@ -168,7 +168,9 @@ export class Definition {
   builtInChecksOf({ builtInChecks }: Cluster): CheckList {
     const list = new CheckList(builtInChecks, this.locate);
     if ((list.kit ?? list.phase) === undefined) return list;
-    throw new ContractError("a program's checks can't include a kit or liveness(): move it to the scenario's `checks`");
+    throw new ContractError(
+      "a program's checks can't include liveness() or a kit such as raftKit(): move it to the scenario's `checks`",
+    );
   }
 
   harmsOf(checks: CheckList, cluster: Cluster): Harms {
@@ -177,7 +179,7 @@ export class Definition {
 
   get profile(): ActivityProfile {
     if (this.learned !== undefined) return this.learned as ActivityProfile;
-    throw new ContractError('the scenario has no profile yet: call `learning.learn()` before `draw`');
+    throw new ContractError('`draw` needs measurements from a fault-free run: call `learning.learn()` first');
   }
 
   rolesFor({ settings }: Plan): NonNullable<FaultOptions['roles']> {

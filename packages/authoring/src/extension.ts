@@ -114,7 +114,7 @@ export function extend(groups: Groups, scenario: ExtendedScenario): ScenarioExte
 export function checkSuitsExtension(groups: Groups, extension: ScenarioExtension | undefined): void {
   if ((findExtending(groups) === undefined) === (extension === undefined)) return;
   throw new ContractError(
-    '`nodes` has a nodeProcess() only for some settings: include it in every run, with a count of 0 if it is unused',
+    '`nodes` returns a nodeProcess() in some runs but not others: always include it, with a count of 0 when unused',
   );
 }
 

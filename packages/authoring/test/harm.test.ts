@@ -148,8 +148,8 @@ describe('a run that checks only harm', () => {
     expect(Object.keys(tested.checks)).toEqual(['linearizable']);
   });
 
-  it('is rejected if no check is marked as harm', () => {
-    expect(() => violationOf(scenarioWith(fewWrites), true, true)).toThrow('no check is marked as harm');
+  it('is rejected if no check detects user-visible harm', () => {
+    expect(() => violationOf(scenarioWith(fewWrites), true, true)).toThrow('no check detects user-visible harm');
   });
 
   it('rejects an unknown kind of harm', () => {

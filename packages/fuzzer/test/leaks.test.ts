@@ -23,7 +23,7 @@ function strictRun(leak: string, handlers: 'direct' | 'immer' = 'direct'): strin
 }
 
 const TICK = String.raw`in n1's timer handler for 'Tick', event \d+ at 0\.\d+s`;
-const HANDED = "handed it to its host in event 1, in 'Value'";
+const HANDED = "passed it to barksim in event 1, in 'Value'";
 
 /** Forbidden calls, and the replacement that the error suggests. */
 const CALLS: Record<string, [call: string, instead: string]> = {
@@ -64,7 +64,7 @@ const CONTRACT_ERRORS: Record<string, RegExp> = {
     `^ContractError: a handler created a promise: handlers must be synchronous.*${TICK}.*leaky-catalog`,
   ),
   'a message changed after it was sent': new RegExp(
-    String.raw`^TypeError: Cannot add property 1.*\(n1 \(leaky\) changed value of what it handed to its host: ` +
+    String.raw`^TypeError: Cannot add property 1.*\(n1 \(leaky\) changed value of what it passed to barksim: ` +
       String.raw`n1 ${HANDED}; expected it to change a copy\)$`,
   ),
   'a received message changed': new RegExp(
@@ -98,7 +98,7 @@ describe('a strict run detects', () => {
   it('a state that two runs share', () => {
     expect(strictRun('a state that two runs share')).toBe('nothing');
     expect(strictRun('a state that two runs share')).toContain(
-      '(n1 (leaky) changed runs of state: state.runs of n1 is the same object as one in the state of n1 in an ' +
+      '(n1 (leaky) changed runs of state: state.runs of n1 is the same object as one that n1 had in its state in an ' +
         'earlier run: a module or closure holds on to it; ',
     );
   });

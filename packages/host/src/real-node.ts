@@ -150,7 +150,8 @@ export class RealNode<State = unknown> {
     const { id, nodes } = this.cluster;
     if (cluster.id !== id || nodes.some(({ name }, position) => name !== cluster.nodes[position]?.name))
       throw new SetupError(
-        `expected the same cluster id and a node list that starts with ${nodes.map(({ name }) => name).join(', ')}`,
+        'the cluster id must not change, ' +
+          `and the node list must still start with ${nodes.map(({ name }) => name).join(', ')}`,
       );
     this.#transport.setCluster(cluster);
     this.#options = { ...this.#options, cluster, ...(refusalOf && { refusalOf }), ...(status && { status }) };

@@ -79,7 +79,7 @@ test('a running node accepts a newly added node whose certificate is from the st
   const receiver = await startTestNode({ cluster: before, name: 'n2', program, credentials: await issue('n2') });
   const sender = await startTestNode({ cluster, name: 'n3', program, credentials: await issueLater('n3') });
   expect(() => receiver.update({ cluster: { nodes: cluster.nodes.toReversed() } })).toThrow(
-    'a node list that starts with n1, n2',
+    'the node list must still start with n1, n2',
   );
   receiver.update({ cluster });
   await sendUntil(sender, () => receiver.state.length > 0);

@@ -232,7 +232,7 @@ describe('wasmNode rejects', () => {
 
   it('missing and unknown options', () => {
     expect(() => wasmNode(fileOf(COMPLETE), undefined as never)).toThrow(
-      '`messageTypes` in wasmNode() is missing; expected the types that the module sends or receives',
+      '`messageTypes` in wasmNode() is missing; expected the message types that the module uses',
     );
     expect(() => wasmNode(fileOf(COMPLETE), { messages: [] } as never)).toThrow("'messages'");
   });

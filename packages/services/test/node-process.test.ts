@@ -127,5 +127,5 @@ it('rejects a scenario that has a process only for some settings, because it wou
     faults: [],
   });
   isDefined = true;
-  expect(() => runSeed(mixed, '1')).toThrow('`nodes` has a nodeProcess() only for some settings');
+  expect(() => runSeed(mixed, '1')).toThrow('`nodes` returns a nodeProcess() in some runs but not others');
 });

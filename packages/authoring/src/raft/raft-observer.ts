@@ -222,7 +222,9 @@ export class RaftObserver implements Observer {
   #checkHasLog(node: number, { log }: RaftView): void {
     const { viewsLag, memory, reader } = this.#run;
     if (!viewsLag || memory.shown.has('log') === (log !== undefined)) return;
-    reader.refuse(`only some of ${reader.nameOf(node)}'s views have a \`log\`: expected it in all of them, or in none`);
+    reader.refuse(
+      `only some of the states that ${reader.nameOf(node)} prints have a \`log\`: expected it in all or none`,
+    );
   }
 
   #endChange(known: KnownNode, commitIndex: number | undefined, lastApplied: number | undefined): void {
@@ -286,7 +288,7 @@ export class RaftObserver implements Observer {
     const { memory, world, reader } = this.#run;
     const hasWorked = memory.electionCount > 0 && world.startedFaults.length === 0;
     if (hasWorked && reader.hasReadMessage && memory.sentTerm === 0)
-      reader.refuse('`message` returned nothing during the whole run: expected { type, term, … } for Raft messages');
+      reader.refuse('the `message` function never returned a value: expected { type, term, … } for Raft messages');
   }
 
   /** Log properties count as checked once per commit, and the others once per election. */

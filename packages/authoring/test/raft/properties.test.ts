@@ -560,7 +560,7 @@ it('an error about the result of `message` shows the message', () => {
 
 it('a `message` that never returns anything is an error', () => {
   const silent = cluster({ message: () => undefined }).elect(0, 1);
-  expect(() => ended(silent.send(1, 0, vote(1)))).toThrow('`message` returned nothing');
+  expect(() => ended(silent.send(1, 0, vote(1)))).toThrow('the `message` function never returned a value');
 });
 
 it('undeclared one-based ids cause an error in the first election', () => {

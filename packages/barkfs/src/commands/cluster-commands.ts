@@ -13,7 +13,7 @@ import { DEFAULT_PORT, up } from './up.ts';
 
 const NEW_CLUSTER_OPTIONS = {
   port: {
-    describe: 'WebDAV port. Each node also uses two of the ports after it',
+    describe: 'WebDAV port. The nodes use the ports that follow it, two per node',
     defaultDescription: String(DEFAULT_PORT),
     coerce: integerUpTo(65_000, 'port'),
   },

@@ -142,7 +142,7 @@ async function untilReady(
       if (retired.length > 0 && !canServeWithout(cluster, [...failed, ...retired]))
         throw new SetupError(`disk lost on ${retired.join(' and ')}: a majority of masters must have intact disks`);
       if (!isComplete(status, failed)) continue;
-      for (const name of retired) console.error(`${name} lost its disk and is retired.`);
+      for (const name of retired) console.error(`${name} lost its disk and no longer takes part in the cluster.`);
       return;
     }
   };

@@ -56,7 +56,7 @@ function simTestOf(add: TestAPI | TestAPI['only'], addGroup: SuiteAPI | SuiteAPI
     if (saved.length > 0) addGroup(name, () => saved.forEach(addSaved));
     add(name, { timeout: 0 }, async ({ task, skip }) => {
       // Skip the seeds while a saved failure still reproduces, since they would only find the same bug again.
-      if (!isFixed) skip('a saved failure does not pass');
+      if (!isFixed) skip('fix the saved failure first');
       const howToRepeat = (seed: string): string => `BARKSIM_SEED=${quoted(seed)} ${commandOf(task, name)}`;
       await checkSeeds({ scenario, options, howToRepeat });
     });

@@ -170,7 +170,7 @@ it('a different failure found while searching for harm is not reported as harm',
 });
 
 it.each([
-  [{ problem: 'too slow\ndetails' }, 'stopped after 5 runs, but the rule is still broken.\ntoo slow\n\n'],
+  [{ problem: 'too slow\ndetails' }, 'stopped after 5 runs. The rule is still broken.\ntoo slow\n\n'],
   [{ found: { failure: failureWith({}, { harm: 'loss' }) } }, 'Replay: barksim fuzz shop --seeds 7..7 --strict\n'],
 ])('the search for harm appears in both the text and JSON reports (%#)', (search, text) => {
   const changes = { harm: { rule: 'votes', seed: '7', runs: 5, ...search }, options: { strict: true } };

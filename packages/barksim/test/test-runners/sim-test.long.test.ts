@@ -53,7 +53,7 @@ describe('simTest in a terminal', () => {
     expect(again).toContain(
       `FAIL  dice.spec.ts > ${name} > failure dice.seed-no-faults.small\nSimulationError: dice still fails`,
     );
-    expect(again).toContain('[a saved failure does not pass]');
+    expect(again).toContain('[fix the saved failure first]');
     expect(again).toContain(
       String.raw`Replay: npx vitest run dice.spec.ts -t '${name} failure dice\.seed-no-faults\.small'`,
     );

@@ -19,7 +19,9 @@ const KNOWN_ERRORS = [
   },
   {
     pattern: /before secure TLS|does not support (?:SSL|secure)/,
-    hint: 'The service seems to require TLS. Turn that off with a variable, or pass `tls: true` to `postgresServer`.',
+    hint:
+      'The service seems to require TLS. Turn it off with an environment variable, ' +
+      'or pass `tls: true` to `postgresServer`.',
   },
   {
     pattern: /Cannot find (?:module|package)/,

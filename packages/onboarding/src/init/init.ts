@@ -43,11 +43,11 @@ const OUTER_FRAMES = /((?: at [^:]+:\d+\)?){2})(?: at [^:]+:\d+\)?)+/g;
 /** The CI workflow's path, relative to the repository root. GitHub ignores workflows anywhere else. */
 const WORKFLOW = '.github/workflows/barksim.yml';
 const LOCK_FILES = ['package-lock.json', 'pnpm-lock.yaml', 'yarn.lock', 'bun.lock'];
-const FOR_SCHEMA = 'set up the database from a temporary copy of your project';
+const FOR_SCHEMA = 'set up the database (working in a temporary copy of your project)';
 const VERDICTS = {
-  invalid: 'Not tested: the scenario cannot run until you fix the error above.',
-  broken: 'Not tested: the scenario cannot run.',
-  stopped: 'Not tested: the service does not start.',
+  invalid: 'Setup is not finished: the scenario cannot run until you fix the error above.',
+  broken: 'Setup is not finished: the scenario cannot run.',
+  stopped: 'Setup is not finished: the service does not start.',
   failing: 'The service fails even without faults.',
 };
 
@@ -119,7 +119,8 @@ async function initWhatIsMissing(context: Context, data: string | undefined): Pr
   if (data?.trim() === '') throw new UsageError("--data is empty: expected a command, SQL files, 'copy URL' or none");
   if (data !== undefined && !writesService)
     throw new UsageError(
-      '--data only applies to an unedited service scenario from `init`: set `migrate` or `sql` in your scenario',
+      '--data only applies when `init` generates a service scenario. ' +
+        'If you wrote or edited your scenario, set `migrate` or `sql` there',
     );
   if (earlier === undefined && files.length > 0) return initWorkflow(context, files);
   if (earlier === undefined && isEmpty(project)) return initExample(context);
@@ -162,8 +163,8 @@ async function initService(context: Context, file: string, data: string | undefi
   if (service === undefined && !isEdited) {
     printParagraph(
       terminal,
-      "Not tested: `init` didn't find a service. It looks for a `start` or `dev` script that runs a file with " +
-        'Node.js, or for a Next.js, React Router, Remix, SvelteKit or Nuxt app.',
+      "Setup is not finished: `init` didn't find a service. It looks for a `start` or `dev` script that runs " +
+        'a file with Node.js, or for a Next.js, React Router, Remix, SvelteKit or Nuxt app.',
     );
     printHints(terminal, project, [[barksimLine(project, 'init --example'), 'writes a small example']]);
     return 'inconclusive';
@@ -226,8 +227,11 @@ async function followAnswer(context: Context, service: Package, typed: string): 
   if (!answer) {
     const line = barksimLine(project, "init --yes --data 'ANSWER'");
     const advice =
-      source === undefined ? `Answer with \`${line}\`.` : 'To save the copy without being asked, add --yes.';
-    printParagraph(terminal, `Not tested: \`init\` needs to know what creates your tables and seed data. ${advice}`);
+      source === undefined ? `To tell it, run \`${line}\`.` : 'To save the copy without being asked, add --yes.';
+    printParagraph(
+      terminal,
+      `Setup is not finished: \`init\` needs to know what creates your tables and seed data. ${advice}`,
+    );
     return undefined;
   }
   const schema = readAnswer(answer, service, project.directory);
@@ -240,15 +244,15 @@ function checkPrisma({ terminal, project }: Context, service: Package): boolean 
   if (prisma === undefined) return true;
   const limit = describeLimit(prisma);
   if (limit !== undefined) {
-    printParagraph(terminal, `Not tested: ${limit}`);
+    printParagraph(terminal, `Setup is not finished: ${limit}`);
     return false;
   }
   const missing = listMissingPackages(service, prisma);
   if (missing.size === 0) return true;
   printParagraph(
     terminal,
-    `Not tested: barksim runs Prisma ${prisma.version} with its WebAssembly engines instead of the native ones. ` +
-      "You don't need to change your code. Install these packages, then run `init` again:",
+    `Setup is not finished: barksim runs Prisma ${prisma.version} with its WebAssembly engines instead of ` +
+      "the native ones. You don't need to change your code. Install these packages, then run `init` again:",
   );
   for (const [directory, names] of missing) {
     const folder = path.relative('', directory);
@@ -289,8 +293,8 @@ function stopUntested(
   const again: Hint = [barksimLine(project, 'init'), 'tries again, keeping your edits'];
   if (state === 'unused') {
     const hasRecording = findRecording(project.directory) !== undefined;
-    const advice = hasRecording ? '' : ' Most writes need a login or a valid body, so record some.';
-    printParagraph(terminal, `Not tested: the workload is incomplete.${advice}`);
+    const advice = hasRecording ? '' : ' Most writes need a login or a valid body, so record some real requests.';
+    printParagraph(terminal, `Setup is not finished: the workload is incomplete.${advice}`);
     printHints(terminal, project, [...recordingHints(project), again]);
     return 'inconclusive';
   }
@@ -312,7 +316,7 @@ function recordingHints(project: UserProject): Hint[] {
     return command === undefined ? [] : [[barksimLine(project, `record -- ${command}`), effect]];
   };
   return [
-    ...hint(['start', 'preview', 'start:dev', 'dev'], 'records while you use the service', 'START_COMMAND'),
+    ...hint(['start', 'preview', 'start:dev', 'dev'], 'records requests while you use the service', 'START_COMMAND'),
     ...hint(['test:e2e', 'test:api', 'test:integration', 'test'], 'records the requests from your API tests'),
   ];
 }

@@ -59,7 +59,7 @@ it('starts the service from a masked copy and never overwrites it', SLOW, async 
 it('asks again after an invalid answer until the answer is empty', async () => {
   const { stdout, stderr } = await runInit({}, new FakeTerminal(['typo.sql', 'copy typo.db', '']));
   expect(stderr).toMatch(/cannot find typo\.sql.*\ncannot copy the database/);
-  expect(stdout).toContain('Not tested');
+  expect(stdout).toContain('Setup is not finished');
 });
 
 it.each([

@@ -250,7 +250,7 @@ describe('the search for a scenario that starts', () => {
 
   it.each([
     ["didn't find a database", {}],
-    ['only applies to an unedited service scenario', { [SCENARIO]: '' }],
+    ['only applies when `init` generates a service scenario', { [SCENARIO]: '' }],
     ["--data 'a.sql into app.db'", manifest(['sqlite3'])],
   ])('refuses data that it cannot use: %s', async (message, files) => {
     await expect(init({ ...files, 'a.sql': '' }, {}, { data: 'a.sql' })).rejects.toThrow(message);

@@ -76,7 +76,7 @@ it('passes a read-only workload once the scenario declares it read-only', SLOW, 
   await init('inconclusive');
   const reading = read(SCENARIO).replace(/\.\.\.recordedRequests[^]*?}\),/, '');
   writeProject({ [SCENARIO]: reading });
-  expect(await init('inconclusive')).toContain('Not tested');
+  expect(await init('inconclusive')).toContain('Setup is not finished');
   writeProject({ [SCENARIO]: reading.replace('workload:', "rules: { disable: ['writes/succeed'] }, workload:") });
   await init('pass');
 });
@@ -266,7 +266,7 @@ it('shows a migration error and does not ask for a recording', SLOW, async (cont
   writeService(LISTEN, ['pg'], { migrate: 'echo first; exit 1' });
   const { outcome, stdout } = await runInit({ isYes: true, data: 'npm run migrate' });
   expect(outcome).toBe('usage');
-  expect(stdout).toMatch(/\| first[^]*Not tested: the scenario cannot run/);
+  expect(stdout).toMatch(/\| first[^]*Setup is not finished: the scenario cannot run/);
 });
 
 it('waives a recorded route that never succeeds, unless most of them fail', SLOW, async () => {

@@ -74,7 +74,7 @@ export function currentGuest(): Guest {
   if (current === null) {
     throw new Error(
       'time, timers or randomness were used outside of any simulated process: ' +
-        'scenarios and checks can only use virtual time and named random streams',
+        'scenarios and checks can only use the virtual time and seeded random numbers that barksim provides',
     );
   }
   return current;

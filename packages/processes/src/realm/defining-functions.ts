@@ -39,7 +39,7 @@ function adaptProperties(shared: SharedObject, args: any[]): void {
 function refusing(original: Function): Function {
   return defining(original, ({ name, object }) => {
     if (!Object.isExtensible(object)) return;
-    notSimulated(`${original.name}(${name})`, 'it cannot be undone for other nodes, so skip it in the simulation')();
+    notSimulated(`${original.name}(${name})`, 'all nodes share this object, so skip the call in the simulation')();
   });
 }
 

@@ -25,7 +25,7 @@ export interface WasmNode<Exposed = any> extends PlacedProgram {
   ): NodeProgram<WasmState<Exposed>, any, any, unknown>;
 }
 
-const MESSAGE_TYPES = s.listOf(s.text, "the types that the module sends or receives, such as ['ping', 'pong']");
+const MESSAGE_TYPES = s.listOf(s.text, "the message types that the module uses, such as ['ping', 'pong']");
 const OPTIONS = s.object<WasmOptions>(
   { messageTypes: MESSAGE_TYPES, options: s.anything },
   { required: ['messageTypes'] },

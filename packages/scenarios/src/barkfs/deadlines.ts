@@ -41,13 +41,13 @@ export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
   add(
     registrationBoundMicros,
     SERVERS_REGISTERED,
-    `every running chunk server is registered, with all its replicas, ${within(registrationBoundMicros)}`,
+    `every running chunk server has registered all its replicas with the master ${within(registrationBoundMicros)}`,
     (view) => findUnregistered(view, options, options.chunkServers),
   );
   add(
     replicationBoundMicros,
     REPLICATION_RESTORED,
-    `every chunk with no lost blocks is fully replicated ${inTime} (or of detecting the corruption)`,
+    `every chunk with no lost blocks is fully replicated ${inTime} (or of finding a corrupt replica)`,
     (view) => findUnderReplicated(view, options, replicationBoundMicros),
   );
   add(replicationBoundMicros, PLACEMENT, `every chunk spans two racks ${inTime}`, (view) =>
@@ -72,7 +72,7 @@ export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
     add(
       lastOperationsBoundMicros,
       SUCCESS_AFTER_FAULTS,
-      'every operation started after the last fault either succeeds or fails only because of its path',
+      'every operation started after the last fault either succeeds or fails with a path error such as ENOENT',
       (view) => findUnsuccessfulOperation(view, quietFromMicros, faultsExplainDataLoss(view, options), options),
     );
   }

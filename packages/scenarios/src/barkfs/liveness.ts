@@ -25,7 +25,7 @@ export function barkfsLiveness(settings: BarkfsSettings): LivenessOptions {
     startsDuringFault: false,
     property: CORE_CONVERGES,
     expected:
-      `within ${formatMicros(BOUND_MICROS)}, every healed server is registered with all its replicas, ` +
+      `within ${formatMicros(BOUND_MICROS)}, every server whose faults have ended registers all its replicas, ` +
       'and no operation is overdue',
     chooseCore: (view, random) => chooseCore(view, random, options),
     check: (view, { members, clients }) => {

@@ -48,7 +48,7 @@ const far = (retryId: string) => follower({ 100: 'A', 600: retryId });
 
 export const etcd2025 = defineScenario({
   name: 'incident/etcd-2025',
-  description: 'etcd, 2025: an old reply confirms a new read at a deposed leader',
+  description: 'etcd, 2025: a late reply tricks a deposed leader into serving a stale read',
   nodes: { client: follower({ 1500: 'B' }), leader, near: follower({ 1400: 'lead' }), far: far('C') },
   faults: [
     { kind: 'slow-link', from: ['far'], to: ['leader'], extraMicros: SECOND, at: 0, until: 3 * SECOND },

@@ -33,7 +33,7 @@ export function raftLiveness({ raft: { clusterSize }, clientCount }: RaftSetting
     adaptSettings,
     property: CORE_CONVERGES,
     expected:
-      `a healed majority commits new entries within ${formatMicros(BOUND_MICROS)}; ` +
+      `once a majority is free of faults, it commits new entries within ${formatMicros(BOUND_MICROS)}; ` +
       'if one of its servers is the leader, every client receives a reply',
     chooseCore: (view, random) => chooseCore(view, random, clusterSize, clientCount),
     begin: (view): PhaseStart => ({ atMicros: view.nowMicros, commitIndex: highestCommit(view, clusterSize) }),
@@ -108,7 +108,7 @@ function findStall(view: WorldView, core: LivenessCore, clusterSize: number, sta
   const isServing = core.clients.some(hasRecentReply) || hasEntriesAfter(view, clusterSize, committed);
   if (committed > start.commitIndex && isServing) return undefined;
   const servers = core.members.filter((node) => node < clusterSize);
-  return `the healed majority has no leader, and no new operation completed; ${describeTerms(view, servers)}`;
+  return `the fault-free majority has no leader, and no new operation completed; ${describeTerms(view, servers)}`;
 }
 
 /**

@@ -62,7 +62,7 @@ export const COMMAND_OPTIONS = {
 const MIGRATION = { ...COMMAND_OPTIONS, stopAfter: s.nonBlank('a string that the command prints') };
 const MIGRATION_DETAILS = {
   required: ['command'],
-  expected: "a command and any hidden files that it reads, such as { command: 'node dist/db.js', inputs: ['dist'] }",
+  expected: "a command and any git-ignored files it reads, such as { command: 'node dist/db.js', inputs: ['dist'] }",
 } as const;
 const CHECKS = s.recordOf(
   s.nonBlank('a SQL query'),

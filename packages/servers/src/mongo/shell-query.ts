@@ -74,7 +74,7 @@ function getCollection(aggregate: string): object {
 /** Creates a `mongosh` constructor such as `ISODate`. It requires an argument, since the defaults aren't repeatable. */
 function constructorOf(field: string, example: string): (value?: string | number) => BsonDocument {
   return function (value) {
-    if (value === undefined) throw new Error(`a value is missing, as in ${example}`);
+    if (value === undefined) throw new Error(`missing argument: expected a call such as ${example}`);
     return { [field]: field === '$date' ? value : String(value) };
   };
 }

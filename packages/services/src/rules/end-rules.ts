@@ -67,7 +67,7 @@ function namingLoss(plain: EndRule): EndRule {
       return suspicions.map((each) => ({
         ...each,
         subject: `${each.subject} after a member is lost`,
-        expected: 'each route works again once the other members have taken over',
+        expected: 'each route works again once the remaining cluster members have taken over',
         seen: `${view.nameOf(node)}${each.subject.slice(group.length)}. ${loss}`,
       }));
     },

@@ -122,7 +122,10 @@ export class TrialSearch {
     if (report.violations.length > 0) return report;
     const masked = report.plan.faults.find((each) => each.kind === 'call-fault');
     if (masked !== undefined && report.affectedCalls.length === 0)
-      throw new NoResult(`the repeated request makes no call that writes, not even ${masked.call}`, report);
+      throw new NoResult(
+        `cannot inject the fault: the resent request does not call ${masked.call} or write anything else`,
+        report,
+      );
     this.#checkEffect([0], RECOVER_MICROS);
     return report;
   }
@@ -170,7 +173,11 @@ export class TrialSearch {
       noiseOf(this.#stage, run, this.variation),
     );
     if (leftOut.length > 0) throw new NoResult(describeLeftOut(leftOut), run.report);
-    if (tables.length === 0) throw new NoResult(`no database, stub or read shows an effect of ${routes}`, run.report);
+    if (tables.length === 0)
+      throw new NoResult(
+        `resending ${routes} changes nothing in any database, stub or response to a read request`,
+        run.report,
+      );
     return run;
   }
 

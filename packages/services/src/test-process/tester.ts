@@ -112,8 +112,8 @@ function warnOfHiddenFiles({ project, probe }: Guest): void {
       subject: `the scenario file reads ${file}, which is not in git`,
       expected: 'a scenario is the same in every checkout',
       seen:
-        "barksim only blocks this read inside the simulation. The scenario's options are computed outside, " +
-        `where the read succeeds, so a fresh checkout may get a different result. ${HIDDEN_REMEDY}`,
+        'barksim blocks this read during a run, but not when it first loads the scenario to get its options. ' +
+        `A fresh checkout lacks the file, so it may get different options. ${HIDDEN_REMEDY}`,
       isWarning: true,
     });
 }

@@ -108,5 +108,5 @@ const REFUSING_METHODS: PropertyDescriptorMap = Object.fromEntries(
 );
 
 function refuseChange(): never {
-  throw new TypeError('Cannot change a frozen Map or Set: it was passed to the host');
+  throw new TypeError('Cannot change a frozen Map or Set: it was sent, stored or shared, so change a copy');
 }

@@ -107,6 +107,6 @@ function describeOmission(timeline: Timeline, saved: SavedRun): StoryLine[] {
   if (!endsInOvertime(timeline, saved)) return [];
   const { eventIndex, atMicros } = saved.violation!;
   const [shown, whole] = [timeline.endMicros, saved.simulatedMicros].map((micros) => formatMicros(micros));
-  const text = `This page ends at ${shown}. The saved run kept waiting for the check until ${whole}`;
+  const text = `This page ends at ${shown}. The saved run continued until ${whole} to see if the check would pass`;
   return [{ eventIndex, atMicros, text }];
 }

@@ -91,7 +91,7 @@ export class WatchedRun {
       ),
     );
     if (viewsLag && (this.reader.hasDisk || kit.message !== undefined))
-      this.reader.refuse('`disk` and `message` do not work with Linux programs: the kit only reads their output');
+      this.reader.refuse('`disk` and `message` do not work with Linux programs: only what they print can be checked');
     this.#report = report;
     this.memory = this.newMemory();
   }

@@ -11,12 +11,14 @@ export function describeHarm(terminal: Terminal, report: CampaignReport): string
   const { style, width } = terminal;
   const { rule, runs, found, problem } = report.harm;
   if (problem !== undefined) {
-    const stopped = `The search for harm stopped after ${counted(runs, 'run')}, but the rule is still broken.`;
+    const stopped = `The search for user-visible harm stopped after ${counted(runs, 'run')}. The rule is still broken.`;
     return `${style.strong(stopped)}\n${wrapped(printable(problem.split('\n', 1)[0]!), width)}`;
   }
   if (found === undefined) {
-    const advice = `That doesn't make '${printable(rule)}' safe to break. To search from more seeds, add --only-harm.`;
-    const verdict = style.strong(`No harm found in ${counted(runs, 'run')}, but the rule is still broken.`);
+    const advice = `That doesn't make '${printable(rule)}' safe to break. To keep looking for harm, add --only-harm.`;
+    const verdict = style.strong(
+      `No user-visible harm found in ${counted(runs, 'run')}, but the rule is still broken.`,
+    );
     return `${verdict}\n${wrapped(advice, width)}`;
   }
   const { failure, file, smallFile } = found;
@@ -25,7 +27,7 @@ export function describeHarm(terminal: Terminal, report: CampaignReport): string
   const verdict = style.bad(`${harmVerdictOf(failure)}.`);
   const end = failure.violation.harm === undefined ? 'it fails' : 'the harm is done';
   return [
-    `${verdict} This run ignores the rules and continues until ${end}:\n`,
+    `${verdict} This run ignores internal invariants and continues until ${end}:\n`,
     describeFailure(failure, command, { ...terminal, showsFingerprint: false }),
     ...(file === undefined ? [] : shrinkFurtherLines(terminal, file, failure)),
   ].join('\n');

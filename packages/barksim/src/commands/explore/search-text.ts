@@ -36,7 +36,7 @@ function describeMethod({ undecidedStates, isSymmetric, stopsClocks }: Explorati
   const lines: string[] = [];
   if (undecidedStates === 0) lines.push('the end-of-run checks can still be satisfied from every state');
   else if (undecidedStates !== undefined)
-    lines.push(`from ${counted(undecidedStates, 'state')}, none of the runs searched satisfies the end-of-run checks`);
+    lines.push(`the search found no way to satisfy the end-of-run checks from ${counted(undecidedStates, 'state')}`);
   if (stopsClocks) lines.push('clocks were frozen, so runs in which time passes were not searched');
   if (isSymmetric) lines.push('states that differ only by swapping interchangeable nodes count as one');
   return [...lines, 'states were compared in full, so hash collisions cannot hide a bug'];

@@ -39,7 +39,10 @@ export const galleryCommand = defineCommand({
       conflicts: 'hunt',
       describe: 'Check that the saved run fails with the bug and passes without it',
     },
-    hunt: { type: 'boolean', describe: 'Search for the failure from scratch, and report the seeds and time it took' },
+    hunt: {
+      type: 'boolean',
+      describe: 'Find the failure from scratch, and report how many seeds and how long it took',
+    },
     copy: {
       type: 'boolean',
       conflicts: ['check', 'hunt', 'json'],
@@ -127,7 +130,7 @@ function show(terminal: Terminal, exhibit: Exhibit, command: string, change: str
 
 function copy(terminal: Terminal, entry: Entry | undefined, workingDirectory: string): ExitStatus {
   if (entry === undefined || !isDefect(entry))
-    throw new UsageError('--copy needs the name of a bug, such as kafkajs; outages are built in');
+    throw new UsageError('--copy needs the name of a bug, such as kafkajs; the outage scenarios cannot be copied');
   const directory = quoted(path.relative(workingDirectory, copyDefect(entry, workingDirectory)));
   // npx can run barksim without installing it, but the scenario imports it.
   const hasBarksim = findUpwards(workingDirectory, ['node_modules/barksim']) !== undefined;

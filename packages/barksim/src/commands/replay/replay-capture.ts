@@ -21,7 +21,7 @@ export async function replayCapture(
   const run = await readCapture(catalog, folder);
   const { scenario, seed, options, omittedCount } = run;
   if (omittedCount > 0)
-    printError(terminal, `barksim: skipped ${omittedCount} events because their causes were not captured`);
+    printError(terminal, `barksim: skipped ${omittedCount} events that depend on events missing from the capture`);
   const trace = args.trace === undefined ? undefined : new TraceFile(args.trace);
   const narration = args.notes === true ? new Narration() : undefined;
   const report = await runLimited({ ...run, trace, limitMillis: args['seed-time'] }, () =>

@@ -30,7 +30,7 @@ describe('fuzz after a broken rule', () => {
   it('still fails because of the broken rule if it finds no harm', SLOW, async () => {
     const { status, stdout } = await fuzz('skips');
     expect(status).toBe(1);
-    expect(stdout).toMatch(/No harm found in [\d,]+ runs, but the rule is still broken\./);
+    expect(stdout).toMatch(/No user-visible harm found in [\d,]+ runs, but the rule is still broken\./);
   });
 
   it('does not search with --no-shrink', async () => {

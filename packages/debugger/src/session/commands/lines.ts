@@ -269,7 +269,9 @@ const print: Command = {
   usage: 'print <expression>',
   group: 'lines',
   summary: 'evaluate JavaScript at this line',
-  details: ['This never changes the run: side effects are undone in a process, and rejected in a state machine.'],
+  details: [
+    'This never changes the run. Side effects are undone in Node.js programs, and not allowed in state machines.',
+  ],
   examples: ['print lastTerm', 'print this.log.at(-1)'],
   async run(context, _words, typed) {
     const expression = typed.trim().replace(/^\S+\s*/, '');

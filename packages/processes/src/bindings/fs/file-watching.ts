@@ -31,7 +31,7 @@ function start(
   encoding: BufferEncoding | 'buffer' = 'utf8',
 ): number {
   // On Linux, Node.js implements recursion in JavaScript and never passes this flag.
-  if (isRecursive) notSimulated('a recursive watch, unless barksim runs on Linux', 'watch each directory')();
+  if (isRecursive) notSimulated('a recursive watch on a system other than Linux', 'watch each directory')();
   const guest = currentGuest();
   const text = textOf(name);
   const encode = (changed: string): string | Buffer =>

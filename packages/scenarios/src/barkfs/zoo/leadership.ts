@@ -43,7 +43,7 @@ export const leadershipBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'L2',
-    summary: 'a re-elected master reuses leases and locations from its previous term',
+    summary: 'a re-elected master reuses leases and replica locations from its previous term',
     source: 'a textbook mutation: volatile state that outlives a term',
     expectedProperties: [
       UNIQUE_PRIMARY,

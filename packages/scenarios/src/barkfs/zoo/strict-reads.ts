@@ -12,7 +12,7 @@ import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 export const strictReadBugs: readonly PlantedBarkfsBug[] = [
   barkfsBug({
     id: 'W3',
-    summary: 'a strict read uses a location cached by an earlier operation',
+    summary: 'a strict read uses a chunk location cached by an earlier operation',
     source: 'a textbook mutation of GFS §2.7.1',
     expectedProperties: [READ_CONTENTS, WRITE_WHOLE],
     needs: [],
@@ -20,7 +20,7 @@ export const strictReadBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'W4',
-    summary: 'in strict mode, replicas that diverged after a failed write all stay current',
+    summary: 'in strict mode, replicas that diverged after a failed write are all still treated as up to date',
     source: 'a textbook mutation of GFS §2.7.1',
     expectedProperties: [REPLICAS_EQUAL],
     needs: ['loss'],

@@ -25,7 +25,7 @@ import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 export const versionBugs: readonly PlantedBarkfsBug[] = [
   barkfsBug({
     id: 'V1',
-    summary: 'after a failed version change, the master keeps proposing the same version, which is always rejected',
+    summary: 'after a chunk version change fails, the master keeps proposing the same version, which is rejected',
     source: 'HDFS-1231',
     expectedProperties: [USABLE_AGAIN, REPLICATION_RESTORED, CORE_CONVERGES, DRAINED, PLACEMENT],
     needs: ['crash or partition'],
@@ -33,7 +33,7 @@ export const versionBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'V2',
-    summary: 'a version becomes current once a majority of replicas adopt it, so the rest miss writes',
+    summary: 'a new chunk version takes effect once a majority of replicas adopt it, so the rest miss writes',
     source: 'HDFS-1225',
     expectedProperties: [REPLICAS_EQUAL, DURABILITY, REDUNDANCY, NO_STALE_PARTICIPATION, APPEND],
     needs: ['crash or partition'],
@@ -92,7 +92,7 @@ export const versionBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'B49',
-    summary: 'the master trusts a higher version reported by a chunk server even though it never became current',
+    summary: 'the master trusts a higher chunk version reported by a server, although that version never took effect',
     source: 'GFS §4.5',
     expectedProperties: [READ_FRESHNESS, LIVE_CHUNKS_KEPT, MASTERS_AGREE, METADATA_FOLLOWS_LOG, NO_STALE_PARTICIPATION],
     needs: ['crash or partition'],
@@ -110,7 +110,7 @@ export const versionBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'V7',
-    summary: 'a version that reaches one replica invalidates the others, so one disk failure loses the chunk',
+    summary: 'once one replica has a new chunk version, the rest count as stale, so one disk failure loses the chunk',
     source: 'an earlier version of BarkFS',
     expectedProperties: [DURABILITY, REDUNDANCY],
     needs: ['crash or partition'],

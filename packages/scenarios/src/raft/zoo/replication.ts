@@ -26,7 +26,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'R15',
-    summary: 'a leader derives the match index from the hint in a refusal',
+    summary: 'a leader derives the match index from the conflict index of a rejected AppendEntries',
     source: 'CCF #5325',
     expectedProperties: ['raft/match-index', 'raft/committed-on-quorum', NO_LIVELOCK],
     needs: ['partition', 'reordering'],
@@ -56,7 +56,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'R27',
-    summary: 'a leader ignores the later term in replies to AppendEntries',
+    summary: 'a leader ignores a higher term in replies to AppendEntries',
     source: 'hashicorp/raft #666, braft MC-2, jraft #6',
     expectedProperties: [PROGRESS, 'raft/recovery', LEADER_ELECTED, CORE_CONVERGES, 'raft/later-term-adopted'],
     needs: ['partition', 'clock'],
@@ -107,7 +107,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'R33',
-    summary: "lost messages permanently take up space in a follower's window",
+    summary: "lost messages count against a follower's limit of in-flight messages forever",
     source: 'etcd: heartbeat_resp_recovers_from_probing, replicate_pause',
     expectedProperties: ['raft/recovery', PROGRESS, NO_LIVELOCK, CORE_CONVERGES],
     needs: ['loss', 'partition'],
@@ -192,7 +192,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'R42',
-    summary: 'a leader follows the hint in a refusal even if it is below the match index',
+    summary: 'a leader backs up to the conflict index of a rejected AppendEntries even if it is below the match index',
     source: 'a textbook mutation of §5.3, fast backtracking',
     expectedProperties: ['raft/match-index'],
     needs: ['reordering', 'partition'],
@@ -200,7 +200,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'R44',
-    summary: 'a refusal resets the match index to 0',
+    summary: 'a rejected AppendEntries resets the match index to 0',
     source: 'a textbook mutation of §5.3',
     expectedProperties: ['raft/match-index'],
     needs: ['reordering'],
@@ -229,7 +229,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'R60',
-    summary: 'a leader uses one message fewer than the window allows',
+    summary: 'a leader keeps one message fewer in flight than the limit allows',
     source: "a textbook mutation of etcd's Inflights",
     expectedProperties: [PROGRESS],
     needs: [],

@@ -13,7 +13,7 @@ const slowCommits: AddedFaultKind<'slow-commits'> = {
   kind: 'slow-commits',
   family: 'load',
   summary: 'database commits take longer, and hold their locks while they wait',
-  source: 'cloud disks that have used up their credits; synchronous replicas that fall behind',
+  source: 'cloud disks that have used up their I/O burst credits; synchronous replicas that fall behind',
   fields: [NODES_FIELD, { name: 'extraMicros', type: 'micros', description: 'extra time per log sync' }],
   needs: 'database',
   inWords: ({ nodes, extraMicros }, namesOf) =>

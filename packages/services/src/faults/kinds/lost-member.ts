@@ -9,7 +9,7 @@ const lostStates = new WeakSet<ProcessState>();
 export const lostMember: AddedFaultKind<'lost-member'> = {
   kind: 'lost-member',
   family: 'processes',
-  summary: 'a member of a replicated server closes its connections, and its machine never responds again',
+  summary: 'one server in a cluster closes its connections, and its machine never responds again',
   source: 'terminated cloud instances and deleted pods; postgres.js #815',
   fields: [NODES_FIELD],
   needs: 'connections',

@@ -66,9 +66,9 @@ export class AliasDetector {
     if (FROZEN.has(value)) return value;
     const type = (value as Partial<Typed>).type;
     const container = type === undefined ? '' : `, in '${type}'`;
-    const reason = `${this.#runningNodeName()} handed it to its host in event ${eventCount}${container}`;
+    const reason = `${this.#runningNodeName()} passed it to barksim in event ${eventCount}${container}`;
     return deepFreeze(value, (part) => {
-      refuseGetters(part, `a value that ${this.#runningNodeName()} handed to its host`);
+      refuseGetters(part, `a value that ${this.#runningNodeName()} passed to barksim`);
       reasons.set(part, reason);
     });
   }
@@ -103,10 +103,11 @@ export class AliasDetector {
   }
 
   #describeOther({ run, node, boot }: Owner, part: object): string {
-    if (run !== this.#run) return `one in the state of ${node} in an earlier run: a module or closure holds on to it`;
+    if (run !== this.#run)
+      return `one that ${node} had in its state in an earlier run: a module or closure holds on to it`;
     const other = this.#world.nodes.find(({ name }) => name === node) as SimNode;
     if (other.bootCount !== boot)
-      return `one in the state of ${node} before it went down: a module or closure holds on to it`;
+      return `one that ${node} had in its state before it went down: a module or closure holds on to it`;
     return `state.${pathTo(part, other.state) ?? '(since removed)'} of ${node}`;
   }
 
@@ -126,7 +127,7 @@ export class AliasDetector {
     const handedToHost = this.#recentEvent === this.#world.eventCount ? this.#recent : [];
     const places: [string, unknown][] = [
       ['the message or timer that it handled', this.#world.handled],
-      ...handedToHost.map((root): [string, unknown] => ['what it handed to its host', root]),
+      ...handedToHost.map((root): [string, unknown] => ['what it passed to barksim', root]),
       ['state', node.state],
       ['options', node.options],
     ];
@@ -159,7 +160,7 @@ export function isRefusedChange(error: unknown): boolean {
 export function describeCrash(error: unknown): string {
   const place = error instanceof Error ? callSite(error.stack) : undefined;
   const text = String(error) + (place === undefined ? '' : ` (at ${place})`);
-  return isRefusedChange(error) ? `${text}. Strict runs freeze messages and records, so change a copy` : text;
+  return isRefusedChange(error) ? `${text}. Strict runs freeze messages and disk records, so change a copy` : text;
 }
 
 type Accepts = (part: object) => boolean;

@@ -194,19 +194,19 @@ describe('the explanation of a forbidden change', () => {
 
   it('identifies the node that passed the object to its host', () => {
     expect(explain((state) => (state.table.x = 1))).toMatch(
-      /\(n1 \(inbox\) changed table of state: n1 handed it to its host in event 1, in 'Note';/,
+      /\(n1 \(inbox\) changed table of state: n1 passed it to barksim in event 1, in 'Note';/,
     );
     expect(explain((state) => state.list.push(1))).toMatch(
-      /\(n1 \(inbox\) changed list of state: n1 handed it to its host in event 1, in 'Note';/,
+      /\(n1 \(inbox\) changed list of state: n1 passed it to barksim in event 1, in 'Note';/,
     );
   });
 
   it('identifies the sender of a changed message', () => {
     expect(explain((_state, message) => (message.x = 1))).toMatch(
-      /changed the message or timer that it handled: n2 handed it to its host in event \d+, in 'Ping';/,
+      /changed the message or timer that it handled: n2 passed it to barksim in event \d+, in 'Ping';/,
     );
     expect(explain((_state, message) => message.of.push(1))).toMatch(
-      /changed of of the message or timer that it handled: n2 handed it/,
+      /changed of of the message or timer that it handled: n2 passed it/,
     );
   });
 });

@@ -174,8 +174,8 @@ export class ReadDutyChecks {
     if (!isQuorum(confirmed, voterSetsOf(state.configuration))) return;
     this.#report.violation(
       READS_SERVED,
-      `${this.#view.nameOf(node)} serves ${this.#view.nameOf(client)}'s read as soon as a quorum replies to round ` +
-        `${read.round}`,
+      `${this.#view.nameOf(node)} serves ${this.#view.nameOf(client)}'s read as soon as a quorum replies to ` +
+        `leadership check ${read.round}`,
       'a quorum replied, but the read is still pending',
       [node, client],
     );
@@ -205,7 +205,7 @@ export class ReadDutyChecks {
     this.#report.violation(
       LEASES_USED,
       `${this.#view.nameOf(leader)} holds a lease until at least ${until} us on its own clock, because a quorum ` +
-        `replied to round ${first.round}`,
+        `replied to leadership check ${first.round}`,
       `its lease ends at ${state.leaseUntilMicros} us`,
       [leader],
     );
