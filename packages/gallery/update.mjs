@@ -61,7 +61,10 @@ function replacePart(file, name, text) {
 }
 
 function describeStory({ story, violation }) {
-  const lines = story.lines.map(({ atMicros, text }) => `${formatMicros(atMicros).padStart(11)}  ${text}`);
+  const lines = story.lines.map(
+    ({ eventIndex, atMicros, text }) =>
+      `${`#${eventIndex}`.padStart(6)} ${formatMicros(atMicros).padStart(11)}  ${text}`,
+  );
   return [...lines, '', `expected: ${violation.expected}`, `seen: ${violation.seen}`].join('\n');
 }
 

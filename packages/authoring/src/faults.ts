@@ -203,7 +203,7 @@ export class FaultPlan implements AllowedFaults {
     for (const { kind, needs, summary } of this.definitions)
       if (needs !== undefined && this.namedKinds.includes(kind as FaultKind) && !hasFeature(cluster, needs))
         throw new ContractError(
-          `no node can have the fault '${kind}' (${summary}): add a node that it affects, or remove it from \`faults\``,
+          `no node supports the fault '${kind}' (${summary}): add a node that it affects, or remove it from \`faults\``,
         );
   }
 

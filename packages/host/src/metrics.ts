@@ -8,7 +8,7 @@ export class Metrics {
   readonly received = this.counter('barksim_messages_received_total', 'Messages that the program handled', 'type');
   readonly dropped = this.counter('barksim_messages_dropped_total', 'Messages dropped before being sent', 'reason');
   readonly refused = this.counter('barksim_messages_refused_total', 'Messages rejected by `refusalOf`', 'peer');
-  readonly bytes = this.counter('barksim_bytes_total', 'Bytes that were sent, received or synced', 'kind');
+  readonly bytes = this.counter('barksim_bytes_total', 'Bytes sent, received or synced to disk', 'kind');
   readonly reached = this.counter('barksim_reached_total', 'Calls to probe.sometimes', 'name');
   readonly syncSeconds = new Histogram({
     name: 'barksim_sync_seconds',

@@ -9,7 +9,7 @@ export const HARMLESS_BUGS: readonly { readonly bugs: readonly string[]; readonl
   },
   {
     bugs: ['E24'],
-    reason: 'Every vote makes its candidate step down, so no node ever becomes leader.',
+    reason: 'A candidate steps down whenever it receives a vote, so no node ever becomes leader.',
   },
   {
     bugs: ['E15', 'E30', 'E32', 'E40', 'F6'],
@@ -45,7 +45,7 @@ export const HARMLESS_BUGS: readonly { readonly bugs: readonly string[]; readonl
   },
   {
     bugs: ['E34', 'R29', 'R33', 'R37', 'R38', 'R40', 'R60', 'F20', 'N13', 'N18', 'N20'],
-    reason: 'A follower receives entries late or not at all, but still only accepts entries that fit onto its log.',
+    reason: 'A follower receives entries late or not at all, but still only accepts entries that match its log.',
   },
   {
     bugs: ['R13', 'R31', 'R44', 'R56', 'R58'],

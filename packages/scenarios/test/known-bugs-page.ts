@@ -24,9 +24,10 @@ const INTRODUCTION = `# The zoo of known bugs
 This page lists the bugs that \`--bug\` can plant in Raft and BarkFS. Each bug either replaces one rule in a correct
 program or wraps the program. The source is in \`packages/scenarios/src/*/zoo\`.
 
-Each bug is listed with a seed that exposes it. To see a Raft bug fail, run
-\`barksim run raft/swarm --bug ID --seed SEED\`. The swarms have no bug-specific settings, but they were tuned on these
-bugs, so expect other bugs to take more seeds.
+Each bug is listed with a seed that exposes it. To reproduce a Raft bug, run
+\`barksim run raft/swarm --bug ID --seed SEED\`. The \`raft/swarm\` and \`barkfs/swarm\` scenarios pick random faults
+and settings for each seed. They don't target any particular bug, but we tuned them on these bugs, so
+expect other bugs to take more seeds.
 
 \`npm run test:long -- known-bugs\` runs these seeds and checks that this page is up to date. Add \`-u\` to search for
 new seeds and regenerate the page. \`npm run zoo\` measures how quickly the search finds each bug.
@@ -36,10 +37,13 @@ new seeds and regenerate the page. \`npm run zoo\` measures how quickly the sear
 | replaces | the rule that the bug replaces, or "wrapper" |
 | needs | the faults and features needed to expose the bug |
 | seed | a seed for which the bug violates one of its expected properties |
-| harm | the bug's [harm](../reference/scenario.md#rules-and-harm), and how many events the search took from that seed |
+| harm | the user-visible failure that the bug causes, and how many events it took to find, starting at that seed |
 
-A rule check often mirrors the planted bug, which makes it easy to trip, so the last column is a better measure of the
-search. The runs that did harm are saved in \`packages/scenarios/test/golden/known-harm.json\`. "Saved run" means that
+Many bugs are easy to detect because a check tests the very rule that they break. Making them cause a user-visible
+failure, or [harm](../reference/scenario.md#rules-and-harm), is harder, so the last column says more about how well
+barksim finds bugs.
+
+Runs with such failures are saved in \`packages/scenarios/test/golden/known-harm.json\`. "Saved run" means that
 an earlier search found the harm but the latest one didn't. "Open" means that the bug may do harm, but no run has shown
 it yet. Each figure comes from a single search of at most 3 million events, and can vary by a factor of ten between
 searches. To search again, run \`npm run zoo:harm -- --save\`.`;
@@ -75,8 +79,8 @@ function summarize(harms: readonly (SavedHarm | null)[]): string {
   const saved = harms.filter((each) => each !== null);
   const found = saved.filter(({ events }) => events !== null);
   return (
-    `Of the ${harms.length} bugs that may do harm, the latest search found harm for ${found.length}. ` +
-    `In all, ${saved.length} have a saved run and ${harms.length - saved.length} are open.`
+    `In the latest search, ${found.length} of the ${harms.length} potentially harmful bugs caused ` +
+    `a user-visible failure. In all, ${saved.length} have a saved run and ${harms.length - saved.length} are open.`
   );
 }
 

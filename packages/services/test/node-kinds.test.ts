@@ -104,7 +104,7 @@ it('runs a kind without a realm under the guards, and rejects DNS faults for it'
   const nodes = { machine: senderTo('third'), third: adder() };
   const report = runSeed(defineScenario({ name: 'test/kinds', nodes, faults: [] }), '1');
   expect(report.violations).toEqual([]);
-  expect(() => defineScenario({ name: 'test/kinds', nodes, faults: ['dns-failure'] })).toThrow('no node can have');
+  expect(() => defineScenario({ name: 'test/kinds', nodes, faults: ['dns-failure'] })).toThrow('no node supports');
 });
 
 it('suggests nodeProcess() if a state machine sends a message to a process', async () => {

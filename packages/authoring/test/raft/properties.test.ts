@@ -565,7 +565,7 @@ it('a `message` that never returns anything is an error', () => {
 
 it('undeclared one-based ids cause an error in the first election', () => {
   expect(() => cluster().change(0, { term: 1, role: 'candidate', votedFor: 1 })).toThrow(
-    'n1 starts an election with a vote for id 1, which stands for n2',
+    'n1 starts an election with a vote for id 1, which barksim maps to n2',
   );
 });
 

@@ -31,7 +31,7 @@ export const TRACE_OPTION = { coerce: asPath, describe: 'Write every event to th
 export const NOTES_OPTION = {
   type: 'boolean',
   conflicts: 'json',
-  describe: "Print faults, process output, and the nodes' notes and key decisions",
+  describe: 'Print faults, process output, probe.note() messages, and key events such as elections',
 } as const;
 
 export const EVENTS_OPTION = {
@@ -63,7 +63,7 @@ export const RUN_OPTIONS = {
   bug: { type: 'string', describe: 'Turn on a known bug, such as R1' },
   liveness: {
     type: 'boolean',
-    describe: 'Add a second phase in which some nodes stay healthy and must make progress despite faults elsewhere',
+    describe: 'Add a phase to each run in which some nodes are healed and must make progress while others stay faulty',
   },
   'only-harm': {
     type: 'boolean',

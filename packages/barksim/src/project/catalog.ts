@@ -67,7 +67,7 @@ export async function findScenario(
 export async function findScenarioOfFile(catalog: Catalog, name: string): Promise<FoundScenario> {
   if (catalog.named !== undefined) return findScenario(catalog, catalog.named, name);
   if (name.startsWith(PROGRAMS_PREFIX))
-    throw new UsageError('it comes from program files: pass them with --programs, along with the same options');
+    throw new UsageError('its programs were given on the command line: pass them with --programs and the same options');
   const remedy = "run `barksim list` to see all scenarios, or pass the scenario's file with --scenario";
   return findByName(catalog, await findLayout(catalog.project.directory), name, remedy);
 }
@@ -155,7 +155,7 @@ export function bugOf(scenario: Scenario, id: string | undefined): PlantedBug | 
 export function requireHarms({ name, harms = {} }: Scenario, option: string): true {
   if (Object.keys(harms).length > 0) return true;
   throw new UsageError(
-    `${option} cannot be used with ${name}, because none of its checks is marked as harm: add a check such as ` +
+    `${option} cannot be used with ${name}, because none of its checks has a \`harm\` label: add a check such as ` +
       "linearizable(), or always({ name: 'no lost order', harm: 'loss' }, …)",
   );
 }

@@ -84,7 +84,7 @@ export const consistency: Demonstration<readonly [quorum: number, isRoaming: boo
     }),
   rows: { 'consistency model': strongestModel },
   lesson:
-    'With linearizability, all clients see a single value. With sequential or causal consistency, a client may see ' +
+    'With linearizability, every read sees the latest write. With sequential or causal consistency, a client may see ' +
     'stale values, but never goes back in time. A client that roams between sites loses that guarantee, and can ' +
     'read an older value than it saw before.',
 };

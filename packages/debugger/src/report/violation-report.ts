@@ -99,7 +99,7 @@ function describeSize(
   const size = `${counted(events, 'event')}, ${counted(faults, 'fault')}; ${before}`;
   if (found.isInterrupted === true) return `${size}, which was interrupted`;
   if (found.isTimedOut === true) return `${size}, which stopped at its time limit`;
-  return found.maxEvents === undefined ? size : `${size}, which used up its budget`;
+  return found.maxEvents === undefined ? size : `${size}, which stopped at its event limit`;
 }
 
 /** Formats the last events. Takes the unescaped failure, because it needs raw packet bytes, and escapes the result. */

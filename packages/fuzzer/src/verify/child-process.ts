@@ -77,7 +77,7 @@ export async function runInChildProcess(request: ProcessRequest, signal?: AbortS
   const closed = new Promise<number | null>((resolve) => child.on('close', resolve));
   const [status, replies] = await Promise.all([closed, text(child.stdio[REPLY] as Readable)]);
   if (status !== 0 && signal?.aborted !== true)
-    throw new Error(`runs in a child process exited with status ${status}: ${errors.trim().split('\n')[0]}`);
+    throw new Error(`a child process running seeds exited with status ${status}: ${errors.trim().split('\n')[0]}`);
   const lines = replies.split('\n').slice(0, -1);
   return new Map(lines.map((line) => JSON.parse(line)));
 }

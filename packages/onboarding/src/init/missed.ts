@@ -31,7 +31,7 @@ export function describeMissedVariables({ env, servers, service }: Draft, dryRun
   return [
     lines.length > 0 &&
       `The output mentions variables that have no value. Set them in ${template}, for example:\n${lines.join('\n')}`,
-    refused.length > 0 && `The output mentions ${refused.join(', ')}. If a value is wrong, fix it in ${template}.`,
+    refused.length > 0 && `The output mentions ${refused.join(', ')}. Check each variable's value in ${template}.`,
     others.length > 0 &&
       `The service read these unset variables: ${others.join(', ')}. Set any that it needs in ${template}.`,
   ].filter((todo) => todo !== false);

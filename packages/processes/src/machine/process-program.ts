@@ -32,8 +32,8 @@ export const NODE_PROCESS: NodeKind<ProcessState> = {
   handshakeType: 'syn',
   datagramType: 'udp',
   protocolAdvice:
-    'expected TCP or UDP. Write the sender as a nodeProcess() too; ' +
-    'a client can record its operations with `history` from barksim/inside',
+    'expected TCP or UDP. Write the sender as a nodeProcess() too. ' +
+    'If it is a client, it can still record its operations with `history` from barksim/inside',
   countsActions: true,
   realm: processRealm,
   inspector: createInspector(findMachine),

@@ -95,7 +95,7 @@ function waitInCall(guest: Guest, cell: Uint8Array, timeoutMicros: Micros): Outc
     run();
   }
   if (!waiters.delete(waiter)) return 'ok';
-  const what = 'Atomics.wait in a call that cannot pause';
+  const what = 'Atomics.wait in a function that barksim cannot suspend';
   if (timeoutMicros === Infinity) notSimulated(what, 'use `Atomics.waitAsync`, or call it in an async function')();
   if (holdsUpOthers) reportRefusal(`${what} (it times out, and no other thread runs meanwhile)`);
   guest.clock.skip(timeoutMicros);

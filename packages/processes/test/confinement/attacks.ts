@@ -143,7 +143,7 @@ const CLOCK: Readonly<Record<string, Attack>> = {
   'the process start time': gives(`return performance.toJSON().timeOrigin`, /^1700000000000/),
   'Atomics.wait': refused(
     `Atomics['wait'](new Int32Array(new SharedArrayBuffer(4)), 0, 0)`,
-    'Atomics.wait in a call that cannot pause',
+    'Atomics.wait in a function that barksim cannot suspend',
   ),
   'a new context': gives(`return vm.runInNewContext('Date.now()')`, EPOCH_MILLIS),
   'a script in a new context': gives(`return new vm.Script('+new Date()').runInNewContext({ a: 1 })`, EPOCH_MILLIS),

@@ -29,10 +29,10 @@ export const barkfsSwarm: Scenario = defineScenario({
   description:
     'one to three masters and three to six chunk servers, with random faults, settings and workloads\n' +
     'The seed determines the cluster, network, disks, clocks, workloads and faults. Disks lose data, but every chunk ' +
-    'keeps a good replica, except in runs that flip bits in all of its replicas. The last fault ends at 8.5 s. After ' +
+    'keeps a good replica, except in runs that corrupt all replicas of a chunk. The last fault ends at 8.5 s. After ' +
     'that, every server must be registered within 3 s and every chunk fully replicated within 6 s. Finally, each ' +
-    'client creates a file, writes to it and reads it back. Some runs heal only some nodes, which must work ' +
-    'while the rest stay faulty. In others, an operator replaces masters, drains and verifies chunk servers, purges ' +
+    'client creates a file, writes to it and reads it back. In some runs, part of the cluster must recover ' +
+    'while the rest stays faulty. In others, an operator replaces masters, drains and verifies chunk servers, purges ' +
     'files and takes backups. Runs may also stress leases or file expiry, hit one chunk server with a chain of ' +
     'faults, or trigger faults on events such as a new lease or version. A few runs have no faults and require every ' +
     'operation to be fast.',

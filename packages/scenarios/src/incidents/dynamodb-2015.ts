@@ -45,7 +45,7 @@ export const dynamodb2015 = defineScenario({
   faults: [{ kind: 'isolation', nodes: ['metadata1'], hold: true, at: 10 * SECOND, until: 22 * SECOND }],
   duration: '85s',
   checks: [
-    eventually('all servers serve again', ({ storage }) => {
+    eventually({ name: 'all servers serve again', expected: 'all servers recover' }, ({ storage }) => {
       const stopped = storage.filter(({ state }) => state.failures > 0).length;
       return stopped === 0 || `${stopped} of 40 servers are still not serving a minute after the network recovered`;
     }),

@@ -38,5 +38,5 @@ export function describeLostWrites(
   servers: readonly NodeView<{ items: number[] }>[],
 ): string | true {
   const lost = client.state.acknowledged.filter((item) => !servers.some(({ state }) => state.items.includes(item)));
-  return lost.length === 0 || `no server has ${lost.map((item) => `write ${item}`).join(', ')}`;
+  return lost.length === 0 || `no server has ${lost.map((item) => `write ${item}`).join(' or ')}`;
 }

@@ -78,7 +78,7 @@ const MAX_SERVICE_SECONDS = 300;
 const NOTICE_SECONDS = 20;
 /** The shell's exit status for "command not found". */
 const NOT_FOUND = 127;
-const ONLY_COPY = ' It can only write to $TMPDIR and to a copy of the project, excluding installed packages.';
+const ONLY_COPY = ' It can only write to $TMPDIR and to a copy of the project. Installed packages are read-only.';
 
 /** The image builder's entry point. It reads its job from stdin and writes the result to a pipe. */
 export async function buildImage<Data>(protocol: MigrationProtocol<Data>): Promise<void> {
@@ -149,7 +149,7 @@ async function runStep(
 ): Promise<void> {
   const until = stopAfter === undefined ? '' : ` until it prints ${JSON.stringify(stopAfter)}`;
   if (sources !== undefined)
-    printNotice(`Running ${name}${until}. barksim caches the database until its options or your files change.`);
+    printNotice(`Running ${name}${until}. barksim caches the result until the server options or your files change.`);
   const child = spawn(program!, args, options);
   // A failing command may exit before it has read all its input.
   child.stdin.on('error', () => {}).end(input);
@@ -214,12 +214,12 @@ function printNotice(text: string): void {
 function adviseOn(output: string): string {
   if (/https:\/\/[^]*\b(?:EAI_AGAIN|ENOTFOUND|EACCES)\b/.test(output))
     return (
-      'It cannot use the network. If it downloads components on first use, install them beforehand, ' +
+      'It cannot use the network. If it downloads components on first use, run it once outside barksim, ' +
       'for example with `npx prisma --version`'
     );
   return (
     'It must use DATABASE_URL or the `port` of the server, and cannot use the network or Docker. ' +
-    'Pass its settings in `migrate.env`'
+    'Set any environment variables that it needs in `migrate.env`'
   );
 }
 
@@ -228,7 +228,7 @@ function describeStall({ running, hasClients }: LiveServer, silentSeconds: numbe
   if (running === undefined && hasClients && silentSeconds >= MAX_IDLE_SECONDS)
     return (
       `has not used its connections for ${silentSeconds} s, but has not exited. It may need to close its pool. ` +
-      'For a service, set `stopAfter` to a string that it prints after migrating'
+      'If it is meant to keep running, set `stopAfter` to a string that it prints after migrating'
     );
   if (silentSeconds < MAX_SILENT_SECONDS) return undefined;
   if (running === undefined) return `has been silent for ${silentSeconds} s and has not exited`;

@@ -135,7 +135,7 @@ export function findAccessProblem(binary: string, reinstall?: string): string | 
     );
   const install = reinstall === undefined ? '' : `: ${reinstall}`;
   return (
-    `the user nobody cannot run ${binary}, and servers run as that user when barksim runs as root. ` +
+    `the user 'nobody' cannot run ${binary}, and servers run as that user when barksim runs as root. ` +
     `Run barksim as another user, or install the program in a folder that everyone can read, such as /opt${install}`
   );
 }

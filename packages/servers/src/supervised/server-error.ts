@@ -61,9 +61,9 @@ export function isSignalCode(code: number): boolean {
 }
 
 function adviseExit(code: number, refusedCalls: ReadonlySet<string>): string {
-  if (code === 0) return 'It must stay in the foreground';
+  if (code === 0) return 'It must stay in the foreground, so turn off any daemon mode';
   if (code === NOT_LOADED_CODE)
-    return 'Install the libraries or the interpreter that it needs, where every user can read them';
+    return 'Install the libraries or the interpreter that it needs, and make them readable by all users';
   if (isSignalCode(code)) return 'It was killed by a signal. Check that it runs on this machine, or use another build';
   return `Check its options in the scenario${refusedCalls.size > 0 ? ', or use another build' : ''}`;
 }

@@ -69,7 +69,7 @@ it('explains that a command cannot download its components', () => {
   const command = 'echo request to https://tool.example/engine.gz failed: getaddrinfo EAI_AGAIN; exit 1';
   const db = postgresServer({ migrate: { command, inputs: ['test/postgres/schema.sql'] } });
   expect(() => scenarioOf('', { nodes: { db } }).prepare!()).toThrow(
-    'If it downloads components on first use, install them beforehand',
+    'If it downloads components on first use, run it once outside barksim',
   );
 });
 

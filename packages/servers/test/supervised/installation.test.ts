@@ -54,7 +54,7 @@ describe.runIf(process.platform === 'linux')('an installed program', () => {
   it.runIf(process.getuid?.() === 0)('is skipped or rejected if only root can access it', () => {
     const hidden = folderWith(WORKS, 0o700);
     const open = folderWith(WORKS);
-    expect(() => findInstallation(POSTGRES, { binary: hidden })).toThrow(/the user nobody cannot run .* -p \/opt\//);
+    expect(() => findInstallation(POSTGRES, { binary: hidden })).toThrow(/the user 'nobody' cannot run .* -p \/opt\//);
     vi.stubEnv('PATH', `${hidden}:${open}`);
     onTestFinished(() => void vi.unstubAllEnvs());
     expect(findInstallation({ ...POSTGRES, variable: 'BARKSIM_UNSET' }, {}).binary).toBe(`${open}/postgres`);

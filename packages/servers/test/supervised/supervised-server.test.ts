@@ -105,7 +105,7 @@ it.each([
 });
 
 it.each([
-  [0, /It must stay in the foreground$/],
+  [0, /It must stay in the foreground, so turn off any daemon mode$/],
   [127, /Install the libraries/],
   [128, /Check its options in the scenario$/],
   [129, /It was killed by a signal/],

@@ -135,13 +135,13 @@ function judgeFault(
   // A successful read doesn't promise any write, so a service is free to skip filling its cache.
   if (replies[0]!.isAccepted && !isWriteRoute(route!)) {
     if (serial.some((each) => compareSnapshots(state, each.state, noise).rows.length === 0)) return undefined;
-    const seen = `${how}. The request leaves ${describeDifference(closest.difference).join('; ')}.`;
+    const seen = `${how}. Unexpected data: ${describeDifference(closest.difference).join('; ')}.`;
     return { subject: `${route} is answered after a fault, but half applied`, seen, isWarning: true };
   }
   // Runs without faults never take this path, so there's no way to know what data it should leave.
   if (isRefusal(replies[0]!)) {
     const changes = describeDifference(closest.difference).join('; ');
-    const seen = `${how}. The request gets ${statusesOf(outcome)}, and leaves ${changes}.`;
+    const seen = `${how}. The request gets ${statusesOf(outcome)}. Unexpected data: ${changes}.`;
     return { subject: `${route} is refused after a fault, but changes data`, seen, isWarning: true };
   }
   const lines = [

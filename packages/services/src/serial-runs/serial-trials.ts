@@ -76,7 +76,7 @@ export class SerialTrials implements NamedSeeds {
     if (sending === undefined || sending.mode === 'serial' || sending.examples.length > 2) return plan;
     const { generated, times, span, how } = expected ?? {
       ...NO_NOISE,
-      how: 'the schedule comes from the failure file',
+      how: 'the requests are timed as in the failure file',
     };
     const { examples, reads, ...timing } = sending;
     const subject = { prefix: prefix!, shiftsIds: shiftsIds!, examples, ...(reads && { reads }) };

@@ -15,7 +15,7 @@ import type { StepContext } from '../workload/test-options.ts';
 /** Thrown to end a step whose request failed. */
 export const REFUSED = new Error('the recorded request did not succeed');
 
-const ONLY_REDIRECTS = 'redirects as in the recording, but changes no data that barksim can see';
+const ONLY_REDIRECTS = 'gets a redirect, as it did when recorded, but changes no data that barksim can see';
 const IS_REFUSED = 'is refused, as in the recording';
 
 type Reasons = Map<string, Map<string, number[]>>;
@@ -125,7 +125,7 @@ export class Replay {
   /** Replays a request. Returns the reason if it fails. */
   async #try(exchange: LinkedExchange, player: Player, client: Client): Promise<string | undefined> {
     const { status } = exchange.reply;
-    if (status >= 500) return `is not sent, because it has status ${status} in the recording`;
+    if (status >= 500) return `is not sent, because it got status ${status} in the recording`;
     try {
       const reply = await player.playInOrder(exchange, client);
       if (isSameOutcome(exchange.reply, reply)) return undefined;

@@ -134,8 +134,8 @@ export class StepWatch {
       subject: 'each write is redirected',
       expected: 'a write stores the data that it sends',
       seen:
-        `${writes[0]!.kind} and all other writes are redirected, and they only change ${changed.join(', ')}. ` +
-        'If that only holds sessions or logs, the steps may be missing a login. Otherwise, accept this warning',
+        `${writes[0]!.kind} and all other write requests get redirects, and only change ${changed.join(', ')}. ` +
+        'If that is just session or log data, the steps may be missing a login. Otherwise, accept this warning',
       isWarning: true,
     });
   }

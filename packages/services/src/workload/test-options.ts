@@ -129,7 +129,10 @@ const TEST_FUNCTION = s.both(
   s.callable(),
   s.satisfying((each) => !types.isGeneratorFunction(each), 'a plain function, because a generator would never run'),
 );
-const STEP_NAME = s.matching(/^(?!(?:setup|finalCheck)$)/, 'only steps here, so move it out of `workload`');
+const STEP_NAME = s.matching(
+  /^(?!(?:setup|finalCheck)$)/,
+  'a step name: `setup` and `finalCheck` go outside `workload`',
+);
 const STEPS = 'steps by name, such as { async order({ id }) { … } }';
 
 const OPTIONS: s.Entries<WorkloadOptions> = {
@@ -192,8 +195,8 @@ function checkAccepted({ rules: { accept = {} } = {} }: Options): void {
   );
   if (broad !== undefined)
     throw new ContractError(
-      `\`rules.accept\` has '${broad}', which would hide every error there: ` +
-        'handle the known error in the function instead',
+      `\`rules.accept\` has '${broad}', which would hide every error in that part of the test: ` +
+        'catch the known error in your test code instead',
     );
 }
 
@@ -209,7 +212,7 @@ export function checkNeedsNoTest(cluster: Cluster): void {
   if (group !== undefined)
     throw new ContractError(
       `${group} has \`ready\`, which has no effect without a \`setup\` or \`workload\`: ` +
-        'set `waitFor` on the programs that call it',
+        'to make other programs wait for it, set `waitFor` on them',
     );
 }
 

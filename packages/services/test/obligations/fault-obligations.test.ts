@@ -72,7 +72,7 @@ describe('a listed fault kind', () => {
   });
 
   it('is rejected if it cannot apply to any node', () => {
-    expect(() => withFaults(['deploy'])).toThrow("no node can have the fault 'deploy'");
+    expect(() => withFaults(['deploy'])).toThrow("no node supports the fault 'deploy'");
   });
 });
 

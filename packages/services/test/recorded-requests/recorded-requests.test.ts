@@ -93,7 +93,7 @@ describe('a recording', () => {
       'The recorded route GET /gifts/* never succeeds. Request 7 gets status 404 instead of 200 ' +
         '("no such route"). It needs request 6, which failed to replay.',
       'The recorded route POST /orders never succeeds. ' +
-        'Request 8 is not sent, because it has status 500 in the recording.',
+        'Request 8 is not sent, because it got status 500 in the recording.',
     ]);
   });
 

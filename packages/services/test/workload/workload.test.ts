@@ -301,7 +301,8 @@ describe('defineScenario', () => {
     [{ workload, duration: '5s' }, 'ends automatically, so it cannot use `duration`'],
     [
       { workload: { ...workload, finalCheck: () => false } },
-      '`workload` in defineScenario() has the key "finalCheck"; expected only steps here, so move it out of `workload`',
+      '`workload` in defineScenario() has the key "finalCheck"; ' +
+        'expected a step name: `setup` and `finalCheck` go outside `workload`',
     ],
     [{ rules: { disable: ['steps/succeed:ad'] } }, "unknown step 'ad' in the `rules.disable` entry 'steps/succeed:ad'"],
     [{ faults: { on: ['test'] } }, "unknown group 'test' in `faults.on`"],

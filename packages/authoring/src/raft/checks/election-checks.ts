@@ -108,8 +108,8 @@ function checkIds(run: WatchedRun, candidate: number, named: number): void {
   if (nodes[candidate]!.vote === named || [...terms.values()].some(({ candidates }) => has(candidates, named))) return;
   const id = run.kit.ids?.[run.name(named)] ?? run.reader.firstId + named;
   run.reader.refuse(
-    `${run.name(candidate)} starts an election with a vote for id ${id}, which stands for ${run.name(named)}: ` +
-      "expected its own id; use the `ids` option to declare your implementation's node ids",
+    `${run.name(candidate)} starts an election with a vote for id ${id}, which barksim maps to ${run.name(named)}. ` +
+      "A candidate votes for itself, so use the `ids` option to declare your implementation's node ids",
   );
 }
 

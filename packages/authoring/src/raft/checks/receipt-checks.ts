@@ -20,7 +20,7 @@ export function checkReceived(run: WatchedRun, node: number, from: number, termB
   const message = known.hasLostData ? undefined : run.reader.message(run.world.handled);
   if (message === undefined || message.term < known.term || !has(allOf(known.members), from)) return;
   if (message.term === known.term && known.term !== termBefore && known.vote === node && known.role === 'follower') {
-    const seen = `${run.name(node)} learns of term ${known.term} from ${run.name(from)}, but votes for itself in it`;
+    const seen = `${run.name(node)} learns of term ${known.term} from ${run.name(from)}, but votes for itself`;
     run.violation('raft/votes-for-candidate', seen, [node, from]);
   }
   if (message.type === 'request-vote') {

@@ -67,11 +67,11 @@ const OPTIONS = {
   },
   shard: {
     coerce: asShard,
-    describe: 'Run one share of the seeds, such as 2/4. Afterward, pass all the --out directories to `merge`',
+    describe: 'Run a subset of the seeds: 2/4 is the second of four. Then pass all the --out directories to `merge`',
   },
   time: {
     coerce: asMillis,
-    describe: 'Stop starting new seeds after this long, such as 30s. With serialRuns, all comparisons run first',
+    describe: 'Stop starting new seeds after this long, such as 30s. The serialRuns checks always finish first',
   },
   bail: { type: 'boolean', describe: 'Stop at the first failing seed' },
   shrink: {

@@ -46,7 +46,7 @@ const OPTIONS = {
   notes: NOTES_OPTION,
   events: EVENTS_OPTION,
   'seed-time': SEED_TIME_OPTION,
-  out: { ...OUT_OPTION, defaultDescription: 'next to the file, or the failures directory if given a folder' },
+  out: { ...OUT_OPTION, defaultDescription: "the file's directory; for a captured folder, the failures directory" },
   json: JSON_OPTION,
   ...SCENARIO_OPTIONS,
 } as const;

@@ -47,6 +47,6 @@ describe('--only-harm', () => {
   it('is a usage error if no check is marked as harm', async () => {
     const { status, stderr } = await barksim(['run', 'ticks', '--only-harm']);
     expect(status).toBe(2);
-    expect(stderr).toContain('none of its checks is marked as harm');
+    expect(stderr).toContain('none of its checks has a `harm` label');
   });
 });

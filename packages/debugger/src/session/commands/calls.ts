@@ -13,7 +13,7 @@ const calls: Command = {
   group: 'inspection',
   summary: 'show the requests, statements and file operations around the current event',
   details: [
-    'Add words to search nodes, titles, outcomes and bodies.',
+    'Pass search terms to list only the calls whose nodes, title, outcome or bodies contain them all.',
     'You can also filter by `failed`, `fault`, `http`, `sql`, `redis` or `file`.',
     '> marks the most recent call, and ! marks a call hit by a fault. Pending calls show their eventual outcome.',
     'Calls after the violation, such as retries of a final check, are hidden until you move past it.',

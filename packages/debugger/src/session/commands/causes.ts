@@ -23,7 +23,7 @@ const why: Command = {
   details: [
     'Defaults to the current event. Omits state that has not changed for 100,000 events.',
     'In runs with Node.js processes, shows the requests and timers that led to the event.',
-    "If the violation is a missed deadline, `why` at that event also shows the failure's story.",
+    'At a missed deadline, also shows the "What happened" section of the failure report.',
   ],
   examples: ['why', 'why 4711'],
   run(context, words) {

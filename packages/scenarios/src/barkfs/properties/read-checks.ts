@@ -103,7 +103,7 @@ export function checkStat(context: ObserverContext, record: OperationRecord, res
     violation(`stat returns a file that was at ${path}`, `file ${result.fileId}`);
   const times = state.changeTimes.get(result.fileId) ?? [];
   if (!times.includes(result.changedAtWall))
-    violation(`${path} was created or gained a chunk at ${times.join(' or ')}`, String(result.changedAtWall));
+    violation(`the modification time of ${path} is ${times.join(' or ')}`, String(result.changedAtWall));
   const [least, greatest] = withoutSize ? [0, 0] : sizeBounds(context, record, result);
   if (result.size < least || result.size > greatest)
     violation(`the size of ${path} is between ${least} and ${greatest} bytes`, `${result.size} bytes`);

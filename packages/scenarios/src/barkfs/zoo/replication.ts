@@ -36,7 +36,7 @@ export const replicationBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'D3',
-    summary: 'failed clones never free their slots, so the master eventually stops cloning',
+    summary: 'failed clones still count toward the concurrency limit, so the master eventually stops cloning',
     source: 'HDFS-5465, HDFS-5479',
     expectedProperties: [REPLICATION_RESTORED, USABLE_AGAIN, CORE_CONVERGES, DRAINED, PLACEMENT, COMES_TO_REST],
     needs: ['crash or loss'],
@@ -64,7 +64,7 @@ export const replicationBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'D5',
-    summary: "a registration adds to a server's known replicas instead of replacing them",
+    summary: 'when a chunk server re-registers, the master still counts replicas that the server no longer reports',
     source: 'a textbook mutation of GFS §2.6.2',
     expectedProperties: [REPLICATION_RESTORED, USABLE_AGAIN, CORE_CONVERGES],
     needs: ['disk'],

@@ -90,7 +90,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'M9',
-    summary: 'a node refuses its vote because it does not yet know that it is a voter',
+    summary: 'a node refuses to vote because it does not yet know that it is a voter',
     source: 'etcd #10998',
     expectedProperties: ['raft/grants-vote', VOTES_REFUSED_FOR_CAUSE],
     needs: ['membership', 'crash'],
@@ -101,7 +101,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'M11',
-    summary: 'a leader leaves a joint configuration several times',
+    summary: 'a leader repeatedly appends the entry that ends a joint configuration',
     source: 'etcd raft bd3c759',
     expectedProperties: [CONFIGURATION_SAFETY],
     needs: ['membership'],
@@ -179,7 +179,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'M19',
-    summary: 'a leader that is the only new voter commits without a majority of the old voters',
+    summary: 'a leader that is the only voter in the new configuration commits without a majority of the old voters',
     source: 'openraft 6c0ccaf3',
     expectedProperties: [
       'raft/committed-on-quorum',
@@ -196,7 +196,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'M20',
-    summary: 'a majority of the new voters alone elects a leader in a joint configuration',
+    summary: 'in a joint configuration, a candidate wins without a majority of the old voters',
     source: 'a textbook mutation of dissertation 4.3',
     expectedProperties: ['raft/elected-by-quorum', 'raft/election-safety', PRE_ELECTED],
     needs: ['membership'],
@@ -225,7 +225,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'M24',
-    summary: 'a leader changes the configuration once an entry from its own term is appended, not committed',
+    summary: 'a leader changes the configuration after appending an entry in its term, but before committing it',
     source: 'a textbook mutation of Ongaro, raft-dev, 10 July 2015',
     expectedProperties: [CONFIGURATION_SAFETY],
     needs: ['membership', 'partition', 'delay'],
@@ -241,7 +241,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'M28',
-    summary: 'a truncated configuration is replaced by the one in the last snapshot',
+    summary: 'after truncating a configuration entry, a node reverts all the way to the configuration in its snapshot',
     source: 'a variant of M8',
     expectedProperties: [CONFIGURATION_SAFETY],
     needs: ['membership', 'partition'],
@@ -279,7 +279,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'M34',
-    summary: 'voters that should become learners are removed when a joint configuration is left',
+    summary: 'voters that should become learners are removed when a joint configuration ends',
     source: 'a textbook mutation of `learners_next` in etcd',
     expectedProperties: [CONFIGURATION_SAFETY],
     needs: ['membership'],
@@ -293,7 +293,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'M36',
-    summary: 'a leader refuses a change until an entry after the previous change is committed',
+    summary: 'a leader that has committed a membership change refuses the next one until it commits another entry',
     source: 'a textbook mutation of dissertation 4.1: off-by-one comparison',
     expectedProperties: [CHANGES_REFUSED_FOR_CAUSE],
     needs: ['membership'],
@@ -309,7 +309,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'M40',
-    summary: 'a leader does not report a committed change that an earlier leader appended',
+    summary: 'a leader does not reply to the operator after committing a change that an earlier leader appended',
     source: 'a variant of X22 for operators',
     expectedProperties: [CHANGES_TOLD],
     needs: ['membership'],

@@ -67,7 +67,7 @@ export const snapshotBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'N9',
-    summary: 'a follower that installs a snapshot keeps its own open sessions',
+    summary: 'a follower that installs a snapshot keeps client sessions that are no longer open in the snapshot',
     source: 'RaftKeeper #100',
     // Only shows up if a session expires while the follower is lagging.
     expectedProperties: [STORES_AGREE, SNAPSHOT_SOUND, EXACTLY_ONCE],

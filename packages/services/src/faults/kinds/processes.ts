@@ -13,8 +13,8 @@ const stalls: AddedFaultKind<'stalls'> = {
       name: 'ppm',
       type: 'ppm',
       default: null,
-      description: 'probability per clock read, except the first in a handler',
-      details: 'if omitted, call sites that reread the date take turns stalling, at most until the next second',
+      description: 'probability of a stall at each clock read after the first in a handler',
+      details: 'if omitted, each line that rereads the date sometimes stalls, at most until the next whole second',
     },
     { name: 'stallMicros', type: 'micros', description: 'length of a stall', details: 'at most one per handler' },
   ],
@@ -46,7 +46,7 @@ const deadConnection: AddedFaultKind<'dead-connection'> = {
   fields: [
     { name: 'nodes', type: 'targets', description: 'nodes that each lose one outgoing connection' },
     { name: 'peers', type: 'targets', description: 'nodes at the other end' },
-    { name: 'occurrence', type: 'count', min: 1, default: 1, description: 'number of the read or write that fails' },
+    { name: 'occurrence', type: 'count', min: 1, default: 1, description: 'fail on the Nth read or write' },
   ],
   needs: 'connections',
   inWords: ({ nodes, peers }, namesOf) =>

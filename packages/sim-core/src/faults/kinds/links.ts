@@ -74,10 +74,10 @@ const burstLoss = onLinks<BurstLossFault>({
   summary: 'messages are lost in bursts',
   source: 'Gilbert 1960 and Elliott 1963, two-state model of burst noise',
   fields: [
-    { name: 'enterPpm', type: 'ppm', description: 'probability per message that a good link turns bad' },
-    { name: 'leavePpm', type: 'ppm', description: 'probability per message that a bad link turns good' },
-    { name: 'badLossPpm', type: 'ppm', default: ALL, description: 'loss probability while the link is bad' },
-    { name: 'goodLossPpm', type: 'ppm', default: 0, description: 'loss probability while the link is good' },
+    { name: 'enterPpm', type: 'ppm', description: 'probability per message that a burst starts' },
+    { name: 'leavePpm', type: 'ppm', description: 'probability per message that a burst ends' },
+    { name: 'badLossPpm', type: 'ppm', default: ALL, description: 'loss probability during a burst' },
+    { name: 'goodLossPpm', type: 'ppm', default: 0, description: 'loss probability between bursts' },
   ],
   // Only a burst that never ends counts as cutting the link.
   cuts: (fault) => fault.leavePpm === 0 && (fault.badLossPpm ?? ALL) === ALL,
@@ -200,7 +200,7 @@ export interface DelayShapeFault extends LinkFault {
 
 const delayShape = onLinks<DelayShapeFault>({
   kind: 'delay-shape',
-  summary: 'message delays follow a different distribution',
+  summary: 'message delays follow the given distribution instead of the usual one',
   source: 'Dean and Barroso, The Tail at Scale, CACM 2013',
   fields: [{ name: 'delay', type: 'delay', description: 'delay distribution' }],
   apply: (fault, link) => link.setDelay(fault.delay),

@@ -169,7 +169,7 @@ const partition = definePartition<PartitionFault>({
     optional(
       'othersJoin',
       'count',
-      'zero-based index of the group that unlisted nodes, such as clients, join',
+      'zero-based index of the group for unlisted nodes, such as clients',
       'they reach every node',
     ),
   ],
