@@ -12,7 +12,7 @@ export interface DiskImage {
   readonly files: readonly (readonly [string, FileSave])[];
 }
 
-/** Returns a copy of the disk's synced data, without any corruption that faults have added. */
+/** Returns a copy of the disk's synced data, without corruption. Lost and torn log records stay unreadable. */
 export function durableImageOf(
   logs: ReadonlyMap<string, SimLog>,
   cells: ReadonlyMap<string, SimCell>,

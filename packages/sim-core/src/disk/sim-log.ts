@@ -232,11 +232,13 @@ export class SimLog implements Log<unknown> {
     };
   }
 
-  /** Returns the contents that would survive a power loss, ignoring damage from faults. */
+  /** Returns the contents that would survive a power loss. Only lost and torn records stay damaged. */
   durableSave(): LogSave {
     const firstIndex = this.durableFirstIndex;
     const durable = this.#durable.slice();
-    const damage = { damage: null, durableDamage: null };
+    const notWritten = this.#durableDamage?.filter(({ label }) => label === NOT_WRITTEN) ?? [];
+    const kept = notWritten.length === 0 ? null : notWritten;
+    const damage = { damage: kept, durableDamage: kept };
     return { firstIndex, records: durable, durableFirstIndex: firstIndex, durable, ...damage, lostAfterEnd: 0 };
   }
 

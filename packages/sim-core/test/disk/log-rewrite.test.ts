@@ -54,6 +54,15 @@ describe('rewriting a record', () => {
     expect(records(disk)).toEqual(['ETORN', 'b', 'c']);
   });
 
+  it('leaves an earlier lost record unreadable after a disk rollback', () => {
+    const disk = afterFailedSync();
+    disk.log('wal').rewrite(2);
+    syncNow(disk);
+    disk.takeImage('backup');
+    disk.rollBack('backup');
+    expect(records(disk)).toEqual(['ETORN', 'b']);
+  });
+
   it('does not harm a durable record if a power loss interrupts it', () => {
     for (const lay of [{}, { keepsPrefix: true }, { tears: true }, { scatterPpm: 500_000 }]) {
       for (let seed = 0; seed < 40; seed += 1) {
