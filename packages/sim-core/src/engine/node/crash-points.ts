@@ -107,6 +107,7 @@ function crashHere(node: SimNode, world: World): void {
   refreshHost(node, world);
 }
 
+/** `rewrite` is left out, because counting it would move the crashes in existing runs. */
 const WRITES: ReadonlySet<PropertyKey> = new Set([
   'append',
   'truncateFrom',
