@@ -9,6 +9,7 @@ export { checkOverrides, schema } from '../check-overrides.ts';
 // Disks and bytes
 export { DiskError, type Disk, type Log, type Payload } from '@barksim/sim-core';
 export { digest, extendChecksum, joinPayloads, payloadBytes, payloadText } from '@barksim/sim-core';
+export { parseTaggedJson, toTaggedJson, type Tagged } from '@barksim/sim-core';
 
 // Calls between nodes: deadlines, retries, cancellation and at-most-once execution
 export {

@@ -54,6 +54,23 @@ describe('a correct machine', () => {
       expect(runSeed(scenario, `${seed}`)).toMatchObject({ verdict: 'pass', violations: [] });
   });
 
+  it('keeps its Maps and Sets when a snapshot is sent in chunks', () => {
+    const servers = raftServers(
+      { ...STORE, initial: { values: new Map([['tags', new Set(['a'])]]) } },
+      { snapshotAfterEntries: 5, trailingEntries: 0, snapshotChunkBytes: 100 },
+    );
+    const scenario = defineScenario({
+      name: 'store',
+      nodes: { server: [3, servers], client: [2, servers.clients(putOrGet)] },
+      checks: [servers.kit, linearizable()],
+      duration: '2s',
+      faults: [{ kind: 'crash', at: 1_000, until: 1_000_000, nodes: [0] }],
+    });
+    const { violations, coverage } = runSeed(scenario, '0');
+    expect(violations).toEqual([]);
+    expect(coverage).toHaveProperty('raft/snapshot-chunks-complete');
+  });
+
   it('may store and modify its operations, and return parts of its state', () => {
     const scenario = withPut(({ values }, operation) => {
       values.set(operation.key, operation);

@@ -1,5 +1,6 @@
 /** Converts plain data to and from JSON. Values that JSON can't represent become `{ $: tag, value }`. */
 
+/** Stands in for a value that JSON can't represent. */
 export interface Tagged {
   readonly $: string;
   readonly value?: any;
@@ -8,6 +9,11 @@ export interface Tagged {
 /**
  * Returns a JSON-safe equivalent of `value`. `tagOwn` is called first for each string and non-array object, and can
  * return a custom tag for values that the caller stores elsewhere.
+ *
+ * @example
+ * import { toTaggedJson } from 'barksim/protocols';
+ *
+ * const text = JSON.stringify(toTaggedJson(new Set([1, 2])));
  */
 export function toTaggedJson(value: unknown, tagOwn?: (value: string | object) => Tagged | undefined): unknown {
   if (typeof value === 'number') {
@@ -32,7 +38,14 @@ export function toTaggedJson(value: unknown, tagOwn?: (value: string | object) =
   return copy ?? fields;
 }
 
-/** Parses serialized `toTaggedJson` output. `readOwn` is called for each custom tag, in order, to get its value. */
+/**
+ * Parses serialized `toTaggedJson` output. `readOwn` is called for each custom tag, in order, to get its value.
+ *
+ * @example
+ * import { parseTaggedJson } from 'barksim/protocols';
+ *
+ * const set = parseTaggedJson('{"$":"set","value":[1,2]}');
+ */
 export function parseTaggedJson(text: string, readOwn?: (tagged: Tagged) => unknown): any {
   const json: unknown = JSON.parse(text);
   return text.includes('{"$":') ? untag(json, readOwn) : json;

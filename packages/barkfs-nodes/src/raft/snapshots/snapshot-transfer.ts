@@ -7,6 +7,7 @@
  * Partial snapshots aren't saved to disk, so a follower that restarts asks for the first chunk again.
  */
 import type { NodeId } from '@barksim/authoring';
+import { parseTaggedJson, toTaggedJson } from '@barksim/authoring/protocols';
 import type { RaftCore } from '../core.ts';
 import type { InstallSnapshotChunk, Snapshot, SnapshotChunkReply } from '../messages.ts';
 import { followLeader, moveToTerm, restartElectionTimer } from '../roles.ts';
@@ -33,9 +34,15 @@ export interface IncomingSnapshot {
 /** Starts a transfer, and sends its first chunk. */
 export function sendInChunks(state: RaftState, peer: NodeId, snapshot: Snapshot, host: RaftHost): void {
   const { lastIndex, lastTerm } = snapshot;
-  const outgoing = { lastIndex, lastTerm, text: JSON.stringify(snapshot), offset: 0 };
+  const outgoing = { lastIndex, lastTerm, text: serialize(snapshot), offset: 0 };
   state.outgoing[peer] = outgoing;
   sendChunk(state, peer, outgoing, host);
+}
+
+/** Uses tagged JSON to preserve Maps and Sets. The snapshot's unset fields are left out. */
+function serialize(snapshot: Snapshot): string {
+  const fields = Object.entries(snapshot).filter(([, value]) => value !== undefined);
+  return JSON.stringify(toTaggedJson(Object.fromEntries(fields)));
 }
 
 export function sendChunk(state: RaftState, peer: NodeId, outgoing: OutgoingSnapshot, host: RaftHost): void {
@@ -83,7 +90,7 @@ export function onInstallSnapshotChunk(
   }
   state.incoming = null;
   host.probe.sometimes('raft/snapshot-chunks-complete');
-  acceptSnapshot(core, state, JSON.parse(incoming.text), chunk.memberSession, leader, host);
+  acceptSnapshot(core, state, parseTaggedJson(incoming.text), chunk.memberSession, leader, host);
 }
 
 function replyToChunk(
