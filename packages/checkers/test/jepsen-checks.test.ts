@@ -66,6 +66,13 @@ describe('counter', () => {
       expect(check('counter', ...added, ...read(value)).explanation).toMatch(/between 2 and 7/);
   });
 
+  it('may or may not include a decrement that overlaps the read', () => {
+    const during = ['0 invoke read', '1 invoke decrement 1', '1 ok decrement 1'];
+    const verdicts = [-2, -1, 0, 1].map((value) => check('counter', ...during, `0 ok read ${value}`).verdict);
+    expect(verdicts).toEqual(['violation', 'ok', 'ok', 'violation']);
+    expect(check('counter', ...during.slice(1), ...read('0')).verdict).toBe('violation');
+  });
+
   it('does not include failed adds', () => {
     expect(check('counter', '0 invoke add 1', '0 fail add 1', ...read('1')).verdict).toBe('violation');
   });

@@ -1,13 +1,20 @@
 /**
  * Jepsen's `counter` (jepsen.checker/counter): every read must return a value within bounds. The lower bound is the sum
  * of adds that completed before the read was called. The upper bound is the sum of adds that were called before the
- * read returned. Decrements move the bounds the other way.
+ * read returned. A decrement lowers the lower bound if it was called before the read returned, and the upper bound if
+ * it completed before the read was called.
  */
 import { describeValue } from '../history/describe-operation.ts';
 import { addExactly, isAtMost, isNumber, type ExactNumber } from '../history/exact-number.ts';
 import { malformedOperation } from '../history/malformed-history.ts';
 import type { ParsedOperation } from '../readers/history-event.ts';
 import { isCompletedRead, verdictOf, type JepsenProblem, type JepsenVerdict } from './jepsen-verdict.ts';
+
+/** The sums of the positive and the negative amounts. */
+interface Sums {
+  increments: ExactNumber;
+  decrements: ExactNumber;
+}
 
 export function checkCounterBounds(operations: readonly ParsedOperation[]): JepsenVerdict {
   const events = operations
@@ -18,30 +25,38 @@ export function checkCounterBounds(operations: readonly ParsedOperation[]): Jeps
       return [call, { order: operation.returnedOrder, isReturn: true, operation }];
     })
     .sort((left, right) => left.order - right.order);
-  let lower: ExactNumber = 0;
-  let upper: ExactNumber = 0;
-  const lowerAtCall = new Map<ParsedOperation, ExactNumber>();
+  const called: Sums = { increments: 0, decrements: 0 };
+  const completed: Sums = { increments: 0, decrements: 0 };
+  const completedAtCall = new Map<ParsedOperation, Sums>();
   const problems: JepsenProblem[] = [];
   let reads = 0;
   for (const { isReturn, operation } of events) {
     if (operation.f !== 'read') {
       const amount = amountOf(operation);
-      if (isReturn === amount > 0) lower = addExactly(lower, amount);
-      else upper = addExactly(upper, amount);
+      const sums = isReturn ? completed : called;
+      if (amount > 0) sums.increments = addExactly(sums.increments, amount);
+      else sums.decrements = addExactly(sums.decrements, amount);
     } else if (!isReturn) {
-      lowerAtCall.set(operation, lower);
+      completedAtCall.set(operation, { ...completed });
     } else if (isCompletedRead(operation)) {
       reads += 1;
       const { id, process, result } = operation;
-      const least = lowerAtCall.get(operation)!;
+      const { lower, upper } = boundsOf(completedAtCall.get(operation)!, called);
       if (!isNumber(result)) throw malformedOperation(operation, `returned ${describeValue(result)}`, 'a number');
-      if (isAtMost(least, result) && isAtMost(result, upper)) continue;
-      const bounds = `between ${least} and ${upper}`;
+      if (isAtMost(lower, result) && isAtMost(result, upper)) continue;
+      const bounds = `between ${lower} and ${upper}`;
       const explanation = `Operation ${id} of process ${process} read ${result}, but the counter was ${bounds}.`;
       problems.push({ explanation, operations: [id] });
     }
   }
-  return verdictOf(problems, { reads, errors: problems.length, lower, upper });
+  return verdictOf(problems, { reads, errors: problems.length, ...boundsOf(completed, called) });
+}
+
+function boundsOf(completed: Sums, called: Sums): { lower: ExactNumber; upper: ExactNumber } {
+  return {
+    lower: addExactly(completed.increments, called.decrements),
+    upper: addExactly(called.increments, completed.decrements),
+  };
 }
 
 function amountOf(operation: ParsedOperation): number | bigint {
