@@ -29,6 +29,11 @@ function violationOf(verdict: LinearizabilityVerdict): LinearizabilityViolation 
   return verdict;
 }
 
+it('uses a custom model even if it has the name of a built-in one', () => {
+  const lenient = { ...keyValue(), name: 'register', apply: (state: unknown) => state };
+  expect(checkHistory([put(1, 1, 2), put(2, 3, 4), get(1, 5, 6)], lenient).verdict).toBe('ok');
+});
+
 describe('unique values', () => {
   it('allows a get that overlaps a put to return either value', () => {
     expect(checkKeyValueHistory([put(1, 1, 2), put(2, 3, 8), get(1, 4, 5), get(2, 6, 7)]).verdict).toBe('ok');

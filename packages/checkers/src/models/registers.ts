@@ -74,7 +74,7 @@ function registerModel(name: string, functions: readonly string[], initial: unkn
   };
 }
 
-function applyToRegister(state: unknown, operation: Operation): unknown {
+export function applyToRegister(state: unknown, operation: Operation): unknown {
   const value = operation.value ?? null;
   switch (operation.f) {
     case 'read':

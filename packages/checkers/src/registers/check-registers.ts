@@ -13,14 +13,15 @@ import {
   type LinearizabilityVerdict,
 } from '../linearizability/check-linearizability.ts';
 import { findUnexplainedResult } from '../linearizability/value-flow.ts';
+import { applyToRegister } from '../models/registers.ts';
 import type { Specification } from '../models/specification.ts';
 import { findAppendContradiction } from './append-contradiction.ts';
 import { RegisterModel } from './register-model.ts';
 import { isPrimitive, judgeZones } from './zones.ts';
 
-/** Whether the specification is `register`, `casRegister` or `keyValue`. */
-export function isRegister({ name }: Specification): boolean {
-  return name === 'register' || name === 'cas-register' || name === 'key-value';
+/** Whether the specification comes from `register`, `casRegister` or `keyValue`, with `apply` unchanged. */
+export function isRegister({ apply, flow }: Specification): boolean {
+  return apply === applyToRegister && flow !== undefined;
 }
 
 /** Checks whether a history is linearizable, with the fastest method for its specification. */
