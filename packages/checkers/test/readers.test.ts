@@ -131,6 +131,14 @@ describe('a consistency model or isolation level', () => {
     expect(checkFile(skew, { model }).verdict).toBe(verdict);
   });
 
+  it('is an error for a register, unless it is equivalent to linearizability', () => {
+    const staleRead = `${EDN}{:process 1, :type :invoke, :f :read}\n{:process 1, :type :ok, :f :read, :value 0}`;
+    expect(problem(staleRead, { model: 'serializable' })).toMatch(
+      /register histories cannot be checked for serializable/,
+    );
+    expect(checkFile(staleRead, { model: 'strict-serializable' }).verdict).toBe('violation');
+  });
+
   it('is an error if the history cannot be checked for it', () => {
     expect(problem(skew, { model: 'strict-serializable' })).toMatch(
       /cannot be checked for strict serializable; expected one of read-committed, /,

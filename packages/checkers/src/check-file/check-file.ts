@@ -94,7 +94,13 @@ export function prepareHistory(text: string, options: CheckFileOptions): Prepare
   }
   const model = named ?? recognizeModel(file.parsed, file.format);
   const initial = options.initial ?? file.initial ?? initialValueOf(model, file.format);
-  return { file, model: inFormat(model, file.format), level, initial };
+  const resolved = inFormat(model, file.format);
+  // When every operation is its own transaction, strict serializability is the same as linearizability.
+  if (isObjectModel(resolved) && level !== undefined && level !== 'strict-serializable') {
+    const expected = `the model ${resolved}, which checks linearizability`;
+    throw new MalformedHistory(0, `${resolved} histories cannot be checked for ${level}`, expected);
+  }
+  return { file, model: resolved, level, initial };
 }
 
 function formatOf(text: string, name: string | undefined): HistoryFormat {
