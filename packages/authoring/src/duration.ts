@@ -1,5 +1,5 @@
 /** Parses and validates the durations in scenario options. */
-import { parseMicros, type Micros, type TimeUnit } from '@barksim/sim-core';
+import { ContractError, MILLISECOND, parseMicros, type Micros, type TimeUnit } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
 
 /** A duration such as `'500ms'`, `'2s'`, `'5m'`, `'1h'` or `'30d'`, or an integer number of microseconds. */
@@ -14,6 +14,20 @@ export const DURATION = s.satisfying((duration) => {
 export function toMicros(duration: Duration, name: string): Micros {
   s.checkValue(duration, DURATION, name);
   return parseDuration(duration);
+}
+
+/** A smaller number was probably meant as milliseconds or seconds. */
+const MIN_NUMERIC_LIMIT: Micros = 100 * MILLISECOND;
+
+/** Like `toMicros`, for a recovery time limit. A limit below 100 ms must be a string with a unit. */
+export function limitToMicros(limit: Duration, name: string): Micros {
+  const micros = toMicros(limit, name);
+  if (typeof limit === 'number' && limit < MIN_NUMERIC_LIMIT)
+    throw new ContractError(
+      `${name} is ${limit} microseconds, and a limit this short needs a unit. ` +
+        `Write '${limit / MILLISECOND}ms', or '${limit}ms' if you meant milliseconds`,
+    );
+  return micros;
 }
 
 function parseDuration(duration: Duration): Micros {

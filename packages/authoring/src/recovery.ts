@@ -8,7 +8,7 @@ import {
   type GracePeriod,
   type WorldView,
 } from '@barksim/sim-core';
-import { toMicros } from './duration.ts';
+import { limitToMicros } from './duration.ts';
 import type { FaultOptions } from './faults.ts';
 import type { Cluster, Groups } from './groups.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
@@ -38,7 +38,7 @@ export function gracePeriodOf(
 ): GracePeriod {
   const sinceMicros = (): Micros => faultsEndMicros;
   if (recoversWithin !== undefined)
-    return { sinceMicros, limitMicros: toMicros(recoversWithin, '`recoversWithin`'), isExplicit: true };
+    return { sinceMicros, limitMicros: limitToMicros(recoversWithin, '`recoversWithin`'), isExplicit: true };
   const isLong = nodeKinds.some(({ features }) => features.includes('long-timeouts'));
   const setbackMicros = setbackOf(faults);
   return {
@@ -78,6 +78,7 @@ export function waitsForChecks(
   const hasEnd = until !== null && typeof until !== 'function';
   const waits = hasDriver || (hasChecks && hasEnd && duration === undefined);
   if (recoversWithin === undefined) return waits;
+  limitToMicros(recoversWithin, '`recoversWithin`');
   if (waits || (endRules.length > 0 && !hasChecks)) return waits;
   throw new ContractError(
     '`recoversWithin` has no effect: it requires an end-of-run check such as eventually(), ' +

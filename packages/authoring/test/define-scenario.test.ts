@@ -222,7 +222,7 @@ describe('a scenario gives a clear message', () => {
     expect(() => runSeed(defineScenario({ name: 'x', nodes: { store, client }, faults: [] }), '1')).toThrow(message);
   });
 
-  function runStore(answer: (message: any) => any, within: number, trace?: (line: TraceLine) => void): RunReport {
+  function runStore(answer: (message: any) => any, trace: (line: TraceLine) => void): RunReport {
     const reply = (_state: unknown, { id }: any, from: number, node: Node<any>) =>
       node.send(from, { type: 'answer', id });
     const store = program({ start: () => ({}), on: { get: reply, put: reply } });
@@ -231,20 +231,21 @@ describe('a scenario gives a clear message', () => {
       name: 'x',
       nodes: { store, client },
       faults: [],
-      checks: [progress({ within })],
+      checks: [progress()],
     });
-    return runSeed(scenario, '1', trace && { trace });
+    return runSeed(scenario, '1', { trace });
   }
 
   it('for a reply with `value` but no `result`, which is valid and only gets a note', () => {
     const notes = new Set<unknown>();
     const trace = ({ kind, data }: TraceLine) => kind === 'note' && notes.add(data);
-    expect(runStore(({ id }) => ({ id, value: 'a' }), 2_000 * MILLISECOND, trace).verdict).toBe('pass');
+    expect(runStore(({ id }) => ({ id, value: 'a' }), trace).verdict).toBe('pass');
     expect([...notes]).toEqual(['records null, because `answers.answer` returned `value` but no `result`']);
   });
 
-  it('for a short numeric time limit, which is valid and appears with its unit in a violation', () => {
-    expect(runStore(() => ({ id: -1 }), 50 * MILLISECOND).violations[0]!.expected).toContain('within 0.050000s');
+  it('for a short time limit without a unit', () => {
+    expect(() => progress({ within: 5000 })).toThrow("Write '5ms', or '5000ms' if you meant milliseconds");
+    expect(() => progress({ within: '5ms' })).not.toThrow();
   });
 
   it('for a short delay without a unit', () => {

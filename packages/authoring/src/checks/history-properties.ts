@@ -13,7 +13,7 @@ import {
 } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
 import { holdsLock } from '../clients/clients.ts';
-import { DURATION, toMicros, type Duration } from '../duration.ts';
+import { DURATION, limitToMicros, type Duration } from '../duration.ts';
 import type { NodeView } from '../node-view.ts';
 import type { Check } from './check.ts';
 import { checkOf } from './property-checks.ts';
@@ -209,7 +209,7 @@ export function uniqueResults(f?: string): Check {
 export function progress(options: { readonly within?: Duration } = {}): Check {
   s.checkOptions(options, s.object({ within: DURATION }), 'progress()');
   const { within = '2s' } = options;
-  const withinMicros = toMicros(within, "progress()'s `within` option");
+  const withinMicros = limitToMicros(within, "progress()'s `within` option");
   return checkOf({
     name: 'clients make progress',
     isReadyMade: true,

@@ -18,7 +18,7 @@ import {
   type WorldView,
 } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
-import { DURATION, toMicros, type Duration } from '../duration.ts';
+import { DURATION, limitToMicros, type Duration } from '../duration.ts';
 import { defineCheck, type Check } from './check.ts';
 import { findWaitingClient } from './history-properties.ts';
 
@@ -96,7 +96,7 @@ export function withPhase(plan: Plan, options: LivenessOptions, faultsEndMicros:
   return {
     ...plan,
     settings: options.adaptSettings?.(plan.settings) ?? plan.settings,
-    liveness: { atMicros, boundMicros: toMicros(options.within, '`within`'), core: null },
+    liveness: { atMicros, boundMicros: boundOf(options), core: null },
   };
 }
 
@@ -106,7 +106,7 @@ export function demandOf(
   servers: readonly (readonly NodeId[])[],
   locate: () => string | undefined,
 ): LivenessDemand {
-  const boundMicros = toMicros(options.within, '`within`');
+  const boundMicros = boundOf(options);
   const goal = options.check === undefined ? 'each client completes an operation' : 'the healed nodes make progress';
   const {
     property = 'a healed core makes progress',
@@ -124,6 +124,10 @@ export function demandOf(
       checkArguments(locate, () => runCheck(property, () => check(view, core, begun), locate)),
     ...(begin && { begin }),
   };
+}
+
+function boundOf({ within }: LivenessOptions): Micros {
+  return limitToMicros(within, "liveness()'s `within` option");
 }
 
 /** Picks a majority of each server group, plus all clients. Prefers running servers, so crashed ones stay down. */
