@@ -141,8 +141,8 @@ export class SpecBuilder {
 }
 
 /**
- * Returns a spec that only checks for user-visible harm. The liveness phase is kept, without its check, because it
- * affects the faults. Throws ContractError if nothing is left to check.
+ * Returns a spec that only checks for user-visible harm. The liveness phase isn't checked, but it still runs, because
+ * it heals some nodes and so changes the run. Throws ContractError if nothing is left to check.
  */
 function withoutRules({ endRules: _endRules, ...spec }: WorldSpec, clients: readonly NodeId[]): WorldSpec {
   const { harms = {}, deadlines = [], liveness } = spec;

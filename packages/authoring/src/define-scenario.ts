@@ -177,7 +177,10 @@ function learn(definition: Definition, scenario: Scenario, hasFaults: boolean): 
   definition.learned ??= callOptions(definition.locate, () => find(profilingSetup(definition, scenario)));
 }
 
-/** Sets up the profiling run. It can be short if we only need state machines' timeouts, because those are set early. */
+/**
+ * Sets up the profiling run. A short run is enough if we only need to learn which timeouts the state machines use,
+ * because they set their timers soon after booting.
+ */
 function profilingSetup(definition: Definition, scenario: Scenario): ProfilingSetup {
   const isLong = definition.faults.learnsFromWholeRun || nodeKindsOf(scenario).some(({ reportsCalls }) => reportsCalls);
   const streams = new SeededStreams(PROFILING_SEED);

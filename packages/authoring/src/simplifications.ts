@@ -51,7 +51,10 @@ export function moveFaults(faults: readonly Fault[], byMicros: Micros): Fault[] 
   });
 }
 
-/** Returns simplifications that remove nodes. They keep `minServers` servers, so faults never affect a majority. */
+/**
+ * Returns simplifications that remove nodes. They keep at least `minServers` servers, which is the smallest cluster in
+ * which the faults still leave a healthy majority.
+ */
 export function fewerNodes(clusterFor: ClusterFor, minServers: number): Simplification[] {
   const withAtMost =
     (count: number, affects: 'clients' | 'servers'): Simplification =>
@@ -63,8 +66,8 @@ export function fewerNodes(clusterFor: ClusterFor, minServers: number): Simplifi
 }
 
 /**
- * Returns a shrinking step that ends the fault period with the last fault. It only applies to runs that fail after that
- * period.
+ * Returns a shrinking step that moves `faultsEndMicros` back to the time when the plan's last fault actually ends. It
+ * doesn't apply to runs that fail before `faultsEndMicros`.
  */
 export function endFaultsEarlier(faultsEndOf: (plan: Plan) => Micros | null): Simplification {
   return (plan, failedAtMicros) => {

@@ -12,7 +12,7 @@ export type LivenessVerdict = 'live' | 'stuck' | 'undecided';
 
 /** Maximum number of states to visit from one starting state. */
 const MAX_TRIED = 2_000;
-/** After this many undecided searches, any state not known to be live is reported as undecided without a search. */
+/** Once this many searches have hit a limit, we stop searching and report new states as `undecided`. */
 const MAX_UNDECIDED = 10;
 
 interface Reached {
@@ -27,7 +27,7 @@ export class Liveness {
   readonly #live: StateTable;
   readonly #maxStates: number;
   #undecidedCount = 0;
-  /** Rotates the timers, so that a periodic one does not keep the others from firing. */
+  /** A counter that varies which timer is tried first, so that a periodic timer can't starve the others. */
   #turn = 0;
 
   constructor(options: StateSpaceOptions, checker: PropertyChecker, maxStates: number) {
@@ -39,7 +39,10 @@ export class Liveness {
     this.#maxStates = maxStates;
   }
 
-  /** Classifies `start`, whose timer, crash and duplicate counts must have been cleared. */
+  /**
+   * Decides whether some run from `start` satisfies the end-of-run properties. The caller must first reset the timer,
+   * crash and duplicate counts in `start` to zero.
+   */
   classify(start: Int32Array): LivenessVerdict {
     if (this.#live.find(start) >= 0) return 'live';
     const isFull = this.#live.count >= this.#maxStates || this.#nodes.isFull;

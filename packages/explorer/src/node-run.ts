@@ -104,7 +104,7 @@ export class NodeRun implements Host {
     this.#attempt(() => this.#spec.program.onTimer(this.#state, timer, this));
   }
 
-  /** Delivers the node's messages to itself. Returns whether a sync must complete before the next event. */
+  /** Delivers the messages that the node sent to itself. Returns whether a sync must complete before the next event. */
   settle(): boolean {
     while (this.#own.length > 0 && this.finding === undefined) this.handleMessage(this.id, this.#own.shift()!);
     return this.disk.isSyncing && this.finding === undefined;

@@ -151,7 +151,10 @@ export class StateSpace {
     return from * this.#nodeCount + to;
   }
 
-  /** Visits each outcome of an event. `added` is `ONE_TIMER` or `ONE_DUPLICATE` if the event uses one up, or 0. */
+  /**
+   * Visits each outcome of an event. `added` is added to the state's packed event counts: `ONE_TIMER` to count a timer,
+   * `ONE_DUPLICATE` to count a duplicated message, or 0.
+   */
   #handle(node: NodeId, event: number, added: number, visit: Visit): void {
     const { current, next } = this;
     const { crashes, operations, messages } = this.#bounds;

@@ -126,7 +126,7 @@ export const PROGRAM_OPTIONS: s.Entries<ProgramOptions> = {
   replace: REPLACEMENTS,
   patch: s.recordOf(REPLACEMENTS, 'an object that maps files to replacements'),
 };
-/** The variables that every process gets. There are few, because an env file couldn't override any of them. */
+/** The variables that every process gets. Keep this short: env files can't override variables that are already set. */
 const DEFAULT_ENVIRONMENT: Environment = { HOME: WORKING_DIRECTORY, PATH: '/usr/bin:/bin' };
 
 /** Throws ScenarioError if this Node.js version can't run simulated processes. */
@@ -235,7 +235,7 @@ export function prepareProgram(file: string | URL, options: ProgramOptions, base
   });
 }
 
-/** Returns the git-ignored path that contains the program, unless the program is installed or in `visibleFiles`. */
+/** Returns the git-ignored path that contains the program, unless it is in `node_modules` or `visibleFiles`. */
 function findUndeclaredPart(program: string, declared: string[], packages: string[]): string | undefined {
   const place = toSimulatedPath(program);
   const isDeclared = declared.some((each) => isInside(place, toSimulatedPath(each)));

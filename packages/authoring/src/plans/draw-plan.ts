@@ -46,8 +46,8 @@ export function withLiveness(definition: Definition, plan: Plan, streams: Random
 }
 
 /**
- * Adds the drawn faults to the plan. If the run has no fixed duration, call faults stay active longer, because faults
- * can delay the workload's calls.
+ * Adds the drawn faults to the plan. If the run has no fixed duration, each `call-fault` stays active for `LATE_CALLS`
+ * past the usual end of the faults, because other faults can delay the call that it is meant to hit.
  */
 function withDrawn(definition: Definition, plan: Plan, drawn: Plan['faults']): Plan {
   const { waits, checks } = definition.sample();

@@ -1,4 +1,4 @@
-/** After each event, compares the node's view with its previous one and checks whatever changed. */
+/** After each event, compares the node's Raft state with its previous state and checks whatever changed. */
 import type { Micros, NodeId, Observer, Reporter, WorldView } from '@barksim/sim-core';
 import type { KitRun } from '../checks/kit.ts';
 import {
@@ -24,7 +24,10 @@ import type { KitDefinition } from './view-reader.ts';
 import type { RaftView } from './views.ts';
 import { WatchedRun, type Memory } from './checks/watched-run.ts';
 
-/** The shortest election timeout that the paper suggests (§5.2). Some nodes start an election as soon as they boot. */
+/**
+ * The shortest election timeout that the Raft paper suggests (§5.2). It is the lower bound when we estimate the timeout
+ * from the time of the first election, since some nodes start one as soon as they boot.
+ */
 const PAPER_ELECTION_MICROS: Micros = 150_000;
 
 export class RaftObserver implements Observer {
@@ -161,7 +164,7 @@ export class RaftObserver implements Observer {
     checkReceived(run, node, from, term);
   }
 
-  /** Handles the `view` option starting or ceasing to return a state for the node, for example around a boot. */
+  /** Starts tracking the node if the `view` option returns a state for it, and stops if it returns undefined. */
   #followSight(node: number): void {
     const view = this.#run.reader.view(node);
     if (view !== undefined) this.#followBoot(node, view);
@@ -291,7 +294,7 @@ export class RaftObserver implements Observer {
       reader.refuse('the `message` function never returned a value: expected { type, term, … } for Raft messages');
   }
 
-  /** Log properties count as checked once per commit, and the others once per election. */
+  /** Returns how often each property was checked: once per commit if it needs the log, otherwise once per election. */
   countChecks(): Readonly<Record<string, number>> {
     const { kit, memory, reader } = this.#run;
     const isGiven = (source: Source): boolean =>
@@ -324,7 +327,10 @@ function isShownByProcesses(name: RaftProperty, { seesRequests }: Memory): boole
   return name !== 'raft/waits-for-leader';
 }
 
-/** The observer for exhaustive search, which has no history. Checks each state as if all nodes had just booted. */
+/**
+ * Creates the observer for exhaustive search. States arrive in arbitrary order, so it checks each one on its own, as if
+ * all nodes had just booted.
+ */
 export function observeStates(kit: KitDefinition, world: WorldView, report: Reporter, options: KitRun): Observer {
   const run = new WatchedRun(kit, world, report, options);
   const nodes = [...options.servers.keys()];

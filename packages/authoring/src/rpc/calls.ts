@@ -45,7 +45,7 @@ export interface Call<Request extends Typed = Typed> {
   readonly deadlineMicros: Micros;
   readonly maxAttempts: number;
   attempts: number;
-  /** When the call started. The data in the reply may be this old. */
+  /** When the call started. The callee may have produced its reply at any time since then. */
   readonly startedAtMicros: Micros;
   /** The node that the latest attempt was sent to, or null while the call is backing off. */
   asked: NodeId | null;

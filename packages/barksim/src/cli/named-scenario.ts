@@ -1,7 +1,8 @@
 /**
- * Resolves the scenario or program files given on the command line. Code that the project's configuration doesn't match
- * runs only if the user asks for it, never because a received file refers to it. Printed commands therefore repeat
- * those arguments.
+ * Resolves the scenario or program files given on the command line.
+ *
+ * A failure file may come from someone else, so it can't choose which code is loaded. Code that isn't covered by the
+ * project's configuration must be named on the command line, and the commands that barksim suggests name it again.
  */
 import fs from 'node:fs';
 import path from 'node:path';

@@ -24,7 +24,7 @@ export function withoutUsageStack(error: unknown): never {
   throw error instanceof UsageError ? new SimulationError(error.message) : error;
 }
 
-/** Calls `read` and passes any error through `withoutUsageStack`. */
+/** Calls `read`, and rethrows a UsageError as a SimulationError without a stack trace. */
 export function explainUsage<Result>(read: () => Result): Result {
   try {
     return read();

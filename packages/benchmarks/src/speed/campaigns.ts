@@ -10,7 +10,7 @@ export interface Campaign {
   readonly seeds: number;
   /** The project that defines the scenario, relative to the repository root. Omitted for built-in scenarios. */
   readonly project?: string;
-  /** A known bug and a seed that exposes it. If set, only that seed runs, to time building the failure report. */
+  /** A known bug and a seed that exposes it. If set, only that seed runs, to measure how long its report takes. */
   readonly failing?: { readonly bug: string; readonly seed: number };
   /**
    * The commit that `npm run bench` compares against. It is pinned so that small slowdowns add up and eventually fail.

@@ -34,7 +34,7 @@ export function explainRun({ scenario, seed, options = {}, foundIn }: PlantedRun
   return withStory(scenario, { ...failure, ...(foundIn && { foundIn }) });
 }
 
-/** Whether the report lists an event that it highlights as the likely cause. */
+/** Whether the story has a line for its `focus`, the event that is the likely cause of the failure. */
 export function showsFocus({ lines, focus }: Story): boolean {
   return lines.some(({ eventIndex }) => eventIndex === focus?.eventIndex);
 }
@@ -47,7 +47,10 @@ export function judge(run: PlantedRun, failure: Failure): Verdict {
   return { lines: lines.length, isShown, isInFocus };
 }
 
-/** Replays a run with logging added to the bug. Returns a predicate for the events in which the bug took effect. */
+/**
+ * Replays a run with a version of the program that logs a line whenever the planted bug takes effect. Returns a
+ * function that tells whether that happened in a given event.
+ */
 function askWitness({ witnessed, seed }: ProcessRun, failure: Failure): (index: number) => boolean {
   const wrongEvents = new Set<number>();
   function trace({ i, data }: TraceLine): void {

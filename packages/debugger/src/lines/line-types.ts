@@ -80,7 +80,8 @@ export interface LineFrame extends LineStop {
    * - `callback`: it set the timer or passed the callback.
    * - `message`: it sent the message or request.
    *
-   * From the first link that isn't a `call`, variables show their values at the time. Reading them replays the run.
+   * A frame whose link isn't `call` ran earlier, as did all the frames below it. Their variables show the values that
+   * they had back then, so reading them replays the run.
    */
   readonly link?: 'call' | 'await' | 'callback' | 'message';
 }
@@ -135,7 +136,7 @@ export interface TracedFunction {
 export interface TracedRead extends ReadSite {
   /** How many times the expression was evaluated during the event. */
   readonly count: number;
-  /** The first few values and the last value, with credentials masked. */
+  /** The expression's first few values and its last value, with credentials masked. */
   readonly values: readonly string[];
 }
 

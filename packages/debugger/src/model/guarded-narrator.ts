@@ -21,7 +21,10 @@ const RESULTS = {
   piece: ['{ text, isSuspicious }', (result) => typeof result.text === 'string'],
 } satisfies Partial<Record<keyof Narrator, Result>>;
 
-/** Wraps a narrator so that errors and invalid results become undefined. Records the first one in `problems`. */
+/**
+ * Wraps a narrator so that its methods return undefined instead of throwing or returning an invalid result. The first
+ * such failure for the node is described in `problems`.
+ */
 export function guardNarrator(narrator: Narrator, node: string, problems: Map<string, string>): Narrator {
   function call(name: keyof typeof RESULTS, ...given: any[]): unknown {
     const [expected, isValid] = RESULTS[name];

@@ -20,7 +20,7 @@ export interface FieldTable {
 
 interface FieldRow {
   readonly node: number;
-  /** Each field's changes, starting with its value before the range. Null if the node doesn't have the field. */
+  /** Each field's value before the table's first event, followed by its changes. Null if the node lacks the field. */
   readonly changes: readonly (readonly FieldChange[] | null)[];
 }
 
@@ -108,8 +108,8 @@ export class RunFields {
   }
 
   /**
-   * Returns the tables as of the event that just ran. Replays are slow in a large cluster, so this only replays the run
-   * if a node booted in that event.
+   * Returns the tables of node state for the event that the given world just ran. Reads the states from that world,
+   * unless a node booted in the event. That case needs a replay, which is slow in a large cluster.
    */
   tablesAt({ eventCount, nodes }: World): FieldTable[] {
     const { index, header, lines, change } = this.#model.timeline.eventAt(eventCount);
@@ -133,7 +133,10 @@ export class RunFields {
     }));
   }
 
-  /** Picks the rows. In a large cluster, prefers the story's nodes and always includes the last event's nodes. */
+  /**
+   * Picks the nodes that get a table row. If there are too many, it takes the last event's node and sender first, and
+   * then the nodes that appear in the story.
+   */
   #chooseNodes({ events }: RunPart): string[] {
     const names = this.#model.nodes.names.filter((name) => this.#groups.has(groupOf(name)));
     if (names.length <= MAX_ROWS) return names;
@@ -197,8 +200,8 @@ export class RunFields {
 }
 
 /**
- * Picks a node group's columns, or none if nothing changes. A field is only treated as constant if the events cover the
- * whole run.
+ * Picks the state fields to show as table columns for the node's group, or none if they are all constant. A field only
+ * counts as constant if `events` covers the whole run.
  */
 function chooseFields(node: string, { ending, events, fields }: Narration): ShownField[] {
   const isWholeRun = events[0]?.index === 1;

@@ -17,7 +17,7 @@ export interface RunOperation {
   readonly outcome: Outcome;
   /** The returned value, or the reason if the outcome isn't `ok`. Missing for a write that returns nothing. */
   readonly result?: string;
-  /** Whether the violation refers to the operation or to the event in which it ended. */
+  /** True if the violation refers either to this operation or to the event in which it ended. */
   readonly isConflicting: boolean;
 }
 

@@ -122,7 +122,10 @@ export function composeStory(run: FailedRun): ComposedStory {
   };
 }
 
-/** Returns the faults to show even without a known link to the violation. After shrinking, that's usually all. */
+/**
+ * Returns the faults to show even if they have no known link to the violation. For a shrunk run this is usually every
+ * fault, because shrinking has removed the irrelevant ones.
+ */
 function findNeededFaults({ facts, isShrunk }: FailedRun, losses: readonly Loss[]): Fact[] {
   const faults = facts.filter(isFault);
   // A single planned fault can hit a large number of calls.
@@ -132,7 +135,10 @@ function findNeededFaults({ facts, isShrunk }: FailedRun, losses: readonly Loss[
   return faults.filter(({ broken }) => losses.some(({ connection }) => broken?.includes(connection)));
 }
 
-/** Returns the faults and any later output if they fit in a few lines, in case the search missed a cause. */
+/**
+ * Returns the faults, plus the output and notes that follow the first one, if they all fit in a few lines. They may
+ * reveal a cause that we missed when tracing back from the violation.
+ */
 function findFewNotes({ facts, steps, blackBoxes }: Causes): Fact[] {
   const faults = facts.filter(isFault);
   const printed = facts.filter((fact) => fact.kind === 'output' && isRemark(fact) && !blackBoxes.includes(fact.node));
@@ -153,8 +159,8 @@ function missingCallLines(difference: Difference | undefined, facts: readonly Fa
 }
 
 /**
- * Points out a value that the violation mentions and that is missing from a reply. Skips values that don't appear in
- * any call, because they may be encoded.
+ * Points out a value that the violation mentions and that is missing from a reply. Skips a value that doesn't appear in
+ * any call, because the reply might contain it in an encoded form.
  */
 function describeMissingValue(fact: CallFact, { values, facts }: Causes): EventSentence | undefined {
   const body = (fact.end && fact.call.end!.reply?.body) ?? '';

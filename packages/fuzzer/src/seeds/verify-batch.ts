@@ -1,6 +1,7 @@
 /**
  * Checks a batch of seeds for nondeterminism within one thread. Every seed is rerun after the others, to detect module
- * state that survives between runs. Some also run through Immer, to detect objects shared between states.
+ * state that survives between runs. Some are also rerun with Immer, which copies node state instead of mutating it.
+ * That exposes programs that rely on objects being shared between states.
  */
 import type { RunReport } from '@barksim/sim-core';
 

@@ -29,7 +29,10 @@ export type Round = (start: FailingRun) => Generator<StartStage, void, FailingRu
 export interface Strategy {
   /** The sequences of shrinking stages to run, in order. */
   readonly rounds: readonly Round[];
-  /** Increasing limits on the wait after a missed deadline. The next is used if a shrunk run was only slow. */
+  /**
+   * How long a run may continue after a missed deadline, as a list of increasing limits. If a shrunk run turns out to
+   * recover when given more time, the shrinker switches to the next limit.
+   */
   readonly overtimeCapsMicros: readonly Micros[];
   /** The default budget, in events. */
   readonly maxEvents: number;
@@ -45,7 +48,7 @@ export interface Strategy {
   costOf(report: RunReport | undefined, maxEvents: number): number;
   /** Returns the number of events within which a candidate must fail. `found` is the original run. */
   maxEventsOf(candidate: Candidate, smallest: FailingRun, found: FailingRun): number;
-  /** Whether an accepted run beats the best one so far. It may not, because some steps make a run larger. */
+  /** Whether a new failing run should replace the best one so far. Some shrinking steps can make a run larger. */
   isBetter(run: FailingRun, best: FailingRun): boolean;
 }
 
@@ -115,7 +118,10 @@ const FEWEST_EVENTS: Strategy = {
 const EVENTS_PER_BOOT = 10;
 const EVENTS_PER_BROKEN_RUN = 200;
 
-/** The strategy for processes, which minimizes faults and workload. It drops no packets, as TCP would resend them. */
+/**
+ * The shrinking strategy for processes, which minimizes faults and workload. It doesn't try to shorten a run by
+ * dropping packets, because TCP would resend them.
+ */
 const fewestFaults = (work: PlannedWork | undefined): Strategy => ({
   rounds: [
     function* () {

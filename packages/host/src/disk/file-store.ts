@@ -47,7 +47,7 @@ export class FileStore {
   /** The paths covered by the next sync and by the one in progress. Either set can include the directory itself. */
   #changed = new Set<string>();
   #syncing = new Set<string>();
-  /** The bytes that `prefetch` just loaded. Kept while its timer's handler runs, whose reads can then skip the disk. */
+  /** The bytes that `prefetch` just loaded. While its timer is being handled, reads use these instead of the disk. */
   #prefetched: Prefetched | undefined;
 
   constructor(directory: string, owner: FileStoreOwner) {

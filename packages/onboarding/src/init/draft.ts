@@ -188,7 +188,10 @@ function leadsTo(address: Address, server: Server, { servers }: Draft): boolean 
   return [server.host, nodeNameOf(servers, server)].some((host) => isSameAddress(address, { ...server, host }));
 }
 
-/** Finds the service's login, preferring one to a non-default database. Skips logins that omit a required user. */
+/**
+ * Returns the login that the service used for this server in the dry run. If there are several, prefers one that names
+ * a non-default database. Skips logins without a user name if the server needs one.
+ */
 function findLogin(draft: Draft, server: Server<DatabaseKind>, { logins }: DryRun): Login | undefined {
   const usual = server.kind.login;
   const own = logins.filter((login) => leadsTo(login, server, draft) && (login.user || usual.user === undefined));

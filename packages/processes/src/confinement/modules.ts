@@ -264,7 +264,7 @@ export function realModule(name: string): any {
   return realRequire(`node:${name}`);
 }
 
-/** Each module's disallowed members. Computed once, so that members that programs add later aren't disallowed. */
+/** Each module's disallowed members. Cached, because recomputing it would also disallow anything a program added. */
 const denialsByModule = new Map<string, readonly Denial[]>();
 
 function denialsOf(name: string): readonly Denial[] {

@@ -75,7 +75,10 @@ function createTable(millis: number): Table {
   };
 }
 
-/** The disk value that holds the file system's metadata. `peek` reads it without disk faults, for module lookups. */
+/**
+ * The value on the simulated disk that holds the file system's metadata. The module loader reads it with `peek`, which
+ * isn't affected by disk faults.
+ */
 type SimulatedCell = Cell<unknown> & { peek(): Table | undefined };
 
 function isRemoved(file: string, { removed }: Table): boolean {

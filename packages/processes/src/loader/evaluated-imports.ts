@@ -10,7 +10,7 @@ const IMPORT_CALL = /(?<![\w$.])import(?=\s*\()/g;
 const IGNORED = /Comment$|^WhiteSpace$|^LineTerminatorSequence$/;
 const TEXT = /^['"`]/;
 
-/** Redirects calls to `Function` and `eval` in a module that has `import(` in one of its strings. */
+/** Rewrites a module so that an `import()` in a string passed to `Function` or `eval` uses barksim's loader. */
 export function redirectEvaluatedImports(code: string): string {
   if (code.search(IMPORT_CALL) < 0 || !/\b(?:Function|eval)\(/.test(code)) return code;
   const all = [...jsTokens(code)].map(({ type, value }) => ({ type, value }));

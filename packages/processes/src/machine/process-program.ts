@@ -69,7 +69,7 @@ export function findMachine(state: ProcessState): Machine | undefined {
   return machines.get(state);
 }
 
-/** Returns the link between the node's most recent process and a real server, if it has one. */
+/** If the node runs a real server such as PostgreSQL, returns the object that its latest process uses to reach it. */
 export function findDevice(state: ProcessState): Device | undefined {
   return machines.get(state)?.main.guest.device;
 }

@@ -24,7 +24,10 @@ export function denyGlobals(): () => void {
   };
 }
 
-/** Hides a global and returns its descriptor. Checks can still see globals that the scenario or a test added. */
+/**
+ * Hides a global from simulated processes, and returns its original descriptor. If the scenario or a test added the
+ * global, code outside those processes, such as a check, can still read it.
+ */
 function hide(name: string, refusal: unknown): PropertyDescriptor {
   const original = Object.getOwnPropertyDescriptor(globalThis, name)!;
   const get = (): unknown => {

@@ -5,8 +5,8 @@
  * - If it is in the core, every core server must have committed new entries and every client must be receiving replies.
  * - If it is outside the core, it only needs to be in contact with another server. Its links may be too slow to commit
  *   anything, yet good enough to keep it in power (dissertation 6.2).
- * - Otherwise, new entries must have been committed, and either a client was recently served or more entries are
- *   pending.
+ * - If there is no leader, or only an isolated one, new entries must have been committed. In addition, either a client
+ *   was recently served or more entries are pending.
  */
 import { lastLogIndex, type KeyValueClientState, type RaftState } from '@barksim/barkfs-nodes/raft';
 import { formatMicros, SECOND, type NodeId, type RandomStream } from '@barksim/authoring';

@@ -10,7 +10,7 @@ import {
   type RaftState,
 } from '@barksim/barkfs-nodes/raft';
 
-/** The `raftKit` options that read this Raft's state, disk and messages. The servers' node ids must start at 0. */
+/** The `raftKit` options that read the built-in Raft's state, disk and messages. Server ids must start at 0. */
 export const raftViews = {
   view: (state): RaftView<LogEntry> => ({
     term: state.currentTerm,

@@ -60,7 +60,10 @@ export function throughShell(command: readonly string[], env: NodeJS.ProcessEnv)
   throw new ScenarioError(`unknown command '${command[0]}': ${expected}`, undefined);
 }
 
-/** Returns the variables that preload the sandbox library. LD_PRELOAD doesn't support paths with spaces. */
+/**
+ * Returns the variables that preload the sandbox library. A directory with a space in its path goes in LD_LIBRARY_PATH,
+ * because LD_PRELOAD treats spaces as separators.
+ */
 function preloading(directory: string, env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   if (!directory.includes(' ')) return { LD_PRELOAD: path.join(directory, LIBRARY) };
   return { LD_PRELOAD: LIBRARY, LD_LIBRARY_PATH: [directory, env['LD_LIBRARY_PATH']].filter(Boolean).join(':') };

@@ -26,10 +26,10 @@ export const EVENTS_PER_BOOT = 200;
 const EVENTS_PER_SESSION = 20;
 const EVENTS_PER_INPUT = 2;
 
-/** Timers fire late by at most the time since the last input divided by this. See `Protocol.timerSlackMicros`. */
+/** A server's timers may fire late by at most 1/8 of the time since its last input. See `Protocol.timerSlackMicros`. */
 const SILENCE_PER_SLACK = 8;
 
-/** How long a server that only listens on 127.0.0.1 has to bind a public address before we report an error. */
+/** If a server only listens on 127.0.0.1, we wait this long for it to bind a public address, then report an error. */
 const NEXT_ADDRESS_MICROS: Micros = 2 * SECOND;
 
 const lastRelays = new WeakMap<SupervisedRecording, Relay>();
@@ -76,14 +76,20 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   #isStopping = false;
   #hasExited = false;
   #hasPrinted = false;
-  /** How far the server's clocks lag behind the node's during an early boot. See `Protocol.headStartMicros`. */
+  /**
+   * How far the server's clocks are set back while it boots, as if it had started before its node. See
+   * `Protocol.headStartMicros`.
+   */
   #lagMicros: Micros = 0;
   #lastMicros: Micros = -Infinity;
   /** When the last input other than a timer arrived, or when the boot finished. */
   #lastInputMicros: Micros = 0;
   readonly #bootSeed: number;
   readonly #syncRandom: RandomStream;
-  /** The next sync's duration. It is kept until a sync uses it, so that check queries don't affect sync times. */
+  /**
+   * The random duration of the next disk sync. It is redrawn after each sync rather than for each request, so that a
+   * check's queries don't consume random numbers and change later sync times.
+   */
   #nextSyncMicros: Micros | undefined = undefined;
 
   /** `port` is the main port, which clients connect to. */

@@ -3,8 +3,8 @@
  * write. That way, a partitioned leader receives a write, and is later asked to read what its successor stored. There
  * is also a burst just before each planned fault.
  *
- * Bursts don't use random numbers or read `plan.faults` during a run, so adding the faults from triggers and rounds to
- * a run's plan doesn't change the run.
+ * Faults that are chosen during a run, for example by triggers, are added to `plan.faults` for its replay. To behave
+ * the same in that replay, bursts don't use random numbers or read `plan.faults` during a run.
  */
 import { MILLISECOND, type Fault, type Micros, type WorkItem } from '@barksim/sim-core';
 import type { KeyValueClient } from './key-value-client.ts';
@@ -35,7 +35,7 @@ export class Bursts {
   readonly #client: KeyValueClient;
   /** The writes in progress, by member. */
   readonly #writes = new Map<string, Promise<unknown>>();
-  /** How many fault starts and ends had occurred when the last burst with an accepted write was sent. */
+  /** The count of fault starts and ends as of the last burst that got a write through. A higher count needs a burst. */
   #servedChanges = 0;
 
   constructor(client: KeyValueClient) {

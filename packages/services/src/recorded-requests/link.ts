@@ -9,11 +9,11 @@ import { slotsOf, type Slot } from './slots.ts';
 export interface Link {
   /** The HAR entry number of the earlier request that the value came from. */
   readonly from: number;
-  /** Where that request supplied the value, such as `body.user.id`, or `chosen.VALUE` if its client made it up. */
+  /** Where the value appeared in entry `from`, such as `body.user.id`, or `chosen.VALUE` if the client made it up. */
   readonly place: string;
   /**
-   * Set if the match may be a coincidence, as with a small number in an unrelated field, or an account name that a
-   * write sends.
+   * Set if the value may not really come from the earlier request, even though the two are equal. This applies to a
+   * small number in an unrelated field, and to a user name or email address in a request that writes data.
    */
   readonly isDoubtful?: true;
 }

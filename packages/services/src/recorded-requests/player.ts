@@ -96,7 +96,10 @@ export class Player {
     return playAfter(prerequisites.relatedTo(target), false);
   }
 
-  /** Sends a request. On success, updates its values in `live` and removes any that depended on the old ones. */
+  /**
+   * Sends a request. If the outcome matches the recording, stores the resulting ids and tokens in `live`, and removes
+   * those of the requests that depend on this one, since they are now out of date.
+   */
   async #play(exchange: LinkedExchange, live: Values, client: Client, copies = 1): Promise<HttpReply> {
     const needsMails = this.#recording.mailSources.has(exchange.number);
     const mailsBefore = needsMails ? (await this.#readMails(client)).length : 0;
@@ -113,7 +116,10 @@ export class Player {
     return reply;
   }
 
-  /** Tries each variant of a request until one has the recorded outcome. If none does, returns the first variant. */
+  /**
+   * Sends each variant of a request until one succeeds or fails the way it did in the recording. If none does, returns
+   * the first variant and its response.
+   */
   async #sendForms(exchange: LinkedExchange, forms: readonly Form[], client: Client, copies: number): Promise<Tried> {
     const failed: Tried[] = [];
     for (const form of forms) {

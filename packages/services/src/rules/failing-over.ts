@@ -5,13 +5,14 @@ import { isLostMember } from '../faults/kinds/lost-member.ts';
 import { watchedOf, type WatchedProcess } from '../watch/watched-process.ts';
 
 /**
- * How much time, and how many connection attempts, a process is allowed before it must give up on a lost member. The
- * normal recovery limit is too lenient, because it would accept a pool in which each connection fails a request before
- * it switches servers (postgres.js #815).
+ * How much time, and how many connection attempts, a process gets to give up on a member that is permanently down.
+ *
+ * The normal recovery limit is too long for this. It would let a connection pool pass even if each of its connections
+ * has to fail a request before switching servers (postgres.js #815).
  */
 const MIN_WAIT = { micros: 30 * SECOND, connections: 5 };
 
-/** Returns an explanation to append to a finding, or undefined if no member is lost. */
+/** Returns text for a finding that names the cluster members that are permanently down, or undefined if none are. */
 export function explainLoss(view: WorldView): string | undefined {
   const names = listLostMembers(view).map((node) => view.nameOf(node));
   if (names.length === 0) return undefined;
@@ -22,8 +23,8 @@ export function explainLoss(view: WorldView): string | undefined {
 }
 
 /**
- * Wraps a deadline so that its failure mentions the lost member, and so that it stops waiting for a process that keeps
- * retrying that member.
+ * Adapts a deadline to a run in which a cluster member is permanently down. The failure message names that member, and
+ * the grace period ends early if a process keeps retrying it.
  */
 export function withoutLostMember(deadline: Deadline): Deadline {
   const { check, gracePeriod } = deadline;
@@ -45,7 +46,10 @@ export function withoutLostMember(deadline: Deadline): Deadline {
   };
 }
 
-/** Whether a process that keeps calling a lost member has had time to fail over, allowing for its slowest timer. */
+/**
+ * Whether a process that keeps calling a permanently failed member has had enough time to switch to another. It gets at
+ * least twice the duration of its longest timer.
+ */
 function hasWaitedLongEnough(view: WorldView, waitedMicros: Micros): boolean {
   return listStuck(view, waitedMicros, MIN_WAIT.connections).some(
     ({ longestTimerMicros }) => waitedMicros >= Math.max(MIN_WAIT.micros, 2 * longestTimerMicros),

@@ -100,7 +100,9 @@ export class ClientConnection {
     this.#watched.rules.onGivenUp(this.#record);
   }
 
-  /** Registers secrets for masking. For a statement, this happens before its bytes are sent. */
+  /**
+   * Registers the secrets found in the traffic for masking. Those in a SQL statement are registered before it's sent.
+   */
   #noteSecrets(readings: readonly Reading[]): void {
     for (const { events } of readings)
       for (const event of events) if (event.type === 'secret') this.#watched.guest.probe.noteSecret(event.value);

@@ -21,9 +21,15 @@ export interface Workload {
   readonly unreplayed?: Readonly<Record<string, readonly number[]>>;
   /** Whether a recorded step is allowed to send two copies of a write concurrently. */
   readonly overlapsRequests?: true;
-  /** Set in the profiling run, where each step is delayed by the time spent on startup, setup and earlier steps. */
+  /**
+   * Set in the profiling run, which doesn't know yet how long anything takes. The time spent on startup, setup and
+   * earlier steps is added to each step's planned start time.
+   */
   readonly isSelfPaced?: true;
-  /** Set in the extra run that erases all data to see if the final check notices. Fault limits don't apply to it. */
+  /**
+   * Set in the extra run that erases all data to see if the final check notices. That run ignores the limit on how many
+   * nodes faults may damage.
+   */
   readonly isWiped?: true;
 }
 
@@ -64,7 +70,7 @@ export interface StepActivity {
   readonly succeeded?: Counts;
   /** The step's routes that never work, each with an excerpt of its last response (`HttpState.gist`). */
   readonly failing?: Readonly<Record<string, Counts>>;
-  /** The routes that ended up only returning server errors, rate limits or similar responses. */
+  /** The routes whose latest response was a temporary error, such as a 429 or 5xx. */
   readonly stalled?: Counts;
   /** If none of a recorded route's requests could be replayed, the reasons why, stored as keys. */
   readonly unreplayed?: Counts;

@@ -80,8 +80,8 @@ export interface RuntimeProbe extends Probe {
   /** Returns the node's active faults that the program must simulate itself. Extensions define these faults. */
   programFaults(): readonly AnyFault[];
   /**
-   * Returns the recording of this node's replies from its real server, calling `create` on first use. `create` receives
-   * the recording from the failure file, if any, and an object that identifies the run.
+   * Returns the recording of the replies sent by this node's real server, such as PostgreSQL. On first use, calls
+   * `create` with the recording from the failure file, if any, and an object that identifies the run.
    */
   openServerRecording<T extends ServerRecording>(create: (saved: string | undefined, run: object) => T): T;
   /** Attaches files outside the simulation to this node's disk, replacing any that were attached before. */

@@ -149,7 +149,7 @@ export class SimLog implements Log<unknown> {
     this.#lostAfterEnd += 1;
   }
 
-  /** Adds unreadable records in place of the lost ones. */
+  /** Adds an unreadable record to the durable log for each lost append, so that later records keep their indexes. */
   #fillGap(): void {
     for (; this.#lostAfterEnd > 0; this.#lostAfterEnd -= 1) {
       this.#durable.push(undefined);

@@ -19,7 +19,10 @@ export interface RuleFinding {
   readonly about?: readonly TraceFact[] | undefined;
   /** Whether a correct program could also cause this finding. Warnings only fail a run with `failOnWarnings`. */
   readonly isWarning?: boolean;
-  /** Stops the run. Set this if the rest would only show knock-on effects, or if each occurrence is slow to detect. */
+  /**
+   * Makes the finding stop the run. Set this if continuing would only reveal consequences of the same problem, or if
+   * each occurrence is slow to detect.
+   */
   readonly endsRun?: 'immediately' | 'if-repeated';
   /** The error that the program threw. Test runners show its stack trace. */
   readonly error?: unknown;

@@ -165,9 +165,10 @@ export function execute(world: World, body: () => void): unknown {
 }
 
 /**
- * Runs `body`. If a handler throws, records a violation and returns the exception. Other exceptions, such as a check's,
- * are rethrown. If corrupt node state could explain one (after a fault, or after an invariant violation that `onlyHarm`
- * ignored), the run becomes inconclusive instead.
+ * Runs `body`. If a handler throws, records a violation and returns the exception.
+ *
+ * Other exceptions, such as one from a check, are normally rethrown. But node state may be corrupt after a fault, or
+ * after `onlyHarm` has ignored a broken invariant. If that could explain the exception, the run is marked inconclusive.
  */
 export function reportExceptions(world: World, body: () => void): unknown {
   try {
@@ -247,7 +248,7 @@ function joinSinks(
   };
 }
 
-/** Converts a violation for the report. Redacts it again, because the run may have found more secrets since. */
+/** Converts a violation for the report, and redacts any secrets that were discovered after it was recorded. */
 export function reportViolation({ nodes, secrets }: World, violation: Violation): ReportedViolation {
   const { expected, seen, about } = violation;
   const texts = secrets.mask({ expected, seen, ...(about && { about }) });
@@ -315,8 +316,8 @@ function reportRecordings(
 }
 
 /**
- * Returns the nodes whose recordings contain credentials. A plan with a shared seed also embeds data from other runs,
- * so any credentials in it are attributed to the violation's nodes.
+ * Returns the nodes whose server recordings contain credentials. If there are none and `plan.sharedSeed` is set, also
+ * searches the plan, which then embeds results from other runs. A match there is attributed to the violation's nodes.
  */
 function findCredentials({ serverRecordings, secrets, findings, nodes }: World, plan: Plan): string[] {
   const found = serverRecordings.findCredentials(secrets.mask);

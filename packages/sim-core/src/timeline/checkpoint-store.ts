@@ -25,7 +25,10 @@ export class CheckpointStore {
     this.#maxBytes = maxBytes;
   }
 
-  /** Call this after every event. Saves a checkpoint if one is due, and drops half of them if memory runs over. */
+  /**
+   * Call this after every event. Saves a checkpoint if one is due. If the checkpoints then exceed the memory limit,
+   * drops every second one.
+   */
   update(world: World): void {
     if (world.eventCount < this.#nextAt) return;
     const checkpoint = saveWorld(world);

@@ -35,7 +35,8 @@ export interface TimelineOptions extends Pick<RunOptions, 'plan' | 'bug' | 'unti
   /** How many events to record state changes for in one batch. Default: 64, or 50,000 without checkpoints. */
   readonly windowSize?: number;
   /**
-   * Receives the first execution's trace. Don't display it: it may contain credentials that are only detected later.
+   * Receives the trace when the timeline first executes the run. Don't display this trace, because a credential isn't
+   * masked until the run has recognized it as one.
    */
   readonly listener?: ActivityListener | undefined;
 }
@@ -45,9 +46,12 @@ export interface ActivityListener extends ActivityOptions {
   trace(line: TraceLine): void;
 }
 
-/** Hooks into the execution that `eventsBetween` performs, so that callers don't need a separate one. */
+/** Lets a caller observe the run while `eventsBetween` executes it, instead of executing it a second time. */
 export interface ExecutionWatcher {
-  /** Called before the first recorded event and after each one. With `listener`, it is called after every event. */
+  /**
+   * Called before the first event in the requested range, and after each event in it. If `listener` is set, it is also
+   * called after the events outside the range.
+   */
   readonly onWorld?: (world: World) => void;
   /** Receives the trace of the whole run. */
   readonly listener?: ActivityListener | undefined;
@@ -100,7 +104,7 @@ export class Timeline {
   readonly violation: ReportedViolation | undefined;
   /** The exception that ended the run, if a handler threw one. Credentials in it are not masked. */
   readonly exception: unknown;
-  /** If `onlyHarm` let the run continue past invariant violations, each violation of the first invariant to fail. */
+  /** Every violation of the invariant that failed first. Empty unless `onlyHarm` let the run continue past it. */
   readonly firstRuleBreaks: readonly BrokenRule[];
   readonly fingerprint: string;
   readonly #source: WorldSource;
@@ -225,7 +229,10 @@ export class Timeline {
     return [...longer.keys()].find((index) => this.#hashes[index] !== other.#hashes[index]);
   }
 
-  /** Whether the run has checkpoints. If not, seeking backward reruns it from the start, and events include causes. */
+  /**
+   * Whether the run has checkpoints. If not, seeking backward reruns it from the start. To save such reruns, each
+   * event's `cause` is then recorded along with the event.
+   */
   get hasCheckpoints(): boolean {
     return this.#checkpoints !== undefined;
   }

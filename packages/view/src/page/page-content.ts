@@ -34,7 +34,7 @@ export interface PrecomputedRun extends Omit<OpenRun, 'id'> {
   readonly fields?: { readonly first: number; readonly tables: readonly FieldTable[] };
   /** Source locations, sorted by event. */
   readonly places: readonly EventPlace[];
-  /** Exposed values at the time of the violation, or at the end of a passing run. */
+  /** The values that processes published with `expose`, as of the violation or the end of a passing run. */
   readonly exposed: readonly ExposedValue[];
 }
 

@@ -1,4 +1,7 @@
-/** Checks what a node remembers after a boot (figure 2, "persistent state"), once its first view has been recorded. */
+/**
+ * Checks that a node kept its term, vote and log across a restart ("persistent state" in figure 2 of the Raft paper).
+ * The node's state after the boot must already have been recorded.
+ */
 import { checkCommitKept } from './commit-checks.ts';
 import { checkVotesKept } from './election-checks.ts';
 import { committedAt, findCommittedBy } from './entry-table.ts';
@@ -82,7 +85,10 @@ function checkAcknowledged(run: WatchedRun, node: number): void {
   run.violation('raft/durable-ack', seen, [node]);
 }
 
-/** Checks that a former leader kept what it committed. It never acks its own copy, but counts it toward the quorum. */
+/**
+ * Checks that a restarted node still has the last entry that it stored and committed as leader. `checkAcknowledged`
+ * doesn't cover this, because a leader counts itself toward the quorum without sending an acknowledgment.
+ */
 function checkOwnCommit(run: WatchedRun, node: number): void {
   const known = run.memory.nodes[node]!;
   const index = known.ownCommitIndex;

@@ -94,7 +94,10 @@ function describeVote(step: Step): void {
     step.say(2, `${refusal}; it already voted for ${vote === event.node ? 'itself' : vote}`);
 }
 
-/** Describes the two logs that a voter compares (§5.4.1). A process may vote long after the request arrived. */
+/**
+ * Describes the candidate's and the voter's logs (§5.4.1). The vote request is looked up in `event.memory`, because a
+ * process may have received it many events before it votes.
+ */
 function compareLogs({ kit, event, before, after }: Step, candidate: string): string {
   const request = event.memory.get(`request of ${candidate} in term ${after.term}`);
   if (request === undefined) return '';

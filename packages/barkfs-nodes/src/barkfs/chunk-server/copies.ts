@@ -140,8 +140,8 @@ export function onPullChunk(
 }
 
 /**
- * Sends one piece of a copy. The data can't change meanwhile, because the master has blocked writes at this version
- * (docs/internals/barkfs.md, Re-replication).
+ * Sends part of a replica to a server that is copying it. The replica can't change between parts, because the master
+ * has blocked writes at this version (docs/internals/barkfs.md, Re-replication).
  */
 export function sendPiece(
   rules: ChunkServerRules,

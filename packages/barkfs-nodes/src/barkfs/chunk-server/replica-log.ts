@@ -21,7 +21,7 @@ export interface StoredReplica {
   readonly version: number;
   /** Serial number of the last mutation at this version. */
   readonly serial: number;
-  /** Name of the data file. Each copy gets a new name. */
+  /** Name of the data file. A replica that replaces this one gets a different file name. */
   readonly file: string;
   readonly length: number;
   readonly checksums: readonly number[];

@@ -1,5 +1,5 @@
 /**
- * A cluster worker, as seen by its sockets. In Node.js, the primary accepts connections and hands them to workers.
+ * Lets `node:cluster` workers share a port. In Node.js, the primary accepts connections and hands them to workers.
  * Here, all workers listen on the same port, and the machine distributes new connections round-robin.
  */
 import type { EventEmitter } from 'node:events';

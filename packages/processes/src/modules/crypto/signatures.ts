@@ -1,4 +1,7 @@
-/** Signing and public-key encryption. Node's own functions run first, so that programs see the same errors. */
+/**
+ * Signing and public-key encryption with seeded randomness. Each function first calls Node's own version, so that
+ * invalid arguments throw the same errors as in Node.js.
+ */
 import crypto, { type KeyObject } from 'node:crypto';
 import { callableClass } from '../../bindings/callable-class.ts';
 import { notSimulated } from '../../errors/not-simulated.ts';

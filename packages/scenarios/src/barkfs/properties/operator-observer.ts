@@ -36,7 +36,7 @@ interface OperatorObserverState {
   endedSeen: number;
   /** The report that each client is waiting for. */
   reports: Map<NodeId, WatchedReport>;
-  /** Each server's latest verification. */
+  /** The latest `verify` operation on each chunk server. */
   verifications: Map<NodeId, WatchedVerification>;
 }
 
@@ -50,7 +50,10 @@ interface WatchedReport {
   readonly subject: ReportSubject;
   /** The last entry that any master had applied when the client asked. */
   readonly appliedBefore: number;
-  /** Digests of the acceptable reports, one for each time an up-to-date master started sending this report. */
+  /**
+   * Hashes of the reports that the client may correctly receive. Whenever an up-to-date master starts to reply, we
+   * compute the expected report from its state and add the hash.
+   */
   readonly truths: number[];
 }
 
@@ -144,7 +147,7 @@ function checkOutcome(context: Context, { client, outcome, result, ...record }: 
   report.violation(REPORTS_TRUE, expected, `${view.nameOf(client)} got a different report`, [client]);
 }
 
-/** Checks that a replacement is committed, so that the operator can safely shut down the old master. */
+/** Checks that Raft has committed the replacement of master `leaving`, so that the operator can safely shut it down. */
 function checkReplacement(context: Context, { leaving, joining }: { leaving: NodeId; joining: NodeId }): void {
   const { view, report } = context;
   const newest = masterStates(context).reduce((best, state) => (state.commitIndex > best.commitIndex ? state : best));

@@ -125,7 +125,10 @@ function recordMutation(
   }
 }
 
-/** Checks that a shared chunk's current replicas never change. A former primary may still write to a stale replica. */
+/**
+ * Checks that a chunk is never written while several files share it. Writes at an old version are allowed, because a
+ * former primary may still write to a stale replica.
+ */
 function checkNotShared(context: ObserverContext, server: NodeId, { handle, version }: AppliedMutation): void {
   const chunk = chunkOf(context, handle);
   if (chunk === undefined || version < chunk.version || ledgerOf(context, handle).files.size <= 1) return;
@@ -210,7 +213,7 @@ function checkLeases(context: ObserverContext, server: NodeId, state: ChunkServe
   }
 }
 
-/** Checks that a lease would expire in time even with the slowest allowed primary clock and fastest leader clock. */
+/** Checks that a lease expires on the primary no later than on the master, even with the worst allowed clock drift. */
 function checkLeaseMargin(
   { view, options, report }: ObserverContext,
   server: NodeId,

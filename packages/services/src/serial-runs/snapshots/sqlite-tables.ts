@@ -1,6 +1,7 @@
 /**
- * Reads a machine's SQLite databases. Rowids don't come from a sequence that could be shifted, so they are made unique
- * by tagging them with their table, as in `users#7`. Declared foreign keys are tagged the same way.
+ * Reads a machine's SQLite databases. In a snapshot, each id must identify one row across all tables. For other
+ * databases we give each id sequence its own range, but rowids don't come from a sequence. We therefore prefix rowids
+ * and declared foreign keys with the table name, as in `users#7`.
  */
 import path from 'node:path/posix';
 import {

@@ -12,9 +12,12 @@ const DAY_MILLIS = 24 * HOUR_MILLIS;
 /** Nearly all time zone offsets are a multiple of this. */
 const ZONE_STEP_MILLIS = HOUR_MILLIS / 2;
 
-/** How far the start date is shifted when a run is repeated to find its timestamp fields. Every unit changes. */
+/**
+ * To find the fields that hold timestamps, a run is repeated with its start date shifted by this much. The shift
+ * changes the day, hour, minute, second and millisecond.
+ */
 export const OTHER_DATE_MILLIS: number = DAY_MILLIS + HOUR_MILLIS + MINUTE_MILLIS + SECOND_MILLIS + 1;
-/** How far a timestamp's shift may deviate from the start date's, due to latency or rounding to seconds. */
+/** The tolerance when testing whether a value moved by `OTHER_DATE_MILLIS`. It allows for latency and rounding. */
 const VARIANT_SLACK_MILLIS = 2 * SECOND_MILLIS;
 
 const DATE = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(?:Z|([+-]\d\d):?(\d\d)?)?)?$/;
@@ -67,7 +70,10 @@ function isShift(millis: number): boolean {
   return error <= VARIANT_SLACK_MILLIS || isRounded;
 }
 
-/** Returns a function that maps nearby timestamps in a field to the earliest one, and leaves other values alone. */
+/**
+ * Groups each field's timestamps that are close enough to count as equal. Returns a function that replaces a timestamp
+ * with the earliest one in its group, and leaves other values alone.
+ */
 export function mergeCloseTimes(
   rows: readonly TableRow[],
   fields: readonly string[],
@@ -85,7 +91,10 @@ export function mergeCloseTimes(
   return (cell, field) => earliest.get(field)?.get(millisOf(cell) ?? NaN) ?? cell;
 }
 
-/** Whether two times count as equal. A rounded time jumps a whole unit if the run crosses midnight, for example. */
+/**
+ * Whether two timestamps count as equal, because they differ by little more than the run's duration. Rounded timestamps
+ * may differ by more. For example, two dates can be a whole day apart if the run crosses midnight.
+ */
 function areClose(earlier: number, later: number, { fromMillis, untilMillis }: Span): boolean {
   const gap = later - earlier;
   if (gap <= untilMillis - fromMillis + SECOND_MILLIS) return true;

@@ -4,7 +4,10 @@ import type { Moments, MomentWatcher } from '../../contract/node-kind.ts';
 /** The prefix of the trigger condition `sends:TYPE`, which is met when a node sends a message of that type. */
 export const SENDS = 'sends:';
 
-/** The state comparisons. `changes` stringifies the new value so that a change to false or undefined counts too. */
+/**
+ * Compares a state field before and after an event. A truthy result meets the trigger condition, so `changes` returns
+ * the new value as a string, in case it is false or undefined.
+ */
 const COMPARISONS: Readonly<Record<string, (before: unknown, after: unknown) => unknown>> = {
   changes: (before, after) => !Object.is(before, after) && String(after),
   grows: (before, after) => (after as number) > (before as number),

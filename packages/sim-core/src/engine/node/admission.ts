@@ -109,8 +109,8 @@ export class Admission {
   }
 
   /**
-   * Returns whether to notify the program of a completed sync now. Otherwise defers a RELEASE event with this code. Not
-   * called if `node.isOpen`.
+   * Returns whether the program can be notified of a completed sync now. If not, queues the notification as a RELEASE
+   * event that carries `code`. Not called if `node.isOpen`.
    */
   releases(node: SimNode, code: number): boolean {
     // The process was killed, so there is no reason to defer.

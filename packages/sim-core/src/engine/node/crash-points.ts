@@ -119,7 +119,7 @@ const WRITES: ReadonlySet<PropertyKey> = new Set([
 
 class WatchedHost implements Host {
   hasCrashed = false;
-  /** Always false, because crash points read the message's type while its handler is running. */
+  /** The program must not mutate a received message, because crash points read its type while the handler runs. */
   readonly handsOverMessages = false;
   readonly id: NodeId;
   readonly disk: Disk;

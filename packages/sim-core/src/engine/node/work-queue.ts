@@ -32,7 +32,7 @@ export class WorkQueue {
   readonly #streams: SeededStreams;
   readonly #path: string;
   #knownStream: Stream | undefined = undefined;
-  /** Service times by message code. Empty if the capacity is unlimited. */
+  /** The service time distribution for each message type, indexed by type code. Empty if the capacity is unlimited. */
   readonly #shapes: readonly (DelayShape | undefined)[];
   #waiting: ParkedEvent[] = [];
   /** The event that each worker is processing. `#tickets` holds the ids of their scheduled completions. */
@@ -42,7 +42,7 @@ export class WorkQueue {
   #nextTicket = 1;
 
   // Set by faults.
-  /** Extra time added to every service time. If it is nonzero, all events need a worker. */
+  /** The time that `slow-node` faults add to each service time. If nonzero, timers and syncs also wait for a worker. */
   slowMicros: Micros = 0;
   /** Scales all service times by this percentage. */
   servicePercent = 100;

@@ -96,7 +96,7 @@ function healingOf<F extends AnyPartition>(fault: F, world: World, separates: Se
   return world.faults.derive(fault, () => scheduleHealing(fault, world, separates));
 }
 
-/** In clusters larger than this, nodes whose ids are equal modulo this number share a healing schedule. */
+/** Node ids are taken modulo this number when scheduling reconnections, so nodes 0 and 32 reconnect together. */
 const MAX_DISTINCT_NODES = 32;
 /** The number of healing steps in a large cluster. It is kept low because each step scans every link. */
 const STEPS_OF_LARGE_CLUSTER = 16;

@@ -29,7 +29,10 @@ export function listBars({ operations, phases, nodeNames }: RunOverview): Operat
   });
 }
 
-/** Builds the chart around an event. It fits in `room` pixels, unless the violation's operations need more. */
+/**
+ * Charts the operations nearest to event `index` that fit in `room` pixels. The operations involved in the violation
+ * are included even if they don't fit.
+ */
 export function chartAt(
   bars: readonly OperationBar[],
   index: number,

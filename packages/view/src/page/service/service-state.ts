@@ -21,7 +21,7 @@ export class ServiceState {
   readonly items = computed(() => listItems(this.#page.tab.value.source));
   /** The items that match the search. */
   readonly found = computed(() => searchItems(this.items.value, this.#page.words.value));
-  /** The panes that have items. Empty unless the run is precomputed. */
+  /** The panes that have items. Empty if the browser executes the run itself instead of showing recorded events. */
   readonly panes = computed(() =>
     this.#page.tab.value.source.precomputed === undefined
       ? []

@@ -1,4 +1,4 @@
-/** Works out how much damage the injected faults can account for, regardless of the master's decisions. */
+/** Works out how much data loss the injected faults can explain. A master's decision never excuses a loss. */
 import type { BarkfsOptions, ChunkMetadata } from '@barksim/barkfs-nodes/barkfs';
 import type { Fault, FaultKind, NodeId } from '@barksim/authoring';
 import { targetsOf, type WorldView } from '@barksim/authoring/protocols';
@@ -15,7 +15,7 @@ export function promisedCopies({ minReplicas }: BarkfsOptions, { replicationGoal
   return Math.min(minReplicas, replicationGoal);
 }
 
-/** Returns how many copies must remain, assuming that each damaged disk lost one. */
+/** Returns how many copies of the chunk must remain, assuming that each server with a disk fault lost one. */
 export function requiredCopies(view: WorldView, options: BarkfsOptions, chunk: ChunkMetadata): number {
   return promisedCopies(options, chunk) - options.chunkServers.filter((server) => hadDiskFault(view, server)).length;
 }
@@ -37,7 +37,7 @@ export function countFlips(view: WorldView, server: NodeId, file: string): numbe
   ).length;
 }
 
-/** Whether at least as many servers are down or had disk faults as BarkFS promises copies of the chunk. */
+/** Whether enough servers are down or have had disk faults to take out every promised copy of the chunk. */
 export function mayBeUnavailable(view: WorldView, options: BarkfsOptions, chunk: ChunkMetadata): boolean {
   const faulty = options.chunkServers.filter((server) => !view.isUp(server) || mayHaveCorruptReplicas(view, server));
   return faulty.length >= promisedCopies(options, chunk);
