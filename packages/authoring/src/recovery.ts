@@ -17,8 +17,9 @@ type Options = ScenarioOptions<Groups, any>;
 
 const GRACE_PERIOD_MICROS: Micros = MINUTE;
 /**
- * The recovery limit for processes. It outlasts the longest default timeouts in Node.js and `fetch` (five minutes), but
- * not TCP's timeout (fifteen minutes), so a program that never notices a dead connection still fails.
+ * How long Node.js processes get to recover after the faults end. This outlasts the longest default timeouts in Node.js
+ * and `fetch` (five minutes), but not TCP's timeout (fifteen minutes), so a program that never notices a dead
+ * connection still fails.
  */
 export const LONG_GRACE_PERIOD_MICROS: Micros = 6 * MINUTE;
 /** The minimum time and event count before we give up on a busy system. This outlasts typical one-minute leases. */

@@ -1,4 +1,4 @@
-/** A node's disk during a search, stored as plain data. */
+/** A node's disk during an exhaustive state-space search, stored as plain data. */
 import { ContractError, type Cell, type Disk, type DurableView, type File, type Log } from '@barksim/sim-core';
 
 export interface DiskData {

@@ -2,7 +2,7 @@
  * Tracks the project that this thread is working in, and the caches that depend on its files. A thread reads most files
  * only once, so it has to clear those caches before it runs another command.
  *
- * The CLI loads this module on its own, so it doesn't import anything else from this package.
+ * The CLI loads this module without the rest of the package, so it must not import the package's other modules.
  */
 
 let directory = process.cwd();

@@ -8,12 +8,12 @@ import { withoutGuards } from '@barksim/sim-core/internal';
 
 const OWN_PACKAGES = withoutGuards(() => path.dirname(packageDirectoryOf(fileURLToPath(import.meta.url))));
 
-/** Whether a file is part of barksim's compiled code, which counts as installed even in barksim's own repository. */
+/** Whether a file is barksim's compiled code, which is treated as a dependency even outside `node_modules`. */
 export function isBarksimBuild(file: string): boolean {
   return /^[\w-]+[/\\](?:dist|bundle)(?:[/\\]|$)/.test(path.relative(OWN_PACKAGES, file));
 }
 
-/** Returns the base directory for relative paths passed to `callee`, which is its caller's package. */
+/** Returns the directory of the package that called `callee`. Relative paths in its arguments resolve against it. */
 export function baseDirectoryOf(callee: Function): string {
   const [caller] = filesAmong(listCallers(callee));
   return withoutGuards(() => (caller === undefined ? undefined : findPackage(caller)) ?? process.cwd());

@@ -23,14 +23,17 @@ import { defineCheck, type Check } from './check.ts';
 import { findWaitingClient } from './history-properties.ts';
 
 /**
- * Options for the liveness phase, which permanently heals a core set of nodes and leaves all other faults in place. By
- * default, the core is a bare majority of each server group plus all clients, and each client must complete an
- * operation.
+ * Options for the liveness phase: the last part of a run, in which some nodes (the core) are healed for good and must
+ * make progress while all other faults stay in place. By default, the core is a bare majority of each server group plus
+ * all clients, and each client must complete an operation.
  */
 export interface LivenessOptions<Settings = any> extends Partial<Omit<LivenessDemand, 'check' | 'isDrawn'>> {
   /** How long the healed nodes have to make progress, such as `'5s'`. */
   readonly within: Duration;
-  /** Checks for progress, returning the same values as an `always` condition. `begun` is the result of `begin`. */
+  /**
+   * Returns true if the healed nodes made progress. Otherwise, returns false or a string that says what is wrong.
+   * `begun` is the value that `begin` returned when the phase started.
+   */
   check?(view: WorldView, core: LivenessCore, begun: any): CheckResult;
   /** Probability that a run has a liveness phase, in parts per million. `--liveness` forces it. Default: 150,000. */
   readonly ppm?: number;

@@ -1,7 +1,7 @@
 /**
- * Detects conditions that read a field that never exists, such as `!state.wentback` or `!node.up`. This is only enabled
- * for plans with `watchesFields`. Each condition then runs twice, first with proxies, so the run's other results must
- * be ignored.
+ * Detects checks that read a field that never exists, such as the typo in `!state.wentback` or `!node.up`. This is only
+ * enabled for plans with `watchesFields`. Each check's condition is then called an extra time, with proxies that record
+ * its reads. The extra call may have side effects, so the run's other results must be ignored.
  */
 import { MISSING_FIELD, type NodeId, type ObserverFactory, type WorldView } from '@barksim/sim-core';
 import { PROBED_MEMBERS, type NodeView } from '../node-view.ts';

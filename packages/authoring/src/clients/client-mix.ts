@@ -2,10 +2,13 @@
 import type { Micros, NodeId, NodeSpec, Plan, RandomStream } from '@barksim/sim-core';
 import type { ClientRun } from './client-program.ts';
 
-/** Probability of randomizing the clients' read ratio and burst length in a run that has only timed faults. */
+/** Probability of randomizing the clients' read ratio and burst length if all faults start at preset times. */
 const MIX_PPM = 250_000;
 
-/** Picks the clients' read ratio and burst length. With `hasTriggers`, it favors appends, which expose data loss. */
+/**
+ * Picks the clients' read ratio and burst length. If faults are triggered by events such as elections (`hasTriggers`),
+ * the clients are more likely to write only by appending, which makes lost writes visible.
+ */
 export function drawClientMix(random: RandomStream, hasTriggers: boolean): Pick<Plan, 'clientMix'> {
   if (!hasTriggers && !random.chance(MIX_PPM)) return {};
   const onlyAppends = random.chance(hasTriggers ? 700_000 : 400_000);
@@ -14,7 +17,7 @@ export function drawClientMix(random: RandomStream, hasTriggers: boolean): Pick<
   return { clientMix: { readPpm, burstLength: random.pick([1, 1, 4, 12]), onlyAppends } };
 }
 
-/** Passes the plan's `clientMix` and the faults' end time (null for never) to each `createClient` node. */
+/** Tells each client built with `createClient` which operation mix to use and when the faults end (null for never). */
 export function withClientOptions(
   nodes: readonly NodeSpec[],
   readyMadeClients: readonly NodeId[],

@@ -91,10 +91,13 @@ export function isPacket(sent: Sent): boolean {
   return isSegment(sent) || (sent.type === 'udp' && typeof sent.bytes === 'string');
 }
 
-/** Decodes Raft messages for failure reports. It follows all events, because decoding a reply can need its request. */
+/** Decodes Raft messages for failure reports. Pass it every event, as decoding a reply may require the request. */
 export class MessageDescriber {
   readonly #kit: RaftKitOptions;
-  /** Keyed by packet content, because re-executing a run creates new objects. Undefined if the content is ambiguous. */
+  /**
+   * The decoded message in each packet, or undefined if identical packets were decoded differently. Keyed by packet
+   * content, because re-executing a run creates new objects.
+   */
   #views = new Map<string, RaftMessageView | undefined>();
 
   constructor(kit: RaftKitOptions) {
@@ -158,7 +161,7 @@ function toPacket(
   return { ...rest, ...route, bytes: buffer, json: /^\s*[{[]/.test(bytes) ? tryParseJson(String(buffer)) : undefined };
 }
 
-/** Avoids importing Buffer, because this package also runs in browsers. Processes only ever run in Node.js. */
+/** Uses the global `Buffer`, since importing it would break this package in browsers, which never call this. */
 function toBuffer(bytes: string): Uint8Array {
   return (globalThis as any).Buffer.from(bytes, 'latin1');
 }

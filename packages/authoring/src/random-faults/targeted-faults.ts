@@ -1,6 +1,6 @@
 /**
- * Draws faults that target the calls seen in the profiling run (Filibuster: Meiklejohn et al., SoCC 2021). A service is
- * often vulnerable for just one round trip, which randomly timed faults rarely hit.
+ * Draws faults that target the calls seen in the fault-free profiling run (Filibuster: Meiklejohn et al., SoCC 2021). A
+ * service is often vulnerable for just one round trip, which randomly timed faults rarely hit.
  *
  * A target combines a kind of call with one thing that can go wrong with it. Consecutive seeds work through all the
  * targets in rounds, a few per run. Every other round pairs each fault with a second one on a later call.
@@ -26,11 +26,12 @@ import type { ActivityProfile, ProfiledCall } from './profile.ts';
 /** The number of runs over which to spread all combinations of call and fault. Large services need more. */
 const RUNS_PER_ROUND = 16;
 /**
- * How many calls one run may disrupt. These faults mask each other, so only runs that are slow to simulate get many.
+ * How many calls one run may disrupt. Fewer is better, because one fault can hide another's effect. Slow scenarios get
+ * a higher limit, so that they need fewer runs to cover every call.
  */
 const MAX_TARGETS_PER_RUN = { cheap: 4, costly: 16 };
 const WORK_PER_TARGET = 1_500;
-/** Crashing a callee right after it replies happens `count` times in one of every `period` runs, at offset `place`. */
+/** One in every `period` runs (when `run % period === place`) crashes `count` callees right after they reply. */
 const CALLEE_CRASHES = { period: 8n, place: 6n, count: 4 };
 
 /** One way to disrupt a call, such as losing its reply. */
@@ -71,7 +72,7 @@ export interface TargetingOptions {
   readonly profile: Pick<ActivityProfile, 'calls' | 'timeouts' | 'work' | 'diskUsers'>;
   /** The nodes in each group. */
   readonly groups: Readonly<Record<string, readonly NodeId[]>>;
-  /** The nodes that may be stopped or sent a made-up response. All other nodes are part of the test. */
+  /** The nodes under test. Only these may be stopped or sent a made-up response. */
   readonly servers: readonly NodeId[];
   /** The actions that the scenario allows for stopping a node. */
   readonly stops: readonly CallAction[];
@@ -96,7 +97,7 @@ interface Window {
 export class CallTargeter {
   readonly #options: TargetingOptions;
   readonly #targets: readonly CallTarget[];
-  /** Writes whose callee can be crashed right after it replies, most promising first. */
+  /** The write calls whose callee can be crashed right after it replies. Commits come first. */
   readonly #acknowledged: readonly ProfiledCall[];
   readonly #maxTargets: number;
 
@@ -130,7 +131,7 @@ export class CallTargeter {
       .sort((left, right) => rank(left) - rank(right));
   }
 
-  /** Returns a run's targeted faults, or none if there are no calls. `targetedRun` is its index among targeted runs. */
+  /** Picks a run's faults on specific calls, if there are any. `targetedRun` counts only runs with such faults. */
   drawRun(random: RandomStream, targetedRun: bigint): CallFault[] {
     if (this.#targets.length === 0) return [];
     return [...this.#drawTurn(random, targetedRun), ...this.#drawCalleeCrashes(random, targetedRun)];

@@ -146,7 +146,7 @@ export interface RaftState<Machine = any, Leader = any> {
   durableSnapshotIndex: number;
   /** The received snapshot that is not durable yet, or null. Used only with `awaitsDurableSnapshots`. */
   awaitedInstall: AwaitedInstall | null;
-  /** The node's own snapshot, while its pieces are being written. */
+  /** A snapshot that this node has taken and is still writing to disk, piece by piece. */
   unfinishedSnapshot?: SplitSnapshot | undefined;
   /** Whether the node has lost its disk, in which case it ignores all messages. */
   isRetired: boolean;
@@ -166,6 +166,9 @@ export interface RaftState<Machine = any, Leader = any> {
   /** Open sessions, if there is a session limit. Part of every snapshot. */
   expiry: SessionExpiry;
   machine: Machine;
-  /** Leader: the leader program's state (`service.ts`). Null until an entry from the current term is committed. */
+  /**
+   * Leader: the state of the application code that runs only on the leader (see `service.ts`). Null until an entry from
+   * the current term is committed.
+   */
   leading: Leader | null;
 }

@@ -8,7 +8,7 @@ import type { Catalog } from '../project/catalog.ts';
 
 export interface CommandContext extends Catalog {
   readonly terminal: Terminal;
-  /** Whether campaigns without `--workers` run in this thread, which saves a new thread's warm-up time. */
+  /** Whether campaigns without `--workers` run in the command's own thread, to save a worker's warm-up time. */
   readonly prefersThisThread: boolean;
 }
 
@@ -74,7 +74,10 @@ export function checkFlagValues(args: readonly string[], options: OptionTable = 
   }
 }
 
-/** Throws UsageError if any of the options was passed. Use it for conflicts with an argument, which yargs can't see. */
+/**
+ * Throws UsageError if any of the options was passed. Use it for conflicts that yargs can't detect, such as an option
+ * that is valid with a program file but not with a scenario.
+ */
 export function refuseOptions<Args>(args: Args, names: readonly (keyof Args & string)[], problem: string): void {
   const given = names.find((name) => args[name] !== undefined);
   if (given !== undefined) throw new UsageError(`--${given} ${problem}`);

@@ -30,7 +30,7 @@ export function isFailureFile(name: string): boolean {
 
 /**
  * Reads a failure file and finds its scenario. Throws UsageError if the file is invalid. Prints a notice to `terminal`
- * if the run no longer matches its server recordings.
+ * if the server replies recorded in the file no longer match the run.
  */
 export async function readFailure(catalog: Catalog, file: string, terminal?: Terminal): Promise<FailureWithScenario> {
   const read = await readFailureToReplay(catalog, file);
@@ -43,7 +43,7 @@ export async function readFailure(catalog: Catalog, file: string, terminal?: Ter
   return { ...read, failure };
 }
 
-/** Like `readFailure`, but skips the test run that checks whether the recorded server replies still match. */
+/** Like `readFailure`, but doesn't run the scenario to check that the server replies in the file are still usable. */
 export async function readFailureToReplay(catalog: Catalog, file: string): Promise<FailureWithScenario> {
   const { failure, ...found } = await readWithScenario(catalog, file);
   return { failure: adaptPlan(found.scenario, failure, file), ...found };

@@ -43,7 +43,7 @@ const SHORTEST_SEED_TIME_MILLIS = 100;
 /** Node.js fires a timer immediately if its delay exceeds this. */
 const LONGEST_TIMER_MILLIS = 2 ** 31 - 1;
 
-/** Parses to milliseconds of CPU time. There is no `default`, so commands can tell whether it was passed. */
+/** `--seed-time`, in milliseconds of CPU time. It has no `default`, so commands can tell whether it was passed. */
 export const SEED_TIME_OPTION = {
   coerce(typed: string): number {
     const millis = asMillis(typed);

@@ -9,7 +9,7 @@ import type { Terminal } from './terminal.ts';
 export interface SavedFailure {
   /** The path of the failure file in the project's failures directory. */
   readonly savedFile: string;
-  /** The file to replay. Differs from `savedFile` if the saved run passes but a similar one fails. */
+  /** The file to replay. If the saved run now passes but a variation of it fails, this is the variation's file. */
   readonly file: string;
   /** Undefined if the failure no longer occurs. */
   readonly failure: Failure | undefined;
@@ -69,12 +69,12 @@ export interface CampaignReporter {
   reportError?(scenario: string, message: string): string;
 }
 
-/** All the failures that share a finding. */
+/** All the failures with the same title, which a report shows as one problem. */
 export type FailureGroup = [CampaignFailure, ...CampaignFailure[]];
 
 /**
- * Groups failures by title. Harm comes first, then other checks, then built-in rules by severity. Ties are ordered by
- * their first seed.
+ * Groups failures by title. Those that users would notice, such as data loss, come first, then other failed checks,
+ * then built-in rules by severity. Ties are ordered by their first seed.
  */
 export function failuresByTitle({ failures }: CampaignResult): FailureGroup[] {
   const groups = new Map<string, FailureGroup>();
@@ -103,7 +103,7 @@ export function reproduceLine(
     : replayLine(terminal, file);
 }
 
-/** Returns a command that shows what went untested, if the fault-free run is enough to show it. */
+/** Returns the command for the fault-free run, if that run alone reveals an untested part of the scenario. */
 export function gapsLine(terminal: Terminal, { result, options }: CampaignReport): string | undefined {
   const isOfFirstRun = result.endedBy === 'first-run' || result.gaps.some(({ isIsolated }) => isIsolated);
   return isOfFirstRun ? runLine(terminal, result.scenario, NO_FAULTS, options) : undefined;

@@ -4,7 +4,10 @@ import { UndecidedFailureError, UsageError } from '@barksim/project';
 import { ScenarioError, type Failure, type Scenario } from '@barksim/sim-core';
 import { replayAndSearch, type Limiter, type SearchedReplay } from './replay-and-search.ts';
 
-/** Rejects with UsageError if the file is broken or outdated, or if a check is undecided without `allowsUndecided`. */
+/**
+ * Rejects with UsageError if the file is broken or outdated. Also rejects if a check can't reach a verdict, unless
+ * `allowsUndecided` is set.
+ */
 export async function replaySavedFile(
   scenario: Scenario,
   file: string,

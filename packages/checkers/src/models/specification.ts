@@ -11,8 +11,8 @@ export interface Specification<State = any> {
   /** Accepted values of `Operation.f`. */
   readonly functions: readonly string[];
   /**
-   * Whether operations use their own argument names instead of `key`, `value` and `expected`. If so, a scenario passes
-   * all recorded fields except `f` in `value`.
+   * Whether operations use their own argument names instead of `key`, `value` and `expected`. If so, `value` is an
+   * object that holds the arguments, such as `{ from, to }` for `{ f: 'move', from, to }`.
    */
   readonly hasNamedArguments?: boolean;
   /** The initial state. States are immutable plain data. */
@@ -38,7 +38,10 @@ export interface Specification<State = any> {
    * rejecting steps that can only lead to dead ends.
    */
   narrow?(operations: readonly Operation[]): Specification<State> | undefined;
-  /** Lets the checker find obviously impossible results even when the search takes too long. */
+  /**
+   * Describes which values each operation adds and reads. It lets the checker spot impossible results, such as reading
+   * a value that nobody wrote, even if the full search takes too long.
+   */
   readonly flow?: ValueFlow;
   /** Throws MalformedHistory if the operation is malformed. */
   validate?(operation: Operation): void;
@@ -51,7 +54,7 @@ export interface ValueFlow {
   produces(operation: Operation): readonly unknown[] | undefined;
   /** Returns the values that must have been present to explain the operation's result, excluding initial values. */
   requires(operation: Operation): readonly unknown[];
-  /** Whether an operation removes the values that it requires. */
+  /** Whether an operation consumes the values that `requires` returns, as a dequeue does. */
   readonly removes: boolean;
   /** Returns the object's full contents, if the operation's result reveals them. */
   shows?(operation: Operation): ReadonlySet<unknown> | undefined;

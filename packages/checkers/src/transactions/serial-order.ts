@@ -7,7 +7,7 @@ import { byInvocation, byReturn } from '../history/operation.ts';
 import type { SearchOutcome } from '../linearizability/linearization-search.ts';
 import { INITIAL, type AtomicHistory, type OutsideRead } from './atomic-history.ts';
 
-/** A transaction, or just its reads or its writes. These are identified by index, and 0 is the initial state. */
+/** An item to put in order: a transaction, or just its reads or its writes. Index 0 stands for the initial state. */
 export interface SerialUnit {
   readonly invokedOrder: number;
   readonly returnedOrder: number;

@@ -20,8 +20,8 @@ export function findCaller({ timeline, model }: DebugCursor, event: number): num
 }
 
 /**
- * Returns the adjacent event or, in a run with requests, the event that starts the adjacent request. Never skips the
- * violation.
+ * Returns the next or previous event. If the run has requests, returns the start of the next or previous request
+ * instead, or the violation if that is closer.
  */
 function findNeighbor(cursor: DebugCursor, direction: 'next' | 'previous'): number {
   const { position, end, model } = cursor;

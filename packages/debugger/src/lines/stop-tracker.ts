@@ -1,6 +1,6 @@
 /** Implements the hooks that barksim inserts into user code, and tracks which user function is running. */
 
-/** One call to a user function. The listener maintains the fields after `isWaiting`. */
+/** One call to a user function. The `StopListener` maintains `stretch`, `firstStretch` and `lastStop`. */
 export interface TrackedCall {
   readonly file: string;
   readonly functionName: string;
@@ -11,7 +11,10 @@ export interface TrackedCall {
   below: TrackedCall | undefined;
   /** Whether the call is off the stack, because it is suspended or has returned. */
   isWaiting: boolean;
-  /** Identifies the part of the call since it started or last resumed. -1 until that part runs a statement. */
+  /**
+   * An id for the call's current uninterrupted stretch of execution, such as the code between two `await`s. It is -1
+   * until the stretch runs its first statement.
+   */
   stretch: number;
   firstStretch: number;
   lastStop: number;
@@ -30,14 +33,14 @@ export interface ReadSite {
   /** Unique within the module. */
   readonly id: number;
   readonly line: number;
-  /** The expression's source text, or the keyword that introduces a condition or result. */
+  /** The expression's source text. For a condition or a computed return value, a keyword such as `if` or `return`. */
   readonly label: string;
   readonly isCondition: boolean;
 }
 
 /** Observes each statement that user code executes during a replay. */
 export interface StopListener {
-  /** Used to ignore code that runs outside handlers, such as the scenario's checks, views, roles and narrators. */
+  /** Used to ignore user code that runs outside the nodes' handlers, such as the scenario's checks. */
   readonly world: { readonly isInHandler: boolean };
   onStop(call: TrackedCall, line: number): void;
   onRead?(call: TrackedCall, site: ReadSite, value: unknown): void;
@@ -45,7 +48,10 @@ export interface StopListener {
 
 export class StopTracker {
   listener: StopListener | undefined;
-  /** Disables tracking while paused. Otherwise V8 would treat the tracker's updates as an expression's side effects. */
+  /**
+   * Disables tracking while the debugger is paused. Otherwise, V8 would see the tracker's updates as side effects, and
+   * refuse to evaluate expressions that must have none.
+   */
   isFrozen = false;
   /** The innermost call on the stack. */
   current: TrackedCall | undefined;

@@ -26,7 +26,7 @@ export class RunNodes {
   readonly names: readonly string[];
   /** The names of the nodes whose code barksim can't inspect, such as Linux servers. See `NodeKind.isBlackBox`. */
   readonly blackBoxes: readonly string[];
-  /** Whether Linux servers also print this kind of log line without faults. Returns false if that is unknown. */
+  /** Whether Linux servers print log lines of the given kind even in a fault-free run. False if that is unknown. */
   readonly isUsualLine: (kind: string) => boolean;
   /** The first error from each node's narrator. */
   readonly narratorProblems = new Map<string, string>();
@@ -45,7 +45,7 @@ export class RunNodes {
       this.#narrators.set(name, guardNarrator(narrator, name, this.narratorProblems));
   }
 
-  /** Returns a node's narrator, wrapped by `guardNarrator`. */
+  /** Returns the functions that describe a node's events in words. They return undefined instead of throwing. */
   narratorOf(node: string | undefined): Narrator {
     return this.#narrators.get(node) ?? {};
   }

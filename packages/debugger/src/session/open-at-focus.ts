@@ -12,7 +12,7 @@ export interface OpeningOptions {
 
 /**
  * Moves to the report's `look at` location, or to the violation if there isn't one. Returns sentences that explain the
- * position. A run without a violation stays at its start.
+ * position. If the run has no violation, the debugger stays at the start.
  */
 export function openAtFocus(cursor: DebugCursor, target: DebugTarget, { toViolation }: OpeningOptions): string[] {
   const { model, timeline } = cursor;

@@ -55,8 +55,9 @@ export function storyOf(model: RunModel, options?: StoryOptions): LinkedStory {
 /**
  * Builds a story, or returns a line that explains why it couldn't be built. An error here must not hide the failure.
  *
- * A story's replay snapshots each state, so it diverges if a node mutates a shared object. A strict run has already
- * reported that object, so its story is left empty and its report shows the last events instead.
+ * Building a story replays the run on copies of the nodes' state, which changes the outcome if a node mutates a shared
+ * object. In strict mode, that mistake has already been reported, so the story is left empty and the report shows the
+ * last events instead.
  */
 function orProblem(
   { eventIndex, atMicros }: ReportedViolation,
@@ -87,7 +88,7 @@ export interface BuiltStory {
   chosenEvents(): TracedEvent[];
 }
 
-/** Builds the story and its narration. The run must have a violation. */
+/** Builds the story, along with descriptions of all the events considered for it. The run must have a violation. */
 export function buildStory(model: RunModel, options: StoryOptions = {}): BuiltStory {
   const { timeline, nodes } = model;
   const violation = model.violation!;
@@ -156,7 +157,7 @@ function gatherFacts(steps: Steps, isShrunk: boolean): FailedRun {
   };
 }
 
-/** Returns false for datagrams, state machine notes and client operations that `steps` already describes. */
+/** Whether a fact is worth showing. Datagrams, log output and client operations may only repeat what `steps` says. */
 function addsInformation(fact: Fact, steps: Steps): boolean {
   if (callOf(fact)?.isDatagram) return !steps.showsState(fact.node);
   if (fact.kind !== 'note' && fact.kind !== 'output') return true;

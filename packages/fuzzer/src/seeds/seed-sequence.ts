@@ -30,13 +30,16 @@ export function seedsOfShard({ first, count, step = 1 }: SeedSequence, shard: Sh
   };
 }
 
-/** Number of seeds at the start of a campaign that are sampled for strict runs. */
+/** How many of a campaign's first seeds are rerun in strict mode, to detect nondeterminism early. */
 const FIRST_SAMPLED = 3;
-/** Event limit for the first sampled seeds. Full strict runs would add seconds to the start of every campaign. */
+/** Strict reruns of the first seeds stop after this many events. Full reruns would add seconds to every campaign. */
 const FIRST_SAMPLED_EVENTS = 1_000;
 /**
- * Seeds that are multiples of these numbers are rerun in full in strict mode. That costs as much as sixty normal seeds
- * for Raft, but little for processes. Seeds cycle through fault strategies, so a step divisible by 3 would miss some.
+ * Seeds that are multiples of these numbers are rerun to the end in strict mode. A rerun costs as much as sixty normal
+ * runs for Raft, but little for Node.js processes.
+ *
+ * Neither number may be divisible by 3. Consecutive seeds cycle through the ways of choosing faults, so some of those
+ * would never be rerun.
  */
 const SAMPLE_STEPS = { stateMachines: 5_000n, processes: 61n };
 
@@ -47,7 +50,8 @@ export function hasCostlyRuns(scenario: Scenario): boolean {
 
 /**
  * Whether this is one of the campaign's first few seeds, which are rerun in strict mode. If runs are slow, only the
- * last of those counts, so that the reruns don't delay an early failure. All shards give the same answer.
+ * last of those seeds is rerun, so that a failure in an earlier one is reported sooner. All shards give the same
+ * answer.
  */
 export function isAmongFirst(scenario: Scenario, sequence: SeedSequence, seed: string): boolean {
   const { first, firstOfAll, count = FIRST_SAMPLED } = sequence;
@@ -58,7 +62,7 @@ export function isAmongFirst(scenario: Scenario, sequence: SeedSequence, seed: s
   return hasCostlyRuns(scenario) ? position === sampled - 1 : position < sampled;
 }
 
-/** Returns how many of a seed's events should also run twice in strict mode, or 0 if the seed isn't sampled. */
+/** Returns the event limit for a seed's two reruns in strict mode, or 0 if the seed isn't rerun. */
 export function sampledEventsOf(scenario: Scenario, seed: string, isFirst: boolean): number {
   const step = hasCostlyRuns(scenario) ? SAMPLE_STEPS.processes : SAMPLE_STEPS.stateMachines;
   if (seed !== NO_FAULTS && seed !== '0' && !isNamedSeed(seed) && BigInt(seed) % step === 0n) return Infinity;
@@ -94,12 +98,12 @@ export function isNamedSeed(seed: string): boolean {
   return /^[a-z]+-\d+$/.test(seed);
 }
 
-/** Returns the groups of named seeds that belong to the shard with these seeds. */
+/** Returns one shard's share of `groups`. Each group holds seeds that name fixed test cases, such as `trial-3`. */
 export function groupsOfShard<Group>(groups: readonly Group[], { first, firstOfAll, step = 1 }: SeedSequence): Group[] {
   return groups.filter((_, at) => firstOfAll === undefined || at % step === Number(first - firstOfAll));
 }
 
-/** Compares seeds in the order used by campaign results: named seeds first, then by number. */
+/** Compares seeds in the order used by campaign results: names such as `trial-3` first, then numbers. */
 export function bySeed({ seed: left }: { readonly seed: string }, { seed: right }: { readonly seed: string }): number {
   return Number(isNamedSeed(right)) - Number(isNamedSeed(left)) || left.localeCompare(right, 'en', { numeric: true });
 }

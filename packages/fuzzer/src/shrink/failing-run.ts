@@ -13,7 +13,10 @@ import {
 /** When comparing run sizes, one fault weighs as much as this many events. */
 export const EVENTS_PER_FAULT = 20;
 
-/** Maximum number of interventions that shrinking may add, since each one is more for the reader to follow. */
+/**
+ * How many interventions, such as dropping one specific message, shrinking may add to a plan. Each one makes the report
+ * harder to follow.
+ */
 const MAX_ADDED_INTERVENTIONS = 6;
 
 /** A simplified run for the shrinker to try, which may or may not reproduce the failure. */
@@ -23,7 +26,7 @@ export interface Candidate {
   readonly plan: Plan | undefined;
   /** The candidate is accepted only if it violates the property within this many events. */
   readonly maxEvents: number;
-  /** Upper bound on `sizeOf`, for runs whose faults aren't known in advance. Default: none. */
+  /** The candidate is accepted only if `sizeOf` its run is at most this. Default: no limit. */
   readonly maxSize?: number;
 }
 
@@ -68,7 +71,7 @@ export interface StageContext {
 
 export type StartStage = (start: FailingRun, context: StageContext) => Stage;
 
-/** Estimates how hard a state machine run is to read, measured in events. */
+/** Returns the size that shrinking minimizes for state machines: the event count, plus a penalty for each fault. */
 export function sizeOf({ events, plan }: FailingRun): number {
   return events + EVENTS_PER_FAULT * countFaults(plan);
 }
@@ -78,7 +81,7 @@ export function isSmallEnough(run: FailingRun, { maxSize = Infinity }: Candidate
   return sizeOf(run) <= maxSize;
 }
 
-/** Returns how many more interventions can be added to a run. Negative if it is already over the limit. */
+/** Returns how much of `MAX_ADDED_INTERVENTIONS` is still unused. Negative if the run is over the limit. */
 export function interventionsLeft({ plan }: FailingRun, found: FailingRun): number {
   return MAX_ADDED_INTERVENTIONS + (found.plan.interventions?.length ?? 0) - (plan.interventions?.length ?? 0);
 }

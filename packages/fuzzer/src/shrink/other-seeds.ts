@@ -13,7 +13,7 @@ import {
 
 /** A stage gives up after this many seeds in a row without a smaller run. */
 const MAX_MISSES = { otherPlans: 400, similarPlans: 300 };
-/** Another seed's plan is only accepted if it fails within this fraction of the smallest run's event count. */
+/** To be accepted, another seed must fail in at most 80% as many events as the smallest failing run so far. */
 const MAX_SHARE = 0.8;
 
 /** Tries the scenario's other seeds, each with its own plan. */

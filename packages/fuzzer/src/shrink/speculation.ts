@@ -29,7 +29,7 @@ export class Speculation {
   readonly #batchSize: number;
   readonly #maxStarted: number;
   readonly #started: StartedCandidate[] = [];
-  /** Maximum number of candidates in flight. Wasted runs slow down the rest, so it starts small and then doubles. */
+  /** The limit on candidates in flight. It starts low and doubles, as mispredicted runs take CPU from useful ones. */
   #window: number;
 
   constructor(pool: WorkerPool, scenario: Scenario, setup: CandidateSetup, predicted: Iterator<Candidate>) {

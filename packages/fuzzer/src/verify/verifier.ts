@@ -1,8 +1,9 @@
 /**
- * The extra checks that `verify` adds to a campaign. Each compares strict fingerprints from runs of the same seed.
+ * The extra checks that `verify` adds to a campaign. Each runs the same seed more than once in strict mode and compares
+ * the runs' fingerprints (hashes of their events).
  *
  * - Every seed runs twice, with other seeds in between (`verify-batch.ts`).
- * - Every Nth seed also runs through Immer.
+ * - Every Nth seed also runs with its state copied by Immer, which exposes shared mutable objects.
  * - Those seeds also run in a child process with a different time zone and locale (`child-process.ts`).
  *
  * The first few mismatches are diagnosed in separate processes (`diagnose.ts`).
@@ -21,7 +22,7 @@ const MAX_DIAGNOSED = 3;
 const HISTORY = 3;
 
 export interface VerifyOptions {
-  /** Every Nth seed also runs in a child process and through Immer, which is about five times slower. */
+  /** Every Nth seed is rerun in a child process, and with its state copied by Immer (about five times slower). */
   readonly every: number;
   /** URL of a module that exports `findScenario(name)`. Child processes import it. */
   readonly catalogUrl: string;
@@ -41,7 +42,7 @@ export class Verifier {
     this.#options = options;
   }
 
-  /** Picks the seeds that also run with Immer and in a child process. `start` is the batch's campaign offset. */
+  /** Picks every Nth seed for the slower checks. `start` is the number of seeds in the campaign before this batch. */
   choose(batch: readonly string[], start: number): string[] {
     return batch.filter((_, offset) => (start + offset) % this.#options.every === 0);
   }
@@ -74,6 +75,6 @@ export class Verifier {
 export interface NondeterministicSeed {
   readonly seed: string;
   readonly divergence: Divergence;
-  /** The cause, if the campaign ran with `verify` and diagnosed this seed. */
+  /** Why the two runs differed. Only set if the campaign ran with `verify` and diagnosed this seed. */
   readonly dependence?: Dependence;
 }

@@ -10,7 +10,7 @@ interface Driver {
   readonly adapter: string;
   /** The driver package and version range. Before Prisma 6.7, it must be installed separately from the adapter. */
   readonly client?: string;
-  /** The first version of Prisma that has both the engine and the adapter. */
+  /** The first Prisma version that has both a WebAssembly engine and a driver adapter for this database. */
   readonly since: string;
   /** Whether the WebAssembly schema engine can create tables in this dialect. */
   readonly hasSchemaEngine?: true;

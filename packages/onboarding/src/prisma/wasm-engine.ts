@@ -13,7 +13,7 @@ import { DRIVERS, ENGINE_ALIAS, readDatasource } from './engine-packages.ts';
 /** TypeScript declares this global only in its DOM library. */
 declare const WebAssembly: any;
 
-/** The settings that the client passes to its engine. */
+/** The settings that Prisma Client passes to its query engine. */
 interface EngineOptions {
   readonly datamodel: string;
   readonly datasourceOverrides: Readonly<Record<string, string>>;

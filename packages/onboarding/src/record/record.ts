@@ -40,7 +40,7 @@ interface RecordingTarget {
 }
 
 export interface RecordOptions {
-  /** The name of the scenario that provides the command's settings and servers. */
+  /** The name of the scenario that says which environment variables to set and which servers to start. */
   readonly scenario: string;
   readonly command: readonly string[];
   /** Called after the scenario loads. Aborting the returned signal stops the command and saves the requests so far. */

@@ -18,7 +18,10 @@ import type { TemporaryServer } from './temporary-server.ts';
 export type TemporarySetup = LiveSetup | LiveSmtpSetup;
 
 export interface TemporaryOptions {
-  /** The absolute paths of the row files from a previous recording. Temporary databases don't load them. */
+  /**
+   * The absolute paths of the files in which an earlier `barksim record` saved the rows that tests inserted. Temporary
+   * databases don't load them.
+   */
   readonly rowsFiles: readonly string[];
   readonly onMail: (mail: Mail) => void;
 }

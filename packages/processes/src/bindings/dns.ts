@@ -8,7 +8,7 @@ import { required } from '../node-internals/private-parts.ts';
 
 type Functions = Record<string, (...args: any[]) => any>;
 
-/** Assumes that a resolver sends each query to its `_handle`, so that two resolvers can share one. */
+/** Exposes Node's internal `_handle`, which performs a resolver's queries, so that two resolvers can share a handle. */
 type Resolver = (dns.Resolver | dns.promises.Resolver) & { _handle: unknown };
 
 /** Returns a resolver's methods, such as `resolve4`, as bound functions. */
@@ -20,7 +20,7 @@ function functionsOf(resolver: Resolver): Functions {
   return functions;
 }
 
-/** Returns `dns.lookup` with the guest's default result order. Node.js stores that setting globally. */
+/** Returns `dns.lookup` with the simulated process's own default result order, which Node.js stores globally. */
 export function createLookup(guest: Pick<Guest, 'dnsOrder'>): typeof dns.lookup {
   function lookup(...args: unknown[]): unknown {
     const realOrder = dns.getDefaultResultOrder();

@@ -58,7 +58,7 @@ export class BusyLoops {
     return this.#guest.listener.onBusy?.(step, limit) === true;
   }
 
-  /** Throws if `countPromise` aborted a promise callback, so that Node's error handling cleans up after it. */
+  /** Throws if `countPromise` aborted a promise callback, so that Node.js cleans up as it does after any exception. */
   checkReactions(): void {
     if (!this.#hasStoppedReaction) return;
     this.#hasStoppedReaction = false;

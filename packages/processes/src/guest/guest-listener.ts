@@ -18,7 +18,10 @@ export interface GuestListener {
   beforeEffect?(): void;
   /** Called after every event, even if the process exited during it. */
   onEventEnd?(): void;
-  /** Called when a process seems stuck in a loop, after `limit` steps. Returns true if it terminated the process. */
+  /**
+   * Called when a process seems stuck in a loop, because it has run `limit` iterations, microtasks or other steps
+   * without waiting. Returns true if the listener terminated the process.
+   */
   onBusy?(step: BusyStep, limit: number): boolean;
   /** Called when the program calls `process.exit`. */
   onExitCall?(): void;
@@ -48,8 +51,8 @@ export interface GuestListener {
   /** Called before the timer's callback. */
   onTimerFired?(timer: Timeout): void;
   /**
-   * Called when the process reads a clock more than once in an event. Returns how much time should pass in between. For
-   * repeated reads of the date, `dateMicros` is what the process would see without a stall.
+   * Called when the process reads a clock more than once in an event. Returns how much time should pass between the
+   * reads. If it is rereading the wall clock, `dateMicros` is the time it would see without that delay.
    */
   stallMicros?(dateMicros: number | undefined): Micros;
   /** Returns the extra delay for the next thread pool call. */
@@ -67,7 +70,7 @@ export interface GuestListener {
   onListen?(stack: string): AcceptListener;
   /** Called when the program uses a host name or address that doesn't belong to any node. */
   onUnknownHost?(name: string): void;
-  /** Called when a connection or datagram from this node, or addressed to `localhost`, arrives at a closed port. */
+  /** Called when local traffic (sent by this node, or addressed to `localhost`) reaches a port with no listener. */
   onClosedLocalPort?(port: number): void;
   /** Called when the program sends a UDP datagram. */
   onDatagram?(to: NodeId, bytes: string): void;
@@ -91,7 +94,10 @@ export interface GuestListener {
 
   /** Called before each system call. Returns the fault to inject, or undefined to let the call proceed. */
   onFileCall?(call: FileCall, written?: Uint8Array): FileCallFault | undefined;
-  /** Called with the program's stack trace when it opens a file. Called a second time if a stream opened it. */
+  /**
+   * Called with the program's stack trace when it opens a file. For a file stream, it is called again with the stack
+   * trace of the code that created the stream.
+   */
   onFileOpen?(path: string, stack: string): OpenFileListener;
   readonly files?: FileListener | undefined;
   /** Called when the program opens a SQLite database. */
@@ -173,13 +179,13 @@ export interface FileCallFault {
 export interface OpenFileListener {
   onUse(): void;
   onClose(): void;
-  /** Called when another listener takes over this file. */
+  /** Called when `onFileOpen` is about to report this open file again. The listener it returns replaces this one. */
   onReplaced(): void;
 }
 
 /** Observes the effects of file system calls. Each event refers to the last call passed to `onFileCall`. */
 export interface FileListener {
-  /** Called for each `fs` call. Returns a wrapper for `body`, which makes the system calls, possibly later. */
+  /** Called for each `fs` call. `body` makes its system calls, now or later. Returns a function to run in its place. */
   follow(body: () => unknown): () => unknown;
   /** Called when `open` truncates the file. */
   onTruncated(): void;

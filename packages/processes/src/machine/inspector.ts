@@ -67,7 +67,7 @@ function idleMicrosOf({ main, lives }: Machine): ProcessStatus['idleMicros'] {
   return Object.fromEntries(longestFirst.map(([peer, micros]) => [main.guest.options.hostNames[peer]!, micros]));
 }
 
-/** Caps the reported time zones, because a program that enumerates all zones doesn't depend on every one. */
+/** How many of the time zones passed to `Intl` to list in a process's status. Some programs loop over all of them. */
 const MAX_NAMED_ZONES = 4;
 
 function timeZonesOf({ lives, dates }: Machine): string[] {

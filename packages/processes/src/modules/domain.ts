@@ -117,7 +117,7 @@ export function createDomainModule(guest: Guest, hooks: typeof asyncHooks): obje
     guest.catchInDomain = catchError;
   }
 
-  /** Patches `EventEmitter`. Like any change to a shared object, this only applies while this process is running. */
+  /** Patches `EventEmitter`. Simulated processes share that class, but each one only sees its own patches. */
   function trackEmitters(): void {
     const { init, prototype } = EventEmitter as typeof EventEmitter & { init: Function };
     const { emit } = prototype;

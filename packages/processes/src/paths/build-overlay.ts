@@ -16,7 +16,10 @@ export interface BuildOutputs {
   readonly root: string;
   /** A directory laid out like `root`, containing the build outputs and links to everything else. */
   readonly mirror: string;
-  /** The files and folders that override the project's, relative to `root`. Any missing from `mirror` are hidden. */
+  /**
+   * The files and folders that override the project's, relative to `root`. If one doesn't exist in `mirror`, it is
+   * treated as deleted.
+   */
   readonly outputs: readonly string[];
   /** The SQLite databases in the outputs. */
   readonly databases: readonly string[];

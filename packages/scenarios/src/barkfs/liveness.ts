@@ -13,7 +13,7 @@ import { CORE_CONVERGES } from './properties/property-names.ts';
 import { clusterOptions, type BarkfsSettings } from './settings.ts';
 import type { WorkloadState } from './workload/client-program.ts';
 
-/** Enough time to remove a dead server, copy a chunk, and repeat both after a failure. */
+/** The recovery deadline. It allows two attempts at removing a dead server and re-replicating a chunk. */
 const BOUND_MICROS = 12 * SECOND;
 
 /** Returns the options for checking that BarkFS recovers while some servers stay faulty. This is off by default. */

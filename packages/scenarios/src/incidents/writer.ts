@@ -1,4 +1,4 @@
-/** A client for incidents that lose writes. */
+/** The client for scenarios that reproduce real-world incidents in which acknowledged writes were lost. */
 import { program, type Duration, type Node, type NodeView, type Program } from '@barksim/authoring';
 
 type Message = { type: 'write' | 'ok'; item: number };

@@ -5,7 +5,10 @@ import { execute, isRead, typesOf, type Machine } from './machine.ts';
 
 interface ModelState {
   readonly data: object;
-  /** The data serialized in key order. The checker would otherwise ignore that order, but a machine can observe it. */
+  /**
+   * The data as a string that preserves key order. The checker would otherwise ignore that order, but the user's state
+   * machine can observe it by iterating.
+   */
   readonly order: string;
 }
 

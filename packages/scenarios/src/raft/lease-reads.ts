@@ -53,7 +53,7 @@ const TIMES: SeriesOptions = {
   endMicros: FAULTS_END_MICROS,
 };
 
-/** Draws faults that mostly partition the leader for about the length of a lease. Clients can reach both sides. */
+/** Draws the faults. Most cut the leader off for about the length of a lease, while clients can still reach it. */
 function drawFaults(random: RandomStream): Fault[] {
   return drawSeries(random, TIMES, ({ at, until }) => [drawFault(random, at, until)]);
 }

@@ -1,4 +1,7 @@
-/** Creates the replica set and the user, monitors the migration command, and inserts the documents. */
+/**
+ * Prepares a MongoDB server's initial data: creates the replica set and the database user, watches the migration's
+ * commands for errors, and inserts the scenario's seed documents.
+ */
 import {
   commandOf,
   describeCommand,

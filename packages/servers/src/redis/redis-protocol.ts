@@ -1,4 +1,4 @@
-/** Redis-specific hooks that accept any login, read all keys and run debugger commands. */
+/** The Redis-specific parts of running a real server: accepting any login, reading all keys, and debugger queries. */
 import type { Tables } from '@barksim/services/internal';
 import { MILLISECOND } from '@barksim/sim-core';
 import { loggingInAsDefault, ValueSplitter, type RedisValue } from '@barksim/wire';

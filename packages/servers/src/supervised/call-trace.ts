@@ -5,7 +5,10 @@ import { threadId } from 'node:worker_threads';
 import { ScenarioError } from '@barksim/sim-core';
 import type { ServerRequest } from './supervisor-messages.ts';
 
-/** The file in the server's directory where system calls are logged first. BARKSIM_TRACE_CALLS may be off limits. */
+/**
+ * The file in the server's directory where system calls are logged. Its lines are then moved to the BARKSIM_TRACE_CALLS
+ * folder, which the server may not be allowed to write to.
+ */
 const SOURCE = 'trace';
 const THREAD = `${process.pid}.${threadId}`;
 

@@ -1,4 +1,4 @@
-/** Runs a supervised server outside any simulation. Its clock only advances when the caller advances it. */
+/** Runs a real server, such as PostgreSQL, outside any simulation. Its clock only moves when the caller advances it. */
 import { DEFAULT_START_MILLIS } from '@barksim/processes';
 import { HOUR, MILLISECOND, SECOND, type Micros } from '@barksim/sim-core';
 import type { Image } from './image.ts';
@@ -19,7 +19,7 @@ const IDENTITY: Identity = { name: 'server', addresses: { server: '10.0.0.1' } }
 
 interface StandaloneOptions {
   readonly seed?: number;
-  /** Returns the wall-clock time. By default, the clock starts an hour before a run would. */
+  /** Returns the wall-clock time. By default, the clock starts an hour before the date at which runs begin. */
   readonly readWallMicros?: () => number;
 }
 

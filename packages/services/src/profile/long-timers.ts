@@ -24,8 +24,10 @@ export class LongTimerWatch {
   }
 
   /**
-   * Call this after the test has finished. Advances the run briefly to measure the cost of simulating idle time. If
-   * `hasBusyServers` is set, that cost includes the real servers' background work.
+   * Returns when the long timers are due, and which are too far off to wait for. Call this after the test has finished.
+   *
+   * Advances the run briefly to measure the cost of simulating idle time. If `hasBusyServers` is set, that cost
+   * includes the real servers' background work.
    */
   conclude(run: OpenRun, fromMicros: Micros, hasBusyServers: boolean): LongTimers {
     const { nowMicros, events, extraWork } = run;

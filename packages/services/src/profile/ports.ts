@@ -1,4 +1,4 @@
-/** Finds the ports that a test should wait for: the ones that the servers are listening on after ten seconds. */
+/** Finds the ports that a test should wait for: those that the servers are listening on ten seconds after boot. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Cluster } from '@barksim/authoring/internal';
 import { FIRST_EPHEMERAL_PORT } from '@barksim/processes';
@@ -13,7 +13,7 @@ type Ports = Workload['ports'];
 const START_MICROS: Micros = 10 * SECOND;
 const LONG_START_MICROS: Micros = 2 * MINUTE;
 const POLL_MICROS: Micros = 10 * MILLISECOND;
-/** Startup is assumed to be over at twice the time when the latest port opened, plus this margin. */
+/** If the latest port opened at time t, startup is assumed to be over at 2t plus this margin. */
 const SETTLE_MICROS: Micros = 100 * MILLISECOND;
 
 /** Advances a run while watching for open ports. */
@@ -30,7 +30,10 @@ export class PortWatch {
     this.#localhost = localhost;
   }
 
-  /** The ports that all nodes in a group listen on, keyed by group, plus open `localhost` ports, keyed by node. */
+  /**
+   * The open ports. A group's name maps to the ports that all its nodes listen on. A node's name maps to its open ports
+   * that other nodes can reach through `localhost`.
+   */
   get current(): Ports {
     const { processes } = this.#run;
     const { groups, names } = this.#cluster.roster;
@@ -81,7 +84,7 @@ export class PortWatch {
     return !this.#run.hasFailed && isDeepStrictEqual(this.current, before);
   }
 
-  /** Waits for the full startup time and returns the open ports. The test process must not be running. */
+  /** Gives the servers their full startup time and returns the open ports. The workload must not be running. */
   waitUntilKnown(): Ports {
     this.#run.runUntil(START_MICROS);
     if (Object.keys(this.current).length === 0) this.#run.runUntil(LONG_START_MICROS);

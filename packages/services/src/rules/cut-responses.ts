@@ -64,7 +64,7 @@ export class CutResponses {
     });
   }
 
-  /** Whether the response contains a complete upstream body. With repetitive data, that can look like a cut one. */
+  /** Whether the response contains a complete upstream body, which can look truncated if its data is repetitive. */
   #carriesWhole(sent: BodyOutline, kind: string): boolean {
     const whole = this.#complete.get(kind);
     return whole !== undefined && carries(sent, whole);

@@ -50,7 +50,10 @@ export function findLeftByFailures(watched: WatchedProcess, { isProbing }: Surro
   });
 }
 
-/** Returns a call site's idle resources that no connected client could own, most recently used first. */
+/**
+ * Returns the idle resources that a call site opened, most recently used first. Leaves out those that may be open on
+ * behalf of a client that is still connected.
+ */
 function listUnclaimed(watched: WatchedProcess, site: Site): Resource[] {
   site.requireStack();
   const arrivals = listClientArrivals(watched);
@@ -67,7 +70,7 @@ function listUnclaimed(watched: WatchedProcess, site: Site): Resource[] {
   return idle.toSorted((left, right) => right.usedMicros - left.usedMicros);
 }
 
-/** Returns the start of each request in progress, and of each accepted connection that isn't plain HTTP. */
+/** Returns when each request in progress arrived, and when each open WebSocket or non-HTTP connection was accepted. */
 function listClientArrivals({ requests, resources }: WatchedProcess): Micros[] {
   const { open } = requests;
   const isHttp = (socket: Resource): boolean =>
@@ -118,7 +121,10 @@ export function judgeLeftover(watched: WatchedProcess, leftover: Leftover): Left
   return successors.some(({ openedMicros }) => openedMicros > endMicros + IDLE) ? 'suspect' : 'kept';
 }
 
-/** Returns the resources opened by the same code. For SQL, any connection to the same server may qualify. */
+/**
+ * Returns the resources opened by the same code. For a SQL connection, also includes connections to the same server
+ * that ran the same kind of statement, wherever they were opened.
+ */
 function findAlike(
   { resources }: WatchedProcess,
   { site, calls }: Resource,
@@ -135,7 +141,7 @@ function findAlike(
   };
 }
 
-/** Whether the way that a similar resource, `other`, was closed shows that `leftover` should have been closed too. */
+/** Whether `leftover` must have leaked, judging by when and why the program closed a similar resource, `other`. */
 function provesLoss({ requests }: WatchedProcess, other: ClosedResource, leftover: Leftover): boolean {
   const { resource, request, endMicros } = leftover;
   const { site, openedMicros } = resource;

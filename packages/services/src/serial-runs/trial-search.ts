@@ -1,4 +1,7 @@
-/** Runs one trial: tries several interleavings or a fault, and compares each result with serial runs. */
+/**
+ * Runs one trial, which either interleaves two requests in several ways or injects a fault into one request. Compares
+ * each result with fault-free runs that send one request at a time.
+ */
 import {
   describeCallFault,
   MILLISECOND,
@@ -46,7 +49,7 @@ interface Attempt {
   readonly finding: RuleFinding | undefined;
 }
 
-/** Searches one trial for a failing run. Its methods throw NoResult if nothing can be compared. */
+/** Looks for an interleaving or fault that breaks the given requests. Throws NoResult if nothing can be compared. */
 export class TrialSearch {
   /** The generated and timestamp fields found so far, whose values may differ between runs. */
   variation: Variation;
@@ -62,7 +65,10 @@ export class TrialSearch {
     this.#cache = cache;
   }
 
-  /** Pauses each request before each of its writes while the other one runs, then tries starting both together. */
+  /**
+   * Races two requests. Each run pauses one of them just before one of its writes and lets the other run. A final run
+   * starts both at once.
+   */
   race(): RunReport {
     const order = [0, this.#subject.examples.length - 1];
     const orders = order[1] === 0 ? [order] : [order, order.toReversed()];
@@ -80,8 +86,8 @@ export class TrialSearch {
   }
 
   /**
-   * Races the first request against all the others, as a fast check of several pairs. Returns undefined if any request
-   * fails or any two runs differ. The caller then tests each pair separately.
+   * Races the first request against all the others at once, which is faster than racing it against each in turn.
+   * Returns undefined if any request fails or any two runs differ. The caller then tests each pair separately.
    */
   raceTogether(): RunReport | undefined {
     const order = [...this.#subject.examples.keys()];
@@ -130,7 +136,10 @@ export class TrialSearch {
     return report;
   }
 
-  /** Replays a failure file's interleaving or fault. If it passes, tries others, as the service may have changed. */
+  /**
+   * Replays a failure file's interleaving or fault. If that passes, tries other interleavings or fault positions,
+   * because a code change may have moved the bug.
+   */
   repeat(schedule: Schedule, routes: readonly string[] = []): RunReport {
     const recorded = this.#search([schedule]);
     if (recorded.violations.length > 0) return recorded;
@@ -157,7 +166,7 @@ export class TrialSearch {
     return schedules.length === 0 ? recorded : this.#search(schedules);
   }
 
-  /** Returns the serial run. Throws if the requests have no visible effect, since the trial would pass vacuously. */
+  /** Runs the requests one at a time. Throws if they have no visible effect, since any comparison would then pass. */
   #checkEffect(order: readonly number[], waitMicros: Micros): ScriptRun {
     const run = this.#serial(order, waitMicros);
     const { examples, reads } = this.#subject;
@@ -196,7 +205,7 @@ export class TrialSearch {
     }));
   }
 
-  /** Runs each interleaving and returns the worst report. Wrong data outranks other violations, then warnings. */
+  /** Runs each interleaving and returns the worst report. Wrong data is worst, then other violations, then warnings. */
   #search(schedules: readonly Schedule[]): RunReport {
     const attempts: Attempt[] = [];
     for (const schedule of schedules) {
@@ -296,7 +305,10 @@ function describeFault(fault: TrialFault, calls: ScriptRun['calls']): string {
   return describeCallFault({ type: 'call-fault', action, kind, medium, durationMicros, awaits: kind });
 }
 
-/** Returns the request orders to run serially. For a fault, this includes not sending the request at all. */
+/**
+ * Returns the request sequences whose results count as correct when run one request at a time. A request hit by a fault
+ * may have no effect, so in that case the empty sequence is included.
+ */
 function ordersToRun({ mode }: Schedule, { replies }: ScriptRun): number[][] {
   const orders = ordersFor(replies);
   return mode === 'fault' ? [[0], [], ...orders.filter(({ length }) => length > 1)] : orders;

@@ -13,7 +13,7 @@ export interface WorkloadShape {
   readonly stepMicros: Readonly<Record<string, Micros>>;
 }
 
-/** The workload length and intensity that a run's faults need in order to have an effect. */
+/** How long and how busy the workload must be for a run's faults to have an effect. */
 export interface FaultNeeds {
   /** The system's timeouts. Many faults last about as long as one of them. */
   readonly timeouts: readonly Micros[];
@@ -24,7 +24,7 @@ export interface FaultNeeds {
   readonly load: 'usual' | 'long' | 'busy' | 'spread';
   /** Roughly the longest workload that is still cheap to simulate. It limits how far pauses are lengthened. */
   readonly affordableMicros?: Micros;
-  /** The faults last at least this long, even if the steps end earlier. */
+  /** The minimum length of the period in which faults are injected, even if the workload's steps finish sooner. */
   readonly minMicros?: Micros;
   /** The source locations of timers that fire too late for the run's faults to affect them. */
   readonly unreachedTimers?: readonly string[];

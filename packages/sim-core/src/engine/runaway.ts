@@ -9,7 +9,7 @@ import type { Micros } from '../values/time.ts';
 /** The property that a runaway run violates. */
 export const NO_RUNAWAY = 'run/no-runaway';
 
-/** The check runs when these bits of the event count are 0. */
+/** `checkRunaway` runs once every 65,536 events, when `eventCount & RUNAWAY_MASK` is 0. */
 export const RUNAWAY_MASK = 0xffff;
 
 /** The event queue limit, far above what scenarios with dozens of nodes need. */

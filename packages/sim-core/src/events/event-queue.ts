@@ -57,10 +57,10 @@ export class EventQueue {
   payload: unknown = undefined;
   /** The event at the start of this entry's chain of messages, or 0 for the initial boot. New entries inherit it. */
   origin = 0;
-  /** The length of the message chain from `origin` to this entry. New entries inherit it. */
+  /** How many messages, each caused by the one before, lead from `origin` to this entry. `push` copies this value. */
   hops = 0;
 
-  /** Starts a new message exchange, making this event the origin of the entries pushed from now on. */
+  /** Starts a new chain of messages. Entries pushed from now on have this event as their `origin`. */
   startExchange(eventIndex: number): void {
     this.origin = eventIndex;
     this.hops = 0;

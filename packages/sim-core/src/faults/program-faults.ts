@@ -7,7 +7,7 @@ import type { FaultDefinition } from './fault-definition.ts';
 
 type Described = 'kind' | 'family' | 'summary' | 'source' | 'fields' | 'isMomentary' | 'inWords';
 
-/** A fault kind that programs implement themselves. Its faults must list their targets in `nodes`. */
+/** A fault kind that the nodes' programs implement instead of the engine. Faults must list their targets in `nodes`. */
 export interface ProgramFaultKind<F = any> extends Pick<FaultDefinition<F>, Described | 'needs' | 'impairs'> {
   /** If set, the fault shuts its nodes down permanently and calls this function with each node's final state. */
   readonly onShutdown?: (state: any) => void;

@@ -1,7 +1,8 @@
 /**
- * Traps catch what guards can't: references that a module captures at load time, such as `const { now } = Date` or
- * `import { randomUUID } from 'node:crypto'`. If you set the traps before importing the module, it captures wrappers
- * that throw during a run and behave normally otherwise. Traps are never removed.
+ * Guards (`guards.ts`) replace nondeterministic functions only during a run. Traps catch what they miss: references
+ * that a module captures at load time, such as `const { now } = Date` or `import { randomUUID } from 'node:crypto'`. If
+ * you set the traps before importing the module, it captures wrappers that throw during a run and behave normally
+ * otherwise. Traps are never removed.
  *
  * Traps don't catch values that a module computes at load time, such as the time zone or an Intl formatter. `--verify`
  * detects those by rerunning the seed in another process.

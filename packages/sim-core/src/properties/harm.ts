@@ -31,5 +31,5 @@ export interface BrokenRule {
   readonly atMicros: Micros;
 }
 
-/** Coverage prefix for the first invariant violation that an `onlyHarm` run continued past. */
+/** If `onlyHarm` lets a run continue past broken invariants, coverage lists the first one as `ignored/<name>`. */
 export const IGNORED = 'ignored/';

@@ -15,7 +15,7 @@ import type { EventPosition } from '../trace/trace-line.ts';
 import type { RuleFinding } from './findings.ts';
 import type { Harm } from './harm.ts';
 
-/** Read-only view of the whole cluster, for observers, deadlines and roles. Do not change the returned objects. */
+/** Read-only view of the whole cluster, for checks and for choosing fault targets. Don't mutate what it returns. */
 export interface WorldView {
   readonly nodeCount: number;
   nameOf(node: NodeId): string;
@@ -51,13 +51,17 @@ export interface WorldView {
   readonly handled: unknown;
   /** The sender of the message being handled, or -1 if the current event isn't a message. */
   readonly handledFrom: NodeId;
-  /** Whether the current event is a sync that ran no handler. Such a sync can release messages but not change state. */
+  /**
+   * Whether the current event is a disk sync that ran no handler. Messages that were waiting for the sync may be sent,
+   * but the node's state can't change.
+   */
   readonly isStateUntouched: boolean;
   /** Number of events executed. */
   readonly eventCount: number;
   readonly history: History;
   /**
-   * The faults that have started so far, with roles resolved. Checks can use them to decide if data loss is expected.
+   * The faults that have started so far, with targets such as `leader` resolved to nodes. Checks can use them to decide
+   * if data loss is expected.
    */
   readonly startedFaults: readonly AnyFault[];
 }
@@ -160,7 +164,10 @@ export interface Deadline {
     /** Describes the finding, or returns undefined to report an ordinary violation of `property`. */
     readonly describe: (view: WorldView) => Pick<RuleFinding, 'subject' | 'expected' | 'endsRun'> | undefined;
   };
-  /** Whether to omit the check from the run's events unless it fails. Set this if an observer already counts it. */
+  /**
+   * Whether the deadline only appears as an event in the run if it is missed. Set this if an observer already counts
+   * the same check.
+   */
   readonly isEventOnlyIfMissed?: boolean;
 }
 

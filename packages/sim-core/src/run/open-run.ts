@@ -1,4 +1,7 @@
-/** A run driven step by step by its caller, who decides when nodes boot and when to stop. Used for profiling. */
+/**
+ * A run driven step by step by its caller, who decides when nodes boot and when to stop. Used to learn a scenario's
+ * ports, calls and timeouts before any faults are injected.
+ */
 import { WorldSource } from './build-world.ts';
 import { boot, format } from '../engine/node/boot.ts';
 import { beginOutage, endOutage } from '../engine/node/node-life.ts';

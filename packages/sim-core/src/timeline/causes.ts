@@ -1,6 +1,6 @@
 /**
  * Finds an event's cause: the earlier event that sent the message, set the timer or started the sync. The engine
- * doesn't record causes, so this works them out by listening to a world's trace and node hosts.
+ * doesn't record causes, so this works them out by watching the trace and the nodes' calls to their `Host`.
  *
  * A corrupted message has no known cause, because corruption replaces the message object.
  */
@@ -16,7 +16,7 @@ export interface Cause {
   /** Index of the event. 0 is the start of the run. */
   readonly index: number;
   readonly atMicros: Micros;
-  /** Describes the relation: `sent it`, `set it` or `began it`. */
+  /** What the earlier event did: `sent it` for a message, `set it` for a timer, or `began it` for a disk sync. */
   readonly how: string;
   /** The event's trace line, without its data. Undefined for the start of the run. */
   readonly header: TraceLine | undefined;
@@ -58,7 +58,8 @@ export class CauseFinder {
   /** The event that started the last sync of each node. */
   readonly #syncs = new Map<string, number>();
   /**
-   * The last event at each monotonic clock reading, keyed by node and time. Only kept for node kinds with `whenSet`.
+   * The last event at each monotonic clock reading, keyed by node and time. Used to find the event that set a timer
+   * when the node only reports the time at which it was set (see `whenSet`).
    */
   readonly #moments = new Map<string, number>();
   /** The first trace line of each event so far, by event index. */

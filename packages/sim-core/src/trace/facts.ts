@@ -40,7 +40,7 @@ export type ProgramEndFact =
   | { readonly type: 'exit'; readonly code: number }
   | { readonly type: 'disk-error'; readonly message: string };
 
-/** A change to a file outside the simulation, such as a real server's data file. */
+/** An unsynced change to a file that isn't on a simulated disk, such as a real server's data file. */
 export type UnsyncedChange =
   /** `isTorn` is set if only some of the write's sectors survived a power loss. */
   | { readonly type: 'write'; readonly name: string; readonly bytes: number; readonly isTorn?: boolean }

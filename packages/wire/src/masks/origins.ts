@@ -1,7 +1,7 @@
 /**
- * Classifies values by where they came from. Long values from files such as `.env` are private, regardless of the
- * variable name. Values from templates such as `.env.example` are public. All masks in a thread share this state,
- * because a run can't read real files.
+ * Decides which values to redact from output, based on where they came from. Long values from files such as `.env` are
+ * private, regardless of the variable name. Values from templates such as `.env.example` are public. A run can't read
+ * real files, so the values are registered beforehand and shared by the whole thread.
  */
 import { decodeUtf8 } from '../bytes.ts';
 import { KnownValues, type Secret } from './known-values.ts';
@@ -14,7 +14,7 @@ export interface Origins {
   readonly privateFiles?: readonly Variables[];
   /** Variables from files such as `.env.example`. */
   readonly templates?: readonly Variables[];
-  /** Strings that must stay readable in output, such as the project path. Their substrings are never private. */
+  /** Strings that must stay readable in output, such as the project path. A value that occurs in one isn't redacted. */
   readonly names?: readonly string[];
 }
 

@@ -56,8 +56,8 @@ function checkTransition(run: WatchedRun, node: number, { term, role }: RaftView
 }
 
 /**
- * Checks that a follower waited before starting an election, unless a message prompted it. Only a quarter of the
- * timeout is required, to allow for coarse timer ticks.
+ * Checks that a follower doesn't start an election too soon after hearing from its leader, unless a message prompted
+ * it. A quarter of the election timeout is enough, to allow for coarse timer ticks.
  */
 function checkSilence(run: WatchedRun, node: number): void {
   const { heardAtMicros } = run.memory.nodes[node]!;
@@ -101,7 +101,7 @@ function checkNewVote(run: WatchedRun, voter: number, candidate: number, view: R
 
 /**
  * Detects a missing or wrong `ids` option when a candidate appears to vote for another node. If that node has never
- * requested a vote, the candidate must mean itself, and the kit has misread its id.
+ * requested a vote, the candidate must be voting for itself, and `raftKit` has mapped its id to the wrong node.
  */
 function checkIds(run: WatchedRun, candidate: number, named: number): void {
   const { nodes, terms } = run.memory;

@@ -24,7 +24,7 @@ export function addReadData(active: ActiveOperation, data: Payload, isLastChunk:
   nextPiece(active);
 }
 
-/** Whether the path refers to a different file than it did for the operation's first chunk. Records that file's id. */
+/** Whether the path now refers to a different file than when the operation began. Saves the id on the first chunk. */
 export function isOtherFile(active: ActiveOperation, fileId: FileId): boolean {
   if (active.position === 0) active.fileId = active.file?.fileId ?? fileId;
   return active.fileId !== fileId;

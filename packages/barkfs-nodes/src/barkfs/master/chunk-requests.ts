@@ -1,4 +1,7 @@
-/** Tells clients where to read and write a chunk. Clients wait while the chunk is being created, leased or fenced. */
+/**
+ * Tells clients where to read and write a chunk. Clients wait while the master creates the chunk, grants a lease on it,
+ * or raises its version to block writes.
+ */
 import type { Micros, NodeId } from '@barksim/authoring';
 import { allBlocks } from '../corrupt-blocks.ts';
 import { LAST_CHUNK, NO_SERVER, type ChunkLocation, type ChunkVersion, type RequestOf } from '../messages.ts';

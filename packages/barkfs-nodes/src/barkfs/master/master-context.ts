@@ -19,7 +19,7 @@ export function coordinationOf({ leading }: MasterNode, handle: ChunkHandle): Ch
   return leading.coordination.get(handle)!;
 }
 
-/** Returns the replicas that have all acknowledged writes. */
+/** Returns the replicas that contain every acknowledged write. */
 export function currentReplicas(
   rules: MasterRules,
   coordination: ChunkCoordination,

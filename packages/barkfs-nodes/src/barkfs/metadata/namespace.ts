@@ -187,7 +187,10 @@ function copyTree(
   return withCount === true ? { done: true, count: tree.length } : DONE;
 }
 
-/** Returns the chunks that can still change, because they are leased or may fall back on older, different replicas. */
+/**
+ * Returns the chunks whose contents can still change: those that are leased, and those whose current version is on so
+ * few servers that the master might revert to older replicas.
+ */
 function leasedChunks({ chunks }: MasterMetadata, handles: readonly ChunkHandle[]): ChunkHandle[] {
   return handles.filter((handle) => {
     const chunk = chunks.get(handle)!;

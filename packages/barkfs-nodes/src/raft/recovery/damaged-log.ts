@@ -55,7 +55,7 @@ export function lastReadable(core: RaftCore, state: RaftState, host: RaftHost): 
   return firstUnreadable - 1;
 }
 
-/** Records the last lost entry, which the node must catch up to, unless it has already lost a later one (§5.4.1). */
+/** Records the lost entry that the node must catch up to. Does nothing if a later one is already recorded (§5.4.1). */
 function beginRepair(state: RaftState, index: number, term: number, host: RaftHost): void {
   if (term < state.repairTerm || (term === state.repairTerm && index <= state.repairIndex)) return;
   state.repairIndex = index;
@@ -109,7 +109,8 @@ export function endRepairIfDone(core: RaftCore, state: RaftState, host: RaftHost
 }
 
 /**
- * Rewrites all persistent state in place at boot. Messages that wait for durability then also wait for this data.
+ * Rewrites all persistent state in place at boot, so that the next sync makes it durable before the node sends any
+ * message that depends on it.
  *
  * Data that reads back correctly may exist only in the page cache, if the process died before syncing or an earlier
  * sync failed (Rebello et al., Can Applications Recover from fsync Failures?, USENIX ATC 2020).

@@ -12,20 +12,21 @@ export function mayTransferTo(state: RaftState, target: NodeId): boolean {
 }
 
 /**
- * Whether the leader accepts client requests. During a transfer it does not, so that the target can catch up (step 1).
+ * Whether the leader accepts client requests. During a transfer it does not, so that the target can catch up
+ * (dissertation 3.10, step 1).
  */
 export function acceptsProposals(state: RaftState): boolean {
   return state.transferTarget === NOBODY;
 }
 
-/** Whether the target has the leader's whole log (step 2). */
+/** Whether the intended leader has the current leader's whole log (dissertation 3.10, step 2). */
 export function isReadyToLead(state: RaftState, target: NodeId): boolean {
   return state.matchIndex[target] === lastLogIndex(state);
 }
 
 /**
  * Whether to start an election for a transfer. A delayed `TimeoutNow` is ignored, because the follower may have fallen
- * behind since it was sent (step 3; raft-rs #234).
+ * behind since it was sent (dissertation 3.10, step 3; raft-rs #234).
  */
 export function acceptsTimeoutNow(state: RaftState, message: TimeoutNow): boolean {
   return message.term === state.currentTerm && state.role === 'follower' && lastLogIndex(state) >= message.lastLogIndex;

@@ -245,7 +245,10 @@ function replaysSaved({ shard, bug }: FuzzArguments): boolean {
   return shard === undefined && bug === undefined;
 }
 
-/** Warns about skipped, unshrunk failures. Uses standard error so that the warning shows up with every reporter. */
+/**
+ * Warns about saved failures that aren't replayed because they were never shrunk. Uses standard error so that the
+ * warning shows up with every reporter.
+ */
 function warnOfUnshrunk({ terminal, scenario, failures, args }: FuzzPlan): void {
   const files = replaysSaved(args) ? findUnshrunkFailures(failures, scenario.name) : [];
   if (files[0] === undefined) return;
@@ -354,8 +357,8 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport)
 }
 
 /**
- * Shrinks the first failure of each finding and adds its story. Findings that already have a saved failure aren't
- * shrunk again, so the next campaign picks up the ones that exceeded `maxShrunk`.
+ * Shrinks the first failure of each distinct problem, up to `maxShrunk` of them, and adds its story. Problems that
+ * already have a saved failure aren't shrunk again, so repeating the campaign shrinks the ones that were left over.
  */
 async function explainFirstFailures(
   { result, saved, files }: Pick<CampaignReport, 'result' | 'saved' | 'files'>,

@@ -69,7 +69,7 @@ export function listSource({ file, line }: SourcePlace, around: number, { palett
   });
 }
 
-/** Describes what happens to calls in the current event, and the files that its crashes change. */
+/** Describes how requests and other calls progress in the current event, and any file data lost in a crash. */
 export function describeActivity(cursor: DebugCursor, style: CallStyle): string[] {
   const { activity } = cursor.model;
   const steps = findSteps(activity, cursor.position);

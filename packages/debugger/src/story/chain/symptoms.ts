@@ -26,7 +26,7 @@ import { followIdentifiers, followInCalls, followWrites, type Life } from './val
 
 const MAX_WAITING = 2;
 
-/** Returns the calls that are still waiting, and the calls that triggered the violation. */
+/** Returns the network calls that triggered the violation or were still waiting for a reply when it happened. */
 export function findEnding(facts: readonly Fact[], violation: ReportedViolation): CallFact[] {
   const { eventIndex, atMicros, evidence, nodes, seen } = violation;
   const calls = facts.filter(isNetworkCall);
@@ -102,7 +102,7 @@ function followState(steps: Steps, named: readonly string[], conflicting: readon
   ];
 }
 
-/** Returns each server's last restart and last change to each field, because a stall could have started long ago. */
+/** Returns each server's last restart and last change to each field, however old, to explain why a system is stuck. */
 function findLastChanges(steps: Steps): Trail[] {
   const servers = steps.model.nodes.names.filter((node) => steps.showsState(node) && !steps.isClient(node));
   const lasts = servers.flatMap((node) => steps.memoryOf(node, Infinity)).map(([step]) => step!);

@@ -12,7 +12,10 @@ import { isSameValue, isWorthShowing } from '../../rendering/short-texts.ts';
 import { partsOf } from '../../rendering/short-values.ts';
 import { END_OF_EVENT, toTrail, type Fact, type StepFact, type Trail } from './facts.ts';
 
-/** How much further from the violation a send ranks than its delivery. It's small, as the send is the direct cause. */
+/**
+ * Events are ranked by their causal distance from the violation. Going from a message's delivery back to its send adds
+ * only this much, because the send is the direct cause.
+ */
 const SENDER_DISTANCE = 1 / 4;
 /** Maximum number of earlier changes to a single value that count as causes. */
 const MAX_CHANGES = 4;
@@ -107,7 +110,10 @@ export class Steps {
     return (this.#byEvent.get(eventIndex!) ?? []).filter((step) => step.node === (node ?? step.node));
   }
 
-  /** Whether a node is fully described by its handler calls, so that its requests and output aren't needed. */
+  /**
+   * Whether a story can show just a node's handler calls, leaving out its requests and output. This is true for state
+   * machines, and for processes whose events are described in protocol terms.
+   */
   hasAllSteps(node: string): boolean {
     return this.#narrated.has(node) || !this.isProcess(node);
   }
@@ -117,13 +123,13 @@ export class Steps {
     return this.model.nodes.narratorOf(node).piece !== undefined;
   }
 
-  /** Whether a story can follow a node's state, because it is a state machine, exposes values or records operations. */
+  /** Whether a node's state is visible: it is a state machine, calls `expose`, or records client operations. */
   showsState(node: string): boolean {
     // If a client makes requests, they are more informative than its operations.
     return this.hasAllSteps(node) || this.#exposing.has(node) || (this.isClient(node) && !this.#callers.has(node));
   }
 
-  /** Whether a node only records operations. A process that also exposes values is part of the system under test. */
+  /** Whether a node is a test client: it records operations in the history, and doesn't `expose` any state. */
   isClient(node: string): boolean {
     return this.narration.clients.has(node) && !this.#exposing.has(node);
   }
@@ -194,7 +200,10 @@ export class Steps {
     return { facts: changes.flatMap((index) => this.in(index, node)), path };
   }
 
-  /** Returns a node's latest events of each kind, such as votes. They stand in for causes when reads aren't tracked. */
+  /**
+   * Returns a node's latest events of each kind, such as votes. These are the best guess at an event's causes when we
+   * don't know which state its handler read.
+   */
   memoryOf(node: string, end: number): StepFact[][] {
     const series = Array.from(this.#byTopic.get(node)?.values() ?? [], (steps) => {
       const count = steps.findLastIndex(({ at }) => at.eventIndex < end) + 1;
@@ -229,7 +238,10 @@ export class Steps {
     return names.flatMap((name) => this.in(this.#values.lastDiskWrite(name, at.eventIndex + 1), node));
   }
 
-  /** With `--only-harm`, takes the first protocol rule that was broken and returns the last event that broke it. */
+  /**
+   * With `--only-harm`, a run continues after it breaks a protocol invariant. For the first invariant to break, returns
+   * the last event before the violation that broke it.
+   */
   lastRuleBreak(): StepFact[] {
     const { timeline, violation } = this.model;
     return this.in(timeline.firstRuleBreaks.findLast((each) => each.eventIndex < violation!.eventIndex)?.eventIndex);
@@ -244,7 +256,7 @@ export class Steps {
     });
   }
 
-  /** Returns the non-routine messages that a step sent and that never arrived. */
+  /** Returns the messages that a step sent but that never arrived, except routine ones such as heartbeats. */
   lossesOf({ at, node }: StepFact): SentMessage[] {
     const sent = this.narration.fates.sentBy(at.eventIndex);
     return sent.filter(
@@ -255,7 +267,7 @@ export class Steps {
 
   /**
    * Returns the messages that could have prevented a timer from firing. These are the messages that the node sent when
-   * it set the timer, and the last message that it has since received or missed from each peer.
+   * it set the timer, and the last message that each peer has sent it since, whether or not it arrived.
    */
   #awaitedBy({ index, header, cause }: ReplayedEvent): Trail[] {
     if (header.kind !== 'timer' || cause === undefined) return [];

@@ -30,7 +30,10 @@ export function stepLines(step: StepFact, trails: readonly Trail[], steps: Steps
   return sentences.map((each) => ({ ...(each === main ? remarks.reduce(withRemark, each) : each), at }));
 }
 
-/** Returns the sentences from narrators, notes and operations. Falls back to what the handler changed and sent. */
+/**
+ * Returns the sentences that describe a handler call, such as a protocol step, a logged note or a client operation. If
+ * there are none, describes what the handler changed and sent.
+ */
 function describeStep(step: StepFact, trails: readonly Trail[], steps: Steps): readonly StepSentence[] {
   const { node, change, sentences } = step;
   const { index, header, accesses } = step.event;

@@ -168,7 +168,7 @@ function drawClientRestarts(random: RandomStream, { masters, chunkServers, nodeC
   ];
 }
 
-/** Draws at most one drift fault per node, because drifts add up and the total must stay within the bound. */
+/** Draws at most one drift fault per node, because drifts add up and the total must stay within `MAX_DRIFT_PPM`. */
 function drawClockDrift(random: RandomStream, { nodeCount }: Cluster): Fault[] {
   const maxPpm = MAX_DRIFT_PPM - BASE_DRIFT_PPM;
   const all = Array.from({ length: nodeCount }, (_, node) => node);
@@ -206,8 +206,8 @@ export function barkfsBudget(options: BarkfsOptions, mayDamageAllReplicas = fals
 }
 
 /**
- * Whether any chunk would have all its current replicas on damaged servers. Damaging fewer servers than the promised
- * number of copies is always allowed, no matter where the master put the chunk.
+ * Whether any chunk would have all its current replicas on damaged servers. Ignores a chunk if BarkFS guarantees it
+ * more copies than there are damaged servers, since losing that chunk would be a bug.
  */
 function losesLastReplica(view: WorldView, damaged: readonly NodeId[], options: BarkfsOptions): boolean {
   const { chunkServers } = options;

@@ -1,5 +1,5 @@
 /**
- * Draws a swarm run's cluster, timeout, network, disk and workload settings. Most are drawn independently, which
+ * Draws random cluster, timeout, network, disk and workload settings for each run. Most are drawn independently, which
  * produces unusual combinations (swarm testing: Groce et al., ISSTA 2012).
  *
  * The broadcast time stays well below the election timeout, because Raft needs that to make progress (§5.6).
@@ -120,7 +120,10 @@ function drawClocks(random: RandomStream, nodeCount: number): NodeClockOptions[]
   }));
 }
 
-/** Draws log and snapshot chunk sizes. They're often tiny, so that compactions and transfers overlap with elections. */
+/**
+ * Picks how long the log grows before compaction, and the size of snapshot chunks. Both are often tiny, so that
+ * compactions and snapshot transfers overlap with elections.
+ */
 function drawStorage(random: RandomStream, settings: RaftSettings): RaftSettings {
   const isTiny = random.chance(450_000);
   const tinySnapshotAfter = random.int(1, 6);
@@ -206,7 +209,7 @@ function drawSessions(random: RandomStream, settings: RaftSettings): RaftSetting
   };
 }
 
-/** Limits the servers' workers and queues in a quarter of the runs. It still takes a fault to overload them. */
+/** Limits the servers' workers and queues in a quarter of the runs. The limits are high enough for fault-free load. */
 function drawCapacity(random: RandomStream, settings: RaftSettings): RaftSettings {
   if (!random.chance(250_000)) return settings;
   const capacity: CapacityOptions = {

@@ -9,7 +9,10 @@ interface Change {
   readonly state: Snapshot;
 }
 
-/** Returns the fields that differ between two runs only in seed data that no request changed or referred to. */
+/**
+ * Returns the fields that differ between two runs only because the database was seeded with random values. Excludes
+ * fields whose differing values also appear in rows that requests wrote.
+ */
 export function findOnlySeeded(one: Change, other: Change): string[] {
   const written = writtenBy(one);
   const generated = new Set(learnVarying(written, writtenBy(other)));

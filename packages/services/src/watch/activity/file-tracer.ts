@@ -73,7 +73,7 @@ export class FileTracer implements FileListener {
     recorded?.end(isShort ? `only ${length} of ${call!.bytes} bytes` : counted(length, 'byte'), isShort);
   }
 
-  /** Keeps the current call open, and returns a callback that ends it. */
+  /** Call this if the current system call finishes in the background. Returns a callback that traces its completion. */
   onPostponed(): (isFailed: boolean) => void {
     const recorded = this.#current?.recorded;
     this.#current = undefined;

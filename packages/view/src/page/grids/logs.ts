@@ -103,7 +103,10 @@ export function chooseColumns(logs: readonly ReplicaLog[], marked: readonly numb
   });
 }
 
-/** Returns the sorted terms of all log entries in a run. Coloring by list position keeps adjacent terms distinct. */
+/**
+ * Returns the sorted terms of all log entries in a run. A term's position in this list picks its color, so consecutive
+ * terms look different even if term numbers were skipped.
+ */
 export function listTerms({ replicas }: RunOverview): number[] {
   const terms = new Set<number>();
   for (const { replica } of replicas.flat())

@@ -27,8 +27,9 @@ export function checkRejection({ node, before, view, report }: RaftEvent, leader
 }
 
 /**
- * Checks that a node stops repairing its log once it commits either the last entry it lost or an entry from a term that
- * began after it booted. The latter is enough because that term's leader has all earlier committed entries.
+ * Checks that a node that lost log entries leaves repair mode once it has caught up. It has caught up when it commits
+ * the last entry it lost. Committing an entry from a term that began after it booted also counts, because that term's
+ * leader has all earlier committed entries.
  */
 export function checkRepairEnds({ node, state, before, view, report }: RaftEvent): void {
   const { commitIndex, repairIndex, repairTerm } = state;

@@ -5,7 +5,10 @@ import { setOf } from './node-sets.ts';
 
 /** A flag for `trackedFor`, set while a reply could decide whether the node wins an election or remains leader. */
 export const TRACK_QUORUM = 1;
-/** A flag for `trackedFor` that turns on per-message checks. Set by uncommon requests, or once faults have stopped. */
+/**
+ * A flag for `trackedFor` that turns on per-message checks. It is set when a node sends a snapshot or is sent a
+ * `timeout-now` or `read-index-request`, and on all nodes once faults have stopped.
+ */
 export const TRACK_MESSAGES = 2;
 
 /** A node's last observed state. Fields compared after every event come first, to keep them adjacent in memory. */
