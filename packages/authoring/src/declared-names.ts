@@ -1,4 +1,7 @@
-/** Looks up the names that a scenario declares. If options depend on settings, a name may exist in only some runs. */
+/**
+ * Looks up the names that a scenario declares, such as group names. Options such as `nodes` can depend on the run's
+ * random settings, so a name may exist in only some runs.
+ */
 import {
   checkArguments,
   checkName,
@@ -35,7 +38,7 @@ export class DeclaredNames {
     this.groupGuard = new Proxy({}, { get });
   }
 
-  /** Collects the names that `list` returns for each seed's settings, stopping as soon as it finds `wanted`. */
+  /** Calls `list` with the settings of successive seeds, collecting names until it finds `wanted` or gives up. */
   find(wanted: string, list: (settings: unknown) => readonly string[]): string[] {
     const names = new Set<string>();
     for (let seed = 0; seed < SEEDS && !names.has(wanted); seed += 1) {
@@ -53,8 +56,8 @@ export class DeclaredNames {
   }
 
   /**
-   * Validates the group names that a function reads from its argument, since a run might never call it. The argument
-   * contains no nodes, so other errors are expected and ignored.
+   * Calls a user's callback up front to catch misspelled group names, since a run might never call it. It is passed an
+   * empty `nodes` object, so other errors are expected and ignored.
    */
   bindArgument(call: (nodes: object) => unknown): void {
     try {

@@ -211,7 +211,10 @@ export class Definition {
     return 'defaults' in network ? network : { defaults: { ...QUIET_LINK, ...network } };
   }
 
-  /** Returns when the faults end, or null for never. A plan can't make this earlier if a check needs the whole run. */
+  /**
+   * Returns when the faults end, or null for never. The plan's `faultsEndMicros` overrides `faults.until`, but can't
+   * end the faults sooner if a check sets `needsWholeRun`.
+   */
   faultsEndOf({
     settings,
     faultsEndMicros,

@@ -1,6 +1,7 @@
 /**
- * The hook that lets programs extend a scenario with options, a driver, built-in rules, fault kinds and fault steering.
- * The programs in `services` implement it. State machines don't depend on any of this, so they can run in a browser.
+ * The hook that lets programs extend a scenario with options, built-in rules, fault kinds, hints about which faults to
+ * inject, and a node that runs the workload (the driver). The programs in `services` implement it. State machines don't
+ * depend on any of this, so they can run in a browser.
  */
 import {
   ContractError,
@@ -51,7 +52,7 @@ export interface ExtendedScenario {
   profile(): ActivityProfile;
 }
 
-/** An engine extension, plus hooks for drawing and building runs. */
+/** An engine `Extension`, plus hooks for profiling the scenario and for planning and setting up each run. */
 export interface ScenarioExtension extends Extension, FaultExtension {
   readonly driver: Driver | undefined;
   /** Throws ContractError if a run's nodes or checks conflict with the extension's options. */
@@ -63,13 +64,13 @@ export interface ScenarioExtension extends Extension, FaultExtension {
   readSubject(rule: Rule, subject: string, findGroups: (wanted: string) => readonly string[]): NamedSubject | undefined;
   /** Performs the profiling run, or loads its result from the cache. */
   learn(setup: ProfilingSetup): ActivityProfile;
-  /** Repeats the profiling run for a scenario that already has a profile. */
+  /** Repeats the profiling run without using the cache, to check that it is deterministic. */
   runProfiling(setup: ProfilingSetup): ActivityProfile;
   /** Returns the plan fields that record the behavior seen in the profiling run. */
   usualBehavior(): Partial<Plan>;
 }
 
-/** A name that appears after the colon in a `rules.disable` entry. */
+/** The name after the colon in a `rules.disable` entry, such as `cache` in `process/no-leak:cache`. */
 export interface NamedSubject {
   /** The kind of thing that the name refers to, such as `group`. */
   readonly sort: string;
@@ -108,8 +109,8 @@ export function extend(groups: Groups, scenario: ExtendedScenario): ScenarioExte
 }
 
 /**
- * Checks that a run's nodes match the extension, which was chosen from a single sample. Call this for every run, or
- * services could end up running without their rules.
+ * Throws ContractError if this run's nodes provide an extension and the scenario has none, or vice versa. The scenario
+ * gets its extension from one seed's nodes, so other seeds could otherwise run services without the built-in rules.
  */
 export function checkSuitsExtension(groups: Groups, extension: ScenarioExtension | undefined): void {
   if ((findExtending(groups) === undefined) === (extension === undefined)) return;

@@ -204,7 +204,7 @@ export class Cluster {
     this.nodeKinds = this.#groups.flatMap(({ ids, program }) => ids.map(() => nodeKindOf(program as AnyProgram)));
   }
 
-  /** Returns node counts that cap either the client groups or the server groups at `max` nodes. */
+  /** Returns the size overrides that reduce every client group (or every server group) to at most `max` nodes. */
   countsOfAtMost(max: number, affects: 'clients' | 'servers'): NodeCounts {
     const groups = this.#groups.filter(
       ({ ids, program }) => ids.length > max && isClient(program) === (affects === 'clients'),
@@ -277,7 +277,7 @@ export class Cluster {
     return [...new Set(this.#groups.flatMap(({ program }) => (isPlaced(program) ? (program.endRules ?? []) : [])))];
   }
 
-  /** The nodes whose programs record operations. */
+  /** The client nodes: those whose programs record their operations in the history. */
   get clients(): NodeId[] {
     return this.#groups.filter(({ program }) => isClient(program)).flatMap(({ ids }) => ids);
   }

@@ -79,7 +79,7 @@ export interface Program<State, Message extends Typed> {
   };
   /** A handler for each timer. */
   readonly timers?: Readonly<Record<string, (state: State, node: Node<Message>, data: any) => void>>;
-  /** For clients, the model that their operations are checked against, such as `keyValue()`, or `transactions`. */
+  /** The model to check a client's operations against: a specification such as `keyValue()`, or `'transactions'`. */
   readonly records?: Specification | 'transactions';
 }
 
@@ -173,7 +173,10 @@ function checkResult(result: unknown, state: unknown): void {
   throw Object.assign(error, { stack: String(error) });
 }
 
-/** Whether the result's fields are a subset or superset of the state's, and the result isn't part of the state. */
+/**
+ * Whether a handler's return value looks like a replacement for the state, such as `{ ...state, term }`. It does if its
+ * fields are a subset or superset of the state's, and it isn't an object inside the state.
+ */
 function isNewState(result: object, state: object): boolean {
   const { toString } = Object.prototype;
   if (toString.call(result) !== toString.call(state)) return false;
@@ -217,7 +220,7 @@ const LAZY_PEERS: PropertyDescriptor = {
   },
 };
 
-/** If a node sets this many timers with a numeric delay below 1,000, it is probably using the wrong unit. */
+/** If a node sets this many timers with a delay below 1,000 microseconds, its author probably meant milliseconds. */
 const MANY_SHORT_DELAYS = 5_000;
 
 function announceShortDelay({ type }: NamedTimer): void {

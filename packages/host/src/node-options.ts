@@ -27,7 +27,7 @@ export interface NodeOptions<State = any, Options = any> {
   readonly listen?: string | undefined;
   /** Records a client program's operations and their results. */
   readonly history?: HistoryWriter;
-  /** Returns the plain data that other nodes receive from `statusOf`. `events` holds the events since boot, by name. */
+  /** Answers `RealNode.statusOf` requests with plain data. `events` holds this node's events since boot, by name. */
   readonly status?: (state: State, monotonicMicros: Micros, events: ReadonlyMap<string, NodeEvent>) => unknown;
   /** Records the node's inputs for `barksim replay`. Must be enabled on every node from its first boot. */
   readonly capture?: CaptureOptions | undefined;
@@ -51,7 +51,7 @@ export interface CaptureOptions {
   readonly directory: string;
   /** Name of a scenario that builds the same nodes from `settings`. Its properties are checked during replay. */
   readonly scenario: string;
-  /** The scenario's settings. Defaults to the ones it picks for seed 0. */
+  /** The scenario's settings. Default: the settings that the scenario generates for seed 0. */
   readonly settings?: unknown;
   /** Which of the scenario's known bugs the programs contain, if any. */
   readonly bug?: string | undefined;

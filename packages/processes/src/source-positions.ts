@@ -158,9 +158,7 @@ function fileOfCall(call: NodeJS.CallSite): string {
   return filesByUrl.get(file)!;
 }
 
-/**
- * Returns whether a frame is in the user's code (including `ownPackages`) or a dependency, or undefined if neither.
- */
+/** Returns `user` for a frame in the user's code or `ownPackages`, `package` for a dependency, or else undefined. */
 export function ownerOfCall(
   call: NodeJS.CallSite,
   ownPackages: readonly string[] = [],

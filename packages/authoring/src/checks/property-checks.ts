@@ -1,4 +1,4 @@
-/** Turns a property into a check, using a deadline if it is checked at a specific time and an observer otherwise. */
+/** Turns a property into a check that runs either at a specific time (a `Deadline`) or after events (an `Observer`). */
 import {
   ContractError,
   formatMicros,

@@ -1,4 +1,4 @@
-/** Describes a node's events in the Raft paper's vocabulary, by comparing its views before and after each one. */
+/** Describes events in the Raft paper's vocabulary, by comparing a node's Raft state before and after each event. */
 import type { NarratedEvent, Narrator, NodeId } from '@barksim/sim-core';
 import { describeElection } from './narration/elections.ts';
 import { describeReplication } from './narration/replication.ts';
@@ -7,7 +7,7 @@ import { describeMessage, describeNode } from './narration/words.ts';
 import { isSegment, MessageDescriber, type Sent } from './packets.ts';
 import type { KitOptions, RaftView } from './views.ts';
 
-/** Creates a narrator that adds Raft sentences to the output of `own`, the program's own narrator. */
+/** Extends the program's own narrator, `own`, with descriptions of Raft events such as elections. */
 export function raftNarrator(kit: KitOptions, servers: readonly NodeId[], own: Narrator = {}): Narrator {
   const { story = {} } = kit;
   const viewOf = (state: unknown): RaftView | undefined => (state === undefined ? undefined : kit.view(state));

@@ -1,4 +1,4 @@
-/** The interfaces through which a scenario, its kit and its extension influence random faults. */
+/** The interfaces through which scenario options, protocol kits (such as `raftKit`) and services tune random faults. */
 import type { FaultKind, Micros, NodeId } from '@barksim/sim-core';
 import type { TriggerMoment, TriggerOptions } from './draw-triggers.ts';
 import type { FaultTargets } from './fault-targets.ts';
@@ -38,7 +38,7 @@ export interface KnownProtocol extends TriggerOptions {
   readonly situations: readonly Situation<undefined>[];
 }
 
-/** The fault-triggering events and timeouts observed from outside a program whose protocol barksim doesn't know. */
+/** Hints for timing faults in programs whose protocol barksim doesn't know, learned by watching them from outside. */
 export interface BlackBoxes extends Pick<TriggerOptions, 'moments' | 'progress'> {
   /** Less common events that can trigger a fault. Each run uses only a few of them. */
   readonly rareMoments: readonly TriggerMoment[];

@@ -10,8 +10,8 @@ export function blockChecksums(data: Payload, blockBytes: number): number[] {
 }
 
 /**
- * Returns the checksums of the blocks that `data` changes when it is appended to `length` bytes. `last` is the checksum
- * of the last block, or 0 if it is full. Does not read the old data.
+ * Returns the checksums of the blocks affected by appending `data`, without reading the existing data. `length` is the
+ * existing data's size, and `last` is the checksum of its final partial block, or 0 if there is none.
  */
 export function extendedChecksums(last: number, length: number, data: Payload, blockBytes: number): number[] {
   const checksums: number[] = [];

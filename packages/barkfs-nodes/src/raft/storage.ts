@@ -104,8 +104,9 @@ function isSuperseded(log: Log<LogEntry>, lastReadable: number, { lastIndex, las
 /**
  * Removes the records that the node discarded at boot.
  *
- * On disks that reorder writes, a truncation can become durable before earlier writes do, so the snapshot and repair
- * cell written at boot must be durable first. Until then, the node doesn't accept entries.
+ * On disks that reorder writes, a truncation can become durable before earlier writes do, so the snapshot and the
+ * record of lost entries (`REPAIR_CELL`) written at boot must be durable first. Until then, the node doesn't accept
+ * entries.
  */
 export function cutLog(state: RaftState, host: RaftHost): void {
   const log = host.disk.log<LogEntry>(ENTRIES_LOG);

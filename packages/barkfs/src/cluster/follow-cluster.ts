@@ -5,7 +5,8 @@ import { watchCluster, type BarkfsCluster } from './cluster-folder.ts';
 import { masterOptionsOf, nodeOptionsOf } from './node-options.ts';
 
 /**
- * Watches the cluster file, and stops the node if it is removed. Changing any option but `racks` requires a restart.
+ * Watches the cluster file, and stops the node once the file marks it as removed. Changing any option except `racks`
+ * requires a restart.
  */
 export function followCluster(folder: string, node: RealNode): void {
   const stop = watchCluster(folder, node.cluster as BarkfsCluster, {

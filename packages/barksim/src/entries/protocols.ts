@@ -1,4 +1,4 @@
-/** Tools for protocol authors: fast nodes, RPC, observers, custom faults and history checkers. */
+/** Tools for protocol authors: low-level node programs, RPC, observers, custom faults and history checkers. */
 export * from '@barksim/authoring/protocols';
 
 // For unit testing a node

@@ -57,7 +57,10 @@ export function debugLine(scenario: Scenario, file: string): string {
   return `Debug:  npx barksim debug ${quoted(file)}`;
 }
 
-/** Explains how to shrink further if the budget ran out. A test only shrinks again once the shrunk file is deleted. */
+/**
+ * Explains how to shrink further if the shrinker hit its event limit. For a scenario defined in a test file, the user
+ * must delete the saved file, or the test would just replay it.
+ */
 function howToShrinkFurther(scenario: Scenario, file: string, shrunk: Failure): string[] {
   const maxEvents = largerBudgetFor(shrunk);
   if (maxEvents === undefined) return [];

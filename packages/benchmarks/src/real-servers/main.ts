@@ -23,7 +23,7 @@ const CACHE = fileURLToPath(new URL('../../node_modules/.cache/real-servers', im
 const LIKE_DOCKER = path.join(CACHE, `like-docker-${process.pid}`);
 const NOBODY = 65_534;
 const IS_ROOT = process.getuid?.() === 0;
-/** Lets `nobody` list the checkout's files. Without this, git refuses a repository that another user owns. */
+/** Lets the `nobody` user list the checkout's files. Without this, git refuses a repository that another user owns. */
 const GIT_TRUST = {
   GIT_CONFIG_COUNT: '1',
   GIT_CONFIG_KEY_0: 'safe.directory',

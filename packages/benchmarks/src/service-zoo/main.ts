@@ -1,4 +1,7 @@
-/** `npm run zoo:services`: measures how many seeds it takes to find each service bug, and runs the correct versions. */
+/**
+ * `npm run zoo:services`: measures how many seeds it takes to find each service bug, and can check the bug-free
+ * versions for false alarms.
+ */
 import os from 'node:os';
 import { chooseBugs, parseCount, readArguments } from '../script.ts';
 import { Campaigns, type Search, type Campaign } from './campaigns.ts';

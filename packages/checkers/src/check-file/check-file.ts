@@ -123,7 +123,10 @@ function levelNamed(name: string): ConsistencyModel | IsolationLevel | undefined
   );
 }
 
-/** In barksim's own format, `set` and `counter` mean linearizable objects. In other formats they mean Jepsen checks. */
+/**
+ * Resolves the ambiguous model names `set` and `counter`. In barksim's own format, they ask for a linearizability
+ * check. In other formats, they mean Jepsen's checkers of the same name.
+ */
 function inFormat(model: HistoryModel, format: HistoryFormat): HistoryModel {
   if (format !== 'jsonl') return model;
   return model === 'set' || model === 'counter' ? `linearizable-${model}` : model;

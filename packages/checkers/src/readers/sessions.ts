@@ -8,9 +8,8 @@ import { MalformedHistory, quote } from '../history/malformed-history.ts';
 import type { Transaction, TransactionStep } from '../transactions/transaction.ts';
 
 /**
- * Reads `{"sessions": [[{"committed": true, "ops": [["w", "x", 1], ["r", "y",
- * null]]}]]}` or dbcop's JSON format. dbcop calls the fields `data` and `events`, and writes a step as `{"Write":
- * {"variable": 0, "version": 1}}`.
+ * Reads `{"sessions": [[{"committed": true, "ops": [["w", "x", 1], ["r", "y", null]]}]]}` or dbcop's JSON format.
+ * dbcop calls the fields `data` and `events`, and writes a step as `{"Write": {"variable": 0, "version": 1}}`.
  */
 export function readSessions(value: unknown): Transaction[] {
   const { sessions, data = sessions } = Array.isArray(value) ? { sessions: value } : fieldsOf(value);

@@ -112,7 +112,7 @@ function outsideReads(
   problems: ReadProblem[],
 ): OutsideRead[] {
   const reads: OutsideRead[] = [];
-  /** For each key, the value that this transaction wrote and the writer that it first read from. */
+  /** For each key, the value that this transaction wrote, and the transaction whose write it saw on its first read. */
   const own = new Map<string, unknown>();
   const firstWriter = new Map<string, number>();
   for (const step of reader.steps) {

@@ -140,7 +140,7 @@ export class LineDebugger {
     });
   }
 
-  /** Moves to an event's first or last line. If it runs no user code, moves to the event and reports `limit`. */
+  /** Moves to an event's first or last line. If it runs no user code, stops at the event itself with reason `limit`. */
   goToEvent(event: number, end: 'first' | 'last'): Promise<MoveResult> {
     return this.#move(async () => {
       const arrival = await this.#request('goToEvent', event, end);

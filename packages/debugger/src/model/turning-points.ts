@@ -1,4 +1,4 @@
-/** Finds a run's turning points: the few events, such as elections, that its narrators consider most important. */
+/** Finds a run's turning points: the few events, such as elections, whose descriptions have the top `importance`. */
 import type { NodeSentence } from './run-event.ts';
 import type { RunModel } from './run-model.ts';
 
@@ -9,7 +9,7 @@ export function isTurningPoint({ importance }: NodeSentence): boolean {
   return importance === 3;
 }
 
-/** Replays the whole run and returns its turning points. Throws if a narrator fails. */
+/** Replays the whole run and returns its most important events, such as elections. Throws if a narrator fails. */
 export function findTurningPoints(model: RunModel): NodeSentence[] {
   const { totalEvents } = model.timeline;
   const found: NodeSentence[] = [];

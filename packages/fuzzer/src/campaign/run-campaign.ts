@@ -56,7 +56,7 @@ export interface CampaignOptions {
   readonly seeds: SeedSequence;
   /** Seeds such as `trial-3`, which stand for specific test cases, to run before `seeds`. Default: the scenario's. */
   readonly namedSeeds?: readonly string[] | undefined;
-  /** Whether this is one shard of a larger campaign. If so, the check for untested parts is left until the merge. */
+  /** Whether this is one shard of a larger campaign. If so, `barksim merge` checks for untested parts later. */
   readonly isShard?: boolean;
   /** Options for every run. If they include a plan, all seeds use that plan's settings and faults. */
   readonly run?: BatchTask['options'];
@@ -70,7 +70,7 @@ export interface CampaignOptions {
    * failures.
    */
   readonly bail?: boolean | string;
-  /** Collects line and error handler coverage for Node.js processes. */
+  /** Records which lines and error handlers run in Node.js processes. */
   readonly codeCoverage?: boolean;
   /** Runs seeds in worker threads. By default, they run in the current thread. */
   readonly workers?: WorkerOptions;
@@ -91,7 +91,7 @@ export interface CampaignOptions {
   readonly returnsBroken?: boolean;
   /** Stops the campaign early. The result contains the failures so far. */
   readonly signal?: AbortSignal;
-  /** Called for each part of the scenario that the fault-free run shows to be untested, if the campaign continues. */
+  /** Called when the fault-free run reveals an untested part of the scenario. Not called if the campaign ends there. */
   readonly onGap?: (gap: Gap) => void;
   /** Called for each violation, in seed order, before the seed is rerun. */
   readonly onViolation?: (violation: ViolatingSeed) => void;
@@ -105,7 +105,7 @@ export interface CampaignProgress {
   readonly stage: 'listing' | 'named' | 'numbered';
   /** Wall-clock time since the start of the stage. 0 before the first seed. */
   readonly stageMillis: number;
-  /** Number of named seeds that have run in the current stage, out of `namedCount`. */
+  /** Number of named seeds (such as `trial-3`) that have run in the current stage, out of `namedCount`. */
   readonly namedRun: number;
   readonly namedCount: number;
   readonly seedsRun: number;
@@ -115,8 +115,8 @@ export interface CampaignProgress {
 
 /**
  * Runs a scenario with many seeds. At least one seed runs unless the campaign is interrupted. Throws if a seed can't
- * run or a worker fails. The returned failures don't have stories. If a run hangs, `describeTrace` is used to format
- * the end of its trace.
+ * run or a worker fails. The `story` field of the returned failures isn't set. If a run hangs, `describeTrace` is used
+ * to format the end of its trace.
  */
 export async function runCampaign(options: CampaignOptions, describeTrace?: DescribeTrace): Promise<CampaignResult> {
   checkSeeds(options.seeds);
@@ -130,7 +130,7 @@ class Campaign {
   readonly #runner: BatchRunner;
   readonly #ownPool: PoolRunner | undefined;
   readonly #verifier: Verifier | undefined;
-  /** Fingerprints of the seeds that run in a child process at the end. */
+  /** Fingerprints by seed. At the end, `verify` reruns these seeds in a child process and compares the results. */
   readonly #verified = new Map<string, string>();
   readonly #totals = new CampaignTotals();
   readonly #batchSize = new BatchSize();
@@ -141,9 +141,9 @@ class Campaign {
   readonly #examined = new Map<string, number>();
   /** The campaign's first run, kept until a batch has repeated it for comparison. */
   #coldRun: ColdRun | undefined;
-  /** The named seeds that haven't started yet, keyed by when they run relative to the numbered seeds. */
+  /** Pending named seeds (such as `trial-3`), keyed by when they run relative to the numbered seeds. */
   readonly #namedGroups: Record<NamedGroup['turn'], NamedGroup['seeds'][]> = { before: [], after: [], deferred: [] };
-  /** Number of named seeds that follow the numbered ones. */
+  /** Number of named seeds (such as `trial-3`) that run after the numbered ones. */
   #laterCount = 0;
   #namedCount = 0;
   #namedRun = 0;
@@ -154,7 +154,7 @@ class Campaign {
   #nextBatch = 0;
   #nextToAdd = 0;
   #endedBy: CampaignEnd | undefined = undefined;
-  /** Set when the campaign is over, because a caller-owned runner may still deliver batches after an interruption. */
+  /** Set when the campaign ends, to ignore batches that `options.runner` still delivers after an interruption. */
   #isOver = false;
 
   constructor(options: CampaignOptions, describeTrace: DescribeTrace | undefined) {
@@ -393,8 +393,8 @@ class Campaign {
   }
 
   /**
-   * Records that the campaign's first run differs from its repeat. There are no details, because a rerun can't recreate
-   * the initial module state.
+   * Records that repeating the campaign's first run gave a different result. The difference can't be traced, because
+   * only the first run saw freshly loaded modules.
    */
   #addColdMismatch(summary: string): void {
     if (this.#hasMismatch(NO_FAULTS)) return;

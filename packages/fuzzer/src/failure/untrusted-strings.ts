@@ -7,7 +7,7 @@ import { SEEDS as SEEDS_OF_SHRINKER } from '../seed-options.ts';
 
 const MAX_SHOWN_LENGTH = 200;
 
-/** Throws ScenarioError if the failure uses a real server and its plan has a string that the scenario never draws. */
+/** Throws ScenarioError if the failure uses a real server and contains a string that the scenario never generates. */
 export function rejectUntrustedStrings(scenario: Scenario, failure: Failure): void {
   const { nodes } = scenario.build(failure.plan, failure.options.bug ?? undefined);
   if (!nodes.some(({ program }) => nodeKindOf(program).isUnconfined === true)) return;
@@ -42,7 +42,7 @@ function* ownPlans(scenario: Scenario, { plan, seed, failingSeed, violation }: F
   }
 }
 
-/** Returns the strings that can reach a program. Other plan fields only hold numbers and names that are looked up. */
+/** Returns the strings that can reach a program. Other plan fields only hold numbers and barksim's own lookup keys. */
 function stringsOf({ settings, inputs, schedule }: Plan): string[] {
   return Object.entries({ settings, inputs, schedule }).flatMap(([name, value]) => stringsIn(value, name));
 }

@@ -53,7 +53,8 @@ const LIMIT_MILLIS = 20_000;
 
 /**
  * Whether a failure only violates an internal invariant, in a scenario that also checks for user-visible harm. Missed
- * deadlines, exceptions, built-in rule findings and failed client assertions are real failures already.
+ * deadlines, exceptions, built-in rule findings and failed client assertions don't count, because they are serious on
+ * their own.
  */
 export function mayLeadToHarm(scenario: Scenario, { violation, plan, options, nodeNames }: Failure): boolean {
   const { property, harm, title, nodes } = violation;
@@ -66,7 +67,7 @@ export function mayLeadToHarm(scenario: Scenario, { violation, plan, options, no
   return !(nodes.length === 1 && clients.includes(nodeNames.indexOf(nodes[0]!)));
 }
 
-/** Looks for user-visible harm by running past the failure's violation, then retrying with different later faults. */
+/** Looks for user-visible harm by letting the run continue past its violation, then varying the faults that follow. */
 export async function searchHarm(
   scenario: Scenario,
   failure: Failure,

@@ -29,8 +29,8 @@ import { hasCostlyRuns, sampledEventsOf } from './seed-sequence.ts';
 import { findMismatches } from './verify-batch.ts';
 
 /**
- * A campaign's first seeds aren't rerun in strict mode if they cost more than this many events (about five seconds). A
- * wall-clock limit would make the verdict depend on the machine.
+ * A campaign reruns its first seeds in strict mode, unless a run's events plus `extraWork` exceed this limit (about
+ * five seconds of work). A wall-clock limit would make the verdict depend on the machine.
  */
 const MAX_FIRST_WORK = 12_000;
 
@@ -41,7 +41,7 @@ const BRANCHES_PER_SEED = { cheap: RUNS_WITH_SAME_SEED, costly: 25 };
 export interface BatchTask {
   readonly scenario: string;
   readonly seeds: readonly string[];
-  /** Lists the scenario's `NamedSeeds` instead of running `seeds`. Any error is reported under `seeds[0]`. */
+  /** Lists the named seeds (such as `trial-3`) instead of running `seeds`. Any error is reported under `seeds[0]`. */
   readonly listsNamed?: boolean;
   readonly options: SeedOptions & Pick<RunOptions, 'plan'>;
   /** See `CampaignOptions.bail`. */
@@ -53,12 +53,15 @@ export interface BatchTask {
   readonly profile?: Profile | undefined;
   /** If set, a sample of seeds runs twice in strict mode. These extra runs are excluded from the totals. */
   readonly sample?: {
-    /** The seeds in this batch that belong to the campaign's initial sample (see `isAmongFirst`). */
+    /** The seeds in this batch that are sampled because they are among the campaign's first (see `isAmongFirst`). */
     readonly first: readonly string[];
     /** A summary of the campaign's first run. The batch repeats that run and compares, to detect leftover state. */
     readonly coldRun?: ColdRun | undefined;
   };
-  /** If set, every seed is rerun to check determinism, and these also run with Immer. Requires `options.strict`. */
+  /**
+   * If set, every seed is rerun to check determinism. The seeds listed here get an additional run in which Immer tracks
+   * the state changes. Requires `options.strict`.
+   */
   readonly throughImmer?: readonly string[];
 }
 
@@ -72,7 +75,7 @@ export interface ViolatingSeed extends FirstRun {
   readonly eventIndex: number;
   /** Whether the violation occurred in a strict run. */
   readonly isStrict: boolean;
-  /** Whether this is a built-in rule finding that didn't stop the run from finishing. */
+  /** Whether the run finished despite the violation, as it can when a built-in rule reports one. */
   readonly ranToEnd: boolean;
 }
 
@@ -84,7 +87,7 @@ export interface UndecidedSeed {
 
 export interface BatchResult extends RunTotals {
   readonly namedRun: number;
-  /** The named seeds, if the task set `listsNamed`. */
+  /** The scenario's named seeds (such as `trial-3`), if the task set `listsNamed`. */
   readonly namedGroups?: NamedGroup[] | undefined;
   /** The parts of the scenario that the `no-faults` seed showed to be untested. */
   readonly gaps: readonly Gap[];
@@ -98,7 +101,7 @@ export interface BatchResult extends RunTotals {
   readonly coldRun?: ColdRun | undefined;
   /** The result of repeating the campaign's first run, if this batch repeated it. */
   readonly warmRun?: { readonly mismatch: string | undefined } | undefined;
-  /** The `throughImmer` seeds that ran, with their fingerprints. */
+  /** The seeds from `BatchTask.throughImmer` that were checked for determinism, with their fingerprints. */
   readonly verified: readonly (readonly [seed: string, fingerprint: string])[];
   /** The seed that couldn't run, if any. It ends both the batch and the campaign. */
   readonly broken: BrokenSeed | undefined;
@@ -134,7 +137,7 @@ interface BatchSeed {
   readonly seed: string;
   /** The seed's position in the task. */
   readonly position: number;
-  /** The plan to run. Only set for named seeds. */
+  /** The plan to run. Only set for seeds such as `trial-3`, which stand for specific test cases. */
   readonly plan?: Plan;
 }
 
@@ -147,7 +150,7 @@ class Batch {
   readonly #failing: ViolatingSeed[] = [];
   readonly #undecided: UndecidedSeed[] = [];
   readonly #nondeterministic: string[] = [];
-  /** The seeds that finished. Only tracked if the batch is being verified. */
+  /** The seeds that finished. Only tracked if they will be rerun to check determinism. */
   readonly #finished = new Map<string, BatchSeed & { readonly fingerprint: string }>();
   #broken: BrokenSeed | undefined;
   #coldRun: BatchResult['coldRun'];
@@ -216,7 +219,7 @@ class Batch {
     return this.#runInBatch(this.#scenario, seed, plan === undefined ? options : { ...options, plan }, position);
   }
 
-  /** Runs a seed and records its results. `found` is the report from `NamedSeeds.search`, if that already ran it. */
+  /** Runs a seed and records its results. If `NamedSeeds.search` has already run the seed, `found` is its report. */
   #add(each: BatchSeed, found: RunReport | undefined): void {
     const { seed, position } = each;
     const { options, throughImmer } = this.#task;
@@ -249,8 +252,8 @@ class Batch {
   }
 
   /**
-   * If the run violated an internal invariant but passed, tries variations of it to find a user-visible failure.
-   * Appends to `reasons` if a variation is inconclusive.
+   * With `onlyHarm`, violating an internal invariant doesn't fail a run. This tries variations of such a run to find a
+   * user-visible failure. Appends to `reasons` if a variation is inconclusive.
    */
   #searchHarm({ seed, position }: BatchSeed, report: RunReport, reasons: string[]): RunReport | undefined {
     const { options } = this.#task;
@@ -319,7 +322,7 @@ function violationsOf(scenario: Scenario, report: RunReport, options: RunOptions
 }
 
 interface RunsOfSeed {
-  /** The run that used the campaign's options. */
+  /** The seed's main run, as opposed to any extra runs in strict mode. */
   readonly report: RunReport;
   /** The strict run if it found an additional violation, such as a mutated message. Otherwise the same as `report`. */
   readonly judged: RunReport;

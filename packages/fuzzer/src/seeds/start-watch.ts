@@ -1,6 +1,6 @@
 /** Detects worker threads that get stuck before a task's first run. After that, `seed-watch.ts` takes over. */
 
-/** Minimum wall-clock startup timeout, so that a short seed time limit doesn't fail startup on a busy machine. */
+/** A worker always gets this long to start, however short the time limit per seed, since the machine may be busy. */
 const MIN_START_MILLIS = 30_000;
 const CHECK_MILLIS = 1_000;
 

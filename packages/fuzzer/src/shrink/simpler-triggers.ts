@@ -1,6 +1,6 @@
 /**
- * Shrinks a failure whose faults were started in reaction to events, such as elections. Replaying them at fixed times
- * rarely survives a change, so these stages simplify the triggers and let each run time its own faults.
+ * Shrinks a failure whose faults were triggered by events, such as elections. Any change to the run shifts those
+ * events, so faults replayed at fixed times would usually miss them. These stages simplify the triggers instead.
  */
 import type { Plan, Trigger } from '@barksim/sim-core';
 import { applyChange } from '../simpler-plan.ts';
@@ -40,7 +40,7 @@ export function* shrinkTriggers(start: FailingRun): Generator<StartStage, Failin
   return best;
 }
 
-/** Removes timed faults and triggers without trying other seeds. Used for processes, whose runs are slow. */
+/** Removes timed faults and triggers without trying other seeds. Used when runs are slow, as with Node.js processes. */
 export function removeTriggers(start: FailingRun): Stage {
   return removeWith(start, () => []);
 }
@@ -117,7 +117,10 @@ function* tryChange(start: FailingRun, otherSeeds: OtherSeeds, change: Change): 
   return start;
 }
 
-/** Restores a plan's triggers or rounds in place of the faults they produced. Returns undefined if there were none. */
+/**
+ * Returns the plan as it was first generated, before the run turned its `triggers` or `rounds` into faults at fixed
+ * times. Returns undefined if it had neither.
+ */
 export function asDrawn({ drawn, ...plan }: Plan): Plan | undefined {
   return drawn && { ...plan, ...drawn };
 }

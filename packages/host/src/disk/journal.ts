@@ -129,8 +129,8 @@ export class Journal<Head> {
   }
 
   /**
-   * Copies an entry's body to the end of the journal. A corrupt body is left out. Otherwise, recovery could mistake the
-   * copy for a torn write and discard all later entries.
+   * Copies an entry's body to the end of the journal. A corrupt body is replaced with an empty one, because recovery
+   * could mistake a corrupt copy for a torn write and discard all later entries.
    */
   copy(head: Head, place: Place): Place {
     const body = this.read(place);
@@ -167,7 +167,10 @@ export class Journal<Head> {
     writeAt(this.#mark, 0, [mark]);
   }
 
-  /** Starts a new segment so that the current one can be deleted. Syncs the directory, or a crash could lose both. */
+  /**
+   * Starts a new segment so that the current one can be deleted. Syncs the directory so that a crash can't lose the new
+   * file after the old one is gone.
+   */
   startSegment(): void {
     if (this.#segments.at(-1)!.start === this.end) return;
     this.#openSegment(this.end);

@@ -178,7 +178,7 @@ export class RealDisk implements Disk {
     }
   }
 
-  /** Removes the oldest segment while more than half of the journal is garbage. */
+  /** If more than half of the journal is garbage, moves the oldest segment's live entries to the end and deletes it. */
   #collectGarbage(): void {
     const end = this.#journal.oldestSegmentEnd;
     if (this.#isStopped || this.#isCollecting || end === undefined) return;

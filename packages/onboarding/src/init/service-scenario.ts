@@ -25,7 +25,7 @@ export interface Workload {
   readonly openApi: string | undefined;
   /** Routes that work without any input, such as `GET /orders`. Ignored if there is a recording. */
   readonly routes: readonly string[];
-  /** Whether writes need recorded input. If so, the scenario refers to the recording and can't pass until it exists. */
+  /** Whether the workload needs write requests from `barksim record`. If so, the scenario can't pass without them. */
   readonly needsRecording: boolean;
   /** The path prefix to add to recorded requests, such as `/api`. */
   readonly prefix: string;

@@ -1,4 +1,4 @@
-/** Starts a service in the simulator repeatedly, each time adding any missing servers and secrets to the draft. */
+/** Starts a service in the simulator repeatedly, adding any missing servers and secrets to the draft scenario. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { UsageError } from '@barksim/project';
@@ -150,7 +150,7 @@ export async function complete(first: Draft, workload?: Workload): Promise<Attem
   }
 }
 
-/** Performs one dry run. Generated files go in the project copy, while the service reads from the real project. */
+/** Performs one dry run. Generated files go in a copy of the project, but the service runs from the original. */
 function observe(draft: Draft, workload: Workload | undefined): Promise<DryRun> {
   const { copy, service } = draft;
   const base = copy.pathOf(draft.base);

@@ -49,7 +49,7 @@ export function writesOf({ name, collection, body }: MongoCommand, reply: BsonDo
   }
 }
 
-/** Replays the writes and exports the new documents that the migrated database accepts. */
+/** Replays the writes on the freshly migrated database, and exports the documents that they add. */
 export function exportFixtures(writes: readonly BsonDocument[], migrated: MongoMonitor, database: string): Fixtures {
   const before = readDocuments(migrated, database);
   const omitted = repeat(writes, migrated, database);

@@ -37,7 +37,7 @@ export function notSimulated(what: string, advice = USE_SUBSTITUTE): () => never
   };
 }
 
-/** Like `notSimulated`, but for an object. Reading a property throws, as does calling it in case it is a function. */
+/** Like `notSimulated`, but for an object. The stand-in throws if you read one of its properties or call it. */
 export function notSimulatedObject(what: string, advice?: string): object {
   const refuse = notSimulated(what, advice);
   // Don't throw on `then`, because `await` reads it from every value.

@@ -122,7 +122,7 @@ export class Guest {
   dnsOrder: 'verbatim' | 'ipv4first' | 'ipv6first' = 'verbatim';
   /** Whether this process's or thread's code is on the call stack. */
   isRunning = false;
-  /** The uncaught error that killed the process, if any. `error` is `thrown` with its source location added. */
+  /** The uncaught error that killed the process, if any. `thrown` is the original, and `error` adds its location. */
   uncaught: { readonly error: unknown; readonly thrown: unknown; readonly description: string } | undefined = undefined;
   /** The rejected promise, if `uncaught` came from an unhandled rejection. */
   rejected: Promise<unknown> | undefined = undefined;
@@ -328,7 +328,10 @@ export class Guest {
     this.exitCode ??= this.process.exitCode ?? 0;
   }
 
-  /** Ends the process after V8 terminated its code, and drains its queues so that nothing runs after the simulation. */
+  /**
+   * Ends the process after its code was forcibly stopped, for example by a time limit. Drains its queues so that
+   * nothing runs after the simulation.
+   */
   endTerminated(): void {
     this.exitCode ??= 137;
     do handleFatalError(new ProcessEnded(), false);

@@ -81,8 +81,9 @@ function withThreeServers(settings: BarkfsSettings, { faults }: Plan): BarkfsSet
 }
 
 /**
- * Moves `quietFromMicros` up to the end of the last fault, to shorten the run. Does nothing if the run failed before
- * that time, because the shrinker can only drop or delay individual messages until `quietFromMicros`.
+ * Shortens the run by starting its fault-free period (`quietFromMicros`) as soon as the last fault ends. Does nothing
+ * if the run failed before that period. The shrinker can't drop or delay messages during it, so an earlier start would
+ * only limit its options.
  */
 function withEarlierQuiet(
   settings: BarkfsSettings,

@@ -14,7 +14,7 @@ import { RUN_MICROS, type RaftSettings } from './settings.ts';
 
 type RaftChange = SettingsChange<RaftSettings>;
 
-/** The earliest `quietFromMicros`. It is above 0 so that a stuck client can exceed `progressBoundMicros`. */
+/** The lower limit for `quietFromMicros`. At 0, no client could be stuck for longer than `progressBoundMicros`. */
 const SHORTEST_BUSY_MICROS = 100 * MILLISECOND;
 /** A reduced `progressBoundMicros` that still allows for several of the longest election timeouts. */
 const SHORT_BOUND_MICROS = 2 * SECOND;
@@ -136,9 +136,9 @@ function withoutTask(operator: number, removed: number): RaftChange {
 }
 
 /**
- * Moves `quietFromMicros` toward the end of the last fault or membership change, keeping the fraction `share` of the
- * gap. Does nothing if the run failed before `quietFromMicros`, because the shrinker can only drop or delay individual
- * messages until that time.
+ * Moves the start of the fault-free period (`quietFromMicros`) toward the end of the last fault or membership change,
+ * keeping the fraction `share` of the gap. Does nothing if the run failed before that period. The shrinker can't drop
+ * or delay messages during it, so an earlier start would only limit its options.
  */
 function withEarlierQuiet(share: number): RaftChange {
   return (settings, { faults }, failedAtMicros) => {

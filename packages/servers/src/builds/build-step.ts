@@ -7,7 +7,7 @@ export interface BuildStep {
   readonly command?: string;
   /** Environment variables for the command. Only `PATH` and `HOME` are inherited from your shell. */
   readonly env?: Readonly<Record<string, string>>;
-  /** Files and directories the command needs that are hidden by default, such as git-ignored files. */
+  /** Extra files and directories to make available to the command, which can't see git-ignored files by default. */
   readonly inputs?: readonly string[];
   /** The working directory, such as `apps/web`. The simulated process runs in the first step's directory. */
   readonly cwd?: string;

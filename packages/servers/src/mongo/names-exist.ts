@@ -1,4 +1,7 @@
-/** Warns if a check reads a collection or field that never exists. That may be a typo, or a field only bugs write. */
+/**
+ * Warns if a check reads a collection or field that never exists. That suggests a typo, but isn't an error because the
+ * check may be looking for data that only a bug would write.
+ */
 import type { EndRule } from '@barksim/authoring/internal';
 import { WARNING_MICROS } from '@barksim/services/internal';
 import { findRelay } from '../relay/real-server.ts';

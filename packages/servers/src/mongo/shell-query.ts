@@ -71,7 +71,10 @@ function getCollection(aggregate: string): object {
   };
 }
 
-/** Creates a `mongosh` constructor such as `ISODate`. It requires an argument, since the defaults aren't repeatable. */
+/**
+ * Creates a `mongosh` constructor such as `ISODate`. It requires an argument, because defaults such as the current time
+ * aren't deterministic.
+ */
 function constructorOf(field: string, example: string): (value?: string | number) => BsonDocument {
   return function (value) {
     if (value === undefined) throw new Error(`missing argument: expected a call such as ${example}`);

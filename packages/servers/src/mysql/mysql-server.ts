@@ -10,7 +10,7 @@ import { checkSettings, MYSQL } from './launch.ts';
 import { checkMysqlOptions, DEFAULT_DATABASE, DEFAULT_PORT, type MysqlOptions } from './options.ts';
 import { describeMysql } from './setup.ts';
 
-/** The idle time before TCP keepalive probes a client that may have crashed. Linux's two hours would outlast a run. */
+/** How long a connection is idle before keepalive probes start. Linux's default of two hours would outlast a run. */
 const KEEP_ALIVE_MILLIS = 10_000;
 
 /**

@@ -18,7 +18,7 @@ import { SqlProtocol, type SqlServer } from '../sessions/sql/sql-protocol.ts';
 import type { PostgresOptions } from './options.ts';
 import { describePostgres } from './setup.ts';
 
-/** The file for replication settings. They can't be command-line arguments, which `alter system` can't override. */
+/** The file for replication settings. Unlike command-line arguments, it can be overridden with `alter system`. */
 const CONFIG = 'replication.conf';
 /** Replication connections aren't tracked, since they carry no statements to report or check. */
 const REPLICATION_SESSION: Session = {};
@@ -62,7 +62,7 @@ function conninfoOf(primary: string, port: number): string {
   return `host=${primary} port=${port} user=postgres sslmode=disable gssencmode=disable`;
 }
 
-/** Lets faults permanently remove only the primary. Losing a standby would strand its clients or block commits. */
+/** Only the primary may be lost permanently. Losing a standby would strand its clients or block commits. */
 export const REPLICATED_POSTGRES: ReplicatedProgram = {
   listReplaceable: (group, { roster }) => (roster.groups[group]!.length > 1 ? [roster.groups[group]![0]!] : []),
 };

@@ -68,8 +68,8 @@ export class QueryChecks<Query> {
   }
 
   /**
-   * Runs all check queries. The `eventually` results are saved for later, because querying the server while judging the
-   * run would change the run. `describeCause` describes the transaction that just ended.
+   * Runs all check queries. The `eventually` results are saved for later, because querying the server when those checks
+   * are evaluated would alter the run. `describeCause` describes the transaction that just ended.
    */
   run(describeCause: (() => TransactionEnd) | undefined): void {
     const { always, eventually } = this.#server;

@@ -9,7 +9,10 @@ const relay = Reflect.get(process, Symbol.for('barksim.device')) as (input: Rela
 const settings = readSettings<ListenOptions>();
 const connections = new Map<number, Connection>();
 const udpSockets = new Map<number, dgram.Socket>();
-/** The scheduled server wake-up times. We never clear their timers, or barksim would mistake them for timeouts. */
+/**
+ * The scheduled server wake-up times. We never clear their timers, because barksim assumes that a cleared timer is one
+ * of the program's timeouts.
+ */
 const ticks = new Set<number>();
 let acceptedCount = 0;
 

@@ -7,10 +7,13 @@ import { StandaloneServer } from './standalone-server.ts';
 /** How long the determinism test runs in virtual time. It takes far less wall-clock time. */
 const DURATION_MICROS = 30 * SECOND;
 
-/** The bytes that test a server's determinism. They must query times and random values, sleep 20 s and echo `awake`. */
+/**
+ * The raw requests that test a server's determinism. They must make it return the time and random values, sleep for 20
+ * seconds, and then reply `awake`.
+ */
 export type SelfTest = string;
 
-/** Throws ScenarioError unless two runs of the test get the same replies, on virtual time. */
+/** Runs the test twice. Throws ScenarioError if the replies differ or the server doesn't follow the virtual clock. */
 export function runSelfTest(launch: Launch, image: Image, test: SelfTest): void {
   const first = record(launch, image, test);
   const second = record(launch, image, test);

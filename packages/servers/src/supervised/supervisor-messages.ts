@@ -60,9 +60,9 @@ export const NO_CLOCK: ServerClock = { monotonicMicros: 0, wallMicros: 0, syncMi
 
 export interface ServerRequest extends ServerClock {
   readonly operation: (typeof OPERATIONS)[number];
-  /** Only for `kill`: the data directory is restored afterward. */
+  /** Only for `kill`: afterward, resets the data directory to the contents that every run starts with. */
   readonly restoresImage?: true;
-  /** The connection number, starting at 0 on each boot. If omitted, a signal goes to the main process. */
+  /** The connection number, starting at 0 on each boot. A `signal` request without one targets the main process. */
   readonly connection?: number | undefined;
   /** The seed for `boot` or `lose-power`, the signal number, or the port for `datagram`. */
   readonly argument?: number | undefined;
@@ -70,9 +70,9 @@ export interface ServerRequest extends ServerClock {
   readonly bytes?: string | undefined;
   /** Set if a sync that starts now should report success without making anything durable. */
   readonly syncLies?: true;
-  /** Set to queue the input without running any threads. The server sees it together with the next request's input. */
+  /** Set to queue the input without letting the server run. It then arrives together with the next request's input. */
   readonly isDeferred?: true;
-  /** The probability that a thread stalls before a call, and the maximum stall duration. */
+  /** The probability that a thread stalls before a system call, and the maximum stall duration. */
   readonly stalls?: { readonly ppm: number; readonly maxMicros: Micros };
 }
 
@@ -93,7 +93,7 @@ export interface ServerExit {
 /** The temporary files that a restart removed. */
 export interface LostFiles {
   readonly paths: readonly string[];
-  /** Whether the server has also created a file in its data directory. */
+  /** Whether the server has created any files in its data directory, which survives a restart. */
   readonly hasData: boolean;
 }
 

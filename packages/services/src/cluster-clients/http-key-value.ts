@@ -95,7 +95,7 @@ export function httpKeyValue(options: HttpKeyValueOptions): Required<TestFunctio
   return { ...functions, test: LOAD };
 }
 
-/** Returns the store behind the test functions, or undefined if none of them comes from `httpKeyValue`. */
+/** Returns the key-value store that these functions test, or undefined if none of them comes from `httpKeyValue`. */
 export function findStore(functions: TestFunctions): Store | undefined {
   return listFunctions(functions).flatMap((each) => storesOfFunctions.get(each) ?? [])[0];
 }

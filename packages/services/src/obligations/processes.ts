@@ -78,8 +78,8 @@ export function findExitCodes(report: RunReport): Obligation[] {
 }
 
 /**
- * Finds servers that never open their declared port. Such a server might work on another port, but it never counts as
- * booted, so its fsyncs take no time.
+ * Finds servers that never open their declared port. Such a server might work on another port, but barksim would treat
+ * it as still booting. Fsyncs take no time during boot, which could hide durability bugs.
  */
 export function findMissingPorts(report: RunReport): Obligation[] {
   return nodesOf(report).flatMap(({ name, group }): Obligation[] => {
@@ -131,7 +131,7 @@ export function findUnfinished(
 /** The result of repeating a run with a longer duration. It is plain JSON so that it can be cached. */
 interface LongerRun {
   readonly violation: ReportedViolation | undefined;
-  /** How often each node exchanged data, changed a file or ran a check, keyed by node name. */
+  /** How many times each node exchanged data, changed a file or ran a check, keyed by node name. */
   readonly actions: Readonly<Record<string, NodeActivity['actions']>>;
   /** The nodes whose processes still haven't exited. */
   readonly running: readonly string[];
@@ -163,7 +163,7 @@ function longerThan({ untilMicros, events }: RunReport): RunOptions {
 
 /**
  * Finds routes that work at first in a fault-free run, but then return only server errors, even if the run is extended.
- * Routes that the workload calls are skipped, because `steps/succeed` covers them.
+ * Routes that the workload calls are skipped, because the `steps/succeed` rule covers them.
  */
 export function findBrokenRoutes(report: RunReport, runAgain: (options: RunOptions) => RunReport): Obligation[] {
   const ofSteps = Object.values(report.tested.steps ?? {}).flatMap(({ responses = {} }) =>
@@ -251,7 +251,10 @@ function describeSelf(report: RunReport, group: string, hosts: string): string {
   return `${ports}\`localhost\` is ${self} itself: use a node name, or set the \`localhost\` option. ${hosts}`;
 }
 
-/** Splits outcomes by refused port, so that disabling the rule for one port doesn't hide other failures. */
+/**
+ * Groups request outcomes by address: `target:port` for refused connections, and `target` for the rest. This lets
+ * `rules.disable` ignore one closed port without hiding other failures.
+ */
 function splitByAddress(target: string, outcomes: Counts): Map<string, Counts> {
   const byAddress = new Map<string, Counts>();
   for (const [outcome, count] of Object.entries(outcomes)) {

@@ -1,4 +1,7 @@
-/** Keeps a `serialRuns` campaign from passing until all trials are run or deferred and all write routes are tested. */
+/**
+ * Keeps a `serialRuns` campaign from passing until it has tested every route that writes data and run every test case
+ * (trial), except those that only run with a time budget.
+ */
 import type { Counts, Obligation, Obligations, Tested } from '@barksim/sim-core';
 import type { SerialRunCounts } from '../serial-runs/script.ts';
 

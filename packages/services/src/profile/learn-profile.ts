@@ -34,12 +34,12 @@ import { UsualBehavior, type UsualFields } from './usual-behavior.ts';
 export interface ServiceProfile extends ActivityProfile {
   /** The workload's timing. Absent if the scenario has no `setup`, `workload` or `finalCheck`. */
   readonly pace?: Pace;
-  /** When the programs' long timers fire. Absent if the scenario has no test functions, as run length is then fixed. */
+  /** Timers that fire after a typical run ends. Absent without test functions, since runs then can't be extended. */
   readonly longTimers?: LongTimers;
   /** The measured election timeout of a cluster of Linux programs. If set, `timeouts` and `timers` hold only this. */
   readonly electionMicros?: Micros;
   readonly usual: UsualFields;
-  /** Patterns for the log lines that Linux programs rarely print, such as `* election won: term=*`. */
+  /** Patterns for the infrequent lines in the Linux programs' logs, such as `* election won: term=*`. */
   readonly rareLines: readonly string[];
   readonly traffic: Traffic;
 }
@@ -97,8 +97,8 @@ export function learnProfile(setup: ServiceSetup): ServiceProfile {
 }
 
 /**
- * Finds the servers' ports without running the test, so that it never waits for a port that only opens in response to
- * the test itself.
+ * Finds the ports that the servers open on their own, without the test process. The test waits for these ports before
+ * it starts, so they must not include any that only open in response to its requests.
  */
 function findPortsAlone(setup: ServiceSetup): Workload['ports'] {
   return runProfiling(setup, (run) => {
@@ -128,7 +128,10 @@ interface FinishedTest {
   readonly replayedMicros: Micros;
 }
 
-/** Runs the test to its final check. `lateMicros` is how much later the test process started than in other runs. */
+/**
+ * Runs the test up to its final check. `lateMicros` is how long the test process was held back in case more ports
+ * opened. Normal runs don't have that delay, so it is subtracted from the setup time.
+ */
 function finishTest(
   run: ProfilingRun,
   setup: ServiceSetup,

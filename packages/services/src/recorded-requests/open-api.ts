@@ -26,7 +26,10 @@ export function readOpenApi(text: string): ApiRoutes | undefined {
   }
 }
 
-/** Returns the routes that match nothing in `requested`, such as `DELETE /orders/*`. Literal segments match first. */
+/**
+ * Returns the routes that were never requested. `requested` has entries such as `DELETE /orders/*`. If a request
+ * matches several routes, it counts for the one with the fewest parameters.
+ */
 export function findUnexercised({ routes, bases }: ApiRoutes, requested: readonly string[]): string[] {
   const ranked = routes.toSorted((left, right) => left.split('{').length - right.split('{').length);
   const exercised = requested.map((request) =>

@@ -1,7 +1,10 @@
 /** Finds the earlier requests that a request needs, so that it can run without the rest of its recording. */
 import { isFromMail, type LinkedExchange } from './link.ts';
 
-/** Only this many requests are kept from each end of a long dependency chain: the login and the latest changes. */
+/**
+ * How many requests to keep from each end of a long dependency chain. The start usually has the login, and the end has
+ * the latest changes.
+ */
 const CHAIN_END = 8;
 const RELATED_END = 3;
 

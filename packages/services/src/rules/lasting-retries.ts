@@ -4,8 +4,8 @@ import type { WatchedProcess } from '../watch/watched-process.ts';
 import type { ProcessSuspicion } from './suspicion.ts';
 
 /**
- * Finds intervals that were started when a call failed and are still running, even though the same code has since
- * started and cleared another interval.
+ * Finds leaked retry timers: `setInterval` timers that were started when a call failed and are still running, even
+ * though the same code has since started and cleared another one.
  */
 export function findLastingRetries({ resources, callHistory }: WatchedProcess): ProcessSuspicion[] {
   return resources

@@ -5,7 +5,7 @@ const KEPT_WRITES = 3;
 const MAX_CHARACTERS = 400;
 /** Go, Java and Rust print the cause of a crash first, and then a stack trace with the innermost frame on top. */
 const CRASH_CAUSE = /^(?:panic: |fatal error: |Caused by: |Exception in thread |thread .* panicked at )/;
-/** How many writes of a crash report to keep: enough for the cause and two Go stack frames. */
+/** How many pieces of output to keep from the start of a crash report: enough for the cause and two Go stack frames. */
 const KEPT_CRASH_WRITES = 7;
 const MAX_TRACE_WRITES = 500;
 
@@ -37,7 +37,7 @@ export class LastOutput {
     if (this.#writes.push(text) > this.#keptWrites) this.#writes.shift();
   }
 
-  /** Returns the start of a recent crash report, and then the last writes. */
+  /** Returns the latest output, preceded by the start of the crash report if the process recently printed one. */
   list(): readonly string[] {
     const earlierCount = this.#writesSinceCrash - this.#keptWrites;
     if (earlierCount <= 0 || this.#writesSinceCrash > MAX_TRACE_WRITES) return this.#writes;

@@ -5,7 +5,7 @@ export function at(place: string | undefined): string {
   return place === undefined ? '' : ` (${place})`;
 }
 
-/** Returns ` in src/server.ts`, or an empty string. Titles omit line numbers so that they survive edits. */
+/** Returns ` in src/server.ts` for a finding's title, or ''. Omits the line so that edits don't change the title. */
 export function inFile(place: string | undefined): string {
   return place === undefined ? '' : ` in ${place.replace(/:\d+$/, '').replace(/^.*node_modules\//, '')}`;
 }

@@ -20,7 +20,7 @@ declare global {
 
 /** Additional `defineScenario` options for scenarios that include a `nodeProcess`. */
 export interface WorkloadOptions<Settings = any> extends TestFunctions<Settings> {
-  /** Sets the size of the `workload`, and the environment of the `test` process that runs it. */
+  /** Sets the number of clients and steps in the `workload`, and the environment of the process that runs it. */
   readonly test?: TestOptions;
   /**
    * Finds incorrect data without you having to write a check. barksim sends `workload` requests in concurrent pairs, or
@@ -205,7 +205,7 @@ export function readyOf({ programs }: Cluster, group: string): Ready | undefined
   return (programs[group] as { readonly ready?: Ready }).ready;
 }
 
-/** For a scenario without a test, throws ContractError if a program sets `ready`, which would have no effect. */
+/** Throws ContractError if a program sets `ready` in a scenario with no `setup`, `workload` or `finalCheck`. */
 export function checkNeedsNoTest(cluster: Cluster): void {
   const own = Object.keys(cluster.programs).filter((group) => !cluster.readyMadeGroups.includes(group));
   const group = own.find((each) => readyOf(cluster, each) !== undefined);

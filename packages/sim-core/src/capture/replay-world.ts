@@ -72,7 +72,7 @@ export function withSchedule({ nodes, network, observer }: WorldSpec, schedule: 
   };
 }
 
-/** Returns interventions that deliver or lose each message as captured. */
+/** Returns an `Intervention` per message, which delivers it at its recorded time or drops it if it never arrived. */
 export function arrivalsOf({ nodes }: WorldSpec, schedule: Schedule): Intervention[] {
   const counts = new Map<string, number>();
   return schedule.flatMap((events, from) =>

@@ -33,7 +33,7 @@ export class DiskGate {
     }
   }
 
-  /** Returns the cell to read: this one, or another one if the read is misdirected. Throws DiskError if it fails. */
+  /** Returns `cell`, or another cell if a fault misdirects the read. Throws DiskError if the read fails. */
   admitCellRead(cell: SimCell, conditions: DiskConditions): SimCell {
     if (!this.#owner.isSeenByProgram()) return cell;
     this.#refuseReads(cell, conditions);
@@ -67,7 +67,7 @@ export class DiskGate {
     throw new DiskError('ENOSPC', 'write', file.subject, freeBytes);
   }
 
-  /** Decides whether any fault hits an operation. Each one draws a random number, even after an earlier hit. */
+  /** Decides whether any fault hits an operation. Each matching fault uses a random number, even if another has hit. */
   #hits(chances: readonly OperationChance[], name: string, kind: string): boolean {
     let isHit = false;
     for (const { ppm, prefix } of chances) {

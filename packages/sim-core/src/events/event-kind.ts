@@ -15,7 +15,7 @@ export const DEADLINE = 6;
 export const RELEASE = 7;
 /** A bandwidth-limited link finishes transmitting a message. Not counted as an event or fingerprinted. */
 export const DEPARTURE = 8;
-/** One of a node's simulated workers finishes its service time, so its message or timer can be handled. */
+/** On a node with limited `capacity`, a message or timer has used up its processing time, so its handler can run. */
 export const WORK = 9;
 /** A program restarts after it exited or was stopped by a disk error. */
 export const RESTART = 10;

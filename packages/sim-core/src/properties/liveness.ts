@@ -26,7 +26,7 @@ export interface LivenessPhase {
 }
 
 export interface LivenessCore {
-  /** The nodes that are healed, including the links between them. */
+  /** The nodes to heal. The links between them are healed too. */
   readonly members: readonly NodeId[];
   /**
    * The client nodes among `members`. Their links to all nodes are healed, because a client may need a working server
@@ -41,13 +41,13 @@ export interface LivenessDemand {
   readonly property: string;
   /** Description of the condition that must hold. */
   readonly expected: string;
-  /** Whether some seeds should have a liveness phase. If so, a campaign can't pass until one does. Default: false. */
+  /** Whether some seeds should have a liveness phase. If so, a campaign without any can't pass. Default: false. */
   readonly isDrawn?: boolean;
   /** Chooses nodes that can make progress on their own, such as the clients and a quorum with all acknowledged data. */
   chooseCore(view: WorldView, random: RandomStream): LivenessCore;
   /** Called when the phase starts. Returns plain data to pass to `check`, such as the progress so far. */
   begin?(view: WorldView, core: LivenessCore): unknown;
-  /** Describes what is wrong, or returns undefined if the property holds. Null if `onlyHarm` turns the check off. */
+  /** A function that describes the violation, if there is one. This field is null if `onlyHarm` turns the check off. */
   readonly check: ((view: WorldView, core: LivenessCore, begun: any) => string | undefined) | null;
 }
 
@@ -93,7 +93,7 @@ export class Liveness {
     queue.push(atMicros + boundMicros, LAST_TIE, LIVENESS, -1, CHECK, 0, 0, undefined);
   }
 
-  /** Executes a LIVENESS event. `source` is `BEGIN` or `CHECK`, as queued by `schedule`. */
+  /** Executes a LIVENESS event, which either starts the phase (`BEGIN`) or checks its property (`CHECK`). */
   execute(source: number): void {
     if (source === BEGIN) this.#begin();
     else this.#check();

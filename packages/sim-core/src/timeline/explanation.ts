@@ -62,7 +62,10 @@ function findCauseAfter(timeline: Timeline, start: number, index: number): Cause
   return cause;
 }
 
-/** Finds what an event read and who wrote it. Returns undefined without checkpoints, since that would be too slow. */
+/**
+ * Finds the state that an event read, and the events that wrote it. Returns undefined if the timeline has no
+ * checkpoints, because the search would be too slow.
+ */
 function findReads(timeline: Timeline, index: number): StateWrite[] | undefined {
   if (!timeline.hasCheckpoints) return undefined;
   if (index === 0) return [];
@@ -83,8 +86,8 @@ export function groupByWriter(paths: readonly StatePath[], writers: readonly num
 }
 
 /**
- * Returns the state paths that checks read when they found a violation, either after its event or at its deadline.
- * Misses reads from state that a check kept from an earlier event. Requires checkpoints.
+ * Replays event `index` and returns the state paths that the checks read on their way to the violation. It can't see
+ * reads through a reference that a check saved during an earlier event. Requires checkpoints.
  */
 export function findCheckedValues(timeline: Timeline, index: number): Map<NodeId, StatePath[]> {
   const world = timeline.checkedWorldAt(index - 1);
@@ -132,7 +135,8 @@ export function findNextWrite(timeline: Timeline, node: NodeId, path: StatePath,
 }
 
 /**
- * Like `findLastWrite`, for several paths. Stops searching once it passes event `oldest`, and returns 0 for the rest.
+ * Like `findLastWrite`, for several paths. Gives up once it has searched back past event `oldest`, and returns 0 for
+ * any path whose write it hasn't found.
  */
 function findLastWrites(
   timeline: Timeline,

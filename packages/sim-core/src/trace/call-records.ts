@@ -39,7 +39,7 @@ export interface OwnExit {
   readonly code: number;
   /** Why the process exited, if known, such as `it calls process.exit`. */
   readonly reason?: string;
-  /** Where `process.exit` was called. For an unhandled rejection, the location of the call or timer behind it. */
+  /** Where `process.exit` was called or, for an unhandled rejection, the call or timer that led to it. */
   readonly place?: SourcePlace | undefined;
   /** The id of the request that led to an unhandled rejection. */
   readonly request?: string;

@@ -9,7 +9,10 @@ import type { EventPlace, SourceFile } from '../page/page-content.ts';
 
 /** Only JavaScript and TypeScript files are embedded, so files such as `.env` or a private key can't leak. */
 const CODE = /\.[cm]?[jt]sx?$/;
-/** barksim's own code, which also runs in processes. It is outside `node_modules` when barksim is linked. */
+/**
+ * The folder with barksim's own code, some of which runs inside simulated processes. It isn't under `node_modules` if
+ * barksim is symlinked, as with `npm link`.
+ */
 const BUNDLE = fileURLToPath(new URL('.', import.meta.url));
 /** The size limit for an embedded file. Anything larger is usually generated code. */
 const MAX_BYTES = 200_000;
@@ -39,7 +42,10 @@ export function listPlaces({ activity, events, violation }: RunOverview): EventP
   ].sort((left, right) => left.eventIndex - right.eventIndex);
 }
 
-/** Returns the files on the report's `look at` line. Failure files are untrusted, so outside paths are dropped. */
+/**
+ * Returns the files that the report tells the user to look at. Drops paths outside the working directory (except for
+ * built-in nodes), because failure files are untrusted.
+ */
 export function filesOfFocus(story: Story | undefined): string[] {
   const files = [story?.focus, story?.rival].flatMap((focus) => focus?.place?.file ?? []);
   return files.filter((file) => isBuiltIn(file) || !(path.isAbsolute(file) || path.normalize(file).startsWith('..')));

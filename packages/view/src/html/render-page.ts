@@ -15,7 +15,7 @@ export interface PageParts {
   readonly notices: string;
 }
 
-/** Returns the page's HTML. The violation and its story are readable even with JavaScript disabled. */
+/** Returns the page's HTML. The violation and the events that explain it are readable even with JavaScript disabled. */
 export function renderPage(content: PageContent, { styles, program, simulator, notices }: PageParts): string {
   const { saved, name, command } = content.runs[0]!;
   const { violation, scenario, story } = saved;

@@ -2,7 +2,7 @@
 import { counted } from '@barksim/sim-core';
 import { inWords, type OverviewEvent, type RunCall, type RunOverview } from '@barksim/debugger';
 
-/** How much of the run to show. `causes` shows the story's events plus the events that led to them. */
+/** Which events to show: those that explain the violation (`story`), those plus their causes, or all of them. */
 export type Level = 'story' | 'causes' | 'all';
 
 export interface Row {
@@ -60,7 +60,10 @@ export function textOf({ sentences, story }: OverviewEvent, prefersStory = false
   return ((prefersStory ? story : undefined) ?? sentences).map(inWords).join('\n');
 }
 
-/** Returns the text for an event's row. Keeps the story's wording unless only the plain wording matches the search. */
+/**
+ * Returns the text for an event's row. At the `story` level, this is the text from the failure report, unless only the
+ * event's regular description matches the search.
+ */
 export function rowTextOf(event: OverviewEvent, level: Level, words: readonly string[]): string {
   const preferred = textOf(event, level === 'story');
   const plain = textOf(event);
@@ -82,7 +85,10 @@ export function containsAll(text: string, words: readonly string[]): boolean {
   return words.every((word) => content.includes(word));
 }
 
-/** Lays out one row per visible event, and one per range of hidden events. Position 0 gets no row if it's hidden. */
+/**
+ * Lays out one row per visible event, and one per range of hidden events. If the first event (usually the start of the
+ * run) is hidden, it isn't counted in any range.
+ */
 export function arrangeRows(
   isShown: readonly boolean[],
   heightOf: (position: number) => number,

@@ -1,4 +1,4 @@
-/** Guesses which documents a command touches. This only affects which lines a story shows, never a verdict. */
+/** Guesses which documents a command touches. This only affects what a report shows, never whether a run passes. */
 import type { TableAccess } from '../sql/table-access.ts';
 import { asDocument, asDocuments, scalarText, type BsonDocument, type BsonValue } from './bson.ts';
 import { documentsOf, type MongoCommand } from './command.ts';

@@ -11,7 +11,7 @@ export interface ConversationEvents {
   onReply?(command: MongoCommand, reply: BsonDocument): void;
   /** Called instead of `onCommand` and `onReply` when the client doesn't expect a reply. */
   onUnacknowledged?(command: MongoCommand): void;
-  /** Called with each value that a command or document contains in a sensitive field. */
+  /** Called with the value of each sensitive field, such as `password`, in a command or document. */
   onSecret?(value: string): void;
 }
 

@@ -18,13 +18,13 @@ export type TransactionStatus = 'idle' | 'open' | 'failed';
 
 export interface ConversationEvents {
   onLogin?(batch: SqlBatch): void;
-  /** Called for a preliminary step before a login or statement. `name` is used in the call kind. */
+  /** Called when the client negotiates encryption, cancels a statement (both `login`) or prepares one (`PREPARE`). */
   onPreparation?(name: 'login' | 'PREPARE', title: string): void;
   onStatement?(statement: SqlStatement, batch: SqlBatch): void;
   /** Called when the server finishes a batch, after the conversation's `status` has been updated. */
   onBatch?(batch: SqlBatch): void;
   onNotification?(channel: string, payload: string): void;
-  /** Called with each value that a statement or row contains in a sensitive column. */
+  /** Called with the value of each sensitive column, such as `password`, in a statement or row. */
   onSecret?(value: string): void;
 }
 

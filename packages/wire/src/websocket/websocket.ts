@@ -1,4 +1,4 @@
-/** Parses WebSocket traffic (RFC 6455). Client frames become calls, and server frames become unsolicited messages. */
+/** Parses WebSocket traffic (RFC 6455). Client frames are traced as requests, and server frames as pushed messages. */
 import { shownBytes } from '../bytes.ts';
 import { GIVEN_UP } from '../calls/call.ts';
 import { MAX_KEPT_BYTES, type ShownRequest } from '../calls/shown.ts';

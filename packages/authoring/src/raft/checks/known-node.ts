@@ -4,7 +4,7 @@ import { NO_TERM } from '../view-reader.ts';
 import type { RaftView } from '../views.ts';
 
 export interface KnownNode {
-  /** Whether this record is current. False from a boot or an interrupted handler until the state is next read. */
+  /** Whether this record is current. After a boot or an interrupted handler, it's stale until the state is reread. */
   isKnown: boolean;
   /** The event in which the node last booted. */
   bootInEvent: number;
@@ -31,12 +31,12 @@ export interface KnownNode {
   hasEverLostData: boolean;
   /** The `[from, to]` pairs where the term rose by more than 1. The node may have been a candidate in between. */
   termJumps: [number, number][];
-  /** For a candidate, the set of nodes whose votes it has received. */
+  /** For a candidate, a bit set of nodes whose votes it has received. */
   receivedVotes: number;
   /** When the node last received AppendEntries for its current term, by its own clock. Undefined after a boot. */
   heardAtMicros: number | undefined;
 
-  /** The latest term that the node's sent messages oblige it to persist, and the vote that it sent in that term. */
+  /** The latest term that the node must have on disk, given the messages it has sent, and its vote in that term. */
   sentTerm: number;
   sentVote: number;
   /** The latest term in which the node acknowledged entries, and the highest index it acknowledged in that term. */

@@ -109,7 +109,7 @@ function drawWithPowerLosses(
 
 /**
  * Shifts the fault so that it ends at least a second before `endMicros`. By default, a program that exits on a disk
- * error restarts a second later, so it's back up in time.
+ * error restarts a second later, so it's running again by `endMicros`.
  */
 function endBeforeRestarts({ at, until, cluster }: FaultDrawing): { at: Micros; until: Micros } {
   const latest = cluster.endMicros - SECOND;

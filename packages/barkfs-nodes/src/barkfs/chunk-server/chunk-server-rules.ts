@@ -19,8 +19,8 @@ export interface ChunkServerRules {
   /** Returns the expiry time of a lease that started at `since` (docs/internals/barkfs.md, Clocks). */
   leaseExpiry(since: Micros, options: BarkfsOptions): Micros;
   /**
-   * Whether the server may order mutations at this version. This is checked immediately before each mutation, so the
-   * server can't be paused between the check and the mutation.
+   * Whether the server holds the lease for this version, which lets it decide the order of mutations. This is checked
+   * immediately before each mutation, so the server can't be paused between the check and the mutation.
    */
   holdsLease(replica: Replica, version: number, now: Micros): boolean;
   /** Whether to request an extension for a lease that is in use (GFS §3.1). */

@@ -11,7 +11,10 @@ import { moveTargets } from './moves.ts';
 import { emptiestServer, loadOf, serverLoads } from './placement.ts';
 import { startFence } from './version-rounds.ts';
 
-/** Between ticks, a scan stops after skipping this many chunks. Otherwise, every clone would cost a full scan. */
+/**
+ * The search for chunks to clone gives up after this many that can't be cloned yet, so that each finished clone doesn't
+ * cost a full scan. The master's periodic scan has no such limit.
+ */
 const MAX_SKIPPED_CHUNKS = 200;
 
 /** Clones under-replicated chunks, up to `maxClones` at a time, and starts removing excess replicas. */
@@ -61,7 +64,7 @@ function* chunksByUrgency({ leading, machine }: MasterNode): Generator<ChunkCoor
   for (const handle of leading.moves) yield leading.coordination.get(handle)!;
 }
 
-/** Counts the chunks that are being cloned, or whose writes are being blocked so that they can be. */
+/** Counts the chunks that are being cloned, or whose writes are being blocked in preparation for a clone. */
 function countRepairs({ leading }: MasterNode): number {
   let repairs = 0;
   for (const handle of leading.busy) {

@@ -110,7 +110,10 @@ function proposeVersion(metadata: MasterMetadata, { handle, version }: ProposedV
   return true;
 }
 
-/** Makes a version current if it is the newest proposal. Older ones were abandoned and may involve other replicas. */
+/**
+ * Makes `version` the chunk's current version, unless a newer one has been proposed. In that case, `version` was
+ * abandoned, and may be held by a different set of replicas.
+ */
 function grantVersion(
   metadata: MasterMetadata,
   { handle, version, isLeased, isSettled }: GrantedVersion,

@@ -1,4 +1,7 @@
-/** The simulator embedded in the page for a user's scenario. Runs in a web worker, after the packed modules. */
+/**
+ * The web worker that simulates a user's scenario in an exported HTML page. The scenario's code must already be in
+ * `globalThis.packedModules`.
+ */
 import { serveSimulator, type WorkerScope } from '@barksim/view/simulator';
 import { loadPackedScenarios, type PackedModule } from './packed-modules.ts';
 

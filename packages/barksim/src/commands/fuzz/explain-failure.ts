@@ -26,8 +26,8 @@ export interface ExplainOptions {
 }
 
 /**
- * Shrinks a failure, finds the events that explain it, and saves the result next to `file`. Without a smaller run, it
- * updates `file` itself. `file` is undefined if the original could not be saved.
+ * Shrinks a failure, finds the events that explain it, and saves the result next to `file`. If the failure isn't
+ * shrunk, it updates `file` instead. `file` is undefined if the original could not be saved.
  */
 export async function explainFailure(
   found: Failure,

@@ -54,7 +54,7 @@ export function passesControl({ control }: Exhibit, { seed, plan }: Failure): bo
   return runSeed(control, seed, wholeRun(control, plan)).verdict === 'pass';
 }
 
-/** Returns a label for the run. A saved run's seed is left out, because it only fails together with its plan. */
+/** Returns a label for the run. Omits a saved run's seed, because the seed alone wouldn't reproduce the failure. */
 function nameExhibit({ seed, saved }: Exhibit): string {
   return saved === undefined ? `seed ${seed}` : 'the saved run';
 }

@@ -108,7 +108,7 @@ function headingOf({ style }: Terminal, exercise: Exercise): string {
   return style.strong(`Exercise ${LADDER.indexOf(exercise) + 1} of ${LADDER.length}: ${exercise.title}`);
 }
 
-/** Tests the learner's solution, or writes the exercise if it is new. */
+/** Tests the learner's solution, or creates the exercise's files if they don't exist yet. */
 async function testExercise(terminal: Terminal, progress: Progress): Promise<ExitStatus> {
   const exercise = currentExercise(progress);
   if (exercise === undefined) {

@@ -91,8 +91,8 @@ function faultKindsIn({ faults, interventions = [] }: Plan): string[] {
 }
 
 /**
- * Returns the plan index of the most recently started fault of a kind, or else of the next one. Returns the kind itself
- * for faults that target individual messages or timers, such as `drop`.
+ * Returns the plan index of the most recently started fault of this kind, or of the first one if none has started yet.
+ * Returns the kind itself for faults that target individual messages or timers, such as `drop`.
  */
 function findFault({ cursor }: CommandContext, kind: string | undefined): number | string {
   const { faults } = cursor.timeline.plan;

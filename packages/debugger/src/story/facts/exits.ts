@@ -14,8 +14,8 @@ export interface StoryExit extends RunExit {
 }
 
 /**
- * Returns the exits up to event `lastIndex`. Similar exits are merged across nodes that are never called, such as
- * clients.
+ * Returns the exits up to event `lastIndex`, grouping similar ones. A group only spans several nodes if they receive no
+ * requests, as is typical of clients.
  */
 export function listExits({ exits, calls }: RunActivity, lastIndex: number): StoryExit[] {
   const called = new Set(calls.flatMap(({ node, target }) => (node === target ? [] : target)));

@@ -3,7 +3,7 @@ import { binding } from '../../node-internals/private-parts.ts';
 import { BaseHandle } from './base-handle.ts';
 
 interface StreamBinding {
-  /** Assumes that Node.js reads the result of the last read or write from this array, at the indexes below. */
+  /** The array in which Node.js expects the result of the last read or write, at the indexes below. */
   readonly streamBaseState: Int32Array;
   readonly kReadBytesOrError: number;
   readonly kArrayBufferOffset: number;

@@ -71,7 +71,7 @@ const SCRIPT: readonly ScriptStep[] = [
 
 const { master, chunkServer, fileClient } = makeBarkfsPrograms();
 
-/** A client that sends its backup to the new masters. On real machines, `barkfs restore` formats their disks. */
+/** A client that sends its backup to the new masters, in place of `barkfs restore`, which writes to their disks. */
 const operator: AnyProgram = {
   ...fileClient,
   messageTypes: [...fileClient.messageTypes, 'backup'],
@@ -191,7 +191,7 @@ function drawFaults(random: RandomStream): Fault[] {
 const restoredMetadata = (view: WorldView) =>
   newestMetadata(view, makeBarkfsOptions({ ...TOPOLOGY, masters: NEW_MASTERS }));
 
-/** Describes the problem if the latest drain result or the set of draining servers is not as expected. */
+/** Describes the problem unless the latest `drain` operation ended with `ending` and exactly `servers` are draining. */
 function findWrongDrain(view: WorldView, ending: 'ok' | 'EBUSY', servers: readonly NodeId[]): string | undefined {
   const { outcome, result } = view.history.operations.findLast(({ operation }) => operation.f === 'drain')!;
   const draining = [...restoredMetadata(view).draining];

@@ -1,8 +1,8 @@
 /**
  * Checks that data is durable and that replicas match. When a byte is acknowledged, it must be on all current replicas.
  * After that, it must stay on `minReplicas` usable replicas, minus one for each disk damaged by a fault. Even if that
- * leaves zero, the byte may only be lost if the faults hit its own replicas. Having too few copies violates
- * `REDUNDANCY`, and losing the last one violates `DURABILITY`.
+ * brings the required number to zero, the byte may only be lost if the damaged disks were the ones that held it. Having
+ * too few copies violates `REDUNDANCY`, and losing the last one violates `DURABILITY`.
  *
  * The checks run again whenever data could be lost: when a version becomes current, when a replica changes or
  * disappears, when a server boots, and at the end of the run.
@@ -184,8 +184,9 @@ function findUnusableByte(ledger: ChunkLedger, current: readonly ReplicaWithData
 }
 
 /**
- * Whether disk faults destroyed every replica, which replication can't protect against. If too few servers adopted the
- * current version, losing `minReplicas` replicas is enough, because older replicas may have been deleted after cloning.
+ * Whether disk faults destroyed every replica, which replication can't protect against. If fewer than `minReplicas`
+ * servers adopted the current version, damage to `minReplicas` replicas also counts, because the remaining older
+ * replicas may have been deleted after they were cloned.
  */
 function isLostToFaults(context: ObserverContext, { members, damaged }: ChunkLedger, chunk: ChunkMetadata): boolean {
   if (requiredCopies(context.view, context.options, chunk) > 0) return false;
@@ -212,7 +213,7 @@ export function recordDamage(context: ObserverContext, server: NodeId, handle: C
   }
 }
 
-/** Records any disk damage that a replica suffered after it acknowledged a version but before that became current. */
+/** Records any disk damage that a replica suffered between acknowledging a version and the version becoming current. */
 export function recordDamageSinceAdoption(context: ObserverContext, server: NodeId, handle: ChunkHandle): void {
   const isReplacedDisk = context.view.bootCountOf(server) > 1 && serverStateOf(context, server).diskWasEmpty;
   if (isReplacedDisk && readDurableReplica(context.view, server, handle) === undefined) {

@@ -48,7 +48,7 @@ export function checkError(context: ObserverContext, record: OperationRecord): v
   if (context.state.appliedData.has(data)) reportEffect(context, data);
 }
 
-/** Checks that the data a primary just applied isn't from a delayed request whose operation already failed. */
+/** Called when a primary applies a write. Checks that it isn't a delayed request from an operation that has failed. */
 export function checkNotFailed(context: ObserverContext, data: Bytes): void {
   context.state.appliedData.add(data);
   if (context.state.failedData.has(data)) reportEffect(context, data);
@@ -108,7 +108,10 @@ function hasInvalidArguments(context: ObserverContext, record: OperationRecord):
   return files.some(({ fileId }) => countWrittenChunks(context, fileId, record.invokedAtMicros) < index);
 }
 
-/** Whether `replace-master` may be refused. Swapping an original voter for a spare must work if it's the only swap. */
+/**
+ * Whether `replace-master` is allowed to fail. It must succeed if it replaces one of the initial masters with a spare,
+ * and the run attempts no other replacement.
+ */
 function mayRefuseReplacement(
   { view, options: { masters } }: ObserverContext,
   { leaving, joining }: { leaving: NodeId; joining: NodeId },

@@ -112,7 +112,7 @@ function checkWrittenData(context: ObserverContext, record: OperationRecord, { p
   );
 }
 
-/** Returns the file that a chunk was created for. Only that file can have written to it, as sharing freezes it. */
+/** Returns the file that a chunk was created for. No other file can have written to it: shared chunks are read-only. */
 function ownerOf(context: ObserverContext, handle: ChunkHandle): FileId | undefined {
   const [first] = ledgerOf(context, handle).files.keys();
   return first;

@@ -20,7 +20,7 @@ export function drawSituations(streams: RandomStreams, settings: RaftSettings): 
   return pickSituations(streams, [...fromKit.map(withSwarmRate), ...EXTENSION_SITUATIONS], settings).flat();
 }
 
-/** Makes a fault sequence rarer. Runs have many other faults, and the cluster needs time to make progress. */
+/** Makes a fault sequence less likely, because swarm runs have many other faults and must still make progress. */
 function withSwarmRate(situation: Situation<RaftSettings>): Situation<RaftSettings> {
   if (LEADER_ISOLATIONS.includes(situation.name)) return situation;
   return { ...situation, ppm: Math.floor(situation.ppm / 4), most: 1 };

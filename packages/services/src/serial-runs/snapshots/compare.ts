@@ -76,8 +76,8 @@ export function learnVarying(one: Snapshot, other: Snapshot): string[] {
 }
 
 /**
- * Summarizes each field's values. Objects are compared by their keys, so an object with generated keys counts as
- * generated.
+ * Returns each field's distinct values as one string, for comparing two runs. An object is represented by its keys
+ * alone, so it only differs if the keys do, as in a map keyed by random ids.
  */
 function valuesByField(snapshot: Snapshot): Map<string, string> {
   const groups = groupBy(listRows(snapshot).flatMap(listFields), ({ field }) => field);
@@ -143,7 +143,7 @@ function idOf(cell: Cell): string {
   return SHORT.test(text) || TIME.test(text) ? '' : text;
 }
 
-/** Returns the generated fields that are compared as references: the keys, and the foreign keys to them. */
+/** Returns the generated fields that share a value with another field, as a primary key and its foreign keys do. */
 export function findReferences(snapshot: Snapshot, generated: readonly string[]): string[] {
   const shared = listSharedIds(listRows(snapshot), new Set(generated));
   return [...new Set(shared.flatMap(([, uses]) => uses.map(({ field }) => field)))];
@@ -178,7 +178,7 @@ function listSharedIds<Each extends TableRow>(
   );
 }
 
-/** Maps each id that links rows to a hash of those rows' contents, which is the same in every run. */
+/** Gives each id that appears in several fields a name that is stable across runs: a hash of the rows containing it. */
 function nameReferences(rows: readonly NamedRow[], generated: ReadonlySet<string>): Map<string, string> {
   return new Map(
     listSharedIds(rows, generated).map(([id, uses]) => {
@@ -221,7 +221,7 @@ function subtract(rows: readonly NamedRow[], others: readonly NamedRow[]): Named
   return rows.filter(({ text }) => unmatched.get(text)?.pop() === undefined);
 }
 
-/** Returns the rows that may be two versions of one row, the most similar first. */
+/** Pairs each extra row with each missing row in the same table, most similar first, to find rows that changed. */
 function listPairs(
   extra: readonly NamedRow[],
   missing: readonly NamedRow[],

@@ -9,13 +9,13 @@ export type Tables = Readonly<Record<string, readonly Row[]>>;
 export interface Snapshot {
   /** The tables of each group that stores data. */
   readonly nodes: Readonly<Record<string, Tables>>;
-  /** Each group's data with a TTL. It depends on timing, so it's never compared between runs. */
+  /** The entries that have a TTL, by group. They depend on timing, so they're never compared between runs. */
   readonly expiring?: Snapshot['nodes'];
   /** Nodes whose data couldn't be read, each with the reason. If there are any, the snapshot can't be compared. */
   readonly unreadable: Readonly<Record<string, string>>;
 }
 
-/** Selects the range of ids that databases assign to new rows. The two ranges don't overlap. */
+/** Selects one of two non-overlapping ranges from which databases assign ids to new rows. */
 export type IdVariant = 0 | 1;
 
 /** A server that stores data. */
@@ -24,7 +24,7 @@ export interface DataSource {
   readTables(variant: IdVariant): Tables | string;
   /** Returns the expiring data, which `readTables` leaves out. */
   readExpiring?(): Tables | string;
-  /** Gives each sequence its own range, so that every id identifies exactly one row. */
+  /** Gives each auto-increment sequence its own range of ids, so that no two rows share an id. */
   shiftIds?(variant: IdVariant): void;
   /** Called when one of two concurrent requests got a 5xx, so that the server can report any cause it knows of. */
   noteFailedRace?(): void;

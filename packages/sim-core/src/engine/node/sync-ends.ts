@@ -19,7 +19,7 @@ export function endSync(node: SimNode, world: World): void {
   else releaseAwaitingSync(node, world);
 }
 
-/** Handles a RELEASE event, which notifies the program of a sync that ended earlier. */
+/** Handles a RELEASE event, which notifies the program of a sync that ended while the node was paused or busy. */
 export function resumeAfterSync(node: SimNode, code: number, world: World): void {
   world.tracer?.within('release', { node: node.name });
   if (code === FAILED) reportFailedSync(node, world);

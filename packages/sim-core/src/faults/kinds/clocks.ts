@@ -139,7 +139,7 @@ const clockStep: FaultDefinition<ClockStepFault> = {
   },
 };
 
-/** Makes wall clocks jump. Unlike with `clock-step`, generated plans never end the fault, so they don't jump back. */
+/** Makes wall clocks jump. Unlike `clock-step`, it's generated without an end time, so the clocks don't jump back. */
 export interface ClockCorrectionFault extends NodesFault {
   readonly kind: 'clock-correction';
   readonly stepMicros: Micros;

@@ -37,8 +37,8 @@ interface Arguments {
 const DONE = 'done';
 
 /**
- * The namespace specification. Each operation's value is a `FileOperation`, and its result is a string. Two functions
- * aren't real requests: `resolve` stands for a read, write or append that failed with a path error, and `compare`
+ * The namespace specification. Each operation's value is a `FileOperation`, and its result is a string. Two operation
+ * types aren't real requests: `resolve` stands for a read, write or append that failed with a path error, and `compare`
  * checks the model against the master's entries, which are passed as its value.
  */
 export const namespaceModel: Specification<VisibleEntries> = {

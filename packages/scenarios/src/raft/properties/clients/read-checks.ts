@@ -192,7 +192,7 @@ function noRounds(term: number, clusterSize: number): LeaderRounds {
   return { term, started: [], isIncomplete: false, replied, configurationIndex: -1, configuredAtMicros: -Infinity };
 }
 
-/** Returns a bit set of the leader and the nodes that it knows confirmed its leadership in `round` or later. */
+/** Returns a bit set of the leader and the nodes whose confirmations it has received for `round` or a later one. */
 function confirmedBy({ replied }: LeaderRounds, leader: NodeId, round: number, { answeredRounds }: RaftState): number {
   let set = 1 << leader;
   for (let voter = 0; voter < replied.length; voter += 1) {

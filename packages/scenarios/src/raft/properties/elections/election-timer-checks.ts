@@ -13,8 +13,8 @@ import type { RaftEvent } from '../observed/raft-event.ts';
 import type { WatchedNode } from '../observed/watched-node.ts';
 
 /**
- * Checks that a follower didn't start an election right after hearing from a leader. Only a quarter of the election
- * timeout is required, to allow for clock drift while the timer runs.
+ * Checks that a follower didn't start an election right after hearing from a leader. The follower only has to have
+ * waited a quarter of the election timeout, to allow for clock drift while the timer runs.
  */
 export function checkSilenceBeforeElection({ node, state, before, view, report }: RaftEvent): void {
   if (before.role !== 'follower' || state.role === 'follower' || state.standsForTransfer) return;
@@ -53,9 +53,9 @@ export function checkElectionAfterTimeout(
 /**
  * Checks that a follower isn't overdue to start an election. Called when it refuses a vote or replies to a pre-vote.
  *
- * On a paused or slow node, the timeout can wait behind any number of other events. So the node must stay overdue for
- * a quarter of the timeout while no timer is delayed. The check is skipped if CheckQuorum and PreVote are both off,
- * because nodes then don't record leader contact.
+ * On a paused or slow node, the timeout can wait behind any number of other events. So the check only fails once the
+ * node has been overdue for a quarter of the timeout with none of its timers delayed. The check is skipped if
+ * CheckQuorum and PreVote are both off, because nodes then don't record leader contact.
  */
 export function checkElectionNotOverdue(
   { node, state, before, view, report }: RaftEvent,
