@@ -16,7 +16,7 @@ export interface Inside {
 /** The symbol under which a simulated `process` object provides the `Inside` functions. */
 export const INSIDE: unique symbol = Symbol.for('barksim.inside');
 
-/** The fallback outside a simulated process. It is a no-op in production, but throws in a run to expose misuse. */
+/** The fallback for calls from outside a simulated process. Does nothing in production, but throws in a simulation. */
 function outside(): 0 {
   const isRunning = Reflect.get(globalThis, Symbol.for('barksim.isRunning')) as (() => boolean) | undefined;
   if (isRunning?.() !== true) return 0;

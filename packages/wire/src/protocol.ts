@@ -42,7 +42,7 @@ export interface Protocol {
 }
 
 export interface Cut {
-  /** The number of bytes that must still be delivered. */
+  /** The shortest length to which the reply may be truncated. */
   readonly minBytes: number;
   /** Whether the client can tell that the reply is incomplete if the connection closes without an error. */
   readonly isNoticeable: boolean;

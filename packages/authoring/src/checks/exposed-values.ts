@@ -12,10 +12,10 @@ type Groups = Readonly<Record<string, NodeView | readonly NodeView[]>>;
 
 export class ExposedValues {
   readonly #cluster: CheckedCluster;
-  /** Whether a name that is never exposed is an error. False if a fault could have prevented it from being exposed. */
+  /** Whether reading a field that never appears in `state.exposed` is an error. False if a fault could be why. */
   readonly #isStrict: boolean;
   readonly #locate: () => string | undefined;
-  /** The names that checks have read, by world and group. The flag is true if any read found a value. */
+  /** The `state.exposed` fields that checks have read, by run and node group. True if any read found a value. */
   readonly #reads = new WeakMap<WorldView, Map<string, Map<string, boolean>>>();
 
   constructor(cluster: CheckedCluster, isStrict: boolean, locate: () => string | undefined) {

@@ -68,7 +68,7 @@ export interface LastOperation {
   readonly result: unknown;
 }
 
-/** A ready-made client's state. */
+/** The state of a client made by `createClient`. */
 export interface ClientState {
   /** The operation in progress, or null between operations. */
   current: ClientRequest | null;

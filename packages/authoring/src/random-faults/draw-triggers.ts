@@ -1,6 +1,6 @@
 /**
- * Draws a run's triggers: which moments start faults, how often, and which faults they start. As in a swarm, each run
- * uses a different subset. Nothing here is specific to a protocol or a bug.
+ * Picks a run's triggers, which start a fault when something happens on a node, such as an election. Each run uses a
+ * different random mix of events, faults and probabilities. Nothing here is specific to a protocol or a bug.
  */
 import {
   type DrawPurpose,
@@ -14,8 +14,9 @@ import {
 } from '@barksim/sim-core';
 
 /**
- * Decides whether a run uses triggers. A third of ordinary runs do, as do most runs that search for user-visible harm.
- * The rest don't, because some bugs only show up under timed faults.
+ * Decides whether a run uses triggers, which start faults on events rather than at set times. A third of ordinary runs
+ * do, as do most runs that search for user-visible harm. The rest don't, because some bugs only show up under timed
+ * faults.
  *
  * @example
  * import { drawsTriggers, type FaultOptions } from 'barksim/protocols';
@@ -31,17 +32,19 @@ export function drawsTriggers(random: RandomStream, { onlyHarm }: DrawPurpose): 
 
 /** Something that happens on a node, such as winning an election, and is a good time to inject a fault. */
 export interface TriggerMoment {
-  /** The moment's name, such as `sends:vote`. See `Trigger.when` for the syntax. */
+  /** The event to watch for, such as `sends:vote`. See `Trigger.when` for the syntax. */
   readonly when: string;
   /**
-   * What the node is doing at this moment, which determines the most likely fault. A node that `decides` is cut off
-   * before the others find out. A node that `promises` crashes, or its reply is delayed. A node that `asks` gets its
-   * replies late or never. Default: picked at random for each run.
+   * What the node is doing in this event, which determines the most likely fault. Default: random for each run.
+   *
+   * - `decides`, as in winning an election: the node is cut off before the others find out.
+   * - `promises`, as in granting a vote: the node crashes, or its reply is delayed.
+   * - `asks`, as in requesting votes: the node gets its replies late or never.
    */
   readonly does?: 'decides' | 'promises' | 'asks';
-  /** How often runs target this moment, relative to the others. Default: 1. */
+  /** How often runs target this event, relative to the others. Default: 1. */
   readonly weight?: number;
-  /** Whether the moment occurs constantly. If so, it triggers a fault only rarely, or after a lull. Default: false. */
+  /** Whether the event is very common. If so, it triggers a fault only rarely, or after a lull. Default: false. */
   readonly isFrequent?: boolean;
 }
 
@@ -67,7 +70,7 @@ type Response = Pick<Trigger, 'fault' | 'lastsMicros'>;
 interface Action {
   readonly kind: FaultKind;
   readonly weight: number;
-  /** When this fault is most effective, such as right after a node makes a promise. See `TriggerMoment.does`. */
+  /** The kinds of events after which this fault is most likely to expose a bug. See `TriggerMoment.does`. */
   readonly suits?: readonly TriggerMoment['does'][];
   /** The minimum cluster size. Default: 1. */
   readonly needs?: number;
@@ -129,7 +132,8 @@ const ACTIONS: readonly Action[] = [
 ];
 
 /**
- * Draws a run's triggers. Returns an empty list if `allows` rejects every fault kind or `progress` is empty.
+ * Randomly picks which events start which faults in a run. Returns an empty list if `allows` rejects every fault kind
+ * or `progress` is empty.
  *
  * @example
  * import { MILLISECOND } from 'barksim';

@@ -51,7 +51,7 @@ function drawChain(random: RandomStream, first: Fault, options: ChainOptions): F
   return next.length === 0 ? [] : [...next, ...drawChain(random, next[0]!, options)];
 }
 
-/** Returns the nodes that must recover when the fault ends. Skips roles, which are only resolved at run time. */
+/** Returns the nodes that must recover when the fault ends. Skips targets resolved at run time, such as `leader`. */
 function recoveringFrom(fault: Fault, { definitions = BUILT_IN_KINDS }: ChainOptions): NodeId[] {
   const definition = definitions.find(({ kind }) => kind === fault.kind);
   const targets = fault.kind === 'isolation' ? fault.nodes : definition?.impairs?.(fault);

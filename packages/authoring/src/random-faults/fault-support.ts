@@ -8,7 +8,7 @@ export function supportsFault({ nodeKinds }: Nodes, node: NodeId, kind: string):
   return nodeKinds?.[node]?.unsupportedFaults?.includes(kind) !== true;
 }
 
-/** Returns a target that doesn't support the fault. Resolves node names through `names`, and ignores roles. */
+/** Returns a target that doesn't support the fault. Looks up names in `names`, and ignores roles such as `leader`. */
 export function findUnsupportedTarget(nodes: Nodes, fault: Fault, names: readonly string[] = []): NodeId | undefined {
   if (nodes.nodeKinds?.some(({ unsupportedFaults }) => unsupportedFaults?.includes(fault.kind)) !== true)
     return undefined;

@@ -1,4 +1,4 @@
-/** Tailors a swarm to a scenario, based on the `faults` option and on what the nodes did in the profiling run. */
+/** Tailors the random faults to a scenario, based on its `faults` option and what its nodes did in a fault-free run. */
 import type { Fault, FaultDefinition, FaultKind, NodeId, RandomStreams } from '@barksim/sim-core';
 import { DATAGRAM_FAULTS } from './default-faults.ts';
 import { drawSwarmFaults, type SwarmException } from './draw-swarm-faults.ts';
@@ -89,7 +89,7 @@ function isInSwarm(kind: FaultKind, targets: FaultTargets, { allowed, profile }:
   return isDrawn && allowed.steering?.isInSwarms(kind, targets) !== false;
 }
 
-/** Whether this kind only breaks something that the nodes never use. `writers` are the servers that use a disk. */
+/** Whether a fault kind only breaks something that the nodes never use. `writers` are the servers that use a disk. */
 function isFutile(
   { kind, family, needs }: FaultDefinition,
   { usesNetwork, sendsDatagrams, opensConnections, readsWallClock }: ActivityProfile,

@@ -10,7 +10,7 @@ import { HttpError } from '../http-error.ts';
 
 /** The attribute that holds a modification time set by a client, as a Unix timestamp in seconds. */
 export const MODIFIED = 'modified';
-/** The supported hash algorithms. Each hash is stored in an attribute with the same name. */
+/** The supported hash algorithms. Each hash is stored in an attribute named after its algorithm. */
 const HASHES = ['MD5', 'SHA1'];
 
 /** Returns the name of the BarkFS attribute that stores a WebDAV property, in the form `{namespace}name`. */

@@ -9,8 +9,8 @@ interface Violated extends Pick<ReportedViolation, 'property' | 'harm'> {
 }
 
 /**
- * Returns the violated rules that `bug` doesn't list as expected. Harm, such as data loss, never counts as unexpected.
- * Returns an empty list if no bug is enabled.
+ * Returns the violated properties that `bug` doesn't list as expected, or an empty list if no bug is enabled.
+ * Violations that users would notice, such as data loss, never count as unexpected.
  */
 export function unexpectedProperties(bug: PlantedBug | undefined, violations: readonly Violated[]): string[] {
   if (bug === undefined || bug.expectedProperties.length === 0) return [];

@@ -1,4 +1,4 @@
-/** Loads the saved failing runs for the known bugs, the course's wrong solutions and the protocol zoo. */
+/** Loads saved failing runs for deliberate bugs: in Raft and BarkFS, in course exercises and in other protocols. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { LADDER, readExerciseFile, solutionOf } from '@barksim/course';

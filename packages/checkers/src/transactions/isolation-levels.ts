@@ -233,7 +233,7 @@ function reasonOf({ kind, key, reader, from, to }: OrderEdge, label: (node: numb
   }
 }
 
-/** Returns Adya's name for the cycle. An `overwritten` edge represents an anti-dependency from the edge's reader. */
+/** Returns Adya's name for the cycle. An `overwritten` edge stands for a stale read, which is an anti-dependency. */
 function anomalyOf(cycle: readonly OrderEdge[], level: IsolationLevel): string {
   const seesReads = cycle.some(({ kind }) => kind === 'reads' || kind === 'overwritten');
   switch (level) {

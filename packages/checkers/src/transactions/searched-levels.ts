@@ -22,13 +22,13 @@ export interface LevelOutcome {
 }
 
 interface Unit extends Pick<SerialUnit, 'previous' | 'reads' | 'writes'> {
-  /** The transaction's node in the history. */
+  /** The transaction's index in `AtomicHistory.nodes`. */
   readonly node: number;
-  /** The index of the part of this transaction that does its reads. Some levels split reads from writes. */
+  /** The index of the transaction's first unit. It has two if its reads and writes are ordered separately. */
   readonly start: number;
 }
 
-/** The most transactions (or halves of split ones) to check, because time and memory grow quadratically. */
+/** The most units (one or two per transaction) to check, because time and memory grow quadratically. */
 export const MAX_UNITS = 4000;
 const HOLDS = { found: 'yes', none: 'no', 'out-of-steps': 'unknown' } as const;
 
@@ -86,7 +86,7 @@ function baseOrder(units: readonly Unit[]): ClosedOrder {
   return order;
 }
 
-/** Orders each transaction after those that returned before it started. Transactions must not be split. */
+/** Orders each transaction after those that returned before it started. Requires one unit per transaction. */
 function addRealTime(order: ClosedOrder, units: readonly Unit[], { nodes }: AtomicHistory): void {
   const byNode = units.slice(1).sort((left, right) => left.node - right.node);
   for (const first of byNode) {

@@ -3,7 +3,7 @@
  *
  * - A single thread follows the current position from node to node, and the nodes appear as a scope. With one thread
  *   per node, the editor would switch to a stopped thread during a slow step.
- * - The call stack lists the lines that led to the current line, even on other nodes, followed by the events that did.
+ * - The call stack shows what led to the current line: first source lines, even on other nodes, and then events.
  * - Event frames point into a generated document with one line per event.
  */
 import type { Readable, Writable } from 'node:stream';

@@ -115,7 +115,7 @@ function findFirstStop(
 /** V8 returns at most this many breakpoint locations per request. */
 const MAX_PLACES = 1_000;
 
-/** Lists all breakpoint locations in the accepted scripts, which were loaded when the timeline was created. */
+/** Lists all possible breakpoint locations in the loaded scripts whose URL passes `accepts`. */
 function listPlaces(session: inspector.Session, accepts: (url: string) => boolean): Debugger.Location[] {
   const scriptIds: string[] = [];
   session.on('Debugger.scriptParsed', ({ params }) => void (accepts(params.url) && scriptIds.push(params.scriptId)));

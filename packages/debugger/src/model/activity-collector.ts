@@ -21,11 +21,14 @@ import type {
 } from './run-activity.ts';
 import { factOf } from './trace-facts.ts';
 
-/** The `position` increment for `ACTIVITY_KINDS` lines. It's tiny so that these optional lines don't shift others. */
+/**
+ * Trace lines are numbered within each event. The optional `ACTIVITY_KINDS` lines advance the number by this tiny
+ * amount instead of 1, so that other lines get the same numbers with or without them.
+ */
 const ACTIVITY_STEP = 2 ** -14;
 
 export class ActivityCollector implements ActivityListener {
-  /** How many stack traces the processes could have captured, whether or not they did. */
+  /** How many times a process has asked whether to capture a stack trace, whatever the answer was. */
   originCount = 0;
   /** A snapshot taken at the violation. Undefined until the run has passed the violation's time. */
   atViolation: { readonly activity: RunActivity; readonly originCount: number } | undefined;

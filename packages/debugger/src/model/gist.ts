@@ -12,7 +12,7 @@ export function predicateOf({ node, text }: Pick<NodeSentence, 'node' | 'text'>)
   return text.startsWith(node) ? text.slice(node.length) : text;
 }
 
-/** Summarizes free-form text for comparison. Its kind is `source` followed by the text's first two words. */
+/** Summarizes free-form text for comparison. The result's `kind` is `source` plus the text's first two words. */
 export function gistOfText(source: string, text: string, ...others: readonly string[]): Gist {
   return { kind: [source, ...text.trim().split(' ', WORDS_OF_KIND)].join(' '), texts: [text, ...others] };
 }

@@ -29,7 +29,7 @@ const GAP = '  ';
 const DETAIL_INDENT = '       ';
 /** Minimum width for a payload, even if that makes the line too long. */
 const MIN_PAYLOAD_WIDTH = 24;
-/** Roughly how many lines a note can fill. Notes are wrapped because they often end with advice. */
+/** Roughly how many lines a node's log message can fill. These are wrapped because they often end with advice. */
 const NOTE_LINES = 3;
 
 /** Formats an event, such as `#4711  12.000345s  n2 <- n3  AppendEntries  { term: 3 }`. */

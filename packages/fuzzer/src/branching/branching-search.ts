@@ -1,8 +1,8 @@
 /**
- * Searches for user-visible harm, starting from a run that broke a rule (violated an internal invariant). Broken rules
- * are recorded but don't stop a run. The search keeps each one as a lead and branches from it: a branch has the same
- * faults up to some point, followed by new rounds of faults. Branches are replayed from the start, so this also works
- * for processes.
+ * Searches for a user-visible failure, such as data loss, starting from a run that violated an internal invariant. Such
+ * violations don't stop a run here. The search saves each one as a `Lead` and branches from it: a branch has the same
+ * faults up to some point, followed by new ones. Branches are replayed from the start, so this also works for Node.js
+ * processes, whose state can't be saved and restored.
  *
  * The search is deterministic, given the scenario and the first run.
  */
@@ -43,7 +43,7 @@ const HANDOVER_MICROS = 21;
 
 /**
  * Number of runs in the search's first stage, which reuses the failing seed where possible. Later runs try other seeds
- * too, because the seed also determines the client operations, and those may never expose the damage.
+ * too, because the seed also determines the client operations, and those may never make the bug visible.
  */
 export const RUNS_WITH_SAME_SEED = 100;
 
@@ -88,8 +88,8 @@ export class BranchingSearch {
   }
 
   /**
-   * Whether there is an invariant violation to branch from. Always false if the scenario has no `roundScopeOf`. Without
-   * one, the search can only try new seeds.
+   * Whether there is an invariant violation to branch from. If not, the search can only try new seeds. Always false if
+   * the scenario has no `roundScopeOf`.
    */
   get hasLeads(): boolean {
     return !this.#archive.isEmpty;
@@ -135,7 +135,7 @@ export class BranchingSearch {
     return runKind === 'mutant' ? this.#mutate(lead) : this.#follow(lead, runKind);
   }
 
-  /** Runs a fresh plan from the scenario, since different settings or triggers may succeed where branching fails. */
+  /** Runs a newly generated plan, since other settings or faults may expose a failure that branching can't reach. */
   #draw(): RunReport {
     this.#lastDrawn = (this.#lastDrawn + 1) % SEEDS;
     const seed = String(this.#lastDrawn);
@@ -220,7 +220,7 @@ export class BranchingSearch {
     return report;
   }
 
-  /** Picks the timing and number of a branch's fault rounds, which start at or just before the invariant violation. */
+  /** Picks when a branch's new faults start (at or just before the invariant violation), and how many rounds follow. */
   #drawBranch({ atMicros, node }: Lead, scope: RoundScope): Partial<Rounds> {
     const random = this.#random;
     const { nodes, timeoutMicros } = scope;

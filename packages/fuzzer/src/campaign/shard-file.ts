@@ -49,11 +49,11 @@ export interface CampaignIdentity {
   /** The seeds of all shards, such as `0..999`, or `0..` without a limit. */
   readonly seeds: string;
   readonly options: SeedOptions;
-  /** The first seed's fingerprint, used to detect shards that ran different code. Null if the seed didn't finish. */
+  /** A hash of the first seed's events, to detect shards that ran different code. Null if the seed didn't finish. */
   readonly firstFingerprint: string | null;
 }
 
-/** Time limit for the first seed. If it is exceeded, the shards' fingerprints aren't compared. */
+/** Time limit for the run that computes `firstFingerprint`. If it is exceeded, that value isn't compared. */
 const MAX_SEED_MILLIS = 10_000;
 
 /** Computes a campaign's identity by running its first seed. `seeds` must cover the whole campaign, not one shard. */

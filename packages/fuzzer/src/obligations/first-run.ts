@@ -43,7 +43,7 @@ export function findRunGaps(
   return findGapsWithoutFaults(scenario, first, (options) => runSeed(scenario, NO_FAULTS, options));
 }
 
-/** Lists the things that a passing fault-free run failed to test, ignoring checks skipped by an early stop. */
+/** Lists what a passing fault-free run failed to test. Doesn't list checks skipped because the run ended early. */
 export function findGapsWithoutFaults(scenario: Scenario, report: RunReport, runAgain: RunAgain): Gap[] {
   // Stop at the first rule with gaps, since later rules would only report its consequences.
   const rules: readonly RunObligations[] = [

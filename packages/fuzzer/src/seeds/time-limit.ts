@@ -18,7 +18,7 @@ const MIN_SHARE = 1 / 50;
 const MIN_BLOCKED_MILLIS = 1_000;
 /** If time limit checks are closer together than this, the engine checks less often. */
 const QUICK_MILLIS = 2;
-/** How long a CPU time measurement is cached. At the start of a run, `STALE_SHARE` of the time limit is added. */
+/** How long a CPU time reading is cached. A run's first reading may be older, by `STALE_SHARE` of its time limit. */
 const FRESH_MILLIS = 10;
 const STALE_SHARE = 1 / 200;
 

@@ -25,7 +25,7 @@ export function* removeFaults(start: FailingRun): Stage {
   return smallest;
 }
 
-/** Tries keeping only the most common fault kind. If that passes, tries removing one kind at a time, rarest first. */
+/** Tries keeping only the most common fault kind. If the failure goes away, drops one kind at a time, rarest first. */
 export function* removeKinds(start: FailingRun): Stage {
   const countOf = (kind: string): number => start.plan.faults.filter((fault) => fault.kind === kind).length;
   const kinds = [...new Set(start.plan.faults.map(({ kind }) => kind))].sort((a, b) => countOf(a) - countOf(b));
@@ -41,8 +41,8 @@ export function* removeKinds(start: FailingRun): Stage {
 }
 
 /**
- * Tries each fault on its own: first unchanged, then on single nodes, then with variations. The other faults may only
- * have influenced which node or call it hit.
+ * Tries each fault on its own: first unchanged, then on single nodes, then with variations. The variations help if the
+ * other faults mattered only because they changed which node or call this one hit.
  */
 export function* keepOneFault(start: FailingRun): Stage {
   if (start.plan.faults.length < 2) return start;
@@ -82,7 +82,7 @@ function variantsOf(fault: Fault): Fault[] {
 
 /**
  * Replaces power losses on real servers with process kills. A power loss nearly always drops some unsynced writes,
- * which would clutter the story even when they are irrelevant.
+ * which would clutter the failure report even when they are irrelevant.
  */
 export function* replacePowerLosses(start: FailingRun, { scenario }: StageContext): Stage {
   let smallest = start;

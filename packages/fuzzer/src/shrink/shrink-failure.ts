@@ -3,8 +3,8 @@
  * simpler settings. Each attempt is a separate run. The result depends only on the scenario, the failure and the
  * budget, unless the search hits its time limit.
  *
- * Even if the budget runs out, the result has no more faults than the original and only a few more interventions. If no
- * fault started before the original violation, the result is fault-free.
+ * Even if the budget runs out, the result has no more faults than the original and only a few more interventions
+ * (changes to a single message or timer). If no fault started before the original violation, the result is fault-free.
  */
 import { callFromEventLoop, countFaults, type Failure, type Plan, type Scenario } from '@barksim/sim-core';
 import { SEEDS } from '../seed-options.ts';
@@ -146,7 +146,7 @@ function* shrinkInSteps(
     return reply.outcome;
   }
 
-  /** Returns the candidate's run if it is accepted. */
+  /** Returns the candidate's run if it still fails, is small enough and doesn't have too many faults. */
   function attempt(candidate: Candidate, outcome: Outcome | undefined): FailingRun | undefined {
     const failing = runner.run(candidate, outcome);
     if (failing === undefined || (!mayHaveFaults && hasFaults(failing))) return undefined;
@@ -154,7 +154,7 @@ function* shrinkInSteps(
     return allowedRun && isSmallEnough(allowedRun, candidate) ? allowedRun : undefined;
   }
 
-  /** Reruns without the faults that start after the violation, if that leaves no more faults than the original had. */
+  /** Reruns without the faults that start after the violation. Returns undefined if more than `maxFaults` remain. */
   function withoutLateFaults({ seed, plan, faultsFired, events, atMicros }: FailingRun): FailingRun | undefined {
     const fewer = { ...plan, faults: faultsFired.filter(({ at }) => at <= atMicros) };
     return countFaults(fewer) <= maxFaults ? runner.run({ seed, plan: fewer, maxEvents: events + 1 }) : undefined;
@@ -164,7 +164,10 @@ function* shrinkInSteps(
     const start = { run: smallest, lastSeed };
     const results: (FailingRun | undefined)[] = [];
 
-    /** Fast-forwards a copy of the stage, then yields the candidates that would follow if each one were rejected. */
+    /**
+     * Yields the candidates that this shrinking stage will try next if it rejects them all, so that workers can run
+     * them in advance. It finds them by replaying the results so far into a second generator.
+     */
     function* predict(): Generator<Candidate> {
       let seed = start.lastSeed;
       const copy = startStage(start.run, { ...context, newSeed: () => String((seed += 1)) });
@@ -209,7 +212,10 @@ function* shrinkInSteps(
   let confirmed: RoundResult & { readonly failure?: Failure } = { run: found, rounds: 0 };
   let unconfirmed: RoundResult[] = [];
 
-  /** Reruns shrunk runs with no cap on recovery time, newest first, until one fails. Returns false if any passed. */
+  /**
+   * Shrinking gives the system less time to recover, which can cause false failures. This reruns the unconfirmed
+   * results with the full time, newest first, and keeps the first that still fails. Returns false if any passed.
+   */
   function confirmLatest(): boolean {
     const results = unconfirmed.toReversed();
     unconfirmed = [];
@@ -255,7 +261,7 @@ function hasFaults({ plan: { interventions = [] }, faultsFired, atMicros }: Fail
   return interventions.length > 0 || faultsFired.some(({ at }) => at <= atMicros);
 }
 
-/** Drops the record of the original triggers, which no longer describes a modified plan. */
+/** Removes `drawn`, the fault settings that the plan came from, since they no longer match once it is modified. */
 function withoutDrawn({ drawn: _drawn, ...plan }: Plan): Plan {
   return plan;
 }

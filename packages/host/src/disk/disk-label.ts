@@ -42,7 +42,7 @@ function labelOf({ cluster, name, layout }: DiskOwner): Record<string, unknown> 
   return { format: FORMAT_VERSION, cluster: cluster.id ?? null, node: name, layout: layout ?? {} };
 }
 
-/** Throws SetupError if the label is wrong, or if there is data without a label. Returns false for a blank disk. */
+/** Throws SetupError if `label.json` doesn't match `owner`, or if data exists without it. False means a blank disk. */
 function checkLabel(owner: DiskOwner): boolean {
   const { cluster, name, directory, layout = {} } = owner;
   const refuse = (reason: string): never => {

@@ -14,7 +14,7 @@ export interface Recording {
   readonly hasMails: boolean;
   /** The path of each request. */
   readonly paths: readonly string[];
-  /** The files of recorded database rows that exist in the project. */
+  /** The files that hold recorded database rows. Files that don't exist are omitted. */
   readonly rows: Partial<typeof RECORDED_ROWS>;
 }
 

@@ -45,7 +45,7 @@ export interface GuestOptions extends ProjectOptions, NodeSettings {
   readonly createDevice?: CreateDevice;
   /** Returns a module to use instead of the installed one, if any. */
   readonly substitute?: ((specifier: string) => object | undefined) | undefined;
-  /** Real files to load instead of modules, keyed by specifier without `node:`. */
+  /** Maps a module specifier (without `node:`) to a file on the real disk to load in its place. */
   readonly substituteFiles?: ReadonlyMap<string, string>;
   /** Additions to the table of native addons, keyed by package or file name. */
   readonly addons?: Readonly<Record<string, AddonUse>>;

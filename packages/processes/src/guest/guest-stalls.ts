@@ -1,9 +1,9 @@
 /**
- * Models the time that a process spends busy. Code that polls the clock moves it ahead of the node's clock. Until the
+ * Models busy-waiting. Polling the clock advances the process's own time, which gets ahead of its node's. Until the
  * node catches up, the process doesn't handle events and its outgoing messages are held back.
  *
- * The engine can only stall a whole node. If the machine has other processes or threads, only the busy one is blocked,
- * so that the others keep running.
+ * If the process is alone on its machine, the engine stalls the whole node. Otherwise, this class blocks just the busy
+ * process or thread, so that the others keep running.
  */
 import { MIN_STALL_MICROS } from './guest-clock.ts';
 import type { Guest } from './guest.ts';

@@ -50,8 +50,9 @@ export class GuestSyncs {
   }
 
   /**
-   * Acts as if the program had waited until all earlier writes are durable: until then, nothing is sent or exposed,
-   * and no later write becomes durable. If the sync fails, the program gets the error too late to catch it.
+   * Acts as if the program had waited until all earlier writes are durable. Until then, no message is sent, checks
+   * don't see new `expose()` values, and no later write becomes durable. If the sync fails, the program gets the error
+   * too late to catch it.
    */
   syncWithoutWaiting(): void {
     const { exposedQueue } = this.#guest.machine;
@@ -69,10 +70,11 @@ export class GuestSyncs {
 type Values = Readonly<Record<string, unknown>>;
 
 /**
- * Holds back a machine's exposed values during blocking syncs. A simulated process keeps running after `fsyncSync`, so
- * it reaches states that a real process wouldn't be in yet.
+ * Hides new `expose()` values from checks during blocking syncs. A simulated process keeps running after `fsyncSync`,
+ * so it reaches states that a real process wouldn't be in yet.
  *
- * Values never appear later than a message sent in the same event, because checks compare senders with receivers.
+ * If an event sends a message, its values become visible no later than that message leaves. Otherwise, a check could
+ * see a receiver that is ahead of the sender.
  */
 export class ExposedQueue {
   /** Snapshots of the `expose` values, each with the number of the sync that must finish before checks can see it. */
@@ -111,7 +113,7 @@ export class ExposedQueue {
     this.#waiting.push({ sync: this.#lastBeforeSend ?? this.#lastStarted, values });
   }
 
-  /** Shows checks the snapshots whose disk sync is done. After an exit, shows all of them unless a sync just failed. */
+  /** Reveals the values whose sync has finished. After an exit, reveals all of them, or none if a sync just failed. */
   publish(state: { exposed: Values }, hasExited: boolean): void {
     if (hasExited && this.#hasSyncFailed) return;
     const waiting = this.#waiting;

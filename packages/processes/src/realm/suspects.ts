@@ -66,7 +66,7 @@ function findSharedChanges(): string[] {
   });
 }
 
-/** Stops watching and returns a description of each suspicious call or change. */
+/** Stops watching, and describes each call or change that could have made the run nondeterministic. */
 export function endDiagnosis(): string[] {
   for (const undo of restore) undo();
   restore = [];

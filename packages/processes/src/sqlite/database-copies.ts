@@ -39,8 +39,8 @@ export function copyDatabases(machine: GuestMachine, project: Project): Database
 }
 
 /**
- * Copies the database files, including any from the build that haven't been opened. Otherwise, the first request to
- * open one would appear to have inserted all its rows.
+ * Copies the database files, including any that the project's build created and the program hasn't opened yet.
+ * Otherwise, the first request to open one would appear to have inserted all its rows.
  */
 function copyFiles({ host: { disk } }: GuestMachine, project: Project): DatabaseCopy[] {
   const table = disk.cellNames().includes('names') ? disk.cell<Table>('names').read() : undefined;
@@ -57,8 +57,8 @@ function copyFiles({ host: { disk } }: GuestMachine, project: Project): Database
 }
 
 /**
- * Opens a copy on the disk of `reader`, which must be running. SQLite performs crash recovery on it, so it only
- * contains committed data. If SQLite fails, returns the error message.
+ * Writes a copied database to the disk of `reader`, a running process, and lets `use` query it. SQLite performs crash
+ * recovery on the copy, so it only contains committed data. If SQLite fails, returns the error message.
  */
 export function queryCopy<Result>(
   reader: Guest,

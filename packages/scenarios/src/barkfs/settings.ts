@@ -23,13 +23,13 @@ export interface BarkfsSettings {
   readonly quietFromMicros: Micros | null;
   /** Whether faults may damage the last good replica of a chunk. Default: false. */
   readonly mayDamageAllReplicas?: boolean;
-  /** Time limit for `barkfs/servers-registered`, after the last fault. */
+  /** How long chunk servers have after the last fault to register with the leader (`barkfs/servers-registered`). */
   readonly registrationBoundMicros: Micros;
-  /** Time limit for `barkfs/replication-restored`, after the last fault. */
+  /** How long the cluster has after the last fault to fully replicate its chunks (`barkfs/replication-restored`). */
   readonly replicationBoundMicros: Micros;
-  /** Time limit for `barkfs/usable-again`, after the last fault. Not checked if absent. */
+  /** If set, clients must be able to write and read a file this soon after the last fault (`barkfs/usable-again`). */
   readonly lastOperationsBoundMicros?: Micros;
-  /** Time limit for `barkfs/prompt`, for each operation. Not checked if absent. */
+  /** If set, every operation must finish within this time (`barkfs/prompt`). */
   readonly operationBoundMicros?: Micros;
 }
 

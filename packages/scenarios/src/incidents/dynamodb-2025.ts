@@ -22,7 +22,10 @@ const dns = (comparesAgain: boolean) =>
     },
   });
 
-/** A DNS enactor, which checks its plan, applies it, and deletes older plans. Plan 2 is ready 1 s after plan 1. */
+/**
+ * A worker that applies a plan (a version of the DNS records). It checks that its plan is newer than the active one,
+ * applies it, and deletes older plans. Plan 2 is ready 1 s after plan 1.
+ */
 const enactor = (plan: number) =>
   program({
     start(node: Node<Message>) {

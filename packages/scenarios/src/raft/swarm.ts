@@ -58,7 +58,10 @@ function withFocus(focus: NonNullable<SwarmSettings['focus']>, { settings, fault
   return { settings: { ...settings, focus }, faults };
 }
 
-/** Returns the check that a healed majority makes progress. It's off if membership changes could alter the quorum. */
+/**
+ * Returns the check that ends the faults on a majority of servers and expects that majority to make progress. It's off
+ * if the run borrows another scenario's plan, or if membership changes could alter the quorum.
+ */
 function phaseOf(settings: SwarmSettings): Check {
   const mayHavePhase = settings.focus === undefined && settings.operators.length === 0;
   return liveness({ ...raftLiveness(settings), ppm: mayHavePhase ? PHASE_PPM : 0 });

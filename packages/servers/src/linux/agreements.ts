@@ -11,7 +11,7 @@ interface Claim {
 
 export class Agreements {
   readonly #patterns: readonly (readonly [name: string, pattern: RegExp])[];
-  /** For each run, the first matching line for each combination of node group, check name and captured key. */
+  /** The output lines that later lines must agree with. Keyed by run, then by node group, check name and `key`. */
   readonly #claims = new WeakMap<object, Map<string, Claim>>();
 
   /** Throws ContractError unless each pattern has a capture group named `key`, and no other named one but `value`. */

@@ -7,7 +7,7 @@ import { findMessageEnd, readMessage, replaceReply } from '@barksim/wire/mongo';
 
 export const MEMBER_HOST = '127.0.0.1';
 
-/** Returns a function that rewrites one connection's output, buffering it until a message is complete. */
+/** Returns a function that buffers one connection's replies and replaces the member's address in them with `name`. */
 export function renamingMember(name: string): (bytes: string) => string {
   const framer = new Framer(findMessageEnd);
   return (bytes) => framer.split(bytes).reduce((output, message) => output + rename(message, name), '');

@@ -30,8 +30,8 @@ export interface Protocol extends Partial<DataSource> {
    */
   readonly headStartMicros?: Micros | undefined;
   /**
-   * The maximum delay for a polling server's timers, which lets several of them share one event. The delay is also
-   * limited to an eighth of the time since the last input.
+   * How late the server's timers may fire. This speeds up servers that poll, because one simulation event can then fire
+   * several timers. The delay never exceeds an eighth of the time since the last input.
    */
   readonly timerSlackMicros?: Micros;
   /** Delays the first boot by this long. */
@@ -48,7 +48,7 @@ export interface Protocol extends Partial<DataSource> {
    * Default: true.
    */
   isReady?(): boolean;
-  /** Whether a client is waiting for a reply. The `slow-commits` fault only counts as effective then. Default: true. */
+  /** Whether a client is waiting for a reply. If not, `slow-commits` is reported as having no effect. Default: true. */
   isServing?(): boolean;
   /** Starts tracking a connection from the node named `client`. */
   openSession?(client: string): Session;

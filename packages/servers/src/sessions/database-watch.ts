@@ -35,7 +35,7 @@ export class DatabaseWatch<Session extends ClientSession = ClientSession, Query 
   #transactionCount = 0;
   /** Set if a transaction has ended since the last checks. */
   #describeLastEnd: (() => TransactionEnd) | undefined = undefined;
-  /** The last transaction after which a check query went unanswered. If the retry fails, this one gets the blame. */
+  /** The last transaction whose check query got no reply. If a retry finds a violation, it is cited as the cause. */
   #describeUncheckedEnd: (() => TransactionEnd) | undefined = undefined;
   #nextCheckMicros: Micros = 0;
 

@@ -1,6 +1,6 @@
 /**
- * Tracks which project files a program can see and which ones it has read. A server recording stays valid as long as
- * those files don't change.
+ * Tracks which project files a program can see and which ones it has read. The program's recorded replies stay valid as
+ * long as those files don't change.
  */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
@@ -32,8 +32,9 @@ export function openRepository(base: string): string | undefined {
 }
 
 /**
- * Lists the files and folders that aren't in git. They are `shown` if the command, an argument or a variable points
- * into them, and `hidden` otherwise. `ignored` lists only what git ignores, without `.git` and empty folders.
+ * Lists the files and folders that aren't in git. They are `shown` to the program if its command, an argument or an
+ * environment variable points into them, and `hidden` from it otherwise. `ignored` lists only what git ignores, without
+ * `.git` and empty folders.
  */
 export function listLocalFiles(launch: Launch): { hidden: string[]; shown: string[]; ignored: string[] } {
   const { repository, installation, args, env = {} } = launch;

@@ -51,8 +51,9 @@ interface RunLog {
 const runLogs = new WeakMap<object, RunLog>();
 
 /**
- * Sends a node's requests to its real server, or answers them from a failure file. Such a file could be forged, so
- * before a real server receives a new request, all earlier replies in the run are verified against the real servers.
+ * Sends a node's requests to its real server, or answers them from a failure file. Forged replies in such a file could
+ * trick a node into sending harmful requests. So before a real server receives a new request, all earlier replies in
+ * the run are verified against the real servers.
  */
 export class SupervisedRecording implements ServerRecording {
   readonly #prepare: () => PreparedServer;
@@ -162,7 +163,7 @@ export class SupervisedRecording implements ServerRecording {
     return hash !== undefined && hash === hashOf(request) ? reply : undefined;
   }
 
-  /** Replays the run so far on every real server that is behind, and returns this node's server. */
+  /** Brings every real server up to date by resending this run's requests if needed. Returns this node's server. */
   #catchUp(): Instance {
     const serverRecordings = [...this.#run.serverRecordings].filter((recording) => !recording.#isCaughtUp());
     if (serverRecordings.length === 0) return instances.get(this.#key)!;
@@ -234,7 +235,7 @@ class Instance {
   owner: SupervisedRecording | undefined = undefined;
   /** The requests and replies since the last reset. */
   entries: ServedEntry[] = [];
-  /** The previous run's entries, kept for as long as this run makes the same requests. */
+  /** The previous run's requests and replies, kept for as long as this run makes the same requests. */
   #earlier: readonly ServedEntry[] = [];
   readonly #node: string;
   readonly #trace: CallTrace | undefined;

@@ -159,7 +159,7 @@ export class SupervisedServer {
     announcePreparation(`${this.#name} runs with the PATH ${SERVER_ENVIRONMENT.PATH}, not your shell's (${remedy})`);
   }
 
-  /** Finds the files lost in a restart. Skips the first boot, when any temporary files are from an earlier run. */
+  /** Lists the temporary files that a restart will wipe. Skips the first boot, when they are from an earlier run. */
   #findLostFiles(): LostFiles | undefined {
     if (this.#givenFiles !== undefined) return findLostFiles(this.directory, this.#givenFiles);
     this.#givenFiles = listDataFiles(this.directory);
@@ -271,7 +271,7 @@ export class SupervisedServer {
   };
 }
 
-/** Tells the user that a file was hidden from the server. This isn't part of the run, since it varies by checkout. */
+/** Tells the user that a file was hidden from the server. This stays out of the trace, since it varies by checkout. */
 function announceHidden(file: string): void {
   const remedy = HIDDEN_SETTINGS.test(file) ? 'set its variables in `env`' : 'add its absolute path to `args` or `env`';
   announcePreparation(`hiding ${file} (not in git: if the program needs it, ${remedy})`);

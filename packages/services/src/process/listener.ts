@@ -131,8 +131,9 @@ function listenForActivity(guest: Guest, activity: GuestActivity): GuestListener
 }
 
 /**
- * Reports a timer to the profiling run, and returns a callback that marks it as a timeout. Timers set by Node.js itself
- * are included, because that's how socket timeouts are set, but Node's internal intervals are ignored.
+ * Records a timer during the fault-free run that profiles the program. Call the returned function if the timer turns
+ * out to be an operation's timeout. Timers set by Node.js itself are included, because that's how socket timeouts are
+ * set, but Node's internal intervals are ignored.
  */
 function watchTimer({ probe }: Guest, timer: Timeout): (() => void) | undefined {
   if (probe.watchTimer === undefined) return undefined;

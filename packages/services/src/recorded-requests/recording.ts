@@ -1,4 +1,4 @@
-/** Loads a recording. This happens outside of the simulation, and all runs share the result. */
+/** Loads recorded HTTP requests. This happens outside of the simulation, and all runs share the result. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { ContractError } from '@barksim/sim-core';

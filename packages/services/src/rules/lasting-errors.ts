@@ -31,7 +31,7 @@ export function routesToRecover(run: RuleFacts): Plan['usualRoutes'] {
   return run.isOn('process/recovers') && canRecover(run) ? run.plan.usualRoutes : undefined;
 }
 
-/** Whether all of a run's faults end in time, without leaving corrupt data behind. */
+/** Whether all of a run's faults end by `faultsEndMicros`, without leaving corrupt data behind. */
 export function canRecover({ plan, faultsEnd, faultsEndMicros }: RuleFacts): boolean {
   return (
     faultsEnd &&

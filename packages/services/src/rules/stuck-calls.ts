@@ -89,7 +89,7 @@ function describeWait(
   };
 }
 
-/** Returns a stuck call's finding title. Database calls share one title, since one client timeout fixes them all. */
+/** Returns the report title for a stuck call. Database calls share a title, since one client timeout fixes them all. */
 export function subjectOfWait({ call: { protocol, kind } }: WaitingCall, isCertain = true): string {
   const awaited = protocol.replies === 'each' ? `its ${protocol.name} server` : kind;
   return `${isCertain ? 'waits' : 'may wait'} forever for ${awaited}`;

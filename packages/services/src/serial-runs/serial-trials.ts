@@ -34,12 +34,15 @@ interface TrialResult extends SerialRunCounts {
   readonly report: RunReport;
 }
 
-/** Exposes each trial as a named seed, such as `trial-7`. Numbers beyond the last trial wrap around. */
+/**
+ * Gives each trial (a pair of concurrent requests, or one request with a fault) a name that can be used as a seed, such
+ * as `trial-7`. Numbers beyond the last trial wrap around.
+ */
 export class SerialTrials implements NamedSeeds {
   readonly first = 'trial-0';
   readonly #extended: ServiceScenario;
   readonly #serialRuns = new Map<string, ScriptRun>();
-  /** Caches the result of racing a group of request pairs together. It's undefined if they must run separately. */
+  /** Caches the result of testing several request pairs at once. `result` is undefined if each needs its own runs. */
   #shared: { readonly group: TrialGroup; readonly result: TrialResult | undefined } | undefined;
   #base: Plan | undefined;
   #schedule: TrialSchedule | NoResult | undefined;
@@ -125,7 +128,7 @@ export class SerialTrials implements NamedSeeds {
     return { report, problems: Object.fromEntries(writingRoutes.map((route) => [route, { [message]: 1 }])) };
   }
 
-  /** Runs a race or fault trial for the given requests. Throws NoResult if nothing can be compared. */
+  /** Sends requests concurrently or with `fault`, and compares with serial runs. Throws NoResult if it can't. */
   #search(stage: Stage, schedule: TrialSchedule, subject: Subject, fault?: TrialFault): TrialResult {
     const search = new TrialSearch(stage, subject, schedule.variations[fault ? 'fault' : 'race'], this.#serialRuns);
     const cluster = this.#extended.clusterFor(stage.base);

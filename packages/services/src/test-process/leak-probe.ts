@@ -11,7 +11,10 @@ import { IDLE } from '../watch/resources.ts';
 import { watchedOf, type WatchedProcess } from '../watch/watched-process.ts';
 import { sleep } from '../watch/waiting.ts';
 
-/** How often to recheck a possible leak. The first check is after the run's planned end, so it's usually free. */
+/**
+ * How often to recheck a possible leak. The first check falls after the run's planned end, so it only happens if a
+ * suspected leak keeps the run going.
+ */
 const LOOK_MICROS: Micros = 5 * SECOND;
 /** The pg, Sequelize and Knex pools close an idle connection within this time. */
 const SHRINK_MICROS: Micros = 35 * SECOND;

@@ -4,7 +4,7 @@
  *
  * A request succeeds if it gets a successful response, or if it gets a redirect and changes data. A refused request
  * never counts, even if it changes data, because logs and rate limiters record refusals too. For the same reason, a
- * redirect must change something beyond what every read and refusal changes.
+ * redirect gets no credit for changing data that every read and refused request also changes, such as an access log.
  */
 import type { Guest } from '@barksim/processes';
 import type { Tested } from '@barksim/sim-core';
@@ -47,7 +47,7 @@ export class StepWatch {
   readonly #recorded: ReadonlySet<string>;
   readonly #turns: Turn[] = [];
   #current: Turn | undefined = undefined;
-  /** The latest request and the data before it. Only set if we need its changes to tell whether the route works. */
+  /** The latest request, and a snapshot of stored data from before it. Only set while a route isn't known to work. */
   #unproven: { readonly request: Call; readonly dataBefore: StoredData } | undefined = undefined;
   /** The tables and files changed by requests that got a redirect, keyed by route. */
   readonly #redirectChanges = new Map<string, string[]>();
@@ -89,7 +89,7 @@ export class StepWatch {
     return this.#options.mustSucceed.filter((step) => this.#failingOf(step).length + this.#stalledOf(step).length > 0);
   }
 
-  /** Adds each step's responses and writes to the run's statistics, for `steps/succeed` and `writes/succeed`. */
+  /** Counts each step's responses and writes, so that the `steps/succeed` and `writes/succeed` rules can check them. */
   finish(): void {
     const data = this.#endTurn();
     const { probe, mask } = this.#guest;
@@ -158,7 +158,7 @@ export class StepWatch {
     });
   }
 
-  /** Finishes the current step. Returns the new snapshot, if one was taken. */
+  /** Finishes the current step. Returns a snapshot of the stored data, if one was needed to detect writes. */
   #endTurn(): StoredData | undefined {
     this.#settleRequest();
     const turn = this.#current;
@@ -217,7 +217,7 @@ export class StepWatch {
     return this.#turns.some(({ requests }) => requests.some((each) => each.kind === route && this.#isSuccess(each)));
   }
 
-  /** Returns the step's routes that never work. */
+  /** Returns the routes that this step requested and on which no step has had a successful request. */
   #failingOf(step: string): string[] {
     if (this.#recorded.has(step)) return [];
     return [...new Set(this.#requestsOf(step).map(({ kind }) => kind))].filter((route) => !this.#works(route));

@@ -75,7 +75,7 @@ export class TestRun {
   #watch: StepWatch | undefined = undefined;
   /** The highest step number so far, including reruns that aren't in the plan. */
   #lastNumber: number;
-  /** In the profiling run, the time spent in the setup and steps so far. Later steps are postponed by this much. */
+  /** With `isSelfPaced`, the time spent in the setup and steps so far. Later steps are postponed by this much. */
   #delayMicros: Micros = 0;
   #progress: TestProgress = { stepMicros: {}, openSteps: [], problem: 'the setup has not finished' };
 
@@ -153,7 +153,7 @@ export class TestRun {
     if (this.#options.repeatsFailedSteps) await this.#repeat(workload);
   }
 
-  /** Creates the runner for a `serialRuns` run. It ignores step errors, which its interception of requests causes. */
+  /** Creates the runner for `serialRuns`. It intercepts requests, which makes steps throw, so errors are ignored. */
   #createPlayer(workload: Steps): ScriptPlayer | undefined {
     const { script } = this.#options;
     if (script === undefined) return undefined;
@@ -196,7 +196,10 @@ export class TestRun {
     }
   }
 
-  /** Starts the extra `httpKeyValue` requests around faults, except in runs that attribute each request to a step. */
+  /**
+   * Makes an `httpKeyValue` workload send extra requests around the time of each fault. Skipped in runs that measure
+   * individual steps, where those requests would be mistaken for a step's own.
+   */
   #startBursts(): Promise<void>[] {
     const { watchesSteps, isSelfPaced, bursts = [], faultsEndMicros } = this.#options;
     const store = findStore(this.#functions);

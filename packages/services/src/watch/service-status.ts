@@ -1,8 +1,8 @@
-/** The fields that services add to a process's status, for use in the scenario's profile. */
+/** Extra information that a service's process reports, which barksim uses to decide where to inject faults. */
 import type { Timeout } from '@barksim/processes';
 import type { Micros, ProcessStatus, RuntimeProbe, RunReport } from '@barksim/sim-core';
 
-/** Extra callbacks through which a process reports its activity during the profiling run. */
+/** Extra callbacks through which a process reports its activity during the initial fault-free run. */
 export interface ProfilingProbe extends RuntimeProbe {
   /** Reports that the program responded on a route such as `GET /orders/*`. */
   watchAnswer?(route: string, isError: boolean, mask?: (text: string) => string): void;

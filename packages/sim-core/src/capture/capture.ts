@@ -33,12 +33,12 @@ export type EventCause =
 export type CallKind = 'send' | 'timer' | 'reset' | 'random' | 'free-space' | 'write';
 
 /**
- * A call to the host. `value` is the return value, the message hash, or the disk position before a write. `effect`
- * identifies the event that the message or timer later causes.
+ * A handler's call to the host. `value` is the message's hash for a send, the prior disk position for a write, and
+ * otherwise the return value. For a send or a timer, `effect` identifies the event that it later causes.
  */
 export type HostCall<Effect> = readonly [kind: CallKind, subject: string, value: number, effect?: Effect];
 
-/** One record in a capture. Each event is followed by its calls and then `end`, unless the process died first. */
+/** One record in a capture. Each event is followed by its handler's host calls, then `end` unless the process died. */
 export type CaptureEntry =
   | readonly [kind: 'event', timeOfDay: Micros, monotonic: Micros, wall: Micros, cause: EventCause]
   | HostCall<Tag>
@@ -62,7 +62,7 @@ export interface ScheduledEvent {
   /** The node's clock readings during the event. */
   readonly monotonic: Micros;
   readonly wall: Micros;
-  /** The handler's host calls. A call's effect is the time its message arrives or its timer fires, if ever. */
+  /** The handler's host calls. Each `effect` field holds the time when the message arrives or the timer fires. */
   readonly calls: readonly HostCall<Micros>[];
   /** Whether the process died in the handler after making these calls. */
   readonly isCut?: boolean;

@@ -28,7 +28,7 @@ export interface NodeKind<State = any> {
   readonly eventCost: number;
   /** The node's features, such as `dns`, which determine the kinds of random faults that can apply to it. */
   readonly features: readonly NodeFeature[];
-  /** Fault kinds that can't be simulated for this node. Swarms skip them, and scenarios may not list them. */
+  /** Fault kinds that can't be simulated for this node. They're never picked at random, and listing one is an error. */
   readonly unsupportedFaults?: readonly string[];
   /**
    * Advice appended to the error when the node is sent a message outside its `messageTypes`. Set this for kinds that
@@ -39,9 +39,12 @@ export interface NodeKind<State = any> {
   readonly handshakeType?: string;
   /** The message type for connectionless datagrams. */
   readonly datagramType?: string;
-  /** Whether the program calls `probe.countAction`. If so, a node with no actions counts as untested. */
+  /**
+   * Whether the program reports activity, such as sending data, to `probe.countAction`. If so, a node that reports none
+   * counts as untested.
+   */
   readonly countsActions?: boolean;
-  /** Whether the program reports its requests with `probe.beginCall`. If not, call faults target its messages. */
+  /** Whether the program reports its requests with `probe.beginCall`. If not, a `call-fault` targets its messages. */
   readonly reportsCalls?: boolean;
   /** Whether the node forwards its input to an unsandboxed program outside the simulation. */
   readonly isUnconfined?: boolean;
@@ -76,7 +79,8 @@ export interface NodeKind<State = any> {
 
 /**
  * Tests a fault trigger's condition against a node's state after each event. Returns undefined or false if it isn't
- * met. Any other result is a match, and equal results count as repeats for the trigger's `rareMicros`.
+ * met. Any other result is a match. A trigger with `rareMicros` ignores a match if the same result occurred within that
+ * time.
  */
 export type MomentWatcher = (state: any) => unknown;
 
@@ -96,7 +100,7 @@ export interface IdleConnections {
 
 /** A point in time that often breaks date arithmetic. */
 export interface DateChange {
-  /** Whether the zone's UTC offset changes. Few programs expect this, so such changes are picked more often. */
+  /** Whether the zone's UTC offset changes. Few programs expect this, so clock faults favor these dates. */
   readonly changesOffset?: boolean;
   /** Milliseconds since the Unix epoch. */
   readonly millis: number;
@@ -166,7 +170,7 @@ export interface NodeInspector<State = any> {
   /** Renders a file's contents as text. Required if `filesOf` is defined. */
   showFile?(bytes: Uint8Array): string;
   statusOf?(state: State): ProcessStatus;
-  /** Returns the longest timer delay that the program has set, ignoring any that are too long to wait for. */
+  /** Returns the program's longest timer delay, ignoring very long ones. Checks allow extra time based on this. */
   longestTimerOf?(state: State): Micros;
   /**
    * Returns the program's timers, connections and files, most notable first, or undefined if the program is not the

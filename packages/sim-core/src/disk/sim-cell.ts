@@ -1,6 +1,6 @@
 /**
- * A named value on a simulated disk, with a cached and a durable copy. Damage hides a value until the next write, or
- * until its fault ends.
+ * A named value on a simulated disk, with a cached and a durable copy. A fault can make reads fail or return a wrong
+ * value. That lasts until the next write, or until the fault ends.
  */
 import { withoutLabel } from './damage.ts';
 import { DiskError, type DiskErrorCode } from './disk-error.ts';

@@ -1,6 +1,6 @@
 /**
  * Lists the platform functions and values that are forbidden during a run, and what to use instead. Some are only
- * forbidden in strict runs, because every guard takes time to install and remove.
+ * forbidden in strict mode (`--strict`), because patching and restoring each one takes time.
  */
 import { ContractError } from '../validation/contract-error.ts';
 
@@ -56,7 +56,7 @@ export const GUARDED_ALWAYS: readonly GuardedCall[] = [
   ...values([], ['BroadcastChannel'], ONE_THREAD),
 ];
 
-/** The additional APIs that throw in strict runs. */
+/** The additional APIs that throw in strict mode (`--strict`). */
 export const GUARDED_STRICTLY: readonly GuardedCall[] = [
   ...values(['performance'], ['timeOrigin'], VIRTUAL_TIME),
   ...values([], ['File', 'PerformanceMark', 'PerformanceObserver'], VIRTUAL_TIME),
@@ -91,7 +91,7 @@ export const GUARDED_STRICTLY: readonly GuardedCall[] = [
   ...calls(['Math'], ['hypot', 'log', 'log10', 'log1p', 'log2', 'pow', 'sin', 'sinh', 'tan', 'tanh'], INTEGERS),
 ];
 
-/** Node.js modules whose functions are forbidden in strict runs. */
+/** Node.js modules whose functions are forbidden in strict mode (`--strict`). */
 export const GUARDED_MODULES: readonly (readonly [name: string, instead: string])[] = [
   ['crypto', SEEDED],
   ['timers', VIRTUAL_TIMER],

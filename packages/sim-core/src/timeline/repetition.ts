@@ -13,7 +13,7 @@ export class DivergenceError extends Error {
 
 const IDENTITY_RULE = 'barksim copies node state to repeat a run, so the same object must not appear in it twice';
 
-/** Limits the search for a shared object, which has to scan the node's entire state after every event. */
+/** Limits the search for an object that appears twice in a node's state, since it scans the state after every event. */
 const MAX_SEARCHED_EVENTS = 10_000;
 
 interface FirstExecution {
@@ -31,7 +31,7 @@ export class Repetition {
   /** The digest of each node's final state. Empty for runs without checkpoints. */
   readonly #lastStates: readonly number[];
 
-  /** `world` must have just finished the first execution. */
+  /** `world` must have just finished the original run, which later executions are compared with. */
   constructor(world: World, first: FirstExecution, createWorld: () => World) {
     this.#createWorld = createWorld;
     this.#first = first;
@@ -74,7 +74,7 @@ export class Repetition {
     return new DivergenceError(`${differing} differs when the run is repeated. ${advice}`);
   }
 
-  /** If a re-execution has reached the last event, records the original violation, since it runs without checks. */
+  /** Records the original violation once a re-execution reaches the last event, because re-executions skip checks. */
   repeatViolation(world: World): void {
     const { ending } = this.#first;
     if (ending === null || world.eventCount < this.#totalEvents) return;

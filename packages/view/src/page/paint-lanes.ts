@@ -265,7 +265,7 @@ class LanePainter {
     }
   }
 
-  /** Finds the event where an arrow starts. For a message sent in a hidden sync event, uses the sync's cause. */
+  /** Finds the event where an arrow starts. If that is a disk sync with no row, uses the event that began the sync. */
   #findOrigin(from: string, sentIn: number): number {
     const { events } = this.#scene.run;
     for (let position = sentIn; position > 0;) {

@@ -8,7 +8,7 @@ export interface CallStart extends Omit<ShownRequest, 'partialReply'> {
   readonly id: string;
   /** A display name, such as `http` or `file`. Code should branch on the other fields instead. */
   readonly protocol: string;
-  /** Whether calls get an HTTP response (`status`), another reply (`each`, the default) or maybe none (`unknown`). */
+  /** The reply to expect: `status` for HTTP, `each` (the default) for any other, or `unknown` if there may be none. */
   readonly replies?: Replies;
   /** Whether the target is a SQL database. */
   readonly isSql?: boolean;

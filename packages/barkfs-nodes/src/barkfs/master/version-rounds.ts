@@ -45,9 +45,9 @@ export function roundCandidates(
 
 /**
  * Raises the version without granting a lease, which blocks all writes to the chunk. This works even if the primary
- * doesn't reply, because every write needs all the secondaries. Does nothing if the chunk is busy or has no replicas. A
- * fence on behalf of clients also needs enough replicas to make the older ones unnecessary. Otherwise, the clients wait
- * for re-replication.
+ * doesn't reply, because every write needs all the secondaries. Does nothing if the chunk is busy or has no replicas.
+ * If `reason` is `clients`, it normally also does nothing until re-replication has produced enough good replicas (see
+ * `fenceSettles`).
  *
  * Corrupt replicas are included as long as the chunk has too few good ones. This keeps them from going stale, in case
  * they turn out to hold the only intact copy of a block.
@@ -183,7 +183,10 @@ export function onVersionAdopted(
   if (rules.roundIsComplete(round)) completeRound(rules, master, coordination, round, host);
 }
 
-/** Queues the proposed version to become current. If replicas must match but don't, retries with a matching subset. */
+/**
+ * Queues the proposed version to become current. If the replicas must hold identical data but don't, starts over with a
+ * subset that does.
+ */
 function completeRound(
   rules: MasterRules,
   master: MasterNode,
@@ -302,8 +305,8 @@ function shrinkRound(
 }
 
 /**
- * Whether the server can still accept the proposed version. Creating a replica requires free space. A corrupt replica
- * qualifies only if the chunk already exists and the version comes without a lease.
+ * Whether the server can still accept the proposed version. A server without a replica needs free space to create one.
+ * A server with a corrupt replica can only accept a version that blocks writes to an existing chunk (see `startFence`).
  */
 function mayStillAdopt({ leading, machine }: MasterNode, coordination: ChunkCoordination, server: NodeId): boolean {
   const replica = findReplica(coordination, server);

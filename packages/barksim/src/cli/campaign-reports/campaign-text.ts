@@ -181,7 +181,7 @@ function failureGroups(terminal: Terminal, report: CampaignReport): string[] {
   ];
 }
 
-/** Lists the seeds that hit one finding. `isReported` is true if the first one was already shown in full. */
+/** Lists the seeds that failed with the same problem. `isReported` is true if the first was already shown in full. */
 function describeGroup(
   terminal: Terminal,
   report: CampaignReport,

@@ -9,11 +9,13 @@ const MAX_VISITS = 3_000;
 /** Distances are rounded to multiples of `1 / RESOLUTION`. */
 const RESOLUTION = 12;
 /**
- * Logarithm bases for ranking events. An event's distance from the violation grows by 1 if its kind is `count` times as
- * common, or if it is `gap` times as many events away from `Position.origin`.
+ * Logarithm bases for the two penalties that rank an event lower as a cause. Each adds 1 to the event's distance:
+ *
+ * - `count`: for every 16-fold increase in the number of similar events in the run.
+ * - `gap`: for every 4-fold increase in the number of events between it and `Position.origin`.
  */
 const FACTOR = { count: 16, gap: 4 };
-/** Gaps of fewer than this many events have little effect on how a cause is ranked. */
+/** A cause within this many events of `Position.origin` gets only a small `gap` penalty. */
 const MIN_GAP = 50;
 /** The ranking penalty for a fault that was active during an event but isn't known to have affected it. */
 const OVERLAP_DISTANCE = 3;
@@ -28,7 +30,7 @@ interface Position {
 /** Records how the backward search reached a cause, and how far that cause is from the violation. */
 interface Visit {
   readonly distance: number;
-  /** Every list of causes through which the search got here, nearest to the violation first. */
+  /** The lists of causes in which the search found this one, nearest to the violation first. */
   readonly trails: Trail[];
 }
 
@@ -41,7 +43,7 @@ export class Chain {
   readonly #repeats: ReadonlyMap<Fact, readonly Fact[]>;
   /** Pending tasks, bucketed by distance. */
   readonly #queue: (() => void)[][] = [];
-  /** How many events of each routine kind have been queued. Each one ranks the next lower, to keep the story varied. */
+  /** How many routine events of each kind have been queued. Later ones rank lower, to keep the story varied. */
   readonly #offerCounts = new Map<StepFact['alike'], number>();
 
   constructor(causes: Causes) {
@@ -137,7 +139,7 @@ function mayBePolling(fact: Fact): boolean {
   return fact.kind !== 'fault' && !('pattern' in fact) && callOf(fact)?.fault === undefined;
 }
 
-/** Scores how routine a step is, using the narrator's importance if there is one, and its frequency otherwise. */
+/** Scores how routine a handler call is: by its `importance` if the protocol assigns one, or else by its frequency. */
 function routineOf({ sentences, alike }: StepFact): number {
   const narrated = sentences.filter(({ isNarrated }) => isNarrated);
   if (narrated.length === 0) return 1 / 2 + logarithm(alike.length, FACTOR.count);

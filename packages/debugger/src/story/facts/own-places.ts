@@ -4,7 +4,10 @@ import type { RunCall } from '../../model/run-activity.ts';
 
 const keyOf = ({ file, line }: SourcePlace): string => `${file}:${line}`;
 
-/** Attributes each call to the stack frame that makes the fewest kinds of calls. The innermost frame wins ties. */
+/**
+ * Attributes each call to the most specific line on its stack, which skips shared helpers. That is the line involved in
+ * the fewest kinds of calls across the run. The innermost frame wins ties.
+ */
 export function withOwnPlaces(calls: readonly RunCall[]): RunCall[] {
   const stacks = calls.map(({ place, callers = [] }) => (place === undefined ? [] : [place, ...callers]));
   const kindsByPlace = new Map<string, Set<string>>();

@@ -51,7 +51,10 @@ export class StoryWriter {
     if (remark !== undefined) this.#remarks.set(fact, [...(this.#remarks.get(fact) ?? []), remark]);
   }
 
-  /** Marks `fact` with `>`. A call is also moved to `eventIndex`, so that it matches the report's `look at` line. */
+  /**
+   * Marks `fact` with `>`. A call spans several events, so if it starts or arrives at `eventIndex`, it is listed at
+   * that event, which is the one that the report tells the user to look at.
+   */
   mark(fact: Fact, eventIndex: number): void {
     const { start, arrival } = callOf(fact) ?? {};
     const moment = [start, arrival].find((each) => each?.eventIndex === eventIndex);

@@ -81,7 +81,7 @@ function drawThreeFaults(target: Target): Fault[] {
 
 /**
  * Corrupts replicas one by one, and replays messages between the server and the masters after roughly the time that a
- * repair takes. The server stays registered, so the session check doesn't filter out the replayed messages.
+ * repair takes. The server stays registered, so the replayed messages still have a valid session id and are accepted.
  */
 function drawLateMessages({ random, server, masters }: Target): Fault[] {
   const afterMicros = random.pick([200, 500, 1_000]) * MILLISECOND;

@@ -1,4 +1,4 @@
-/** Known bugs that let strict reads return stale data, or data that later disappears. */
+/** Known bugs that let reads with `strict` consistency return stale data, or data that later disappears. */
 import {
   APPEND,
   DURABILITY,

@@ -1,7 +1,7 @@
 /**
  * The checks for runs with `onlyHarm`, which continue past broken invariants to look for user-visible failures.
- * `ExtensionObserver` still records broken invariants, but it can't judge results after one. So this file compares the
- * nodes' values and checks linearizability itself, without assuming that the nodes follow Raft.
+ * `ExtensionObserver` still records broken invariants, but its checks of client results rely on those invariants. So
+ * this file compares the nodes' values and checks linearizability itself, without assuming that the nodes follow Raft.
  */
 import type { Harms, Observer, OperationRecord, Reporter, WorldView } from '@barksim/authoring/protocols';
 import type { NodeId } from '@barksim/authoring';

@@ -1,6 +1,7 @@
 /**
  * The `database/no-deadlock` rule. A deadlock is normally just a warning, because a correct program may retry the
- * aborted transaction. It is a violation if one of two concurrent requests fails even though there are no faults.
+ * aborted transaction. It is a violation if `serialRuns` sends two requests concurrently, with no faults, and either
+ * gets a 5xx response.
  */
 import type { DeviceHost } from '@barksim/services/internal';
 import { nameSession, type SqlBatch } from '@barksim/wire';

@@ -6,9 +6,12 @@ import type { Asker, Dialect } from './dialect.ts';
 export const IDS_PER_RANGE = 100_000;
 
 /**
- * Returns all tables, or a string explaining why they can't be read right now. Small ids are prefixed with their table
- * (`users#7`) to make them unique. barksim recognizes generated ids because they differ between two runs (`variant` 0
- * and 1), so ids that `shiftIds` couldn't change are written as `users##7` in the second run.
+ * Returns all tables, or a string explaining why they can't be read right now.
+ *
+ * Ids below `IDS_PER_RANGE` can occur in several tables, so they get a prefix, as in `users#7`.
+ *
+ * To recognize generated ids, barksim does two runs (`variant` 0 and 1) with different id ranges and looks for values
+ * that differ. If a column's range can't be changed, its ids are made to differ by writing `users##7` in variant 1.
  */
 export function readTables(dialect: Dialect, monitor: Asker, variant: IdVariant): Tables | string {
   const listed = resultsOf(monitor.ask(dialect.listTables));
@@ -28,7 +31,7 @@ export function readTables(dialect: Dialect, monitor: Asker, variant: IdVariant)
   );
 }
 
-/** Prefixes a small id with its table's name. `idColumn` is the column's row from `listIdColumns`, if any. */
+/** Prefixes an id with its table if other tables could have the same id. `idColumn` is a row from `listIdColumns`. */
 function markId(
   value: string | null,
   idColumn: readonly (string | null)[] | undefined,

@@ -21,7 +21,7 @@ import { PROXY_ANSWERS } from '../effects/connection-proxy.ts';
 import { PROCESS_FAULTS } from '../kinds/processes.ts';
 import { findFailoverTargets, findMemberGroups, findPeers, needsProfile, TargetFinder } from './fault-targets.ts';
 
-/** Fault kinds that swarm testing never picks by default. They appear only in dedicated runs and failover runs. */
+/** Fault kinds left out of the default random mix. Only runs that test one situation, such as a failover, use them. */
 const FOCUSED_KINDS: readonly FaultKind[] = [
   'refused-connections',
   'dead-connection',

@@ -1,10 +1,9 @@
 /**
- * Finds the line of user code that the running code originated from, across promises, ticks and timers. That takes a
- * stack trace for each of them, so it's only done in runs that trace activity, and only for events that the trace asks
- * for.
+ * Finds the running code's origin: the line of user code that started it, across promises, ticks and timers. That takes
+ * a stack trace for each of them, so it's only done while tracing, and only in events that `wantsOrigin` selects.
  *
- * Pools and queues can run one line's call in another line's context, so an origin is only certain if no dependency or
- * stream has had control since that line. In other cases, `guest-activity.ts` looks for more evidence.
+ * A pool or queue can run one caller's query in another caller's async context. So an origin is only certain if no
+ * dependency or stream has run since that line. In other cases, `guest-activity.ts` looks for more evidence.
  */
 import { createHook, executionAsyncId, executionAsyncResource } from 'node:async_hooks';
 import { promiseHooks } from 'node:v8';
@@ -48,7 +47,7 @@ export interface Origin {
 export interface OpenStep {
   /** The step's name and id, such as `pay (id7)`. */
   readonly title: string;
-  /** The source lines that the step has run and that may still be waiting, in order. */
+  /** The source lines that the step has run and whose promises may still be pending, oldest first. */
   origins: readonly Origin[];
 }
 
@@ -71,9 +70,9 @@ export interface Context {
   readonly trigger?: Trigger | undefined;
   /** The number of the event that created this context. Not set for timer callbacks, which run in later events. */
   readonly event?: number | undefined;
-  /** Whether the origin's line is on the stack. */
+  /** Whether `origin` was found on the call stack, rather than inherited from the parent async context. */
   readonly isOnStack?: boolean;
-  /** Whether only Node.js code has run since the origin's line, with no stream queuing a write in between. */
+  /** Whether `origin` is reliable: no dependency or writable stream, which may queue work, has run since that line. */
   readonly isCertain?: boolean;
 }
 

@@ -29,7 +29,7 @@ interface Server {
 
 const FAVORITE_PPM = 700_000;
 const CALM_PPM = 300_000;
-/** The last round of faults lasts for this many client replies, so a stale majority has time to overwrite data. */
+/** The last round lasts for this many client replies, so servers that missed writes have time to overwrite them. */
 const LAST_REPLIES = 6;
 
 export class RoundController {
@@ -131,7 +131,7 @@ export class RoundController {
     return endsEarly ? node : undefined;
   }
 
-  /** Whether a server in the majority just completed an operation. If none are recorded, any reply counts. */
+  /** Whether a server in the majority just completed an operation. If clients keep no history, any reply counts. */
   #isReply(replier: NodeId, isOnClient: boolean): boolean {
     const { nowMicros, history } = this.#world;
     const hasEnded = history.invokedCount === 0 ? isOnClient : history.endedCount > this.#endedOperations;
@@ -186,7 +186,7 @@ export class RoundController {
     return others.sort((left, right) => (heardAt.get(right) ?? 0) - (heardAt.get(left) ?? 0));
   }
 
-  /** Starts this round's partition. Returns the position of the partition that it replaces, if any. */
+  /** Starts this round's partition. Returns the replaced partition's index in the fault list, if there was one. */
   #split(split: Split, it: NodeId, partners: readonly NodeId[]): number | undefined {
     if (split === 'it briefly') this.#separate([it], partners, this.#drawMicros(0.02, 0.25));
     if (split === 'it briefly' || split === 'same') return undefined;
@@ -264,7 +264,7 @@ export class RoundController {
     return this.#rounds.kinds.includes(fault.kind) ? this.#start(fault, lengthMicros) : undefined;
   }
 
-  /** Starts a fault and returns its position, or undefined if there is no time left for it. */
+  /** Starts a fault and returns its index in the fault list, or undefined if there is no time left for it. */
   #start(fault: UntimedFault, lengthMicros = Infinity): number | undefined {
     const at = this.#nextMicros();
     const until = Math.min(at + lengthMicros, this.#endMicros);

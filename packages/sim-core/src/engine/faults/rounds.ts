@@ -1,7 +1,7 @@
 /**
  * Injects faults in rounds. Each round replaces the previous partition, usually leaving a bare majority working, and
- * may also hit individual nodes. Unlike triggers, rounds require no knowledge of the protocol
- * (docs/reference/faults.md).
+ * may also hit individual nodes. Rounds need no knowledge of the protocol, unlike faults triggered by events such as
+ * elections (docs/reference/faults.md).
  */
 import { SeededStreams } from '../../random/seeded-streams.ts';
 import type { RandomStream } from '../../random/stream.ts';
@@ -9,10 +9,10 @@ import type { AnyFault } from '../../values/fault-data.ts';
 import type { NodeId } from '../../values/ids.ts';
 import type { Micros } from '../../values/time.ts';
 
-/** The fault kinds that rounds can generate. */
+/** The fault kinds that `RoundController` can inject. */
 export const ROUND_KINDS = ['partition', 'crash', 'kill', 'pause', 'stalled-disk', 'slow-link'] as const;
 
-/** The nodes, fault kinds and time range that fault rounds may use. */
+/** The nodes, fault kinds and time range that `RoundController` may use. */
 export interface RoundScope {
   /** The servers to inject faults into. */
   readonly nodes: readonly NodeId[];
@@ -26,7 +26,7 @@ export interface RoundScope {
   readonly untilMicros: Micros;
 }
 
-/** The configuration for a run's fault rounds, as plain JSON. */
+/** Configures a run's fault rounds, each of which is a new partition plus optional node faults. Plain JSON. */
 export interface Rounds extends RoundScope {
   /** The seed that picks the run's mix of faults, and the events that start each new round (see `RoundStyle`). */
   readonly style: number;
@@ -66,11 +66,14 @@ export interface RoundStyle {
   /** A round ends after at most `maxReplies` replies to clients, or after roughly `timeouts` timeout periods. */
   readonly maxReplies: number;
   readonly timeouts: number;
-  /** The chances of changing faults early after a rare message, an invariant violation, or a send before a sync. */
+  /**
+   * The probabilities of starting the next round early: when a server sends a rare message (`rarePpm`), violates an
+   * invariant (`rulePpm`), or sends a message while it has unsynced writes (`unsyncedPpm`).
+   */
   readonly rarePpm: number;
   readonly rulePpm: number;
   readonly unsyncedPpm: number;
-  /** Extra latency for client requests, as a fraction of the timeout. It cuts traffic, which makes runs cheaper. */
+  /** Extra latency for client requests, as a fraction of `timeoutMicros`. It cuts traffic, which makes runs cheaper. */
   readonly requestDelay: number;
   /** Whether this run concentrates its faults on this message type or event. Many bugs need repeated hits there. */
   isFavorite(name: string): boolean;

@@ -33,7 +33,7 @@ import type { FindingLog } from '../finding-log.ts';
 import type { SimNode } from './sim-node.ts';
 import type { TypeCodes } from '../type-codes.ts';
 
-/** Prepares values passed to the host: unwraps Immer drafts, and freezes in strict runs. Null if not needed. */
+/** Unwraps Immer drafts in a value passed to the host, and freezes the value under `--strict`. Null if not needed. */
 export type Sealing = (<T>(value: T) => T) | null;
 
 /** The parts of `World` that handlers affect through their host. */

@@ -68,7 +68,8 @@ export const IDLE_LIMITS = { real: 350 * SECOND, short: 500 * MILLISECOND } as c
 
 /**
  * Models a NAT gateway or firewall that drops idle connections. Real devices wait minutes, but most runs last only
- * seconds. Generated plans therefore also drop connections early, if profiling showed that they'd stay idle that long.
+ * seconds. Generated plans therefore also drop a connection after `IDLE_LIMITS.short`, if a fault-free run showed that
+ * it would stay idle long enough for a real device to drop it.
  */
 const idleDrop: FaultDefinition<IdleDropFault> = {
   kind: 'idle-drop',

@@ -25,7 +25,7 @@ export interface LedgerMutation {
   readonly data: Bytes;
   /** Index of the event in which the primary applied the mutation. */
   readonly appliedIn: number;
-  /** Whether the primary has acknowledged the mutation, or a strict read has returned its data. */
+  /** Whether the primary has acknowledged the mutation, or a read with `strict` consistency has returned its data. */
   acknowledged: boolean;
   /** When `acknowledged` became true, or 0 if it is still false. */
   acknowledgedAtMicros: Micros;
@@ -33,9 +33,9 @@ export interface LedgerMutation {
 
 export interface ChunkLedger {
   readonly handle: ChunkHandle;
-  /** Maps each file that has used the chunk to the time it switched to a copy, or to Infinity if it hasn't. */
+  /** Maps each file that has used the chunk to when copy-on-write gave it a new one, or to Infinity if it hasn't. */
   files: Map<FileId, Micros>;
-  /** The chunk's index within its files. */
+  /** The chunk's index within a file. It is the same in all files that share the chunk. */
   index: number;
   /** The chunk's mutations, sorted by `order`. */
   mutations: LedgerMutation[];
@@ -43,7 +43,7 @@ export interface ChunkLedger {
   acknowledgedData: Bytes;
   /** When the current version was granted. */
   grantedAtMicros: Micros;
-  /** The servers that were given the chunk at its `settledVersion` or later, so should have all acknowledged data. */
+  /** The servers that should have all acknowledged data, because they got the chunk at `settledVersion` or later. */
   members: NodeId[];
   /** The servers in `members` that later lost their replica to a disk fault. */
   damaged: NodeId[];
@@ -137,7 +137,10 @@ export function addMutation(
   });
 }
 
-/** Records and returns one checksum block of a mutation as its own entry, so it can be acknowledged separately. */
+/**
+ * Copies the part of a mutation that lies in the checksum block at `position` into a new ledger entry, and returns it.
+ * That part can then be acknowledged without the rest.
+ */
 export function addBlockOf(
   ledger: ChunkLedger,
   mutation: LedgerMutation,
@@ -223,7 +226,7 @@ function isFreshEnough(
   return byte === undefined || byte === '\0';
 }
 
-/** Returns the position of the first byte in `offset..offset + length` that a current replica must not have, or -1. */
+/** Returns the first position in the range where `data` is missing an acknowledged write or holds garbage, or -1. */
 export function findMissingByte(
   ledger: ChunkLedger,
   data: Bytes,

@@ -1,4 +1,4 @@
-/** Compares each node's key-value data with a reference implementation's at the same log index (figure 3, §7). */
+/** Compares each node's data with a reference key-value store at the same log index (Raft paper, figure 3 and §7). */
 import type { KeyValueState, RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/protocols';

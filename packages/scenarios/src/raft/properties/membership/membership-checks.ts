@@ -244,7 +244,7 @@ export class MembershipChecks {
     );
   }
 
-  /** Checks that the new configuration is the correct result of the request, or of leaving a joint configuration. */
+  /** Checks that a new configuration matches the `change-request` message, or correctly ends a joint configuration. */
   #checkRequested(node: NodeId, added: LoggedConfiguration, before: LoggedConfiguration, isAutomatic: boolean): void {
     const message = messageOf(this.#view);
     const request: ChangeRequest | null = !isAutomatic && message?.type === 'change-request' ? message : null;
