@@ -19,8 +19,8 @@ export const schema = {
 };
 
 /**
- * Throws ContractError unless each option has a default and is of the same type. If the default is a non-negative
- * integer, the option must be one too. `owner` tells the user where the options were passed.
+ * Throws ContractError unless each option appears in `defaults` and has the same type as its default. If the default is
+ * a non-negative integer, the option must be one too. `owner` tells the user where the options were passed.
  *
  * @example
  * import { checkOverrides } from 'barksim/protocols';

@@ -49,9 +49,9 @@ export interface FaultOptions<Name extends string = string, Views = any, Setting
   /** Fault kinds to exclude. */
   readonly except?: readonly FaultKind[];
   /**
-   * The groups affected by crashes, pauses, clock faults and disk faults. Default: all groups except stubs. By default,
-   * `createClient` clients never get disk faults. If `kinds` is `common`, they are exempt from the other three types
-   * too.
+   * The groups affected by crashes, pauses, clock faults and disk faults. Default: all groups except stubs. Unless you
+   * list them here, `createClient` clients get no disk faults, and with `kinds: 'common'` they get no crashes, pauses
+   * or clock faults either.
    */
   readonly on?: readonly Name[];
   /** The most damage that the system is designed to survive. */
@@ -80,13 +80,13 @@ export interface FaultOptions<Name extends string = string, Views = any, Setting
 /** The most damage that the system is designed to survive. */
 export interface FaultLimits {
   /**
-   * Maximum number of servers that may lose or corrupt durable data in a run. Default: none, or a minority if `kinds`
-   * lists such a fault.
+   * Maximum number of servers that may lose or corrupt durable data in a run. Default: 0, or a minority of the servers
+   * if `kinds` lists a fault that damages durable data.
    */
   readonly damaged?: number;
   /**
-   * Maximum number of servers that may be down, paused or cut off at the same time. A server has one second to recover
-   * before the next fault. Default: no limit.
+   * Maximum number of servers that may be down, paused or cut off at the same time. A server still counts for one
+   * second after its fault ends, which gives it time to recover. Default: no limit.
    */
   readonly impaired?: number;
 }
@@ -122,13 +122,13 @@ export class FaultPlan implements AllowedFaults {
   /** The kinds to draw. Undefined means all kinds. */
   readonly #named: readonly FaultKind[] | undefined;
   readonly #except: readonly FaultKind[];
-  /** Looked up lazily, because finding the extension may require a run's settings. */
+  /** Returns the extra fault kinds and targets that the nodes support. Lazy, because it may need a run's settings. */
   readonly #extension: () => FaultExtension | undefined;
   readonly #hasCommonFaults: boolean;
   readonly #limits: FaultLimits;
   readonly #timeouts: readonly Micros[] | undefined;
 
-  /** Throws ContractError if the options conflict. `kitDefaults`, if given, lists the kinds that `common` means. */
+  /** Throws ContractError if the options conflict. `kitDefaults` overrides which faults `common` selects. */
   constructor(
     options: FaultOptions,
     kitDefaults: readonly FaultKind[] | undefined,
@@ -153,7 +153,7 @@ export class FaultPlan implements AllowedFaults {
     this.#timeouts = timeouts?.map((timeout) => toMicros(timeout, '`faults.timeouts`'));
   }
 
-  /** All fault kinds available to the scenario, in the order in which swarms draw them. */
+  /** All fault kinds available to the scenario, in the order in which random faults are generated. */
   get definitions(): readonly DrawableKind[] {
     const added = this.#extension()?.faultKinds.map(withGenerator);
     return added === undefined ? BUILT_IN_KINDS : sortFaultKinds<DrawableKind>([...BUILT_IN_KINDS, ...added]);
@@ -239,7 +239,10 @@ export class FaultPlan implements AllowedFaults {
     return this.#isNamed(kind) || this.fixed.some((fault) => fault.kind === kind);
   }
 
-  /** Whether a protocol kit such as `raftKit` may inject this kind. With `common`, only `except` restricts it. */
+  /**
+   * Whether a protocol kit such as `raftKit` may inject this fault kind. With `kinds: 'common'`, a kit may inject any
+   * kind that isn't listed in `except`.
+   */
   allowsInKit(kind: FaultKind): boolean {
     return !this.#except.includes(kind) && (this.isDefault || (this.#named?.includes(kind) ?? true));
   }
@@ -263,7 +266,7 @@ export class FaultPlan implements AllowedFaults {
     return failoverMicrosFor(this.#timeouts);
   }
 
-  /** Returns `faults.timeouts` if it is set, and the profiled timeouts otherwise. */
+  /** Returns `faults.timeouts` if it is set, and otherwise the timeouts measured in a fault-free run. */
   timeoutsOf(profile: Pick<ActivityProfile, 'timeouts'>): readonly Micros[] {
     return this.#timeouts ?? profile.timeouts;
   }
@@ -278,7 +281,7 @@ export class FaultPlan implements AllowedFaults {
     return this.#timeouts ?? profile.timeouts.map((timeout) => Math.min(timeout, durationMicros));
   }
 
-  /** Whether runs draw faults of this kind. */
+  /** Whether the randomly generated faults can include this kind. */
   draws(kind: FaultKind): boolean {
     return !this.#except.includes(kind) && this.#isNamed(kind);
   }

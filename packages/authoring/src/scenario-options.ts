@@ -62,7 +62,10 @@ export interface ScenarioOptions<G extends Groups, Settings> extends AddedOption
   /** Configures the built-in rules, which apply even if you don't write any checks. */
   readonly rules?: RuleOptions;
 
-  /** Known bugs to plant with `--bug NAME`. Map each bug's name to its programs by group, or pass a list of bugs. */
+  /**
+   * Known bugs to turn on with `--bug NAME`. Map each name to the buggy programs that its node groups should run, as in
+   * `{ 'no-sync': { server: buggyServer } }`, or pass a list of `KnownBug` objects.
+   */
   readonly bugs?: KnownBugs<Extract<keyof G, string>>;
   /** The cluster size and limits for `barksim explore`, which tries every possible order of events. */
   readonly explore?: ExploreOptions<Extract<keyof G, string>, ViewsOf<G>>;
@@ -73,8 +76,8 @@ export interface RuleOptions {
   /** Built-in rules to turn off, such as `process/answers`, or `process/answers:feed` for one group. */
   readonly disable?: readonly DisabledRule[];
   /**
-   * Findings that shouldn't fail the test. Map each finding's title to your reason for accepting it. Campaigns list
-   * unused entries.
+   * Findings that shouldn't fail the test. Map each finding's title to your reason for accepting it. After fuzzing,
+   * barksim lists the titles that matched no finding.
    */
   readonly accept?: Readonly<Record<string, string>>;
   /** Whether warnings from built-in rules also fail the test. Default: false. */

@@ -1,4 +1,4 @@
-/** Converts a timeline's violation to a `Failure`, which can be saved or turned into a story. */
+/** Converts the violation in a debugged run to a `Failure`, which can be saved or explained in a report. */
 import { failureOf, LAST_EVENTS_KEPT, runSeed, type Failure, type Timeline } from '@barksim/sim-core';
 
 /** Reruns the timeline and returns its failure, or undefined if the run has no violation. */

@@ -1,9 +1,9 @@
 /**
  * Works out which states and messages correspond to each other when interchangeable nodes are swapped.
  *
- * Node ids are plain numbers, so we can't recognize them in data. Instead, every event is also run as its mirror image,
- * on the other node in the corresponding state, and the results are matched up. If they can't be matched consistently,
- * the nodes aren't interchangeable.
+ * Node ids are plain numbers, so we can't recognize them in data. Instead, every event is also run with the nodes
+ * swapped: if n1 handles a message, n2 handles the corresponding message in its corresponding state, and the results
+ * are matched up. If they can't be matched consistently, the nodes aren't interchangeable.
  */
 import { ContractError, type NodeId } from '@barksim/sim-core';
 import { UNBOOTED, type NodeEvent, type NodeStates, type StepOutcome } from './node-states.ts';

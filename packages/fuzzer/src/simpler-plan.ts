@@ -82,7 +82,10 @@ function renumber(fault: Fault, ids: ReadonlyMap<NodeId, NodeId>): Fault | undef
   return changed as unknown as Fault;
 }
 
-/** Replaces the ids in nested lists. Returns undefined if no ids remain or a pair loses a member. */
+/**
+ * Renumbers the node ids in nested lists, dropping those that aren't in `ids`. With `isPair`, a pair is dropped if
+ * either of its nodes is. Returns undefined if nothing is left.
+ */
 function replaceIds(value: unknown, ids: ReadonlyMap<NodeId, NodeId>, isPair: boolean): unknown {
   if (typeof value === 'number') return ids.get(value);
   if (!Array.isArray(value)) return value;

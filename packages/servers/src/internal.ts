@@ -1,4 +1,4 @@
-/** Internal exports for the CLI: temporary servers, confined commands and `--maelstrom`. */
+/** Internal exports for the CLI: temporary servers, sandboxed commands and `--maelstrom`. */
 export { digestSources } from './images/inputs.ts';
 export { findActions, withStableIds, type ServerActions } from './builds/next.ts';
 export { restoreOutputs } from './builds/outputs.ts';

@@ -65,8 +65,9 @@ export interface ProcessOptions extends ProgramOptions {
    */
   readonly onError?: ErrorPolicy;
   /**
-   * Installed packages that stories should treat as your own code, such as `['@shop/core']`. A story then shows the
-   * source line inside the package, instead of the line that called it. This doesn't affect the run or its result.
+   * Installed packages that failure reports should treat as your own code, such as `['@shop/core']`. A report then
+   * shows the source line inside the package, instead of the line that called it. This doesn't affect the run or its
+   * result.
    */
   readonly ownPackages?: readonly string[];
 }

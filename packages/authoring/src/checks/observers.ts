@@ -49,7 +49,7 @@ export function observer<Settings = any>(create: CreateObserver<Settings>, harms
   });
 }
 
-/** Throws ContractError if a kind of harm is unknown. */
+/** Throws ContractError unless each property maps to one of the kinds of user-visible damage in `HARMS`. */
 export function checkHarms(harms: Harms): Harms {
   for (const [name, harm] of Object.entries(harms))
     checkName(`${harm}`, Object.keys(HARMS), `harm '${harm}' for '${name}'`);

@@ -3,17 +3,18 @@ import { SeededStreams } from '@barksim/sim-core';
 
 /**
  * A run's fault strategy: random faults (`swarm`), faults on specific calls (`targeted`), one scripted situation
- * (`focus`), and so on. `turn` and `place` count the earlier runs of the same type.
+ * (`focus`), and so on. `turn` and `place` are both counters, which let successive runs of a strategy try different
+ * cases.
  */
 export type RunMix =
   | { readonly sort: 'swarm' | 'triggers' }
   | { readonly sort: 'targeted' | 'targeted-and-swarm'; readonly turn: bigint }
   | { readonly sort: 'focus' | 'failovers'; readonly place: number };
 
-/** The fault strategies that consecutive seeds cycle through. In every second cycle, `focus` replaces `swarm`. */
+/** The `RunMix` strategies that consecutive seeds cycle through. In every second cycle, `focus` replaces `swarm`. */
 const SORTS = ['swarm', 'targeted', 'targeted-and-swarm', 'focus', 'targeted', 'targeted-and-swarm'] as const;
 
-/** If failovers are possible, odd seeds get failover runs and even seeds cycle through the other strategies. */
+/** Picks a seed's fault strategy. With `hasFailovers`, odd seeds force failovers and even seeds use `SORTS`. */
 export function mixOf(seed: string, hasFailovers: boolean): RunMix {
   const number = numberOf(seed);
   if (!hasFailovers) return mixAt(number);

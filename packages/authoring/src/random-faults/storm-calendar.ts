@@ -24,7 +24,8 @@ const IN_STORM_PPM = 800_000;
 const AT_BOOT_PPM = 200_000;
 const BOOT_MICROS = 50 * MILLISECOND;
 /**
- * Caps fault bursts at about 40 minutes' worth. Otherwise a days-long run would rarely have two faults in one burst.
+ * Maximum number of fault bursts in a run. This many span about 40 minutes. Without a limit, a days-long run would
+ * spread its faults over so many bursts that two would rarely share one.
  */
 const MAX_STORMS = 1_000;
 

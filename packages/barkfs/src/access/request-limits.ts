@@ -35,8 +35,9 @@ export class RequestLimits {
   }
 
   /**
-   * Rate-limits recursive directory copies. `copy` returns how many entries it copied. The token's next copy is
-   * rejected with an HttpError until enough time has passed for that many requests.
+   * Rate-limits recursive directory copies. `copy` returns how many entries it copied, and each counts as one request.
+   * For example, at 100 requests per second, copying 500 entries blocks the token's next copy for about 5 seconds. A
+   * blocked copy is rejected with an HttpError.
    */
   copyTree(grant: Grant, clockMillis: () => number, copy: () => Promise<number>): Promise<void> {
     const { name, requestsPerSecond = DEFAULT_REQUESTS_PER_SECOND } = grant;

@@ -37,7 +37,10 @@ export function describeReplay(
   return `${describeFailure(shown, command, terminal)}\n\n${verdict}`;
 }
 
-/** Points out that the file was saved at a different commit. Uncommitted changes only matter if the run changed. */
+/**
+ * Points out that the failure file was saved at a different commit. If it was saved at this commit but with uncommitted
+ * changes, that is only mentioned when the replay differs from the saved run.
+ */
 function describeOtherCode(
   { width }: Terminal,
   { saved: { commit: savedAt }, commit, replay }: ReplayReport,

@@ -1,4 +1,4 @@
-/** Loads the first failing run for each protocol zoo bug, before and after shrinking. */
+/** Loads the first failing run, before and after shrinking, for each bug in docs/internals/protocol-zoo.md. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -21,7 +21,10 @@ type StoredRuns = Readonly<Record<Form, StoredRun>> | null;
 
 const storedRuns = readJson<Record<string, StoredRuns>>(RUNS_FILE);
 
-/** Lists the tuning or held-out bugs. Skips the Go bugs, because we can't detect when they take effect. */
+/**
+ * Lists either the bugs that barksim was tuned on or those held out for evaluation. Skips bugs in Go programs, because
+ * we can't detect when they take effect.
+ */
 export function protocolBugs(set: ProtocolBug['set'], form: Form): Mistake[] {
   return readBugs()
     .filter((bug) => bug.set === set && !bug.protocol.source.endsWith('.go'))
@@ -31,7 +34,7 @@ export function protocolBugs(set: ProtocolBug['set'], form: Form): Mistake[] {
     }));
 }
 
-/** Loads a bug's saved run. If there is no entry yet, searches for one and saves it. */
+/** Loads a bug's failing run from `RUNS_FILE`. If the bug isn't listed yet, searches for such a run and saves it. */
 async function loadRun(bug: ProtocolBug, form: Form, folder: string): Promise<PlantedRun | undefined> {
   const { name, protocol, edits, witness } = bug;
   const scenario = await loadVariant(bug, folder);

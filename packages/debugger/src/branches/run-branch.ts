@@ -32,7 +32,7 @@ export interface Branch {
 /** How long a branch continues past the time of the original violation. */
 const EXTRA_MICROS = SECOND;
 
-/** Runs a branch. Throws ChangeError if the change doesn't apply to the run. */
+/** Repeats a run with one change. Throws ChangeError if the change doesn't apply to the run. */
 export function runBranch(timeline: Timeline, change: BranchChange): Branch {
   const { plan, description } = changePlan(timeline, change);
   const untilMicros = endOfBranch(timeline, plan);
@@ -42,7 +42,7 @@ export function runBranch(timeline: Timeline, change: BranchChange): Branch {
   return { timeline: branch, firstDifference, description, sentence: `${description}: ${outcome}` };
 }
 
-/** Returns a branch's end time. A shrunk run stops at its violation, so a branch runs longer to show what follows. */
+/** Returns when the changed run ends. It may outlast a shrunk original, to show what follows the violation. */
 function endOfBranch({ scenario, untilMicros, violation }: Timeline, plan: Plan): Micros {
   if (violation === undefined) return untilMicros;
   return Math.max(untilMicros, Math.min(violation.atMicros + EXTRA_MICROS, usualEndMicros(scenario, plan)));

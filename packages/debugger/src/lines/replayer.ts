@@ -29,7 +29,10 @@ export class Replayer {
     this.#tracker = tracker;
   }
 
-  /** Pauses at statement `first`, then wherever `client` asks. Returns once a request needs a fresh replay. */
+  /**
+   * Replays the run, pausing at statement `first` and then wherever `client` asks. Returns when the client is done or
+   * needs a new replay, for example to go back to an earlier statement.
+   */
   execute(first: number, client: ReplayClient): void {
     const timeline = this.#timeline;
     const stopLog = this.#stopLog;

@@ -27,7 +27,7 @@ export const START: TimelineEvent = {
 /** An empty list that most events share, which makes a long run faster to transfer to the HTML viewer. */
 const NO_MESSAGES: readonly RunMessage[] = [];
 
-/** Builds a `RunEvent`, with a generic description if `sentences` is missing. `withLosses` adds the lost messages. */
+/** Builds a `RunEvent`, with a generic description by default. Pass the result to `withLosses` to add lost messages. */
 export function toRunEvent(nodes: RunNodes, event: TimelineEvent, sentences?: readonly EventSentence[]): RunEvent {
   const { index, atMicros, header, lines, cause } = event;
   const { kind, type, node, data } = header;

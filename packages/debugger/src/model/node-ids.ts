@@ -11,18 +11,18 @@ import { isSameValue, type ValueDifference } from '../rendering/short-texts.ts';
 interface Evidence {
   /** The numbers seen, in order of first appearance. */
   readonly numbers: Set<number>;
-  /** For each role, such as the sender of a `vote`, whether the number was always that node's id. */
+  /** Whether the number always matched the id of a certain participant, such as the sender of each `vote` message. */
   readonly matches: Map<string, boolean>;
   /**
-   * The network links whose receiver stored the sender's id in this field. Undefined once the field has held any other
-   * number.
+   * The sender-receiver pairs for which the receiver stored the sender's id in this field. Becomes undefined once the
+   * field is set to a number that isn't the sender's id.
    */
   links: Set<string> | undefined;
 }
 
 /** The details of an event that help decide whether a number it writes is a node id. */
 interface Context {
-  /** The nodes involved in the event, by role. */
+  /** The names of the nodes involved in the event, under keys such as `sender`, `handler` and `receiver`. */
   readonly roles: Readonly<Record<string, readonly (string | undefined)[]>>;
   readonly type: string | undefined;
   /** The message's field values, except for fields that are named like a node id, such as `leader`. */
@@ -35,8 +35,8 @@ interface Context {
 const MAX_DEPTH = 6;
 const NO_NODE = -1;
 /**
- * Regardless of its name, a field holds node ids if it matched the ids of at least `senders` senders, and the chance of
- * a coincidence is at most 1 in `odds`.
+ * A field with any name counts as a node id if it is always set to the id of the current message's sender. This takes
+ * at least `senders` different senders, and the chance of a coincidence must be at most 1 in `odds`.
  */
 const BEYOND_CHANCE = { senders: 3, odds: 500 };
 /**

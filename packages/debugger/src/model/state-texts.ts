@@ -1,4 +1,4 @@
-/** Generic descriptions of what a handler did and of a node's state, used when no narrator provides them. */
+/** Generic descriptions of what a handler did and of a node's state, for protocols that don't provide their own. */
 import type { TraceLine } from '@barksim/sim-core';
 import type { StatePath } from '@barksim/sim-core/internal';
 import { formatPath, formatShortPath, maskAt } from '../rendering/paths.ts';
@@ -79,8 +79,9 @@ export class StateTexts {
   }
 
   /**
-   * Lists as many fields as fit: primitives first, then logs, other collections and constants. Exposed values get more
-   * room, and the part that contains a `wanted` word is always kept.
+   * Lists as many fields as fit: primitives first, then logs, other collections and constants. For a process, the
+   * fields are the values that it exposes to checks. These get more room, and the part that contains a `wanted` word is
+   * always kept.
    */
   describeState(node: string, state: unknown, wanted: readonly string[] = []): string {
     const isExposed = ownState(state) !== state;
@@ -105,7 +106,7 @@ export class StateTexts {
     return [...shown, ...(shown.length < texts.length ? ['…'] : [])].join(', ');
   }
 
-  /** Returns the differences worth showing. Omits timer ids, and tick fields that aren't in `followed`. */
+  /** Returns the differences worth showing. Omits timer ids, and fields that only track time unless in `followed`. */
   shownDifferences(change: NodeChange, followed: readonly StatePath[] = []): ValueDifference[] {
     return differencesOf(change)
       .filter(({ path }) => isWorthShowing(String(path.at(-1))))

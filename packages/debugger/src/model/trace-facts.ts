@@ -36,14 +36,14 @@ function subjectsOf<Type extends KnownFact['type']>(
 }
 
 /**
- * Whether a violation is about a request, query or similar call. Client operations don't count, because they don't say
- * where the data is stored.
+ * Whether a violation is about a request, query or similar call. Operations in the client history don't count, because
+ * they name no route, table or other place to look for the data.
  */
 export function hasSubject({ about = [] }: ReportedViolation): boolean {
   return about.some(({ type }) => type !== 'operation');
 }
 
-/** Whether one of a violation's operations returns in an event. */
+/** Whether this event completes one of the client operations that the violation is about. */
 export function endsOperationOf(violation: ReportedViolation, { lines }: EventLines): boolean {
   const ids = lines.flatMap(({ kind, data }) => (kind === 'return' ? (data as { readonly id: number }).id : []));
   return subjectsOf(violation, 'operation').some(({ id }) => ids.includes(Number(id)));

@@ -24,7 +24,7 @@ interface FaultText {
   readonly remarks: string[];
 }
 
-/** Describes a fault, omitting its kind, start time and defaults. `show` formats fields that have no definition. */
+/** Describes a fault, omitting its kind, start time and defaults. `show` formats values that `fields` doesn't list. */
 export function describeFault(
   fault: Fault,
   nodeNames: readonly string[],

@@ -82,7 +82,10 @@ function starvationLines({ starvation }: Failure, style: Style, width: number): 
   ];
 }
 
-/** Describes when the violation happened. For a retried check, this is its first failure, so the run can end later. */
+/**
+ * Describes when the violation happened and how long the run continued afterward. For a check that is retried, the
+ * violation's time is that of the first failed attempt.
+ */
 function describeMoment({ violation: { eventIndex, atMicros }, simulatedMicros }: Failure): string {
   const moment = `event ${eventIndex}, at ${formatMicros(atMicros)} of virtual time`;
   const laterSeconds = Math.floor((simulatedMicros - atMicros) / SECOND);
@@ -102,7 +105,10 @@ function describeSize(
   return found.maxEvents === undefined ? size : `${size}, which stopped at its event limit`;
 }
 
-/** Formats the last events. Takes the unescaped failure, because it needs raw packet bytes, and escapes the result. */
+/**
+ * Formats the last `count` events before the violation. Pass the failure before its control characters are escaped,
+ * because decoding packets needs the raw bytes. The returned lines are safe to print.
+ */
 function lastEvents(
   { lastEvents: lines, nodeNames }: Failure,
   count: number,

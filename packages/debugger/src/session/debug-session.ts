@@ -49,7 +49,10 @@ export class DebugSession {
     ];
   }
 
-  /** Moves to the first line of the report's `look at` handler and shows it. Returns undefined if there's no need. */
+  /**
+   * Moves to the first line of the handler that the failure report points to under `look at`, and shows it. Returns
+   * undefined if there is no such handler to step into, or if the report already names a source line.
+   */
   enterHandler(): Promise<CommandAnswer> | undefined {
     const { cursor, lines, style } = this.#context;
     if (!lines.needsFocusLine) return undefined;

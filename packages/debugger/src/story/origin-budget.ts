@@ -17,8 +17,9 @@ import { listLastCalls } from './remarks/lost-connections.ts';
 const LEAD_EVENTS = 50;
 
 /**
- * Returns the model to build a report's story from. A service's story depends on how long the run continues and which
- * stack traces it captures, so this replays the run unless `model` already has a suitable recording.
+ * Returns the `RunModel` from which to build a report's story (its "What happened" section). For a service, the story
+ * depends on how long the run continues and which stack traces it captures, so this replays the run unless `model` has
+ * already recorded what is needed.
  */
 export function storyModelOf(model: RunModel, { foundIn }: Pick<Failure, 'foundIn'>): RunModel {
   const { scenario, seed, serverRecordings, bug = null, untilMicros } = model.timeline;
@@ -30,7 +31,10 @@ export function storyModelOf(model: RunModel, { foundIn }: Pick<Failure, 'foundI
   return modelForStory(scenario, { seed, plan, options, violation: model.violation!, ...(foundIn && { foundIn }) });
 }
 
-/** Replays a failure once without stack traces, and returns a model that captures them where the story needs them. */
+/**
+ * Replays a failure without stack traces to see which events the report will show. Returns a `RunModel` that, in a
+ * large run, captures stack traces only near those events.
+ */
 export function modelForStory(scenario: Scenario, failure: StoryFailure): RunModel {
   const { violation } = failure;
   // State machines don't need stack traces, and tracing would slow them down.
@@ -51,8 +55,8 @@ export function modelForStory(scenario: Scenario, failure: StoryFailure): RunMod
 }
 
 /**
- * Flags the events that need stack traces: those near the draft story's calls, and near the last call on each lost
- * connection.
+ * Flags the events that need stack traces. It drafts the report's story without them, then flags the events near each
+ * call that the draft mentions, and near the last call on each lost connection.
  */
 function findEventsNearDraft(
   { scenario, plan, bug, totalEvents, endMicros }: Timeline,

@@ -84,8 +84,9 @@ function replayAndCompare(scenario: Scenario, failure: Failure, tracing: RunOpti
 }
 
 /**
- * Runs the failure and records the events just before its violation. The wait after a missed deadline can make up most
- * of a run, so that part runs only once, without tracing. Reuses the `earlier` report if possible.
+ * Runs the failure and records the events just before its violation. After a check misses its deadline, the run keeps
+ * going to see whether the system recovers. That can be most of the run, so it is executed only once, without tracing.
+ * Reuses the `earlier` report if possible.
  */
 function runWithLastEvents(scenario: Scenario, failure: Failure, tracing: RunOptions, earlier?: RunReport): RunReport {
   const run = (more: RunOptions): RunReport => runSeed(scenario, failure.seed, { ...replayOptions(failure), ...more });
@@ -105,8 +106,8 @@ function runWithLastEvents(scenario: Scenario, failure: Failure, tracing: RunOpt
 
 /**
  * Runs the failure once, and returns it without its recorded server replies if the run no longer matches them.
- * Switching to a live server midway isn't safe, since its version may differ. Other errors in that run are ignored.
- * Also regenerates an outdated plan (see `makeUsable`).
+ * Switching to a live server midway isn't safe, since its version may differ. If the run throws for an unrelated
+ * reason, the recorded replies are kept. Also regenerates an outdated plan (see `makeUsable`).
  */
 export function withUsableRecordings(scenario: Scenario, failure: Failure): Failure {
   return makeUsable(scenario, failure).usable;
@@ -188,8 +189,8 @@ export const OTHER_SEEDS = 20;
  * - the seed that originally failed, if the failure was shrunk
  * - the same plan with other seeds, because message timing may have changed
  *
- * Only violations of the same property count, since a shrunk failure's interventions can break other properties, such
- * as progress, in a longer run.
+ * Only violations of the same property count, since the shrinker's changes (dropped messages, for example) can break
+ * other properties, such as progress, in a longer run.
  */
 export function runsAfterChange(scenario: Scenario, failure: Failure): ReplayRun[] {
   // The replay already regenerated this plan, and other seeds would produce the same run.

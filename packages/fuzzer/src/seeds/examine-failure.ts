@@ -1,4 +1,4 @@
-/** Runs a failing seed again to record its last events, and checks that the run is the same. */
+/** Reruns a failing seed to record the events leading up to its violation, and checks that the run is the same. */
 import {
   failureOf,
   focusOn,
@@ -22,7 +22,7 @@ const MAX_REPEATED_OVERTIME = 10_000;
 
 /** The plain data that `examineFailure` needs from the first run. `plan` is omitted if it follows from the seed. */
 export interface FirstRun extends Pick<RunOptions, 'focus' | 'plan'> {
-  /** The failure, without its last events. */
+  /** The failure, without the trace of the events leading up to the violation. The rerun records those. */
   readonly failure: Failure;
   /** The run's fingerprint as of the violation. If set, the rerun stops there and is compared with this value. */
   readonly fingerprintAtViolation?: string | undefined;

@@ -48,7 +48,7 @@ export function* dropMessages(start: FailingRun, { scenario, found, trace }: Sta
   return smallest;
 }
 
-/** Removes interventions in ever smaller chunks, as long as the run doesn't get much longer. */
+/** Undoes forced message drops and other interventions in ever smaller batches, unless the run gets much longer. */
 export function* restoreMessages(start: FailingRun): Stage {
   let smallest = start;
   for (let size = Math.ceil((start.plan.interventions?.length ?? 0) / 2); size >= 1; size >>= 1) {
@@ -62,7 +62,7 @@ export function* restoreMessages(start: FailingRun): Stage {
   return smallest;
 }
 
-/** Creates a candidate with one more intervention, which must save enough events to justify itself. */
+/** Creates a candidate that drops one more message or operation. It's only kept if the run gets noticeably shorter. */
 function without(smallest: FailingRun, added: Intervention): Candidate {
   const saving = Math.max(EVENTS_PER_FAULT, Math.ceil(MIN_SAVING * smallest.events));
   return changePlan(smallest, addInterventions(smallest.plan, [added]), smallest.events - saving);

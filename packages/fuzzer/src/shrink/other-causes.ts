@@ -1,7 +1,7 @@
 /**
- * Handles faults that only cause a failure together, because each shifts the timing for the next. No subset reproduces
- * the failure, but a more direct cause often does, such as one fault on the right call or overlapping work (see
- * `less-work.ts`).
+ * Shrinks failures that need several faults only because each one shifts the timing for the next. Removing any of them
+ * hides the failure, so we look for a more direct cause instead, such as one fault on the right call, or workload steps
+ * that run concurrently (see `less-work.ts`).
  */
 import type { CallFault, Plan } from '@barksim/sim-core';
 import { standsFor } from '@barksim/sim-core/internal';
@@ -10,7 +10,7 @@ import { changePlan, firstFailing, type FailingRun, type Stage, type StageContex
 const SEEDS_PER_FAULT = 3;
 /** Number of plans to draw, which is enough to cover nearly all of a scenario's call faults. */
 const DRAWN_PLANS = 48;
-/** Maximum number of single faults to try. Each kind of call has about a dozen, so this covers two kinds. */
+/** Maximum number of single faults to try. A call can fail in about a dozen ways, so this covers two kinds of calls. */
 const MAX_TARGETED_FAULTS = 24;
 
 /** Removes one fault at a time and tries other seeds, which may produce the same timing by chance. */
@@ -25,8 +25,8 @@ export function* replaceFaultsByChance(start: FailingRun): Stage {
 }
 
 /**
- * Replaces several faults with a single fault on the first call of some kind. Only faults that the scenario draws are
- * used, because its properties aren't required to hold under any others.
+ * Tries replacing several faults with a single fault on one call, such as the first `POST /orders`. It only tries
+ * faults that the scenario itself can generate, because its properties aren't required to hold under any others.
  */
 export function* replaceFaultsByOne(start: FailingRun, { draw }: StageContext): Stage {
   const { plan, affectedCalls } = start;
@@ -50,7 +50,10 @@ interface TargetedFault {
   readonly drawn: Plan;
 }
 
-/** Returns the earliest fault for each call and action. Skips plans with other settings, whose faults may not apply. */
+/**
+ * Collects the call faults in `plans`. If several break the same kind of call in the same way, only the earliest is
+ * kept. Skips plans whose settings or node counts differ from `plan`'s, because their faults may not apply.
+ */
 function targetedFaultsFor(plan: Plan, plans: readonly Plan[]): TargetedFault[] {
   const clusterOf = ({ settings, nodeCounts }: Plan): string => JSON.stringify([settings, nodeCounts]);
   const earliest = new Map<string, TargetedFault>();

@@ -118,9 +118,11 @@ async function tryWorkload(
 }
 
 /**
- * Returns the coverage gaps that the generated scenario lists in `rules.disable`. These are recorded routes that never
- * succeed (unless most routes fail, which suggests a fixable common cause) and failed calls to unknown hosts (if writes
- * succeed without those hosts).
+ * Returns the untested items that the generated scenario exempts in `rules.disable`:
+ *
+ * - Recorded routes that never succeed. If most routes fail, none are exempted, since they probably share a fixable
+ *   cause.
+ * - Failed calls to hosts outside the scenario, provided that the service's writes succeed without those hosts.
  */
 function findWaivers(dryRun: DryRun): Gap[] {
   const { gaps, report, lacksWrites } = dryRun;

@@ -101,8 +101,8 @@ export function databasesOf(servers: readonly Server[]): Server<DatabaseKind>[] 
 }
 
 /**
- * Picks the database that receives the schema and recorded rows. Prefers SQL databases, then any that the service
- * connected to.
+ * Picks the database to initialize with the project's schema and the rows saved by `barksim record`. Prefers SQL
+ * databases, then any that the service connected to.
  */
 export function mainDatabaseOf(servers: readonly Server[]): Server<DatabaseKind> | undefined {
   const databases = databasesOf(servers);
@@ -152,7 +152,7 @@ export function nodeNameOf(servers: readonly Server[], server: Server): string {
     : kind.node;
 }
 
-/** Guesses a server's address and login from the environment. A dry run corrects them once the service connects. */
+/** Guesses a server's address and login from `env`. `init` later runs the service, and corrects any wrong guesses. */
 export function expectServer(kind: ServerKind, env: Variables, database: DatabaseKind = POSTGRES): Server {
   const entries = Object.entries(env).filter(
     ([name, value]) => !EMPTY_OR_FLAG.test(value) && !/TEST|SHADOW|PGADMIN/.test(name),

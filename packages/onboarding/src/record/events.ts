@@ -4,7 +4,7 @@
 export const EVENTS_VARIABLE = 'BARKSIM_RECORD';
 /** The environment variable that holds the scenario's `NODE_ENV`. */
 export const NODE_ENV_VARIABLE = 'BARKSIM_RECORD_NODE_ENV';
-/** The environment variable that holds the path of the project copy. */
+/** The environment variable that holds the path of the temporary copy of the project in which the command runs. */
 export const COPY_VARIABLE = 'BARKSIM_RECORD_COPY';
 
 export interface Header {

@@ -1,4 +1,4 @@
-/** The temporary MySQL server for `barksim record`. It starts from the scenario's image and logs client writes. */
+/** The temporary MySQL server for `barksim record`. It starts with the scenario's migrated data and logs writes. */
 import type net from 'node:net';
 import { MysqlConversation, PasswordRemover } from '@barksim/wire/mysql';
 import {
@@ -14,7 +14,7 @@ import type { Fixtures, IsDirect } from './fixtures.ts';
 import { CREATE_LOG, exportFixtures, listTables, readWrites, watchTables } from './mysql-fixtures.ts';
 import { runLive, startLive, type TemporaryServer } from './temporary-server.ts';
 
-/** These patterns are deliberately loose, since a false positive only costs time. */
+/** These detect when to update the write-logging triggers. They are loose, since a false positive only costs time. */
 const MAY_CHANGE_SCHEMA = /\b(?:create|alter|rename)\s/i;
 const MAY_START_WRITING = /\b(?:insert|replace|(?<!on\s)update|load|call|execute|begin|start|lock|autocommit)\b/i;
 

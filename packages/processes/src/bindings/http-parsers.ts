@@ -16,7 +16,7 @@ interface Parser {
 interface FreeList {
   ctor(): Parser;
   alloc(): Parser;
-  /** Returns whether the list kept the parser for reuse. */
+  /** Returns whether the pool kept the parser for reuse. */
   free(parser: Parser): boolean;
 }
 

@@ -25,7 +25,8 @@ export type Locate = (line: number, column: number) => Place | undefined;
 
 /**
  * Returns a function that maps compiled positions to project-relative source locations, or undefined for third-party or
- * unmappable modules. `text` is the module before barksim compiled it, and `maps` lead back to that text.
+ * unmappable modules. `text` is the module before barksim compiled it, and `maps` are the source maps that, applied in
+ * order, translate a compiled position to a position in `text`.
  */
 export function locatorOf(
   file: string,

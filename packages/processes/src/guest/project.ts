@@ -86,7 +86,10 @@ export class Project {
     return this.#mounts.toHost(file);
   }
 
-  /** Returns the real path to resolve modules from, chosen so that build outputs are found too. */
+  /**
+   * Returns the real path to resolve modules from. If the project has a build, this is the matching path in the build's
+   * directory, where both build outputs and project files can be found.
+   */
   toSearchPath(hostFile: string): string {
     return this.#mounts.overlay?.toMirror(hostFile) ?? hostFile;
   }
@@ -144,7 +147,7 @@ export class Project {
 
   /**
    * Returns false, and tells the user, if `file` is hidden because it isn't in git. An importer that is itself hidden
-   * must have been named in `substitutes`, so it may import anything.
+   * may import anything, because it can only have been loaded at the user's request, through the `substitutes` option.
    */
   mayImport(file: string, importer: string): boolean {
     if (!this.#hidesModule(file) || this.#hidesModule(importer)) return true;

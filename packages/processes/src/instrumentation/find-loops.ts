@@ -23,7 +23,7 @@ const AFTER_WORD_OR_LITERAL = /(?<=[\w$)\]'"`\u0080-\uffff]|\+\+|--)/;
 const NOT_AFTER_KEYWORD = /(?<!(?<![\w$.])(?:await|case|delete|do|else|in|of|return|throw|typeof|void|yield))/;
 /** Matches where a slash would be a division operator rather than the start of a regular expression. */
 const AFTER_VALUE = new RegExp(AFTER_WORD_OR_LITERAL.source + NOT_AFTER_KEYWORD.source, 'y');
-/** Matches at the keyword of a labeled loop. */
+/** Captures the labels just before a loop's keyword, such as `outer:` in `outer: while (…)`. */
 const AFTER_LABELS = /(?<=(?:^|[;:{})\n]|\belse )[ \t]*((?:(?!default\b)[\w$]+\s*:\s*)+))/y;
 
 interface Bracket {

@@ -17,7 +17,7 @@ export type CheckLoop = (iterations: number) => void;
 /** The number of iterations between calls to `CheckLoop`. */
 const CHECK_EVERY = 1_024;
 
-/** A one-pass `for` header that declares the next loop's counter. Unlike a block, it doesn't need a closing brace. */
+/** Goes in front of a loop to declare its counter. This `for` runs once and, unlike a block, needs no closing brace. */
 const DECLARATION = `for(let ${COUNT}=0;${COUNT}===0;${COUNT}=1)`;
 /** Counts an iteration. The `typeof` guard is for function source that is evaluated outside its module. */
 const IS_DUE = `++${COUNT}%${CHECK_EVERY}===0&&typeof ${CHECK_LOOP}==="function"`;

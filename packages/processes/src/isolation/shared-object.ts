@@ -1,8 +1,8 @@
 /**
  * An object shared by all processes, with a snapshot of its properties.
  *
- * This code runs while a process's changes are applied, so it avoids iterators and array methods, and captures the
- * built-in functions it needs before any run starts.
+ * This code runs while a process's monkey patches to built-in objects are in effect, so it avoids iterators and array
+ * methods, and captures the built-in functions it needs before any run starts.
  */
 const { getOwnPropertyNames, getOwnPropertySymbols, hasOwn, is, keys: enumerableNames } = Object;
 const {
@@ -174,7 +174,7 @@ export class SharedObject {
     return property === undefined ? undefined : bare(property);
   }
 
-  /** Reads a property's current descriptor. For speed, it updates and returns `written` where possible. */
+  /** Returns a property's current descriptor. For speed, it reuses the earlier descriptor `written` if it can. */
   readAgain(key: PropertyKey, written: Property): Property {
     if (written?.writable !== true || !this.#isPermanentVariable(key)) return this.read(key);
     written.value = get(this.object, key);

@@ -12,7 +12,7 @@ import { toHostPath } from './paths.ts';
 
 /** Unsets the variables that git passes to hooks, which are only valid in the hook's own directory. */
 const WITHOUT_HOOK_VARIABLES = { GIT_DIR: undefined, GIT_WORK_TREE: undefined, GIT_INDEX_FILE: undefined };
-/** Makes `git ls-files` list ignored files. That list can be cached even while `barksim init` is adding files. */
+/** Makes `git ls-files` list ignored files. Unlike a list of all files, it stays valid as `barksim init` adds files. */
 const ONLY_IGNORED = ['--others', '--ignored', '--directory'];
 
 const listings = projectMap<string, ReadonlySet<string> | undefined>();
@@ -41,7 +41,7 @@ function runListing(directory: string, args: readonly string[]): SpawnSyncReturn
   });
 }
 
-/** Throws if git can't read the repository. Runs `ls-files` without extra options, which can fail for other reasons. */
+/** Throws if git can't read the repository. Runs a plain `ls-files`, since options could cause unrelated errors. */
 function checkRepository(directory: string): void {
   const { status, error, stderr } = runListing(directory, []);
   if (status === 0 || error !== undefined) return;

@@ -12,15 +12,18 @@ import { noteInput } from './real-inputs.ts';
 export const HIDDEN_SETTINGS = /(?:^|\/)(?:\.env(?!\.(?:example|sample|template)$)(?:\.[^/]*)?|\.envrc|\.npmrc)$/;
 export const INSTALLED = /\/node_modules(?:\/|$)/;
 
-/** Decides which real files are hidden from programs. Takes absolute POSIX paths. Don't call it inside a process. */
+/** Decides which real files programs can't see. Takes absolute POSIX paths. Don't use it inside a simulated process. */
 export class Visibility {
   readonly #folders: readonly string[];
   readonly #declared: readonly string[];
   readonly #isLocal: (file: string) => boolean;
 
   /**
-   * Inside `folders` (innermost first), git-ignored files are hidden unless they are in `declared`. Files that match
-   * `isLocal`, such as `.env`, are also hidden outside git, and if they are ignored and only their folder is declared.
+   * `folders` are the project's folders, innermost first. Git-ignored files in them are hidden, unless `declared` lists
+   * the file or a folder that contains it.
+   *
+   * Files that match `isLocal`, such as `.env`, are treated more strictly. They are only visible if a fresh git
+   * checkout would have them, or if `declared` lists the file itself.
    */
   constructor(
     folders: readonly string[],

@@ -1,5 +1,5 @@
 /**
- * Replaces this realm's clocks, timers and randomness during a run. The replacements act on behalf of whichever process
+ * Replaces the global clocks, timers and randomness during a run. The replacements act on behalf of whichever process
  * is running, and also apply to its dependencies and to Node's own library.
  */
 import { Console } from 'node:console';
@@ -152,7 +152,7 @@ function listSimulatedObjects(): Record<string, object> {
   };
 }
 
-/** The built-in objects that are checked for patches. Built on first use, as that loads all of Node's classes. */
+/** The built-in objects that processes might monkey-patch. Listed on first use, as that loads all of Node's classes. */
 let sharedObjects: SharedObjects | undefined;
 
 interface Replaced {
@@ -162,7 +162,7 @@ interface Replaced {
   readonly original: PropertyDescriptor | undefined;
 }
 
-/** The real time zone during a run. Each simulated process's local time is computed relative to it. */
+/** The time zone that barksim's own process uses during a run. Simulated local times are computed relative to it. */
 const TIME_ZONE = 'UTC';
 
 let originalTimeZone: string | undefined;

@@ -8,7 +8,7 @@ import { toSqlValue } from './values.ts';
 export interface DatabaseState {
   readonly connection: Connection;
   readonly log: ((sql: string) => void) | null;
-  /** Whether a statement is running, which means that any call comes from a user-defined SQL function. */
+  /** Whether a statement is running. Used to reject re-entrant calls from user-defined SQL functions. */
   isBusy: boolean;
   /** The number of open iterators. */
   iteratorCount: number;
@@ -17,7 +17,7 @@ export interface DatabaseState {
   hasSafeIntegers: boolean;
 }
 
-/** Returns the connection, or throws if it's closed or too busy for the given `use`. */
+/** Returns the connection. Throws if it's closed, a statement is running, or an open iterator rules out this `use`. */
 export function checkUsable(state: DatabaseState, use: 'read' | 'write' | 'exclusive'): Connection {
   if (!state.connection.isOpen) throw new TypeError('The database connection is not open');
   const allowsIterators = use === 'read' || (use === 'write' && state.isUnsafe);

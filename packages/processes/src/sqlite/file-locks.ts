@@ -28,7 +28,7 @@ export class FileLocks {
     return [...this.#all].filter((other) => other !== this && !other.#guest.isDead);
   }
 
-  /** Whether another process or thread holds a lock, in which case waiting for it could have helped. */
+  /** Whether another process or thread holds a lock. Unlike this thread, it could release the lock while we wait. */
   get isHeldElsewhere(): boolean {
     return this.others.some((other) => other.#guest !== this.#guest && other.#level > UNLOCKED);
   }

@@ -2,7 +2,8 @@
  * `Atomics.wait`, `waitAsync` and `notify` in virtual time. All simulated threads share one real thread, which must not
  * block, so `wait` uses the first of these strategies that works:
  *
- * 1. Pause its callers and block the simulated thread until a later event (see `pauses.ts`).
+ * 1. Suspend the calling functions, as `await` would, and block the simulated thread until a later event
+ *    (see `pauses.ts`).
  * 2. Run the other threads' upcoming events early, inside the call, until one of them calls `notify`.
  * 3. Time out, as if the other threads had been too slow. If there is no timeout, the call throws.
  */
@@ -76,7 +77,7 @@ function waitForTask(guest: Guest, cell: Uint8Array, timeoutMicros: Micros, resu
   waiters.add(waiter);
 }
 
-/** Whether promise reactions can run now. V8 doesn't run them from inside another reaction. */
+/** Whether promise callbacks can run now. V8 doesn't run them from inside another promise callback. */
 function canRunReactions(guest: Guest): boolean {
   let hasRun = false;
   guest.enter(() => void Promise.resolve().then(() => (hasRun = true)));

@@ -1,4 +1,4 @@
-/** The database-specific part of building an image. */
+/** The database-specific part of building an image, which is the migrated data directory that each run starts with. */
 import type net from 'node:net';
 import type { LiveServer, Tap } from '../live/live-server.ts';
 

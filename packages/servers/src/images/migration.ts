@@ -1,6 +1,6 @@
 /**
- * Runs real commands against a supervised server and saves its data directory. The server runs on virtual time, so rows
- * inserted by a migration predate the start of a run and have the same random values on every machine.
+ * Runs migration commands against a real database server and saves its data directory. The server runs on virtual time,
+ * so rows inserted by a migration predate the start of a run and have the same random values on every machine.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -51,7 +51,7 @@ export interface MigrationStep {
   readonly env?: Readonly<Record<string, string>> | undefined;
   /** Data to write to stdin. Default: none. */
   readonly input?: string | Uint8Array;
-  /** The project files that the command may read. Only set for the user's own command, which runs in a copy. */
+  /** The project files that the command may read. Only set for the user's command, which runs in a copy of them. */
   readonly sources?: Sources;
   /** Once the command prints this string, it is killed and counts as successful. */
   readonly stopAfter?: string | undefined;
@@ -72,7 +72,10 @@ const RESULT_FD = 3;
 const MAX_IDLE_SECONDS = 40;
 /** How long a command may go without output while it is disconnected or waiting for a statement to finish. */
 const MAX_SILENT_SECONDS = 300;
-/** How long a service may take to print `stopAfter`. This isn't an idle timeout, since it may keep polling. */
+/**
+ * How long a command may take to print its `stopAfter` text. Such a command is typically a service that migrates on
+ * startup and may keep polling the database, so an idle timeout wouldn't stop it.
+ */
 const MAX_SERVICE_SECONDS = 300;
 /** The interval between notices that we are still waiting for `stopAfter`. */
 const NOTICE_SECONDS = 20;

@@ -32,7 +32,7 @@ export interface MaelstromOptions {
   /** The program to test. Relative paths start from the working directory. */
   readonly program: LinuxProgramOptions;
   readonly nodeCount: number | undefined;
-  /** Default: partitions, if there are several nodes. */
+  /** The kinds of faults to inject. Default: partitions, if there are several nodes. */
   readonly faults: readonly OutageKind[] | undefined;
   /** How long to send requests and inject faults. */
   readonly loadMicros: Micros | undefined;

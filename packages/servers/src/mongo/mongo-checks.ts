@@ -23,8 +23,8 @@ function checkQueryOf(text: string): CheckQuery<Aggregation> {
 
 export class CheckReader {
   /**
-   * Whether checks use the `majority` read concern. It follows the clients' write concern, so that checks see a write
-   * when it is acknowledged and can blame the right write for a violation.
+   * Whether checks use the `majority` read concern. Turned off once a client uses another write concern. That way,
+   * checks see each write as soon as it is acknowledged, and a violation is blamed on the write that caused it.
    */
   isMajority: boolean;
   /** Whether each collection and field that the checks read has ever existed. Keys look like `the field jobs.due`. */
@@ -72,7 +72,7 @@ export class CheckReader {
     }
   }
 
-  /** Returns whether the command finds a document, or has done so before. */
+  /** Whether the collection or field `key` has ever existed. Runs `command` to look for it, unless already found. */
   #lookFor(key: string, command: BsonDocument): boolean {
     if (this.hasExisted.get(key) === true) return true;
     const found = this.#monitor.list(this.#database, command);

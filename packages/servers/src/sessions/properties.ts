@@ -16,7 +16,7 @@ type Groups = Readonly<Record<string, NodeView | readonly NodeView[]>>;
 type FindOpen = (watch: DatabaseWatch, sinceMicros: Micros, nowMicros: Micros) => Open | undefined;
 
 interface Open {
-  /** The problem's title without the leading node group name, such as `has an idle transaction`. */
+  /** A summary such as `has an idle transaction`. The report's title is the node group's name followed by this. */
   readonly subject: string;
   readonly seen: string;
   readonly about?: readonly SessionSubject[];

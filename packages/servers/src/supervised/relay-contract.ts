@@ -4,7 +4,7 @@
  */
 import type { Micros } from '@barksim/sim-core';
 
-/** The `process` event that triggers the `terminated-sessions` fault. */
+/** The event emitted on the simulated `process` object when a `terminated-sessions` fault starts. */
 export const TERMINATE_SESSIONS = 'terminate-sessions';
 
 export interface Endpoint {

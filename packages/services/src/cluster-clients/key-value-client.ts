@@ -9,7 +9,7 @@ type Replies = ReadonlyMap<string, Reply>;
 
 /** Maximum concurrent reads per member in the final check. More could time out in a slow leader's queue. */
 const BATCH_SIZE = 2;
-/** A member is assumed to be a follower after it refuses this many reads, those for the newest and oldest keys. */
+/** The final check reads this many keys (the newest and the oldest) before it dismisses a member as a follower. */
 const FOLLOWER_REFUSALS = 2;
 
 export class KeyValueClient {
@@ -131,7 +131,10 @@ export class KeyValueClient {
     return summary ?? all[0]!;
   }
 
-  /** Throws if the members disagree on a key. If reads must be fresh, leaves the verdict to the history check. */
+  /**
+   * Throws if the members disagree on a key. If stale reads are forbidden, it rereads the key instead, so that the
+   * checker finds the stale read in the operation history.
+   */
   async #compare(key: string, all: readonly Replies[]): Promise<void> {
     const { members, host } = this.cluster;
     const served = all.flatMap((replies) => replies.get(key) ?? []).filter(({ outcome }) => outcome === 'ok');

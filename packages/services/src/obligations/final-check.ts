@@ -25,12 +25,12 @@ export function finalCheckReads({ checks, finalCheckReads: reads = 0 }: Tested):
   return [{ rule: 'checks/read', missing: reads > 0 ? undefined : missing, pending: 'a read by the final check' }];
 }
 
-/** How long the final check has to pass after all nodes are wiped. Otherwise, it counts as detecting the data loss. */
+/** If the final check still hasn't passed this long after all data is erased, it counts as having noticed the loss. */
 const RESTART_MICROS: Micros = 15 * SECOND;
 /** The event limit for the run that wipes all nodes, as a multiple of the event count without faults. */
 const EVENT_FACTOR = 10;
 
-/** Repeats the run without faults, but wipes all nodes. Returns a warning if the scenario's checks still pass. */
+/** Repeats the fault-free run, erasing all nodes' data before the final check. Returns a warning if it still passes. */
 export function findBlindChecks(
   { disabledRules }: Scenario,
   report: RunReport,

@@ -36,7 +36,10 @@ export function findClusterGroups(cluster: Cluster, calledGroup: string | undefi
   return groups.map((group) => [group, [...new Set([group, ...blackBoxes])]]);
 }
 
-/** Adds the `process/joins` requirement. Any run can satisfy it, since members may not talk until a fault occurs. */
+/**
+ * Adds the `process/joins` rule: each cluster member must exchange data with a peer. It's enough if that happens in one
+ * of a campaign's runs, since members may not talk until a fault occurs.
+ */
 export function withMembers(others: Obligations, groups: ReadonlyMap<string, readonly string[]>): Obligations {
   return {
     ...others,

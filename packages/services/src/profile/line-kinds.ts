@@ -1,4 +1,7 @@
-/** Sorts the log lines of Linux programs into rare ones, which can trigger faults, and routine ones to hide. */
+/**
+ * Classifies the log lines of Linux programs. Rare lines mark good moments to inject a fault, and routine ones are left
+ * out of reports.
+ */
 import type { Cluster } from '@barksim/authoring/internal';
 import { kindOfLine, shortHash, type Plan } from '@barksim/sim-core';
 import type { ProfilingProbe } from '../watch/service-status.ts';
@@ -20,7 +23,7 @@ export class LineKinds {
     this.#cluster = cluster;
   }
 
-  /** Returns the probe method that collects one node's log lines. */
+  /** Returns a `watchLine` hook that counts one node's log lines by kind. Only Linux programs get the hook. */
   watchNode(group: string): Pick<ProfilingProbe, 'watchLine'> {
     const ids = this.#cluster.roster.groups[group]!;
     if (this.#cluster.nodeKinds[ids[0]!]!.isBlackBox !== true) return {};

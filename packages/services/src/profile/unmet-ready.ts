@@ -5,7 +5,7 @@ import { describePorts } from '../watch/service-status.ts';
 import { progressOf } from '../workload/test-contract.ts';
 import { readyOf } from '../workload/test-options.ts';
 
-/** Call this if the test didn't start in time. Throws ContractError if it's stuck on a node's `ready` option. */
+/** Call this if the workload didn't start in time. Throws ContractError if an unmet `ready` option is the reason. */
 export function refuseUnmetReady(run: ProfilingRun, cluster: Cluster): void {
   // Failed processes, and real servers that never open their port, are reported by a normal run instead.
   if (run.hasFailed) return;

@@ -5,7 +5,7 @@ import { decodePercents, parseJson, withoutOrigins, type HttpReply, type Mail } 
 export type ExtractedValue = readonly [place: string, value: string];
 
 const CONSTANT_HEADER = /^(set-cookie|date|vary|connection|keep-alive|content-(?!location)|access-control|cache-)/;
-/** Matches an integer or a string without spaces, along with its field name, if any. */
+/** Matches a value in a JSON fragment, with its field name if it has one, such as `"id":7` or `token:"a1b2"`. */
 const PROP = /(?:\b([A-Za-z_]\w*)"?:)?(?:"([\w+/=.@-]+)"(?!:)|(?<=:)(\d+)(?=[,}]))/g;
 
 export function extractFromReply({ headers, body }: HttpReply): ExtractedValue[] {
@@ -64,9 +64,9 @@ function inText(text: string): ExtractedValue[] {
 }
 
 /**
- * Extracts the page data that frameworks send as JSON fragments, either directly or inside script strings. The layout
- * varies between runs, so a value is identified by its index among the distinct values of its field. Values without a
- * field name are grouped by length.
+ * Extracts values from the JSON fragments that web frameworks send with a page, either as the body or inside `<script>`
+ * tags. Their layout varies between runs, so values are numbered per field name: `body.data.id.1` is the second
+ * distinct `id`. For a value without a field name, its length serves as the name, as in `body.data.length36.0`.
  */
 function inProps(type: string, body: string): ExtractedValue[] {
   if (!/^text\/(?:html|x-component|x-script|x-turbo)/.test(type)) return [];

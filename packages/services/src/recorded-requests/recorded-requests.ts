@@ -15,7 +15,7 @@ export interface RecordedStep {
 
 export const REPLAY = Symbol('replay');
 
-/** The argument that the test process passes to each step. */
+/** The argument passed to each workload step, plus an internal method for replaying recorded requests. */
 export interface ReplayContext extends StepContext {
   /** Replays a step. The argument is undefined if the recording file is missing. */
   readonly [REPLAY]: (step: RecordedStep | undefined) => Promise<void>;
@@ -24,7 +24,7 @@ export interface ReplayContext extends StepContext {
 const recordedSteps = new WeakMap<Step, RecordedStep>();
 /** Loaded recordings, keyed by the arguments to `recordedRequests`. The value is undefined for a missing file. */
 const loaded = projectMap<string, Recording | undefined>();
-/** Absolute paths of the row files that `barksim record` may write. Only set while it's loading scenarios. */
+/** Absolute paths of the database fixture files that `barksim record` may write. Only set while it loads scenarios. */
 let awaitedRows: readonly string[] | undefined;
 
 /**
@@ -47,7 +47,7 @@ export function recordedRequests(file: string, options: RecordingOptions): Recor
   return recording === undefined ? awaitingSteps(file) : stepsOf(recording);
 }
 
-/** Runs `load`, allowing databases to refer to `rowsFiles` that don't exist yet. Used by `barksim record`. */
+/** Runs `load`, letting scenarios name the fixture files `rowsFiles` before `barksim record` has written them. */
 export async function allowingMissingRows<Result>(
   rowsFiles: readonly string[],
   load: () => Promise<Result>,
@@ -68,7 +68,10 @@ export function isAwaitedRowsFile(file: string): boolean {
 /** Returns the steps loaded by an earlier `recordedRequests` call with the same arguments, if any. */
 export type RecallSteps = (file: string, options: RecordingOptions) => Record<string, Step> | undefined;
 
-/** Snapshots the loaded recordings when a scenario is defined, because another package may reuse a path later. */
+/**
+ * Returns a lookup for the recordings loaded so far. Call it when a scenario is defined, because recordings are keyed
+ * by relative path, and another package may later load a different file under the same path.
+ */
 export function rememberRecordings(): RecallSteps {
   const known = new Map(loaded);
   return (file, options) => {
@@ -86,7 +89,7 @@ export function recordedStepsIn(workload: Readonly<Record<string, Step>> = {}): 
   return new Map(entries.map(([name, step]) => [name, recordedSteps.get(step)!]));
 }
 
-/** Returns a placeholder step for a missing recording. It does nothing, which keeps the scenario from passing. */
+/** Returns a placeholder step for a missing recording. It sends nothing, so the scenario is reported as untested. */
 function awaitingSteps(file: string): Record<string, Step> {
   return { [file]: (context) => (context as ReplayContext)[REPLAY](undefined) };
 }

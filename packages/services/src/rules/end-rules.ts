@@ -1,7 +1,8 @@
 /**
  * The built-in rules that check processes at the end of a run. The run continues as long as a rule suspects a problem.
  *
- * A pending timer doesn't excuse a problem. Instead, the run waits for the node's timers to fire, then checks again.
+ * A pending timer, such as a retry, may or may not fix the problem. So the run waits for the node's timers to fire,
+ * then checks again.
  */
 import type { EndRule, RuleFacts } from '@barksim/authoring/internal';
 import { findMachine, type Life, type TcpConnection } from '@barksim/processes';
@@ -56,7 +57,10 @@ function recoveryRule(): EndRule {
   };
 }
 
-/** Retitles a rule's findings if a member is lost, because not failing over is a different bug from not recovering. */
+/**
+ * Adds "after a member is lost" to a rule's findings if a fault has permanently removed a cluster member. A broken
+ * failover is a different bug from not recovering after a temporary fault.
+ */
 function namingLoss(plain: EndRule): EndRule {
   return {
     ...plain,
@@ -127,8 +131,8 @@ function endRule(rule: Rule, expected: string, find: FindSuspicions): EndRule {
 
 /**
  * Returns the time at which a wait that began at `sinceMicros` counts as endless: once the recovery limit has passed,
- * and every timer set by then has fired. Intervals get to fire twice, because a heartbeat needs two ticks. All times
- * use the node's clock.
+ * and every timer set by then has fired. Intervals get to fire twice, because a heartbeat sends a ping on one tick and
+ * only notices the missing reply on the next. All times use the node's clock.
  */
 function findDueMicros(lives: readonly Life[], sinceMicros: Micros, { limitMicros }: RuleFacts): Micros {
   const usualMicros = sinceMicros + limitMicros;

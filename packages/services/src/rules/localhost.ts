@@ -3,7 +3,10 @@ import { findMachine, FIRST_EPHEMERAL_PORT, type Guest, type ProcessState } from
 import type { NodeId } from '@barksim/sim-core';
 import type { WatchedProcess } from '../watch/watched-process.ts';
 
-/** Ports in the ephemeral range are only suggested for `localhost` if they are this close to the requested port. */
+/**
+ * When suggesting a `localhost` option, we skip ports in the ephemeral range, which are probably random. A port within
+ * this distance of the one that the program tried to reach is assumed to be fixed, and is included.
+ */
 const NEARBY_PORTS = 100;
 
 /** Call this when a packet is sent to a closed port on `localhost`. */

@@ -1,6 +1,7 @@
 /**
  * Intercepts the HTTP/1 requests that the test process sends with any client library, and can hold them back. This lets
- * a trial capture a request with the current run's tokens and ids, and send it at a time of its choosing.
+ * barksim capture a request with the current run's tokens and ids and send it later, for example to race it against
+ * another request.
  */
 import type https from 'node:https';
 import type { IncomingMessage } from 'node:http';
@@ -57,13 +58,16 @@ export class RequestGate {
     this.#isClosed = true;
   }
 
-  /** Captures the given request when the next step sends it. That request and all later ones are held back. */
+  /** Captures the next step's request number `index` with this HTTP method. Holds it back, along with later ones. */
   catch({ method, index }: Position): Promise<WrittenRequest> {
     this.open();
     return new Promise((resolve) => (this.#wanted = { method, index, resolve }));
   }
 
-  /** Sends a captured request. `instance` selects a replica, so that an in-process lock can't hide a race. */
+  /**
+   * Sends a captured request to replica number `instance` of the service. Racing requests should go to different
+   * replicas, because an in-process lock could otherwise hide the race.
+   */
   async send({ origin, request, http }: WrittenRequest, instance = 0): Promise<Omit<HttpReply, 'headers'>> {
     const { method, target, headers, body, encoding } = request;
     const { protocol, hostname } = new URL(origin);

@@ -10,10 +10,10 @@ interface Pending {
 const BODY_READS = ['arrayBuffer', 'blob', 'bytes', 'formData', 'json', 'text'] as const;
 
 export class PendingFetches {
-  /** The pending requests of the function passed to `watch`. Async context keeps out those from background code. */
+  /** The pending requests started by the function passed to `watch`, but not those started by concurrent code. */
   readonly #ofCaller = new AsyncLocalStorage<Set<Pending>>();
 
-  /** Runs `work`, and returns its result along with a call that it neither awaited nor aborted, if any. */
+  /** Runs `work` and returns its result. `unawaited` describes a request that it started and left pending, if any. */
   async watch(work: () => unknown): Promise<{ readonly result: unknown; readonly unawaited: string | undefined }> {
     const pending = new Set<Pending>();
     const result = await this.#ofCaller.run(pending, work);

@@ -169,7 +169,10 @@ export class WorkloadTest implements Driver {
     return workEndOf(plan) + QUIET_MICROS;
   }
 
-  /** Chooses the idle periods. Short ones require a final check, which extends the run until the cluster recovers. */
+  /**
+   * Chooses the workload's idle periods. The shorter `CLUSTER_WAITS` are only used if there is a final check, because
+   * that keeps the run going until the cluster recovers.
+   */
   #waitsOf(plan: Plan): Waits {
     const cluster = this.#scenario.clusterFor(plan);
     const isCluster = cluster.hasOnlyBlackBoxes && cluster.serversByGroup(undefined).flat().length > 1;

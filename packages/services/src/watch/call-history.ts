@@ -17,7 +17,7 @@ export interface FailuresInARow {
   /** The last attempt's connection and error. */
   readonly socket: Resource;
   readonly failure: string;
-  /** Whether a successful reply has ended the series. */
+  /** Whether a successful reply has ended this streak of failures. */
   isOver: boolean;
 }
 
@@ -42,7 +42,7 @@ export class CallHistory {
     return this.#watched.clock.eventMicros;
   }
 
-  /** Whether this kind of call expects a reply. It takes two replies to tell, since one could be a server greeting. */
+  /** Whether this kind of call has had at least two prompt replies. A single one could just be a server's greeting. */
   getsReplies(kind: string): boolean {
     return (this.#promptReplies.get(kind) ?? 0) > 1;
   }

@@ -15,7 +15,7 @@ export function isServerError(status: number): boolean {
 export class IncomingRequest {
   /** The method and path, such as `GET /orders/7`. */
   readonly name: string;
-  /** The name without ids or query string, such as `GET /orders/*`. */
+  /** The method and path without ids or query string, such as `GET /orders/*`. */
   readonly route: string;
   readonly receivedMicros: Micros;
   readonly connection: Resource | undefined;

@@ -41,7 +41,10 @@ export class SimDisk implements Disk {
   durableCount = 0;
   /** Extra sync latency from active `slow-disk` faults. */
   extraSyncMicros: Micros = 0;
-  /** Extra sync latency from `crash-callee` faults. Not saved, since runs with connections can't be checkpointed. */
+  /**
+   * Extra sync latency from `crash-callee` faults. Checkpoints omit it, because these faults only occur in runs with
+   * connections, which can't be checkpointed.
+   */
   heldSyncMicros: Micros = 0;
   /** The effects of active faults, or null if the disk is healthy. */
   conditions: DiskConditions | null = null;
@@ -203,7 +206,7 @@ export class SimDisk implements Disk {
     this.durableCount = this.#endedCount;
   }
 
-  /** Discards the writes covered by a failed sync. Reverting the cache also discards all later writes. */
+  /** Discards a failed sync's writes. `revertsCache` also resets the page cache, which discards all later writes. */
   #lose(left: number, revertsCache: boolean): void {
     if (!revertsCache) return loseWrites(this.#pending, left);
     this.#pending.clear();
@@ -343,7 +346,7 @@ export class SimDisk implements Disk {
     return true;
   }
 
-  /** The existing cells with this prefix, in the order of their first write. */
+  /** The existing cells (named values on the disk) whose names have this prefix, in the order of their first write. */
   cellsWithPrefix(prefix: string): SimCell[] {
     return [...this.#cells.values()].filter((cell) => cell.name.startsWith(prefix) && cell.exists);
   }

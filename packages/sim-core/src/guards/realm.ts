@@ -7,7 +7,7 @@ export interface Realm {
   install(): void;
   /** Restores the platform's original functions. */
   remove(): void;
-  /** Throws if the events since the previous check can't be trusted. Called after the final `remove`. */
+  /** Throws if a node's patch to a built-in object may have leaked to other nodes. Called after the final `remove`. */
   checkRun?(): void;
   /** Cleans up after a run that was forcibly terminated. Called just before `remove`. */
   endTerminatedRun?(): void;

@@ -27,7 +27,7 @@ export interface Gap {
   readonly text: string;
   /** A short label for the untested item, such as `the role leader`. Only set if more seeds could cover it. */
   readonly pending?: string;
-  /** Whether the rest of the system can still be tested. */
+  /** Whether the campaign can go on to test the rest of the scenario despite this gap. */
   readonly isIsolated?: boolean;
   /** The last lines of output from each node involved. */
   readonly output?: Readonly<Record<string, readonly string[]>>;

@@ -25,7 +25,7 @@ export interface RunOptions {
   readonly maxEvents?: number;
   /** Whether to run the observers' final checks, which can fail spuriously if the run is cut short. Default: true. */
   readonly checksEnd?: boolean;
-  /** Stops waiting for recovery early if the run is heading for the same violation as an earlier run. */
+  /** When rerunning a failure, shortens the wait for a recovery that the first run showed will never come. */
   readonly shortOvertime?: ShortOvertime;
   /** The id of a known bug to turn on, as with `--bug`. */
   readonly bug?: string;
@@ -35,7 +35,7 @@ export interface RunOptions {
   readonly focus?: string;
   /** Ends the run as soon as a built-in rule reports the finding whose title is given in the `focus` option. */
   readonly endsAtFocus?: boolean;
-  /** Ends the run by healing some nodes and checking that they make progress, even if the seed normally wouldn't. */
+  /** Forces a liveness phase: at the end of the run, some nodes are freed of faults and must make progress. */
   readonly liveness?: boolean;
   /**
    * Continues past violated internal invariants, and only fails on user-visible harm such as data loss. An exception in
@@ -59,7 +59,7 @@ export interface RunOptions {
   readonly lastEvents?: number;
   /** Collects line and error handler coverage for processes, without affecting the run. */
   readonly codeCoverage?: boolean;
-  /** Whether to include server recordings in the report even if there is no violation. */
+  /** Whether to include the real servers' recorded replies in the report even if there is no violation. */
   readonly savesServerRecordings?: boolean;
 }
 
@@ -74,7 +74,7 @@ export interface RunReport {
   readonly violations: readonly ReportedViolation[];
   /** The internal invariants that were violated during an `onlyHarm` run, in order. */
   readonly brokenRules: readonly BrokenRule[];
-  /** Warnings, and the findings that the scenario accepts. */
+  /** Problems that don't fail the run: warnings, and findings listed in the scenario's `rules.accept`. */
   readonly remarks: readonly Remark[];
   /** The error that a program threw, if it caused the first violation. Its stack trace points into the program. */
   readonly exception: unknown;
@@ -90,7 +90,10 @@ export interface RunReport {
   readonly simulatedMicros: Micros;
   /** A hash of the run's events, as 16 hexadecimal digits. */
   readonly fingerprint: string;
-  /** The fingerprint at each violation of a built-in rule or a check that waits for recovery, keyed by event index. */
+  /**
+   * The run's fingerprint as of each violation that didn't stop the run, keyed by event index. Such violations come
+   * from built-in rules, and from checks that keep waiting for the system to recover.
+   */
   readonly fingerprintsAt?: Readonly<Record<number, string>>;
   readonly strict: boolean;
   /**
@@ -109,7 +112,10 @@ export interface RunReport {
   readonly coverage: Readonly<Record<string, number>>;
   /** The lines and error handlers that processes reached. Only set with the `codeCoverage` option. */
   readonly codeCoverage?: CodeCoverage;
-  /** The plan, with roles resolved and triggers replaced by their faults, so that a replay injects the same faults. */
+  /**
+   * The plan as it was executed, so that a replay injects the same faults. Roles such as `leader` are replaced by the
+   * nodes that had them, and triggers by the faults that they started.
+   */
   readonly plan: Plan;
   /** Each real server's recorded replies, keyed by node. Only set after a violation or with `savesServerRecordings`. */
   readonly serverRecordings?: Readonly<Record<string, string>>;
@@ -130,6 +136,6 @@ export interface RunReport {
   readonly unmatchedInterventions: readonly string[];
   /** The trace lines of the last events, up to the violation if there is one. */
   readonly lastEvents: readonly TraceLine[];
-  /** Why the healed nodes made no progress. Set if the liveness phase failed and `lastEvents` was requested. */
+  /** Why the fault-free nodes made no progress in the liveness phase. Only set if `lastEvents` was requested. */
   readonly starvation: Starvation | undefined;
 }

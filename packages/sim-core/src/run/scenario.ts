@@ -75,7 +75,7 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   readonly watchesFields?: boolean;
   /** Whether to skip the scenario's `checks`. Built-in rules and the programs' own assertions still apply. */
   readonly skipsChecks?: boolean;
-  /** The liveness phase at the end of the run. Most runs don't have one. */
+  /** A final phase in which some nodes are freed of faults and must make progress. Most runs don't have one. */
   readonly liveness?: LivenessPhase;
   /** Forced outcomes for individual messages, timers and operations, added by the shrinker or by hand. */
   readonly interventions?: readonly Intervention[];
@@ -154,7 +154,10 @@ export interface ExploreScope {
   readonly bounds: Partial<ExploreBounds>;
   /** The nodes that may crash. */
   readonly servers: readonly NodeId[];
-  /** Whether messages can be lost. If not, the search prunes states that have too many messages in flight. */
+  /**
+   * Whether messages can be lost. If they can, the search drops some whenever too many are in flight. If not, it skips
+   * such states.
+   */
   readonly losesMessages: boolean;
   /** Groups of interchangeable nodes. Default: none. */
   readonly symmetric?: readonly (readonly NodeId[])[];
@@ -193,7 +196,7 @@ export interface Scenario extends FindingPolicy {
   readonly hasClients?: boolean;
   /** Whether the scenario or its nodes declare any checks, not counting assertions in handlers. Default: true. */
   readonly hasChecks?: boolean;
-  /** Whether the scenario has conditions that read node state. */
+  /** Whether the scenario has checks, such as `always` or `eventually`, whose callbacks read node state. */
   readonly readsStates?: boolean;
   /** The built-in rules that are turned off. */
   readonly disabledRules?: readonly DisabledRule[];
@@ -212,9 +215,12 @@ export interface Scenario extends FindingPolicy {
    * every run. Default: the settings from `draw`, with no faults.
    */
   drawWithoutFaults?(streams: RandomStreams): Plan;
-  /** Returns the nodes, fault kinds and times that a search may use to add faults to this plan, if it may add any. */
+  /**
+   * Returns the nodes, fault kinds and times that the fuzzer may use to add fault `rounds` to this plan, or undefined
+   * if it may not add any.
+   */
   roundScopeOf?(plan: Plan): RoundScope | undefined;
-  /** Adds a liveness phase to a plan. Absent if the scenario doesn't support one. */
+  /** Adds a final phase in which some nodes are freed of faults and must make progress. Absent if unsupported. */
   readonly withLiveness?: ((plan: Plan, streams: RandomStreams) => Plan) | undefined;
   /**
    * Ways to simplify a plan, most aggressive first, such as using one client, three servers or no message loss. The
@@ -261,7 +267,7 @@ export function namesOfWritten(written: readonly Fault[]): string[] {
 export interface Learning {
   /** The cached profile, or undefined until `learn` computes it. You can also assign one from another thread. */
   profile: Profile | undefined;
-  /** Computes `profile` if it is needed and missing. Pass false for the `no-faults` seed. */
+  /** Computes `profile` if it is needed and missing. `hasFaults` says whether the upcoming run has random faults. */
   learn(hasFaults?: boolean): void;
   /** Repeats the profiling run without updating `profile`. */
   runProfiling(): Profile;
@@ -278,8 +284,9 @@ export function withoutServerRecordings({ serverRecordings: _recordings, ...plan
 }
 
 /**
- * Everything that a scenario's nodes add to the protocol-agnostic engine and tools. Each scenario carries its own
- * extension, so importing a module can never change a run. See `extension-types.ts` for the related types.
+ * A plugin for the engine and tools, with the extra rules, fault kinds and hooks that nodes such as Node.js processes
+ * need. Each scenario carries its own extension, so importing a module can never change a run. See `extension-types.ts`
+ * for the related types.
  */
 export interface Extension {
   /** The names of the built-in rules that the extension adds. */
@@ -317,13 +324,13 @@ export interface NamedSeeds {
 export interface NamedGroup {
   readonly seeds: readonly string[];
   /**
-   * Whether a campaign runs this group before its numbered seeds, after them, or not at all. With a time budget, it
-   * runs all groups first, because the numbered seeds take whatever time is left.
+   * Whether these seeds run before a campaign's ordinary numbered seeds, after them, or not at all (`deferred`). A
+   * campaign with a time budget ignores this and runs all named seeds first, then numbered ones until time runs out.
    */
   readonly turn: 'before' | 'after' | 'deferred';
 }
 
-/** Runs a plan on behalf of `NamedSeeds`, under the campaign's time limit. */
+/** Runs a plan under the campaign's time limit. The `NamedSeeds` methods use it for the runs that they need. */
 export type RunPlan = (scenario: Scenario, plan: Plan) => RunReport;
 
 /** Functions that list what a campaign must test in order to pass. They may omit anything already tested. */
@@ -334,10 +341,11 @@ export interface Obligations {
    */
   readonly ofFirstRun: readonly RunObligations[];
   /**
-   * Lists what a run with faults failed to test. The faults may be to blame, so the fault-free run has to confirm it.
+   * Lists what a run with faults failed to test. The faults may be to blame, so if anything is listed, the verdict is
+   * based on the fault-free run instead.
    */
   ofRunWithFaults?(report: RunReport): readonly Obligation[];
-  /** Lists what a whole campaign failed to test, given the totals of its runs. */
+  /** Lists what a whole campaign left untested, given the counts summed over all its runs. */
   ofCampaign(tested: Tested): readonly Obligation[];
 }
 
@@ -350,7 +358,7 @@ export type RunObligations = (
 
 /** Gives the shrinker access to a plan's workload steps, so that it can remove or reschedule them. */
 export interface PlannedWork<Item extends WorkItem = WorkItem> {
-  /** The name of the node that does the work. */
+  /** The name of the node that runs the workload steps. */
   readonly node: string;
   /** Returns the plan's workload steps in chronological order. */
   itemsOf(plan: Plan): readonly Item[];
@@ -362,7 +370,7 @@ export interface PlannedWork<Item extends WorkItem = WorkItem> {
   removeCategories(items: readonly Item[]): SimplerItems<Item>;
   /** Yields workloads in which individual steps are simplified rather than removed. */
   simplify(items: readonly Item[]): SimplerItems<Item>;
-  /** Returns variants of a workload whose steps run concurrently, since those may fail even without faults. */
+  /** Returns copies of the workload with steps moved to run concurrently, which may fail even without faults. */
   overlap(items: readonly Item[]): readonly (readonly Item[])[];
 }
 

@@ -29,7 +29,7 @@ export class ScriptedHost<Message extends Typed = Typed, Timer extends Typed = T
   readonly id: NodeId;
   /** Messages that the node has sent. Tests may clear the list. */
   sent: Sent<Message>[] = [];
-  /** Messages and notifications that are waiting for `endSync`. */
+  /** The `sendWhenDurable` messages and `whenDurable` timers that are waiting for `endSync`. */
   awaitingSync: (Sent<Message> | { readonly timer: Timer })[] = [];
   readonly timers = new Map<TimerId, PendingTimer<Timer>>();
   /** Names that the program passed to `probe.sometimes`. */

@@ -1,4 +1,4 @@
-/** Truncates call bodies to keep the page small, except for calls that appear in the story or were hit by a fault. */
+/** Truncates request and reply bodies to keep the page small, unless a fault hit the call or the report mentions it. */
 import type { RunCall, RunOverview } from '@barksim/debugger';
 
 /** The number of characters to keep when truncating a body. */

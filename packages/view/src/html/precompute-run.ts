@@ -26,8 +26,8 @@ export const PRECOMPUTING_STEPS = ['running', 'listing events', 'finding the cau
 
 /**
  * Executes the run twice: once to find its credentials, so that they can be masked throughout, and again to record it.
- * Call this from the event loop if the scenario has processes. `onStep` is called before each step.
- * Use the returned `mask` to hide the run's credentials in any additional source files.
+ * If the scenario has processes, call this through `callFromEventLoop`. `onStep` reports progress. Use the returned
+ * `mask` to hide the run's credentials in any additional source files.
  */
 export function precomputeRun(
   scenario: Scenario,
@@ -87,8 +87,9 @@ export function precomputeRun(
 }
 
 /**
- * Whether the timeline reproduces the saved run. Fingerprints cover whole runs, but a timeline may stop early after a
- * missed deadline or a built-in rule's violation. In that case, the violations are compared instead.
+ * Whether the replay in `timeline` reproduces the saved run. Normally this compares fingerprints, which hash a whole
+ * run. But a replay may stop early after a missed deadline or a built-in rule's violation, so in those cases it
+ * compares the violations instead.
  */
 function isSameRun(saved: SavedRun, timeline: Timeline): boolean {
   const isShorter = saved.violation?.title !== undefined || endsInOvertime(timeline, saved);
@@ -102,7 +103,7 @@ function endsInOvertime({ totalEvents }: Timeline, { violation, events }: SavedR
   return violation !== undefined && totalEvents > violation.eventIndex && totalEvents < events;
 }
 
-/** Returns a story line saying that the saved run kept waiting after the page's last event, if it did. */
+/** If the page ends early, returns a line that says until when the saved run waited for the failing check to pass. */
 function describeOmission(timeline: Timeline, saved: SavedRun): StoryLine[] {
   if (!endsInOvertime(timeline, saved)) return [];
   const { eventIndex, atMicros } = saved.violation!;

@@ -9,7 +9,7 @@ export function splitAt({ splits }: RunOverview, index: number): NetworkSplit {
   return splits.findLast(({ since }) => since <= index) ?? WHOLE;
 }
 
-/** Returns the index of the side that a node is on, or -1 if it can reach every other node. */
+/** Returns which side of a network partition a node is on, or -1 if it can reach every other node. */
 export function sideOf({ sides }: NetworkSplit, node: number): number {
   return sides.findIndex((side) => side.includes(node));
 }

@@ -17,12 +17,12 @@ export interface Tab {
   readonly events: number;
   /** The saved run that this tab replays or was branched from. */
   readonly source: ShownRun;
-  /** Undefined until the run is open. */
+  /** The run's data. Undefined until the simulator has replayed the run. */
   readonly open: OpenRun | undefined;
   /** Set instead of `open` if the seed fails to reproduce the saved run. */
   readonly different?: DifferentRun | undefined;
   readonly isBranch: boolean;
-  /** A one-line summary of a branch's outcome. */
+  /** For a rerun with one change (a branch), a one-line summary of its outcome. */
   readonly sentence?: string;
 }
 
@@ -56,7 +56,7 @@ export class PageState {
   });
   /** Whether any node, either a state machine or a process, has a Raft-style term and log. */
   readonly hasLogs = computed(() => hasReplicas(this.run.value));
-  /** The events to highlight. Prefers the saved story's locations, since a browser can't resolve source lines. */
+  /** The events to highlight. Prefers those saved with the failure, since a browser can't look up source lines. */
   readonly marks = computed((): Mark[] => {
     const { source, open, isBranch } = this.tab.value;
     const saved = isBranch ? undefined : source.saved.story;
@@ -106,7 +106,7 @@ export class PageState {
     if (this.event.peek() === event) this.details.value = details;
   }
 
-  /** Opens a run at event `index`. Defaults to the "Look here" event, then the violation, then an early event. */
+  /** Opens a run at event `index`. Defaults to the bug's likely location, then the violation, then an early event. */
   async openTab(position: number, index?: number): Promise<void> {
     const tab = this.tabs.value[position]!;
     const result = tab.open ?? tab.different ?? (await this.#wait(this.#simulator.open(tab.source.saved)));

@@ -6,7 +6,7 @@ import { isHeader, isSecretField, isSecretName, isTrivial, SECRET_HINT, spanOf, 
 const MIN_SEEN_LENGTH = 8;
 /** The minimum length for part of a value, such as the id in a signed cookie, to be masked on its own. */
 const MIN_PART_LENGTH = 16;
-/** The minimum length of a credential in an ambiguous context, such as `LOCK_KEY=jobs` or a path segment. */
+/** In ambiguous places, such as URL paths or `*_KEY` variables, shorter values (`LOCK_KEY=jobs`) aren't masked. */
 const MIN_OPAQUE_LENGTH = 12;
 
 /** Matches an assignment, comparison or fallback operator that precedes a string literal in source code. */

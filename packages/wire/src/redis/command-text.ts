@@ -13,7 +13,7 @@ const MAX_DEPTH = 20;
 const HASH_LENGTH = 7;
 /** Commands whose first argument is not a key, and could be a secret. */
 const WITHOUT_KEY = /^(?:AUTH|HELLO|CLIENT|SELECT|PING|ECHO|SCAN|SCRIPT|EVAL)$/;
-/** Matches the part of a key that is used in the call kind. */
+/** Matches the start of a key, from which `nameCommand` builds a label such as `SET lock:*`. */
 const KEY_START = /^[^\r]{0,480}/;
 const READ = /^(?:[HM]?GET|HGETALL|EXISTS)$/;
 /** Commands that clients send automatically when they connect. */

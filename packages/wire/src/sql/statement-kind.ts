@@ -16,7 +16,7 @@ const BUILT_IN_NAMES = 'set_config|unnest|exists|coalesce|cast|extract|round|cou
 const BUILT_IN = new RegExp(String.raw`^(?:(?:${BUILT_IN_PREFIXES})_\w+|${BUILT_IN_NAMES})$`, 'i');
 const SYNONYMS: Readonly<Record<string, string>> = { WITH: 'SELECT', START: 'BEGIN', END: 'COMMIT', ABORT: 'ROLLBACK' };
 
-/** Matches the start of a SQL statement. Redis also has a SELECT command, but nobody would run it on its own. */
+/** Matches the start of a SQL statement. `SELECT` counts as SQL, since Redis's `SELECT` is useless as a query. */
 const SQL_START =
   /^(?:\(|--|\/\*|(?:select|with|table|values|explain|describe|show|begin|insert|update|delete)\b|set\b.*;)/i;
 

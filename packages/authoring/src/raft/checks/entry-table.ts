@@ -1,6 +1,6 @@
 /**
  * Every log entry that any node has held. The checks compare each log with this table rather than with all the other
- * logs. An index only gets a row once it appears in a view.
+ * logs. A log index only gets a row once the checks have seen an entry at that index on some node.
  */
 
 export interface KnownEntry {

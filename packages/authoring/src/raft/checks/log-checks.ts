@@ -1,8 +1,9 @@
 /**
  * Checks changes to logs (figure 3; §5.3, §5.4).
  *
- * A log is read backward until an entry's term is unchanged. Each new entry, and the term preceding it, must match the
- * first entry seen with the same index and term. Log Matching follows by induction.
+ * To find the new entries, we scan a log backward until an index has the same term as at the previous check. Each new
+ * entry is compared with the first one seen on any node with that index and term: the two must be equal, and their
+ * predecessors must have the same term. Log Matching follows by induction.
  */
 import { addEntry, committedAt, findEntry, type KnownEntry } from './entry-table.ts';
 import { termAt, type KnownNode } from './known-node.ts';
@@ -33,7 +34,7 @@ interface Before {
   readonly keepsLead: boolean;
 }
 
-/** Checks and records a changed log, once the term and role are recorded. Returns whether entries were removed. */
+/** Checks and records a changed log. Record the node's term and role first. Returns whether the log was truncated. */
 export function followLog(run: WatchedRun, node: number, view: RaftView, before: Before): boolean {
   const known = run.memory.nodes[node]!;
   const { log = NO_LOG, firstIndex: first = 1 } = view;

@@ -1,6 +1,6 @@
 /**
- * Checks how a state machine reacts to a message (figure 2), once its new view has been recorded. A process might
- * handle a message later or not at all, so `reply-checks.ts` checks its replies instead.
+ * Checks how a state machine node reacts to a message (Raft paper, figure 2), once its new state has been recorded. A
+ * node that runs a process might handle a message later or not at all, so `reply-checks.ts` checks its replies instead.
  */
 import { describeEnd, isEligible } from './election-checks.ts';
 import { isCampaigning } from './known-node.ts';
@@ -51,8 +51,8 @@ export function checkVoteGranted(run: WatchedRun, voter: number, candidate: numb
 }
 
 /**
- * Reports a candidate that has a quorum but doesn't become leader. This only applies if it sent its own vote as a
- * message, because otherwise it could still be waiting for a sync.
+ * Reports a candidate that has a quorum but doesn't become leader. This only applies once it has received its own vote
+ * as a message. Without that message, it could still be waiting for its vote to reach the disk.
  */
 function countVote(run: WatchedRun, candidate: number, voter: number): void {
   const known = run.memory.nodes[candidate]!;

@@ -33,7 +33,10 @@ function hasAllMembers(run: WatchedRun, leader: KnownNode): boolean {
   });
 }
 
-/** Whether recovery is possible: only crashes are permanent, and each running node's configuration has a quorum up. */
+/**
+ * Whether the cluster can still recover. It can't if a pause or a network, disk or clock fault never ends, or if a
+ * running node's configuration lacks a quorum of running nodes with intact data.
+ */
 export function canRecover(run: WatchedRun): boolean {
   const isCutOff = run.world.startedFaults.some((fault) => {
     const { family, isMomentary = false } = findFaultDefinition(fault.kind) ?? {};

@@ -11,7 +11,7 @@ export class Step {
   readonly after: RaftView;
   /** The names of the group's nodes, in order. */
   readonly servers: readonly string[];
-  /** The Raft message that the node handles. Undefined for a process, which may handle it long after its delivery. */
+  /** The Raft message handled in this event. Undefined if the node runs a process, which may read it much later. */
   readonly received: RaftMessageView | undefined;
   /** The name of the node that sent `received`. */
   readonly from: string;

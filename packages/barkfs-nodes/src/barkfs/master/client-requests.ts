@@ -101,7 +101,10 @@ export function onChangeApplied(
   }
 }
 
-/** Revokes leases for a snapshot or truncate, and withholds new ones under `path` until the client retries it. */
+/**
+ * Revokes the leases that block a snapshot or truncate. New leases under `path` are withheld for up to one request
+ * timeout, so that the client's retry can succeed.
+ */
 function revokeLeases(
   rules: MasterRules,
   master: MasterNode,

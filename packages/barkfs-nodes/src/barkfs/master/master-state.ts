@@ -60,14 +60,14 @@ export interface LeadingState {
   expiring: FileId[];
   /** When re-replication may start. The delay gives all chunk servers time to register. */
   settledAt: Micros;
-  /** The reports that clients are still fetching, keyed by client. */
+  /** The status reports, such as the list of damaged files, that clients are fetching in pieces. Keyed by client. */
   reports: Map<NodeId, OpenReport>;
   reportCount: number;
 }
 
 export interface OpenReport {
   readonly id: string;
-  /** The request that started this report. */
+  /** The id of the client request for which this status report was generated. */
   readonly request: number;
   readonly text: string;
 }
@@ -119,7 +119,7 @@ export interface KnownReplica {
   version: number;
   digest: number;
   corruptBlocks: readonly number[];
-  /** Time of the newest report, on the server's clock. Older reports are ignored. */
+  /** When the server last reported on this replica, on its own clock. Messages sent before then are ignored. */
   knownAt: Micros;
 }
 
@@ -141,7 +141,10 @@ export interface VersionRound {
   /** Whether the new version comes with a lease or only blocks writes (docs/internals/barkfs.md, Versions). */
   readonly purpose: 'lease' | 'fence';
   readonly servers: readonly NodeId[];
-  /** Whether to accept the new version as final even with only corrupt replicas, because a block is lost for good. */
+  /**
+   * Set if some block of the chunk has no intact copy left. The chunk can't be fully repaired, so its new version is
+   * accepted as final even if all its replicas are corrupt.
+   */
   readonly settlesRemains: boolean;
   adopted: NodeId[];
   /** The checksum of each replica in `adopted`. */
@@ -167,7 +170,7 @@ export interface WaitingClient {
   readonly client: NodeId;
   readonly request: number;
   readonly reads: boolean;
-  /** The version at which the client's last attempts failed, or 0. The client needs a higher one. */
+  /** The chunk version that the client last tried without success, or 0. The client is waiting for a higher one. */
   readonly failedVersion: number;
   readonly fileId: FileId;
   readonly index: number;

@@ -55,7 +55,7 @@ function locateOwn(file: string, code: string): Locate {
   return sources === undefined ? (line, column) => ({ file, line, column }) : followMaps(sources);
 }
 
-/** Returns the text of a chunk's source map, or undefined if the chunk has no built-in programs. */
+/** Reads the source map of a file in barksim's bundle. Returns undefined if the file has no built-in programs. */
 function readBuiltInMap(file: string): string | undefined {
   if (!fs.existsSync(`${file}.map`)) return undefined;
   const map = fs.readFileSync(`${file}.map`, 'utf8');

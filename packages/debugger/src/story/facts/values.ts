@@ -6,7 +6,7 @@ import { excerptChange } from './excerpts.ts';
 import { isCall, lostFilesOf, type CallFact, type Fact } from './facts.ts';
 
 const WORD = /[\p{L}\p{N}](?:[\p{L}\p{N}_-]|\.(?=[\p{L}\p{N}]))*/gu;
-/** Matches text that only looks like a value: stack frames, durations, JSON keys and status codes. */
+/** Matches text to skip when looking for ids and data values: stack frames, durations, JSON keys and status codes. */
 const NO_VALUE =
   /(?<![^()\s])[^()\s]+\.[cm]?[jt]sx?(?::\d+)+|\b\d+(?:\.\d+)?(?:m?s|m)\b|"[^"\s]*[a-z]":|\bstatus \d{3}\b/g;
 

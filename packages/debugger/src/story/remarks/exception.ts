@@ -7,7 +7,10 @@ import { excerpt } from '../facts/excerpts.ts';
 
 const ERROR_WIDTH = 100;
 
-/** Adds the exception to its handler's line. The initial boot isn't part of any chain, so its line is created here. */
+/**
+ * Appends "throws …" to the story line for the handler that threw. A node's first boot has no story line, so one is
+ * created if the exception happened there.
+ */
 export function withException(story: ComposedStory, violation: ReportedViolation): ComposedStory {
   const { property, eventIndex, atMicros, seen, nodes } = violation;
   if (property !== NO_EXCEPTION) return story;

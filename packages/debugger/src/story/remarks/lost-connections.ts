@@ -54,7 +54,7 @@ export function describeLostConnections(
   });
 }
 
-/** Returns the calls that `describeLostConnections` might mention. Works without `activity.holdings`. */
+/** Returns the last call on each connection that may have been lost, even if the process no longer has it open. */
 export function listLastCalls(activity: RunActivity, endMicros: Micros): RunCall[] {
   return findLosses(activity, endMicros, () => true).map(({ lastCall }) => lastCall);
 }
@@ -98,7 +98,7 @@ function breakOf({ end, processEnds }: RunConnection, lastCall: RunCall): EventM
   return end.cause === 'EOF' && isAnswered && !isServerGone ? undefined : end;
 }
 
-/** Describes a lost connection. This can include events after the violation, while the run waits for recovery. */
+/** Describes a lost connection. It may mention events after the violation, since a run can continue past that. */
 function describeLoss(
   { connection, lastCall, undelivered }: Loss,
   violationIndex: number,

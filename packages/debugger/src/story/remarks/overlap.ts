@@ -64,7 +64,10 @@ function listTurns(calls: readonly CallFact[], requests: readonly CallFact[], ca
   return turns;
 }
 
-/** Picks up to three calls to show: one of the same kind as `held`, the read before it, and the last write. */
+/**
+ * Picks up to three calls to show: the first of the same kind as `held` (the call that was delayed to provoke the
+ * race), the read before that one, and the last write.
+ */
 function chooseCalls(calls: readonly CallFact[], held: CallFact | undefined): CallFact[] {
   const competing = calls.find(({ call }) => call.kind === held?.call.kind);
   const target = competing?.call.isRead === true ? undefined : competing?.call.target;
@@ -78,7 +81,7 @@ function describeTurn({ owner, calls }: Turn, held: CallFact | undefined): strin
   return `${NAMES[owner]}: ${texts.join(', ')}`;
 }
 
-/** Describes a request by its handler, for in-memory races that involve no calls. */
+/** Returns a request's title and its handler's source line. Used for in-memory races, which have no calls to show. */
 function describeHandler({ call }: CallFact, owner: number): string {
   return textAt(`${NAMES[owner]}: ${call.title}`, call.handlerPlaces?.[0]);
 }

@@ -1,4 +1,7 @@
-/** Schedules tasks: callbacks for one of a machine's threads. An engine timer alone would only identify the node. */
+/**
+ * Schedules tasks, which are callbacks that run in a specific simulated thread. The engine's timers belong to a whole
+ * node, so this remembers which thread each timer is for.
+ */
 import type { Host, Micros, TimerId, Typed } from '@barksim/sim-core';
 import { findCurrentGuest } from '../current-guest.ts';
 import type { GuestMachine } from '../guest-machine.ts';
@@ -18,7 +21,10 @@ interface Task {
 
 type Range = readonly [min: Micros, max: Micros];
 
-/** Returns the range of delays before a thread notices a message or signal, including the sender's busy time. */
+/**
+ * Returns the range of delays before a thread notices a message or signal. If the sender's clock has run ahead of the
+ * node's, for example in a busy loop, the difference is added.
+ */
 export function wakeMicrosAfter(sender: Guest | null): Range {
   const leadMicros = sender?.clock.leadMicros ?? 0;
   return [leadMicros + 10, leadMicros + 500];
@@ -41,7 +47,7 @@ export class Tasks {
     this.schedule(guest, () => guest.handleInput(body), delay);
   }
 
-  /** Calls `run` after a random delay, even if the thread is blocked. Unlike `wake`, it doesn't call `handleInput`. */
+  /** Calls `run` after a random delay. Unlike `wake`, it bypasses the thread's event loop, which may be blocked. */
   schedule(guest: Guest, run: () => void, [min, max] = wakeMicrosAfter(findCurrentGuest())): void {
     if (guest.isDead) return;
     this.#machine.use((host) =>

@@ -32,7 +32,10 @@ export function checkExtensionsRequested(
   context.state.lastHeartbeats.set(server, heartbeat);
 }
 
-/** Checks that the leader grants extensions, unless it is raising the version or the primary's disk is full. */
+/**
+ * Checks that the master extends a lease on request, unless it is raising the chunk version or the lease holder has a
+ * full disk.
+ */
 export function checkExtensionsGranted(
   context: ObserverContext,
   master: NodeId,

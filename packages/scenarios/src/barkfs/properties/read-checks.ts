@@ -2,8 +2,9 @@
  * Checks the data that reads return. All bytes must come from a single file that the path referred to. Each byte must
  * have been written at that position and must not be stale.
  *
- * A read must see every write acknowledged before it began, up to the serving replica's version. It only has to see
- * writes at later versions if they were acknowledged before the client could have cached the location.
+ * A read must see every write acknowledged before it began, with one exception. Clients cache replica locations, so a
+ * read can reach a replica with an old chunk version. It may then miss writes made at later versions, unless they were
+ * acknowledged before the client could have cached that replica's location.
  *
  * A strict read must see every write that was acknowledged before it began or returned by an earlier read.
  */
@@ -86,7 +87,10 @@ function recordSeen(context: ObserverContext, ledger: ChunkLedger, data: Bytes, 
   }
 }
 
-/** Whether all of a chunk's replicas may be damaged. A copy merged from them may hold only part of a failed write. */
+/**
+ * Whether all of a chunk's replicas may be damaged. If so, the chunk may have been rebuilt from the intact blocks of
+ * different replicas, and may contain only some blocks of a failed write.
+ */
 function mayBeAssembled(context: ObserverContext, { handle }: ChunkLedger): boolean {
   const chunk = chunkOf(context, handle);
   return chunk === undefined || requiredCopies(context.view, context.options, chunk) <= 0;

@@ -53,7 +53,7 @@ export const READ_FRESHNESS = 'raft/C3-read-freshness';
 export const READS_UP_TO_DATE = 'raft/C3-reads-up-to-date';
 /** A leader serves a read that bypasses the log only with a quorum's confirmation or a valid lease (chapter 6.4). */
 export const READS_CONFIRMED = 'raft/C3-reads-confirmed';
-/** A node confirms a leader for reads only if that leader asked it to in the same term (chapter 6.4). */
+/** A node answers a leader's quorum check for reads only if that check was started in the same term (chapter 6.4). */
 export const ROUNDS_OF_THIS_TERM = 'raft/C3-rounds-of-this-term';
 /** No other node becomes leader while a leader holds a lease (chapter 6.4.1). */
 export const LEASE_EXCLUSIVE = 'raft/C3-lease-exclusive';
@@ -160,5 +160,5 @@ export const BOUNDED_WINDOW = 'raft/L7-bounded-window';
 export const COMPACTED_ON_DISK = 'raft/L7-compacted-on-disk';
 /** A log never grows longer than the snapshot and uncommitted-entry limits allow (chapter 5.1). */
 export const BOUNDED_GROWTH = 'raft/L7-bounded-growth';
-/** A healed majority commits entries, catches up and serves its clients, whatever faults remain elsewhere. */
+/** Once a majority is free of faults, it commits entries, catches up and serves clients, even if others stay faulty. */
 export const CORE_CONVERGES = 'raft/core-converges';

@@ -1,5 +1,6 @@
 /**
- * Draws a swarm run's faults, and limits how many disks they can damage. Some faults are excluded or restricted:
+ * Generates a Raft run's random faults, and limits how many disks they can damage. Some faults are excluded or
+ * restricted:
  *
  * - `rollback-disk` and `sync-lies` are excluded because Raft doesn't tolerate them. A committed entry can be lost if
  *   just one node forgets a vote or an acknowledged entry.
@@ -73,7 +74,7 @@ export function drawFaults(streams: RandomStreams, settings: RaftSettings): Faul
   });
 }
 
-/** Restricts a fault to a fixed minority of the servers, so that the other disks always keep their writes in order. */
+/** Restricts a fault that reorders disk writes to a fixed minority of servers. The rest keep their writes in order. */
 function onUnorderedDisk(draw: DrawFaults): DrawFaults {
   return (drawing, drawDefault) => {
     const { random, cluster } = drawing;

@@ -165,7 +165,7 @@ export function describeCrash(error: unknown): string {
 
 type Accepts = (part: object) => boolean;
 
-/** Returns predicates for the objects that could have caused this V8 error message, most likely first. */
+/** Parses a V8 error about mutating a frozen object. Returns predicates that match the object, most likely first. */
 function changesRefusedBy(message: string): Accepts[] {
   if (message.includes('frozen Map or Set')) return [(part) => part instanceof Map || part instanceof Set];
   const [, added] = /^Cannot add property (.+), object is not extensible$/.exec(message) ?? [];

@@ -1,10 +1,11 @@
 /**
- * A FIFO queue of the messages and notifications that are waiting for a node's writes to become durable. Each item is
- * released when `SimDisk.durableCount` reaches its barrier. Barriers never decrease along the queue.
+ * A FIFO queue of the messages and `whenDurable` timers that are waiting for a node's writes to become durable. An
+ * item's barrier is the number of writes made before it was queued. The item is released when `SimDisk.durableCount`
+ * reaches that number.
  */
 import type { NodeId, Typed } from '../../values/ids.ts';
 
-/** The `to` value that marks an item as a notification rather than a message. */
+/** The `to` value that marks an item as a `whenDurable` timer rather than a message. */
 export const NOTIFICATION = -1;
 
 export interface Awaiting {

@@ -4,8 +4,9 @@
  * Postponing a timer does not touch the event queue. The timer just gets a later deadline and is requeued when the old
  * entry comes due. Otherwise, every heartbeat would leave a stale election timer entry in the queue.
  *
- * A timer's id is `token * SLOTS + slot`. The slot's token is reset to 0 when the timer fires or is canceled. A queue
- * entry only fires the timer if its ticket matches the slot's.
+ * Timers live in reusable slots, and two serial numbers detect stale references to a slot. The token identifies the
+ * timer, whose id is `token * SLOTS + slot`. It is reset to 0 when the timer fires or is canceled. The ticket
+ * identifies the timer's current event queue entry, and entries with any other ticket are ignored.
  */
 import type { TimerId, Typed } from '../../values/ids.ts';
 import type { Micros } from '../../values/time.ts';
@@ -17,7 +18,7 @@ export interface TimerSlot {
   token: number;
   ticket: number;
   deadline: Micros;
-  /** When the queue entry is due, which is at or before the deadline. */
+  /** When the timer's event queue entry is due. This is before `deadline` if the timer has been postponed. */
   queuedFor: Micros;
   code: number;
   /** The pending timer, or undefined if the slot is free. */
@@ -30,7 +31,7 @@ export class TimerTable {
   #nextToken = 1;
   #nextTicket = 1;
 
-  /** Adds a timer and returns its slot. The caller must queue an entry with the slot's ticket. */
+  /** Adds a timer and returns its slot. The caller must add it to the event queue, tagged with the slot's `ticket`. */
   add(timer: Typed, code: number, deadline: Micros): number {
     const slot = this.#free.pop() ?? this.#addSlot();
     const pending = this.slots[slot]!;
@@ -75,7 +76,7 @@ export class TimerTable {
     this.#free.push(slot);
   }
 
-  /** Cancels all timers. Tokens are not reused, so an old id never identifies a new timer. */
+  /** Cancels all timers. Their ids are never reused. */
   clear(): void {
     for (const [slot, { token }] of this.slots.entries()) if (token !== 0) this.release(slot);
   }

@@ -116,7 +116,7 @@ function callerEndOf({ node, start }: RunCall, { nodeNames, phases, activity }: 
   return ends.length === 0 ? undefined : Math.min(...ends);
 }
 
-/** Whether a fault occurs in this event. A fault on a call has no event of its own, so this also checks the story. */
+/** Whether a fault occurs in this event. A fault on a call is not an event itself, but is flagged in `story`. */
 export function isFault({ kind, story = [] }: OverviewEvent): boolean {
   return kind === 'fault' || story.some((line) => line.isFault === true);
 }

@@ -189,7 +189,7 @@ export class OperationChecks {
     return index >= 0;
   }
 
-  /** Returns a lower bound for the log indices of open and future operations. */
+  /** Returns a lower bound for the log indices of in-progress and future operations. */
   #lowestFloor(): number {
     const { floors, highestCompleted } = this.memory;
     let lowest = highestCompleted;
@@ -212,7 +212,7 @@ export class OperationChecks {
     removeWritesBefore(store.writes, this.#lowestFloor());
   }
 
-  /** Searches for any linearization of the operations that haven't been discarded. */
+  /** Searches for a linearization of the recent operations. Older ones are represented by the values they left. */
   #search(): void {
     const memory = this.memory;
     const operations: NumberedOperation[] = [];
