@@ -146,7 +146,10 @@ export function listAddedOptions(options: Options): string[] {
   return Object.keys(options).filter((name) => !Object.hasOwn(SCENARIO, name));
 }
 
-/** Throws ContractError if an option is unknown or invalid. `added` describes the extension's options, if any. */
+/**
+ * Throws ContractError if an option is unknown or invalid. `added` holds the schemas for options that a
+ * `ScenarioExtension` adds, such as `workload`.
+ */
 export function checkAddedOptions(options: Options, added?: s.Entries): void {
   s.checkOptions(options, added === undefined ? WITHOUT_EXTENSION : s.object({ ...SCENARIO, ...added }), OWNER);
 }

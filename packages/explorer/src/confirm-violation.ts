@@ -21,7 +21,7 @@ const MAX_SEEDS = 20_000;
 /** How many seeds to try for a liveness violation. It's lower because each run lasts the scenario's full duration. */
 const MAX_STUCK_SEEDS = 300;
 
-/** Returns an ordinary run that violates the same property, or undefined if there is none. */
+/** Tries to reproduce the search's counterexample in the regular simulator. Returns undefined if no seed does. */
 export function confirmViolation(
   scenario: Scenario,
   { plan, losesMessages }: ExploreScope,

@@ -4,5 +4,5 @@ import type { RunOptions } from '@barksim/sim-core';
 /** A campaign's run options, which are also saved in its failure files. */
 export type SeedOptions = Pick<RunOptions, 'untilMicros' | 'bug' | 'strict' | 'liveness' | 'onlyHarm'>;
 
-/** The shrinker and the harm search only draw plans from seeds below this number. */
+/** When shrinking or searching for user-visible harm, new plans are only generated from seeds below this number. */
 export const SEEDS = 1_000;

@@ -32,7 +32,7 @@ export function isHeader(name: string): boolean {
   return /-|^(authorization|cookie|apikey)$/i.test(name);
 }
 
-/** Like `isSecretName`, but excludes protocol fields such as fencing tokens, which stories need to show. */
+/** Like `isSecretName`, but excludes protocol fields such as fencing tokens, which failure reports need to show. */
 export function isSecretField(name: string): boolean {
   return isSecretName(name) && !/^(fencing_?|lock_?|lease_?)?token$|^(sig|signature|auth|pass)$/i.test(name);
 }

@@ -53,13 +53,13 @@ export interface Property {
 
 /** The built-in rules that apply to a run. */
 export interface RunRules {
-  /** Whether a built-in rule is enabled. Pass `subject`, such as a group name, to check for a narrower exemption. */
+  /** Whether a built-in rule is enabled. A rule can be disabled for just one `subject`, such as a group name. */
   readonly isOn: (rule: Rule, subject?: string) => boolean;
   /** False for the `no-faults` seed, unless its plan contains faults anyway. */
   readonly hasDrawnFaults: boolean;
   /** The `startDate` option, in milliseconds since 1970. */
   readonly startDateMillis?: number | undefined;
-  /** The group checked by a protocol kit such as `raftKit`, if any. Its nodes are expected to retry requests. */
+  /** The group that a protocol check such as `raftKit` covers, if any. Retries between its nodes are normal. */
   readonly kitGroup?: string | undefined;
   /** The `localhost` option. It may mention nodes that don't exist in this run. */
   readonly localhost?: Readonly<Record<number, string>> | undefined;

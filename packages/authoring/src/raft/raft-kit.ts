@@ -45,7 +45,7 @@ const OPTIONS = s.object<RaftKitOptions>(
 
 /** A cluster gets at least this many election timeouts to recover. */
 const RECOVERY_TIMEOUTS = 100;
-/** How many extra events a cluster gets to recover before it counts as stuck. Idle clusters thus get more time. */
+/** A cluster can be declared stuck before its time limit, but only after this many events without recovering. */
 const RECOVERY_EVENTS = 30_000;
 
 /**

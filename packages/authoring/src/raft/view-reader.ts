@@ -217,7 +217,7 @@ export class ViewReader {
     }
   }
 
-  /** Throws if the last result of `message` has an invalid field. */
+  /** Throws if `invalidField` is set. It names a bad field in `view`, which the user's `message` function returned. */
   checkMessage(view: RaftMessageView, invalidField: string | undefined): void {
     if (invalidField === undefined) return;
     const problem = `invalid \`${invalidField}\` in the result of \`message\`, ${show(view)}`;

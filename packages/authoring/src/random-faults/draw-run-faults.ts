@@ -1,4 +1,4 @@
-/** Draws a run's timed faults, triggers and rounds from the kinds that its scenario allows. */
+/** Generates a run's random faults, both timed and event-driven, from the kinds that its scenario allows. */
 import {
   shuffled,
   type DrawPurpose,
@@ -29,7 +29,7 @@ const RARE_MOMENTS_PER_RUN = 4;
  * The share of state machine runs that get rounds of faults, each of which forces a different majority to take over.
  */
 const ROUNDS_PPM = 667_000;
-/** Caps the rounds of faults in a run with processes, because rounds restart nodes and processes are slow to boot. */
+/** Caps `Plan.rounds` for Node.js processes, which are slow to boot, because each round of faults may restart nodes. */
 const MAX_PROCESS_ROUNDS = 30;
 /** Probability that a real server's faults are triggered by its I/O and output rather than by its protocol state. */
 const BLACK_BOX_TRIGGERS_PPM = 250_000;
@@ -43,7 +43,7 @@ interface RunOptions {
   readonly findRoundScope: () => RoundScope | undefined;
 }
 
-/** Returns the fault strategy for a seed, such as a swarm or targeted faults. */
+/** Returns a seed's fault strategy, such as a random mix of faults, or faults that target specific calls. */
 export function runMixOf(
   allowed: AllowedFaults,
   seed: string,
@@ -88,7 +88,10 @@ function drawRunTriggers(random: RandomStream, { allowed, targets, protocol }: R
   return protocol === undefined ? [] : drawTriggers(random, protocol);
 }
 
-/** Decides whether the run gets rounds of shifting partitions. Processes only qualify if they talk to each other. */
+/**
+ * Decides whether the run gets successive rounds of faults that each force a different majority to take over. Runs with
+ * processes only get them if the processes talk to each other.
+ */
 function drawRounds(streams: RandomStreams, mix: RunMix, { targets, findRoundScope }: RunOptions): Rounds | undefined {
   const scope = targets.peers?.length === 0 ? undefined : findRoundScope();
   if (scope === undefined) return undefined;

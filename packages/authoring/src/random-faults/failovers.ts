@@ -1,6 +1,6 @@
 /**
- * Draws runs in which a replicated server loses one member after another, forcing failovers. A swarm rarely achieves
- * that, because most of its faults either end before anyone notices or leave no majority.
+ * Draws runs in which a replicated server loses one member after another, forcing failovers. Random faults rarely
+ * achieve that, because most of them either end before anyone notices or leave no majority.
  *
  * barksim doesn't know which member is the leader, so it targets each in turn.
  */
@@ -12,7 +12,7 @@ export const FAILOVER_KINDS = ['partition', 'partition', 'crash', 'pause'] as co
 
 type FailoverKind = (typeof FAILOVER_KINDS)[number];
 
-/** The minimum time per member, covering both its outage and the recovery period before it. */
+/** Members fail in turn. Each turn lasts at least this long: first the cluster recovers, then the member fails. */
 const MIN_SLOT_MICROS: Micros = 5 * SECOND;
 const MAX_OUTAGES = 3;
 const OUTAGE_PERCENT = { least: 70, most: 85 };
@@ -21,7 +21,7 @@ const KEEPS_CLIENTS_PPM = 750_000;
 /** Probability that a partitioned member also crashes, which forces a failover while it holds unreplicated data. */
 const THEN_CRASHES_PPM = 400_000;
 
-/** Returns how long a failover run's fault period must be for a single outage to last twice the longest timeout. */
+/** Returns how much time to set aside for faults, so that an outage can last twice as long as the longest timeout. */
 export function failoverMicrosFor(timeouts: readonly Micros[] = [MIN_SLOT_MICROS]): Micros {
   return Math.max(MIN_SLOT_MICROS, MAX_OUTAGES * Math.max(0, ...timeouts));
 }

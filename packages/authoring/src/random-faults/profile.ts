@@ -4,7 +4,7 @@ import type { Call, Micros, Profile } from '@barksim/sim-core';
 export interface ActivityProfile extends Profile {
   /** The estimated cost of a run, expressed as an equivalent number of process events. */
   readonly work: number;
-  /** One duration per call site that sets a timeout, or that sets any timer if there are no timeouts. Never empty. */
+  /** The programs' timeout durations, one per call site. Falls back to all timers if there are none. Never empty. */
   readonly timeouts: readonly Micros[];
   /** Like `timeouts`, but for all timers, because a protocol might detect failures with a periodic timer. */
   readonly timers: readonly Micros[];
@@ -20,7 +20,7 @@ export interface ActivityProfile extends Profile {
   readonly opensConnections: boolean;
   /** The groups at both ends of each connection or datagram between two nodes. */
   readonly contacts: readonly (readonly [from: string, to: string])[];
-  /** See `Plan.busyRoutes`. */
+  /** The senders and message types that loop nonstop even without faults, such as `follower fetch`. */
   readonly busyRoutes: readonly string[];
 }
 

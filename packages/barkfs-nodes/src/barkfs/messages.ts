@@ -304,7 +304,7 @@ export type ServerReport =
       /** Leases that the server wants to extend. */
       readonly extend: readonly ChunkVersion[];
       readonly freeBytes: number;
-      /** Whether a write failed for lack of space. If so, the master keeps new replicas and writes off the server. */
+      /** Whether a write failed for lack of space. If so, the master stops using the server for new data. */
       readonly diskIsFull: boolean;
     }
   | (ReplicaReport & { readonly type: 'version-adopted'; readonly session: Micros; readonly sentAt: Micros })
@@ -322,7 +322,10 @@ export type ServerReport =
 export type ServerOrder = OrderBody & { readonly session: Micros; readonly term: number };
 
 export type OrderBody =
-  /** `session` is the registration's `sentAt`. `acceptedAt` is when it arrived, on the master's clock. */
+  /**
+   * Confirms a registration, whose `sentAt` becomes the session id. `acceptedAt` is when the registration arrived, on
+   * the master's clock.
+   */
   | { readonly type: 'registered'; readonly acceptedAt: Micros }
   /** The master doesn't know the session, so the server must register again. `acceptedAt` echoes the heartbeat. */
   | { readonly type: 'unknown-session'; readonly acceptedAt: Micros }

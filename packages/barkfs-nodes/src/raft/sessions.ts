@@ -94,7 +94,7 @@ export function admitOperation(
   return false;
 }
 
-/** Rejects a request without logging it if its session is closed. Returns whether it was rejected. */
+/** Rejects a request from a closed session before it reaches the Raft log. Returns whether it was rejected. */
 export function refusesRequest(
   core: RaftCore,
   state: RaftState,

@@ -1,6 +1,7 @@
 /**
  * Shows progress on standard error, as a bar in a terminal or a line every 10 seconds elsewhere. No lines are printed
- * in the first 2 seconds. During a slow step, the stage is repeated with the elapsed time and the run's position.
+ * in the first 2 seconds. If updates stop, the last status is shown again, with the elapsed time and how far the
+ * current run has gotten.
  */
 import { performance } from 'node:perf_hooks';
 import { Format, SingleBar } from 'cli-progress';
@@ -13,7 +14,7 @@ import { printError, type Terminal } from './terminal.ts';
 
 const FIRST_LINE_AFTER_MILLIS = 2_000;
 const LINE_EVERY_MILLIS = 10_000;
-/** How long to wait without an update before repeating the current stage. */
+/** If there is no update for this long, the last status is shown again with the new elapsed time. */
 const REPEAT_AFTER_MILLIS = { bar: 1_000, lines: 30_000 };
 /** Number of runs before an estimate is shown, because the first runs are much slower than the rest. */
 const WARM_UP_RUNS = 20;

@@ -19,7 +19,7 @@ export interface Programs {
   readonly nodes?: number | undefined;
 }
 
-/** Name prefix for scenarios made from program files. The rest of the name is a label and never selects files. */
+/** Name prefix for scenarios made from program files. The rest of the name is a label, never used as a file path. */
 export const PROGRAMS_PREFIX = 'programs/';
 
 export function splitVariable(definition: string): [name: string, value: string] {

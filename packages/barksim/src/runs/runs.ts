@@ -1,6 +1,6 @@
 /**
- * Runs seeds for commands, scripts and tests, and adds stories to their failures. These functions are async because
- * simulated processes need a fresh turn of the event loop.
+ * Runs seeds for commands, scripts and tests, and finds the events that explain each failure. These functions are async
+ * because simulated processes need a fresh turn of the event loop.
  */
 import { formatTraceLines, PLAIN, withStory } from '@barksim/debugger';
 import * as fuzzer from '@barksim/fuzzer';

@@ -25,7 +25,7 @@ export function describeCampaign({ verdict, failures, seedsRun, processorSeconds
   return [figures, ...failures.map(({ seed, property }) => `seed ${seed} (${property})`)].join('; ');
 }
 
-/** Formats the search times and totals, with one table for the tuning bugs and one for the held-out bugs. */
+/** Formats the search times and totals: one table for the bugs that barksim was tuned on, and one for the rest. */
 export function describeResults(results: readonly BugResult[]): string {
   return SETS.flatMap((set) => {
     const ofSet = results.filter(({ bug }) => bug.set === set);

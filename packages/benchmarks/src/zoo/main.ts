@@ -1,4 +1,4 @@
-/** `npm run zoo`: measures how many seeds the swarm scenarios take to find each known bug. */
+/** `npm run zoo`: measures how many seeds `raft/swarm` and `barkfs/swarm` take to find each known bug. */
 import { setMaxListeners } from 'node:events';
 import os from 'node:os';
 import { performance } from 'node:perf_hooks';
@@ -55,7 +55,7 @@ async function zoo(): Promise<number> {
   return outcomes.has('missed') || outcomes.has('misjudged') || comparison?.isSlower === true ? 1 : 0;
 }
 
-/** Pairs each bug in the comma-separated list `wanted` with its swarm scenario. Defaults to all bugs. */
+/** Pairs each bug in the comma-separated list `wanted` with the scenario to fuzz for it. Defaults to all bugs. */
 function selectBugs(wanted: string | undefined): Pick<Search, 'scenario' | 'bug'>[] {
   const all = scenarios
     .filter(({ name }) => name.endsWith(SWARM))

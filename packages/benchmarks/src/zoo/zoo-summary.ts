@@ -33,7 +33,7 @@ export interface ZooSummary {
   readonly shares: readonly { readonly seeds: number; readonly percent: number }[];
 }
 
-/** The seed counts to list in `shares`, in addition to the limit. */
+/** The summary shows what percentage of searches succeeded within each of these seed counts, and within the limit. */
 const SHARES_WITHIN = [1, 2, 10, 100];
 
 /** Summarizes `results`, which must be grouped by bug, with `repeats` consecutive entries for each. */

@@ -17,8 +17,8 @@ export interface Adjacency {
    */
   readonly before: readonly number[];
   /**
-   * For each state, the state number of the only string that can be appended next, or ANY. A state that contains a
-   * unique string can't recur, so a read that shows what followed it rules out everything else.
+   * For each state, the only string that can be appended next (encoded by `stateOf`), or ANY. A value that contains a
+   * string written only once can't recur, so a read that shows what was appended to it rules out every other append.
    */
   readonly next: readonly number[];
 }

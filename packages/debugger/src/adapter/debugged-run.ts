@@ -327,7 +327,10 @@ export class DebuggedRun {
     return this.#goTo(limit, stop?.reason ?? 'pause');
   }
 
-  /** Evaluates the input as JavaScript. If that fails, or the frame is an event, runs it as a debugger command. */
+  /**
+   * Evaluates the input as JavaScript. Falls back to running it as a debugger command if that fails, or if the selected
+   * stack frame represents a simulation event rather than a source line.
+   */
   async #evaluate({ expression, frameId, context }: DebugProtocol.EvaluateArguments): Promise<object> {
     const frame = this.#lineView.findFrame(frameId);
     const [word = ''] = expression.trim().split(/\s/);

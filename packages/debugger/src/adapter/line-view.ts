@@ -6,7 +6,10 @@ import type { LineStop } from '../cursor/debug-cursor.ts';
 import type { LineDebugger } from '../lines/line-debugger.ts';
 import type { LineFrame, LineValue } from '../lines/line-types.ts';
 
-/** Frame and variable ids above this number belong to source lines. Lower ids belong to events. */
+/**
+ * The editor's call stack shows both source lines and simulation events. Frames and variables for source lines get ids
+ * above this number, and those for events get lower ones.
+ */
 const FIRST_ID = 1_000_000_000;
 
 /** Matches the optional prefix that limits a breakpoint condition to some nodes: `@n1 @n2 term > 3`. */
@@ -57,7 +60,7 @@ export class LineView {
     }));
   }
 
-  /** Returns a variable's children, or undefined if the reference belongs to an event. */
+  /** Returns a variable's children, or undefined if the variable isn't from a source line's stack frame. */
   async describeVariables(reference: number): Promise<DebugProtocol.Variable[] | undefined> {
     if (reference <= FIRST_ID) return undefined;
     const variables = await this.#lines.variables(reference - FIRST_ID);

@@ -13,10 +13,10 @@ export const EVENTS_AT_ONCE = 256;
 /** Async resource types that can be attributed to one line. Sockets can't be, because they carry many messages. */
 const CALLBACKS = /^(?:PROMISE|Timeout|Immediate|TickObject|Microtask|FSREQCALLBACK|WORK)$/;
 
-/** The line that caused the current code to run. */
+/** The source line that scheduled the running code, for example by setting a timer or sending a message. */
 interface Origin {
   readonly stop: number;
-  /** `relay` means that a node received the line's message and sent another without running user code, as TCP does. */
+  /** How that line led here. `relay` means through an automatic response to its message, such as a TCP ack. */
   readonly link: 'callback' | 'message' | 'relay' | 'request';
 }
 

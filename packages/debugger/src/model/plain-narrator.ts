@@ -1,4 +1,4 @@
-/** Describes a node without knowing its protocol: notes, operations and repeated requests. */
+/** Describes what a node does without knowing its protocol: its log output, client operations and retries. */
 import {
   formatMicros,
   type Gist,
@@ -19,7 +19,7 @@ export interface PlainSentence extends SentenceWithGist {
   /** Whether the sentence comes from one of the scenario's narrators. Always false for a node's boot. */
   readonly isNarrated?: boolean;
   readonly isFault?: boolean;
-  /** Whether the sentence quotes a note or program output. */
+  /** Whether the sentence quotes program output, or text added to the trace with `probe.note`. */
   readonly isNote?: boolean;
   /** Whether the sentence just lists a handler's state changes and sent messages. */
   readonly isPlain?: boolean;

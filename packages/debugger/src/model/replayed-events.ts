@@ -99,8 +99,8 @@ export function clockMicrosOf({ view }: World, node: number): Micros | undefined
 }
 
 /**
- * Reads the final state by running the scenario directly. Unlike a recorded event, this includes any changes that a
- * handler made before it threw.
+ * Reads the final state by rerunning the scenario without Immer. Unlike the state that Immer records, this includes any
+ * changes that a handler made before it threw.
  */
 function loadEnding(timeline: Timeline, index: number): Ending {
   const world = timeline.worldAt(index);

@@ -37,7 +37,7 @@ export interface TracedEvent extends RunEvent, EventLines {}
 export interface RunMessage {
   readonly from: string;
   readonly to: string;
-  /** A short description, from the narrator if there is one. */
+  /** A short description of the message, in the protocol's own terms if the scenario has a `Narrator`. */
   readonly name: string;
 }
 
@@ -52,7 +52,7 @@ export interface EventSentence {
   readonly loss?: string;
   /** Whether the sentence describes a fault or an intervention. */
   readonly isFault?: boolean;
-  /** Whether the sentence describes writes that a protocol node lost in a crash. */
+  /** Whether the sentence describes unsynced writes that a node lost when its power failed. */
   readonly isLostWrite?: boolean;
   /** The SQL transaction that the sentence is about. `waits` is true if it is blocked on a lock. */
   readonly transaction?: { readonly name: string; readonly number: number; readonly waits: boolean };
@@ -67,7 +67,7 @@ export interface EventSentence {
 /** A sentence together with its event's index and time. */
 export interface PlacedSentence extends EventSentence, StoryLine {}
 
-/** A sentence from a node's narrator. */
+/** A sentence that describes what one node did in an event. */
 export interface NodeSentence extends PlacedSentence, PlainSentence {
   readonly node: string;
   /** A structured summary of the messages that `loss` reports as lost. */
@@ -85,7 +85,7 @@ export function inWords({ text, remarks = [] }: EventSentence): string {
   return remarks.length === 0 ? text : `${text} [${remarks.join('; ')}]`;
 }
 
-/** Returns the sentence without the lost messages, for front ends that draw or list them. */
+/** Formats a sentence without its remark about lost messages, for front ends that show those separately. */
 export function withoutLosses({ text, remarks = [], loss }: EventSentence): string {
   return inWords({ text, remarks: remarks.filter((remark) => remark !== loss) });
 }

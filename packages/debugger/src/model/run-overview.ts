@@ -41,9 +41,9 @@ export interface RunOverview {
   readonly events: readonly OverviewEvent[];
   /** When each node was up, down, paused, a leader or a candidate. Indexed by node id. */
   readonly phases: readonly (readonly NodePhase[])[];
-  /** Changes to each node's term, role and log, indexed by node id. Empty unless the narrator defines `replica`. */
+  /** Changes to each node's term, role and log, indexed by node id. Empty unless `Narrator.replica` is defined. */
   readonly replicas: readonly (readonly ReplicaChange[])[];
-  /** Changes to each node's versioned items, indexed by node id. Empty unless the narrator defines `holdings`. */
+  /** Changes to the items (such as file chunks) on each node, indexed by node id. Empty without `Narrator.holdings`. */
   readonly holdings: readonly (readonly HoldingsChange[])[];
   readonly operations: readonly RunOperation[];
   readonly faults: readonly FaultSpan[];
@@ -71,14 +71,14 @@ export interface ReplicaChange {
 export interface HoldingsChange {
   /** Index of the event that made the change. */
   readonly since: number;
-  /** The versioned items that the node stores, or null if its narrator can't list them. */
+  /** The items that the node stores, such as file chunks, or null if `Narrator.holdings` can't list them. */
   readonly holdings: readonly HeldItem[] | null;
 }
 
 export interface NodePhase {
   /** Index of the event that starts this phase. It lasts until the node's next phase. */
   readonly since: number;
-  /** `leader` and `candidate` come from the node's narrator. */
+  /** The node's status. `leader` and `candidate` only appear if the scenario's `Narrator` reports roles. */
   readonly kind: 'up' | 'down' | 'paused' | 'leader' | 'candidate';
 }
 
@@ -98,17 +98,19 @@ export interface FaultSpan {
 /** Maximum number of events in an overview. Longer runs keep only their last events. */
 const MAX_EVENTS = 200_000;
 /**
- * How many of the last events to narrate. Narrating 5,000 takes about a second. The limit is higher without a story,
- * because any event might then matter.
+ * How many of the last events to describe in words. Describing 5,000 takes about a second. The limit is higher if there
+ * is no story (the events that explain a violation), because any event might then matter.
  */
 const MAX_NARRATED = { withStory: 5_000, withoutStory: 50_000 };
 /** If a run has fewer major events (such as elections) than this, the overview highlights lesser events too. */
 const MIN_TURNING_POINTS = 5;
 
 /**
- * Builds the overview. `getStory` returns the violation's story, and is called after a run without checkpoints has been
- * recorded, so that it can reuse the recording. If there is no story, the overview highlights turning points, notes and
- * faults instead. `watch` is called after each event. `fields` is undefined if there are no field tables.
+ * Builds the overview, calling `watch` after each event. The result's `fields` is undefined if there are no tables of
+ * state fields to show.
+ *
+ * `getStory` returns the events that explain the violation. Without them, the overview highlights major events, log
+ * output and faults. It is a callback so that it can reuse the recording made here for a run without checkpoints.
  */
 export function buildOverview(
   model: RunModel,

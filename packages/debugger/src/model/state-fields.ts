@@ -1,5 +1,5 @@
 /**
- * Infers from a run how the nodes' state fields behave, so that stories and pages work without a narrator. These are
+ * Infers from a run how the nodes' state fields behave, so that reports need no protocol-specific code. These are
  * heuristics, and they only affect what is shown. This file also runs in browsers.
  */
 import type { StatePath } from '@barksim/sim-core/internal';
@@ -32,7 +32,7 @@ interface Group {
 const MAX_FIELD_DEPTH = 3;
 /** A field is rare if it changes at most `count` times, or in at most `share` of the events. */
 const RARE = { count: 12, share: 0.05 };
-/** To count as a tick counter, a field must change in at least `count` timer events, and in `share` of them all. */
+/** A tick counter must change in at least `count` timer events, and in at least `share` of all timer events. */
 const TICK = { count: 4, share: 0.1 };
 
 /** Returns the values that a process exposes, or the whole state of a state machine. */
@@ -127,8 +127,8 @@ function findPaths(values: readonly unknown[], path: StatePath): StatePath[] {
 }
 
 /**
- * Whether timers keep incrementing or toggling a field. Unlike a Raft term, such a field is either reset from time to
- * time, or changed by every timer.
+ * Whether a field just counts timer ticks, like `electionElapsed`. Timers also increment a Raft term, so to qualify, a
+ * field must either go back down at some point or change in every timer event.
  */
 function measuresTime(steps: readonly Step[], all: readonly Step[]): boolean {
   const ticks = steps.filter(({ isTimer }) => isTimer).length;

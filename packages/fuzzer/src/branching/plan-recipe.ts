@@ -24,7 +24,10 @@ export interface PlanRecipe extends DrawPurpose {
   readonly mutations: readonly Mutation[];
 }
 
-/** Generates the plan, with `plan.onlyHarm` always set. The recipe's own `onlyHarm` only affects generation. */
+/**
+ * Generates a plan that only checks for user-visible harm. The recipe's `onlyHarm` doesn't change that: it only tells
+ * the generator whether it may omit the fault-free period that progress checks need.
+ */
 export function drawFromRecipe(scenario: Scenario, { seed, mutations, onlyHarm }: PlanRecipe): Plan {
   return withGuards(() => {
     scenario.learning?.learn(true);

@@ -18,10 +18,10 @@ export interface CampaignFailure {
   readonly property: string;
   /** Identifies the finding across seeds. For the scenario's own checks, this is the property name. */
   readonly title: string;
-  /** Used to sort findings in reports. Absent for the scenario's own checks, which sort with data corruption. */
+  /** Used to sort findings in reports. Absent for the scenario's own checks, which rank the same as data corruption. */
   readonly severity?: Severity;
   readonly eventIndex: number;
-  /** The details needed for a replay. Undefined if `examinedPerTitle` was exceeded or the seed passed when rerun. */
+  /** Replay details. Undefined if enough seeds with this finding already have them, or the seed passed when rerun. */
   readonly failure: Failure | undefined;
 }
 

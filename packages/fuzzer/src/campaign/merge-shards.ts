@@ -1,6 +1,6 @@
 /**
- * Merges a campaign's shards. The result matches an unsharded campaign, except that `examinedPerTitle` applies to each
- * shard separately.
+ * Merges a campaign's shards. The result matches an unsharded campaign, except that the limit on detailed failures per
+ * finding (`examinedPerTitle`) applies to each shard separately.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { NO_FAULTS } from '@barksim/sim-core';

@@ -26,7 +26,7 @@ export type TrailPair = readonly [
 
 /** Number of events to show before the first one that differs. */
 const COMMON_EVENTS = 5;
-/** How often to try recording the diverging event. Each pair of runs may diverge elsewhere, or not at all. */
+/** How many times to try recording the diverging event. Each pair of runs may diverge elsewhere, or not at all. */
 const MAX_ATTEMPTS = 6;
 /** How many pairs of runs to try when a mismatch is known to exist but may be rare. */
 const PAIRS_FOR_KNOWN_MISMATCH = 8;

@@ -12,7 +12,7 @@ import { coverageOfWritten } from '../obligations/faults.ts';
 import { bySeed } from './seed-sequence.ts';
 
 export interface RunTotals {
-  /** Number of seeds that ran, including failing ones. Named seeds and seeds that couldn't run are excluded. */
+  /** Number of seeds that ran, pass or fail. Excludes fixed test cases like `trial-3`, and seeds that couldn't run. */
   readonly seedsRun: number;
   readonly events: number;
   readonly simulatedMicros: number;
@@ -30,7 +30,7 @@ export interface RunTotals {
 interface FaultTally {
   /** Number of runs whose plan included this kind of fault. */
   readonly drawn: number;
-  /** Number of runs in which the fault started. It may not if no node matches or too many are already faulty. */
+  /** Number of runs in which the fault started. It is skipped if no node matches, or too many are already faulty. */
   readonly fired: number;
   /** Number of runs in which the fault had an effect. */
   readonly mattered: number;
@@ -39,7 +39,7 @@ interface FaultTally {
 /** Run counts by fault kind. They reveal faults that never have an effect. */
 export type FaultTallies = Readonly<Record<string, FaultTally>>;
 
-/** A warning or accepted finding, along with the first seed that produced it. */
+/** A warning, or a finding that `rules.accept` allows, along with the first seed that produced it. */
 export interface CountedRemark extends Remark {
   readonly seed: string;
   /** Number of seeds that produced this warning or finding. */
@@ -61,7 +61,10 @@ export class RunSum {
     if (hasCodeCoverage) this.#codeCoverage = new CountSum();
   }
 
-  /** Adds a run. A named seed's coverage and checks are ignored, so that they can't mask what the random seeds miss. */
+  /**
+   * Adds a run. `isNamed` marks a fixed test case, such as `trial-3`. Its coverage and checks are ignored, so that they
+   * can't mask what the random seeds miss.
+   */
   addRun(report: RunReport, isNamed = false): void {
     const { seed, fingerprint, remarks, tested } = report;
     this.events += report.events;

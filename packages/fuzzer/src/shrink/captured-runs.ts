@@ -23,7 +23,7 @@ export function* removeInputs(start: FailingRun): Stage {
   return smallest;
 }
 
-/** Repeatedly halves the gap before each input, fault start and fault end. */
+/** Shortens the run by repeatedly halving the pause before each recorded input, fault start and fault end. */
 export function* shortenPauses(start: FailingRun): Stage {
   const { inputs, faults } = start.plan;
   if (inputs === undefined) return start;

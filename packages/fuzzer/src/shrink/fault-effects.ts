@@ -1,8 +1,8 @@
-/** Simplifies a plan based on which faults had an effect and when. Each of these stages needs at most one run. */
+/** Shrinking stages that simplify a plan based on which faults had an effect and when. Each needs at most one run. */
 import { SECOND, type Fault, type RunReport } from '@barksim/sim-core';
 import { changePlan, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
 
-/** How long a shortened fault stays active after its last call, since some faults only act once the reply arrives. */
+/** How long to keep a fault active after the last call that it hit, since some only act once the reply arrives. */
 const REPLY_MICROS = SECOND;
 
 /** Removes faults and workload steps that didn't start before the violation, and call faults that hit nothing. */

@@ -36,7 +36,10 @@ export class CredentialMask {
   readonly #sources: CredentialSources;
   /** Maps each credential to its placeholder. */
   readonly #standIns = new Map<string, string>();
-  /** Variable names already used in a placeholder. Each is used once, since two files may give it different values. */
+  /**
+   * The environment variables that already have a placeholder named after them. If another file gives one a different
+   * value, that value gets a numbered placeholder instead.
+   */
   readonly #named = new Set<string>();
   readonly #signedTokens = new Set<string>();
 

@@ -59,7 +59,10 @@ export function createChildProcess(life: Life, getNet: () => typeof net): object
     return child;
   }
 
-  /** Never runs anything, since a process can't block. Throws for Node.js or a shell, and reports ENOENT otherwise. */
+  /**
+   * Never runs anything, since a simulated process can't block. Throws if the command is `node` or needs a shell, and
+   * reports ENOENT for any other command.
+   */
   function spawnSync(file: string, ...rest: unknown[]): object {
     checkText('file', file);
     const [args, options] = splitArguments(rest);

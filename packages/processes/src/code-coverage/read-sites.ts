@@ -19,7 +19,7 @@ const KEYWORDS: Readonly<Record<string, string>> = {
 const READ = /^(?:Identifier|(?:Member|Chain|Call|Await)Expression)$/;
 /** Operator expressions, such as `a < b`. Their results are only recorded when a function returns them. */
 const COMPUTED = /^(?:Binary|Logical|Unary)Expression$/;
-/** Matches what compilers and bundlers add to identifiers. */
+/** Matches the prefixes and suffixes that bundlers add to identifiers, such as `__vite_ssr_import_0__.` and `$1`. */
 const COMPILED = /\(0,\s*__vite_ssr_import_\d+__\.([\w$]+)\)|__vite_ssr_import_\d+__\.|\b\$\d+\b/g;
 const MAX_LABEL_LENGTH = 48;
 

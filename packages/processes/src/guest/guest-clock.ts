@@ -69,7 +69,7 @@ export class GuestClock {
     return this.#toWall(this.monotonicMicros());
   }
 
-  /** Like `wallMicros`, for when the program itself reads the date. Stall faults are injected between these reads. */
+  /** Like `wallMicros`, for the program's own reads, such as `Date.now()`. A fault may stall it between two reads. */
   dateMicros(): number {
     const isAgain = this.#dateReadInMicros === this.eventMicros;
     this.#dateReadInMicros = this.eventMicros;

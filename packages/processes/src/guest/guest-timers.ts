@@ -19,7 +19,7 @@ const MAX_DELAY_MILLIS = 2 ** 31 - 1;
 interface Deadline {
   /** The deadline, rounded down to the event loop's millisecond resolution. */
   readonly atMicros: Micros;
-  /** The exact time that the program asked for, which is up to a millisecond later. */
+  /** The exact time that the program asked for, which is up to a millisecond after `atMicros`. */
   readonly wantedMicros: Micros;
   readonly order: number;
   readonly timer: Timeout;

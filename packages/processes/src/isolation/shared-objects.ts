@@ -23,7 +23,7 @@ const UNNAMED = {
   AsyncGeneratorFunction: async function* () {},
 };
 
-/** Matches class names such as `Readable` and `URL`. Reading other getters, such as `F_OK`, may print warnings. */
+/** Matches class names like `Readable` and `URL`. We avoid other getters, since some (`fs.F_OK`) warn when read. */
 const CLASS_NAME = /^(?:[A-Z]+[a-z]|URL$|JSON$)/;
 
 const isObject = (value: unknown): value is object =>
@@ -47,8 +47,8 @@ export class SharedObjects {
   readonly all: readonly SharedObject[];
 
   /**
-   * `simulated` contains the objects that barksim provides to all processes, keyed by name. With `isThorough`, the list
-   * also includes every function and the large tables of constants.
+   * `simulated` contains the objects that barksim provides to all processes, keyed by name. With `isThorough`, plain
+   * functions and large tables such as `os.constants` are tracked too.
    */
   constructor(simulated: Readonly<Record<string, object>>, isThorough = false) {
     this.#isThorough = isThorough;
@@ -89,7 +89,7 @@ export class SharedObjects {
     return [...named];
   }
 
-  /** Tracks an object under the identifier `word`. Returns false if the object was already tracked. */
+  /** Tracks an object. `word` is its identifier in source code, such as `Map`. Returns false if already tracked. */
   #register(name: string, word: string, object: object): boolean {
     const isNew = !this.#byObject.has(object);
     if (isNew) this.#byObject.set(object, new SharedObject(name, object));
@@ -133,7 +133,7 @@ export class SharedObjects {
     }
   }
 
-  /** Whether to track a member. Instances other than string arrays are skipped, as they hold Node's own state. */
+  /** Whether to track a property's value. Skips class instances (except string arrays), which hold Node's state. */
   #isListed(key: string, value: object): boolean {
     if (key === 'constants') return this.#isThorough;
     if (typeof value === 'function') return this.#isThorough || isClass(value) || Object.keys(value).length > 0;
@@ -143,7 +143,7 @@ export class SharedObjects {
 
 /**
  * Builds a regular expression that matches comment lines, `return this` inside a string, and any use of `words` that
- * could lead to a change. Group 1 is the word, and group 2 matches if the word itself is assigned to.
+ * could modify the object with that name. Group 1 is the word, and group 2 matches if the word itself is assigned to.
  */
 function findUses(words: readonly string[], isPackage: boolean): RegExp {
   const comment = String.raw`^[ \t]*(?:\/\/|\* ).*`;

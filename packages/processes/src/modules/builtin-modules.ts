@@ -50,7 +50,7 @@ import { createVm } from './vm.ts';
 
 const INSIDE_MODULE = 'barksim/inside';
 const SIMULATOR = 'barksim';
-/** Modules that are returned as is on import. A program may already have patched them, as with `fs.promises`. */
+/** Modules that an import doesn't wrap or copy. A program may already have patched them, e.g. through `fs.promises`. */
 const COMPLETE_MODULES: ReadonlySet<string> = new Set([INSIDE_MODULE, 'process', 'dns/promises', 'fs/promises']);
 
 export class BuiltinModules {

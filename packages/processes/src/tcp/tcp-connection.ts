@@ -28,7 +28,10 @@ import type { ConnectionTimer, TcpStack } from './tcp-stack.ts';
 const LOCAL_SEGMENT_BYTES = 65_483;
 /** How much of a line to remember, to redact credentials that span segments. This is Node's header size limit. */
 const MAX_LINE_BYTES = 16 * 1_024;
-/** Bytes to keep before a newline for redaction, as the length byte after an HTTP/2 header name can look like one. */
+/**
+ * How many bytes before the last newline to remember for redacting credentials. In HTTP/2, that "newline" may really be
+ * a header value's length (10), and we need the header name before it to recognize a credential.
+ */
 const MAX_NAME_BYTES = 66;
 /** Maximum number of unacknowledged segments. */
 const WINDOW = 64;

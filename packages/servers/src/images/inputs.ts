@@ -43,14 +43,14 @@ interface Step extends Sources {
   readonly databases: readonly { readonly sources: readonly string[] }[];
 }
 
-/** Returns a function that says whether a file or folder is hidden from the step. */
+/** Returns a function that says whether a file or folder is hidden from a build or migration. */
 export function hiddenFrom({ cwd, base, inputs = [] }: Sources): (file: string) => boolean {
   const visibility = new Visibility(foldersOf(cwd, base), inputs, isLocalState);
   const isNamed = (file: string): boolean => [cwd, ...inputs].some((each) => `${each}/`.startsWith(`${file}/`));
   return (file) => (isOwnFile(file) && !isNamed(file)) || visibility.hides(file);
 }
 
-/** Explains which files were hidden from a failed step. `option` is the user-facing name of its `inputs`. */
+/** Explains which files a failed build or migration couldn't see. `option` is the user-facing name of its `inputs`. */
 export function describeHidden(sources: Sources, option: string): string {
   const isHidden = hiddenFrom(sources);
   // Build outputs and settings files are usually in a package's root folder.
@@ -62,7 +62,7 @@ export function describeHidden(sources: Sources, option: string): string {
   return `${rule} These include ${names.join(', ')}. To use another package's output, list it or build it first.`;
 }
 
-/** Returns the step's directories, workspace and repository, innermost first. */
+/** Returns `cwd`, `base`, and the workspace and repository roots above them, innermost first. */
 function foldersOf(cwd: string, base = cwd): string[] {
   const folders = new Set([...withWorkspace(cwd), ...withWorkspace(base), findRepository(base) ?? base]);
   return [...folders].sort((left, right) => right.length - left.length);
@@ -80,7 +80,7 @@ function isLocalState(file: string): boolean {
   return HIDDEN_SETTINGS.test(file) || TOOL_OUTPUT.test(file) || isSqliteFile(file);
 }
 
-/** Hashes a step's source files. Paths are relative, so the digest is the same in every checkout. */
+/** Hashes a build's or migration's source files. Paths are relative, so the digest is the same in every checkout. */
 export function digestSources(step: Step): string {
   const { command, inputs = [], cwd, base, databases } = step;
   const isHidden = hiddenFrom(step);

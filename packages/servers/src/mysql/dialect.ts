@@ -110,7 +110,10 @@ function findLocks(monitor: Asker, names: readonly string[]): AdvisoryLock[] | u
   return holders?.flatMap((holder, at) => (holder === null ? [] : { key: keys[at]!, holder: Number(holder) }));
 }
 
-/** Moves each auto-increment counter to its own range. Skips types smaller than `int`, which would overflow. */
+/**
+ * Gives each auto-increment column its own range, so that ids are unique across tables. Skips types smaller than `int`,
+ * which would overflow.
+ */
 function shiftIds(monitor: Asker, variant: IdVariant): void {
   const counters = monitor.ask(`${COUNTERS} where data_type in ('int', 'bigint') order by 1`)?.results[0]?.rows ?? [];
   const changes = counters.map(([table, , , nextId], at) => {

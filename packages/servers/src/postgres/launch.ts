@@ -49,7 +49,7 @@ const DEFAULTS: Settings = {
   log_timezone: 'UTC',
 };
 
-/** The idle time before TCP keepalive probes a client that may have crashed. Managed databases often wait minutes. */
+/** Idle time before TCP keepalive checks if a client is still there. Much shorter than on typical managed databases. */
 const DEFAULT_KEEP_ALIVE_SECONDS = 10;
 const LINUX_KEEP_ALIVE_SECONDS = 7_200;
 

@@ -57,7 +57,7 @@ export interface ServerSetup {
    * changing those files doesn't prevent replaying the replies recorded in a failure file.
    */
   readonly sources?: string | undefined;
-  /** The project folder. Changing a file that the program read from it invalidates the program's recorded replies. */
+  /** The project folder. If a file that the program read from it changes, replies saved for replay become invalid. */
   readonly project?: string;
   /** Finds the executable and builds the image, unless it is cached. Throws ScenarioError on failure. */
   prepare(): PreparedServer;

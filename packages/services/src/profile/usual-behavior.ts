@@ -9,7 +9,7 @@ declare global {
     interface PlanFields {
       /** The routes that each group serves without errors in a run without faults. */
       readonly usualRoutes?: Readonly<Record<string, readonly string[]>>;
-      /** Space-separated hashes of the log line patterns that Linux programs routinely print. Stories omit them. */
+      /** Space-separated hashes of the log line patterns that Linux programs routinely print. Reports omit them. */
       readonly usualLines?: string;
     }
   }
@@ -42,7 +42,8 @@ export class UsualBehavior {
   }
 
   /**
-   * Returns the routes that work on every node in a group. A node, such as a follower, may refuse others on purpose.
+   * Returns the routes that work on every node in a group. Routes that only work on some are left out, because a node
+   * such as a follower may reject them on purpose.
    */
   toPlan({ tested, processes }: RunEnd): UsualFields {
     const groups = [...this.#routes].flatMap(([group, nodes]) => {

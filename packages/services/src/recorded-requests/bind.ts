@@ -47,8 +47,8 @@ export function valuesOf(
 }
 
 /**
- * Maps live cookie names to recorded ones, where they differ. Names that appear in only one of the two responses are
- * paired up in order, provided that they have the same length.
+ * Maps generated cookie names in the replayed response to their counterparts in the recording. Names that appear in
+ * only one of the two responses are paired up in order, provided that they have the same length.
  */
 function matchGeneratedNames(recorded: HttpReply, live: HttpReply): Map<string, string> {
   const recordedNames = cookieNamesOf(recorded);

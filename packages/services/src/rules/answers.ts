@@ -43,9 +43,11 @@ export function findUnanswered(watched: WatchedProcess, surroundings: Surroundin
 }
 
 /**
- * Whether the process still owes a response. It may abandon a request when the client disconnects, with two exceptions:
- * the request stayed open long after the faults ended, or it arrived after they ended and the process hasn't responded
- * to anything since, although clients kept waiting or trying for at least `IDLE`.
+ * Whether the process still owes a response. It may abandon a request once the client disconnects, except in two cases.
+ *
+ * The first is that the request stayed open long after the faults ended. The second is that the process seems hung: the
+ * request arrived after the faults, and nothing has been answered since, although clients kept waiting or trying for at
+ * least `IDLE`.
  */
 function isStillOwed(
   request: IncomingRequest,

@@ -8,12 +8,12 @@ export const WARNING_MICROS: Micros = 80 * SECOND;
 
 /** A problem that is only reported if it persists, since one of the program's timeouts might still resolve it. */
 export interface ProcessSuspicion {
-  /** The part of the title after the group name. It must not contain ids, times or line numbers. */
+  /** The part of the finding's title after the group name. It must not contain ids, times or line numbers. */
   readonly subject: string;
   /** The part of the message after the node name: what the node is doing, where, and how to fix it. */
   readonly seen: string;
   readonly about?: readonly TraceFact[];
-  /** The finding that probably caused this one, such as a stuck call. The group name is prepended to its subject. */
+  /** The finding that probably caused this one, such as a stuck call. Leave the group name out of its `subject`. */
   readonly cause?: Suspicion['cause'];
   /** When the problem began, on the node's clock. */
   readonly sinceMicros: Micros;
@@ -29,7 +29,7 @@ export interface Surroundings {
   readonly faultsEndMicros: Micros;
   /** The routes that the group must serve again after the faults. */
   readonly usualRoutes: readonly string[];
-  /** Whether the test is still sending requests to distinguish a leak from a pool. */
+  /** Whether the test is still repeating requests to see if open resources pile up (a leak) or get reused (a pool). */
   readonly isProbing: boolean;
   /** Whether the other end no longer knows about the connection. */
   isLost(connection: TcpConnection): boolean;

@@ -24,7 +24,7 @@ export const SAMPLED_FAULTS = 8;
 export interface Trial {
   /** The requests under test. If there is only one and no fault, two copies of it are sent concurrently. */
   readonly examples: readonly Example[];
-  /** Equivalent requests from elsewhere in the workload, to use if those in `examples` can't be compared. */
+  /** Equivalent requests from elsewhere in the workload, to try if running `examples` yields no data to compare. */
   readonly spare: readonly Example[];
   readonly fault?: TrialFault;
   /** Trials with a lower rank are more likely to find bugs, so they run first. */
@@ -56,7 +56,10 @@ function mayShare(survey: Survey, { examples }: Trial, { examples: others }: Tri
   return added.every((step) => examples.every((each) => survey.areApart(each.step, step)));
 }
 
-/** Groups fault trials by request, starting with the top `SAMPLED_FAULTS` trials, spread across the requests. */
+/**
+ * Groups fault trials by request. A campaign may only run the first `SAMPLED_FAULTS`, so those are the best-ranked
+ * trials, with ties broken to cover as many requests as possible.
+ */
 export function groupFaults(faults: readonly Trial[]): Trial[][] {
   const sample = groupByRequest(faults)
     .flatMap((group) => group.map((trial, round) => ({ trial, round })))
@@ -66,7 +69,7 @@ export function groupFaults(faults: readonly Trial[]): Trial[][] {
   return [sample, faults.filter((trial) => !sample.includes(trial))].flatMap(groupByRequest);
 }
 
-/** Sorts faults by rank and groups them by request, so that they can share their serial runs. */
+/** Sorts faults by rank and groups them by request, so that each group can share its fault-free baseline runs. */
 function groupByRequest(faults: readonly Trial[]): Trial[][] {
   return [...groupBy(byRank(faults), ({ rank, examples }) => JSON.stringify([rank, examples])).values()];
 }
@@ -137,7 +140,7 @@ export function chooseHolds(calls: readonly TargetedCall[]): (readonly [Targeted
   return [...writes.map((call) => [call, 'delay'] as const), ...reads.map((call) => [call, 'delay-reply'] as const)];
 }
 
-/** Returns fault trials for every write that a route makes, including writes in its background work. */
+/** Returns a test case for each fault that can hit each of a route's writes, including writes in background work. */
 export function chooseFaults({ candidates }: Survey): Trial[] {
   const faults = new Map<string, Trial>();
   for (const { example, calls } of candidates.filter(({ writes }) => writes)) {

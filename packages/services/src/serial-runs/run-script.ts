@@ -72,7 +72,7 @@ export interface ScriptRun extends ScriptResult {
  */
 export type Variations = Readonly<Record<'race' | 'fault', Variation>>;
 
-/** Thrown when a trial can't compare anything. The message says why. */
+/** Thrown when a `serialRuns` test case produces no data to compare. The message says why. */
 export class NoResult extends Error {
   readonly report: RunReport;
   /** The request that a step was expected to send but didn't, if that is the reason. */
@@ -191,7 +191,7 @@ export function callsBetween({ calls }: ScriptRun, fromMicros: Micros, untilMicr
     });
 }
 
-/** Guesses whether a call writes. The guess only affects which calls the trials target. */
+/** Guesses whether a call writes. The guess only affects which calls `serialRuns` delays or disrupts. */
 export function mayWrite({ kind, isRead, isCommit }: SeenCall): boolean {
   const isOfSession = isCommit === false && /^(BEGIN|START|COMMIT|ROLLBACK|SET|SHOW)\b/.test(kind);
   return !isRead && !isOfSession && !/^(PREPARE|login)\b/.test(kind);

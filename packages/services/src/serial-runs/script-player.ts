@@ -32,7 +32,7 @@ const PAUSE_MICROS: Micros = 200 * MILLISECOND;
 /** How many times to retry reading a node's data, once per second. */
 const READ_RETRIES = 20;
 const MAX_READS = 16;
-/** The longest time to stay idle after the last step, to see which data changes without any request. */
+/** The maximum time to wait after the last step, to detect data that changes on its own, such as from a cron job. */
 const MAX_IDLE_MICROS: Micros = MINUTE;
 
 /** A `Script` together with the scenario options needed to execute it, as plain data. */

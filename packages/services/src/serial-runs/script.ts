@@ -39,17 +39,17 @@ export interface Script {
   readonly sending?: Sending;
   /** The serial outcomes to compare with. If absent, the run doesn't check its outcome. */
   readonly expected?: Expectation;
-  /** The statistics of the trial that produced this run, stored so that a replay reports the same numbers. */
+  /** The original run's `serialRuns` statistics, stored so that a replay reports the same numbers. */
   readonly counts?: SerialRunCounts;
 }
 
 export interface Sending {
-  /** How to send the requests. In `fault` mode, the second is a retry, sent only after a 5xx or a lost response. */
+  /** How to send the requests. `fault` mode sends one request, and retries it only after a 5xx or a lost response. */
   readonly mode: 'serial' | 'race' | 'fault';
   readonly examples: readonly Example[];
   /**
-   * The order in which to send the requests, as indexes into `examples`. If there are more than two, request 0 races
-   * against all the others, which are sent one after another unless `leadMicros` is 0.
+   * The order in which to send the requests, as indexes into `examples`. If there are more than two, request 0 is one
+   * side of the race and the rest are the other. The rest are sent one at a time, or all at once if `leadMicros` is 0.
    */
   readonly order: readonly number[];
   /** The second request starts after this time, and the state is read after twice this time. */
@@ -93,11 +93,11 @@ export function mapSnapshots({ replies, state, bodies }: Outcome, replace: (each
 }
 
 export interface Expectation extends Omit<Noise, 'ignore'> {
-  /** The outcomes of the serial runs. In a plan, credentials in them are masked. */
+  /** The outcomes of sending the requests one at a time. Credentials are masked when these are stored in a plan. */
   readonly serial: readonly Outcome[];
   /** The routes that were originally requested, used to detect on replay that the workload has changed. */
   readonly routes?: readonly string[];
-  /** Describes the interleaving or fault for the report. If `serial` is empty, explains why it is instead. */
+  /** Text for the report: the interleaving or fault or, if `serial` is empty, why there is nothing to compare with. */
   readonly how: string;
 }
 
@@ -120,7 +120,7 @@ export interface SurveyedRequest extends Pick<Example, 'step' | 'method' | 'inde
 /** Explains why a run produced no data to compare. */
 export interface ScriptProblem {
   readonly reason: string;
-  /** The request that its step failed to send. */
+  /** The request that a workload step was expected to send but didn't, if that is the reason. */
   readonly unsent?: Example;
 }
 
@@ -145,16 +145,19 @@ export interface ScriptResult extends Outcome {
 }
 
 export interface ScriptProbe extends RuntimeProbe {
-  /** Passes a run's result to the trial that started it. Not set when a saved plan is replayed. */
+  /** Passes a run's result back to the `serialRuns` code that started it. Not set when a saved plan is replayed. */
   watchScript?(result: ScriptResult | ScriptProblem): void;
 }
 
-/** Statistics about trials. Numbers are summed across seeds, so values that mustn't be summed are stored as keys. */
+/**
+ * Statistics about trials, the races and faults that `serialRuns` tries. Results from different seeds are merged by
+ * adding up all numbers, so a value that mustn't be added up is stored as an object key instead.
+ */
 export interface SerialRunCounts {
-  /** The number of planned trials of each kind, stored as a key: `{ pairs: { 12: 1 } }` means 12 pairs. */
+  /** Planned trials by kind. The number is a key so that it isn't summed: `{ pairs: { 12: 1 } }` means 12 pairs. */
   readonly planned?: Readonly<Record<string, Counts>>;
   readonly tried?: number;
-  /** The number of trials that got as far as comparing data, keyed by `pairs` or `faults`. */
+  /** How many races (`pairs`) and injected faults (`faults`) got as far as comparing data. */
   readonly compared?: Counts;
   /** The number of request pairs that can't race, because the second request needs the response to the first. */
   readonly dependent?: number;
@@ -162,7 +165,7 @@ export interface SerialRunCounts {
   readonly generated?: Counts;
   /** The entries in `serialRuns.ignore` that don't match any table or field. */
   readonly unusedIgnores?: Counts;
-  /** The reasons why each untested route wasn't tested. */
+  /** For each route that couldn't be tested, the reasons why. */
   readonly problems?: Readonly<Record<string, Counts>>;
   /** The reason why there are no trials. */
   readonly withoutTrials?: Counts;

@@ -1,4 +1,4 @@
-/** Builds the list of `serialRuns` trials, and caches it for other threads and later commands. */
+/** Lists the races and faults that `serialRuns` will try, and caches the list for other threads and later commands. */
 import type { Cluster } from '@barksim/authoring/internal';
 import { isRuleOn, type NodeId } from '@barksim/sim-core';
 import { profileOf } from '../profile/learn-profile.ts';
@@ -13,7 +13,7 @@ import type { Subject } from './trial-search.ts';
 
 export interface PlannedTrial {
   readonly subject: Subject;
-  /** Equivalent requests with a longer setup, to try if those in `subject` can't be compared. */
+  /** Equivalent requests with a longer setup, to try if running `subject` yields no data to compare. */
   readonly spare: Subject;
   /** The routes to report as untested if neither `subject` nor `spare` gives a result. */
   readonly writingRoutes: readonly string[];
@@ -22,7 +22,7 @@ export interface PlannedTrial {
 
 export interface TrialGroup {
   readonly trials: readonly PlannedTrial[];
-  /** The requests for racing all of the group's pairs in one run: their common first request, then each second one. */
+  /** The requests for racing all of the group's pairs in one run: A, B and C for the pairs (A, B) and (A, C). */
   readonly shared?: Subject;
 }
 
@@ -42,7 +42,10 @@ interface Scope {
   readonly targets: readonly NodeId[];
 }
 
-/** Returns the trials from the cache, or runs the workload to choose them. Throws NoResult if there are none to try. */
+/**
+ * Returns the races and faults to try. Unless they're cached, it runs the workload to choose them. Throws NoResult if
+ * there are none.
+ */
 export function findSchedule(extended: ServiceScenario, stage: Stage): TrialSchedule {
   const { test, faults, clusterFor } = extended;
   const { scenario, base } = stage;

@@ -32,11 +32,11 @@ export class Replay {
   readonly #players = new Map<Recording, Player>();
   /** Environment variables found so far, keyed by origin and name. Cached because their process may go down. */
   readonly #variables = new Map<string, string>();
-  /** The numbers of the requests that failed during the in-order replay, keyed by step and then by reason. */
+  /** The numbers of the requests that failed when replayed in recorded order, keyed by step and then by reason. */
   readonly #problems: Reasons = new Map();
-  /** Like `#problems`, for requests that matched the recording but don't count as a success. */
+  /** Like `#problems`, for requests that got the recorded response, where that was an error or just a redirect. */
   readonly #refusals: Reasons = new Map();
-  /** The steps with at least one successful request during the in-order replay. */
+  /** The steps in which at least one request succeeded when replayed in recorded order. */
   readonly #succeeded = new Set<string>();
 
   constructor(guest: Guest, options: TesterOptions, host: ReplayHost) {

@@ -2,8 +2,8 @@
  * Tracks which calls on a connection are waiting for a reply, and counts them by outcome.
  *
  * For protocols other than HTTP, calls written together count as one, and any data from the server ends the wait,
- * because the client might never ask for the rest (as with a cursor). The whole connection then counts as one request,
- * which is considered one-way until the server sends something.
+ * because the client might never ask for the rest (as with a cursor). In the outcome counts, such a connection is a
+ * single request. Until the server sends something, we assume that it needs no reply.
  */
 import type { Call as TargetedCall, Micros } from '@barksim/sim-core';
 import type { Call, CallEvent, Protocol, Reading, ShownReply } from '@barksim/wire';
@@ -14,7 +14,7 @@ const KEPT_REPLIES = 3;
 
 type Settle = (outcome: string) => void;
 
-/** A call that is waiting for a complete reply. On a multiplexed connection, the response headers are enough. */
+/** A call that is waiting for a complete reply or, on a multiplexed connection, just for the response headers. */
 export interface OpenCall {
   readonly kind: string;
   readonly protocol: Protocol;
@@ -84,7 +84,7 @@ export class OutgoingCalls {
     return settle;
   }
 
-  /** Counts a request early, because clients such as `fetch` write nothing if the connection never opens. */
+  /** Counts an unanswered connection attempt as a request, since clients like `fetch` send nothing until connected. */
   onConnectUnanswered(): void {
     if (!this.#isUsed) this.#awaitsConnection ??= this.#caller.countRequest();
   }
@@ -93,7 +93,7 @@ export class OutgoingCalls {
     (this.#open.shift()?.settle ?? this.#startRequest())(outcome);
   }
 
-  /** Returns the calls in a write that faults can target. */
+  /** Records the calls in the bytes that were just sent, and returns those that faults can target. */
   onSent({ protocol, events }: Reading): TargetedCall[] {
     const calls: Call[] = [];
     for (const event of events) if (event.type === 'call') calls.push(event.call);
@@ -154,7 +154,7 @@ export class OutgoingCalls {
     this.#complete(0);
   }
 
-  /** Handles the connection closing, which can complete a response. Other calls stay pending for the rules to see. */
+  /** Handles a close, which can complete a response. Other calls stay pending, so built-in checks can report them. */
   onEnd({ protocol, events }: Reading): void {
     for (const event of events) {
       if (event.type === 'refusal') this.#settleConnection?.(`login fails with ${event.reason}`);

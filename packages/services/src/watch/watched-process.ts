@@ -23,11 +23,11 @@ export interface RuleOptions {
   readonly longLived: readonly RegExp[];
   /** Nodes whose protocol retries failed requests, such as the other members of a Raft cluster. */
   readonly retryingPeers?: readonly NodeId[] | undefined;
-  /** Installed packages whose source lines appear in failure reports. The rules ignore this. */
+  /** Installed packages whose source lines appear in failure reports. This never affects whether a run passes. */
   readonly ownPackages?: readonly string[] | undefined;
   /** Whether the program is a server from `barksim/servers`, whose internals are left out of reports. */
   readonly isReadyMade?: boolean;
-  /** Whether the program is a stub. The requests that a stub receives count as data in snapshots. */
+  /** Whether the program stands in for an external service. `serialRuns` compares the requests that it receives. */
   readonly isStub?: boolean;
   /** Set if the run can't continue once the process restarts. */
   readonly isEssential?: boolean;
@@ -72,12 +72,12 @@ export class WatchedProcess {
   isStoppedByRule = false;
   /** Set if the next exit is part of a server's normal startup, and shouldn't be reported as a crash. */
   isExitExpected = false;
-  /** The longest timer delay so far, ignoring any that exceed the default recovery limit. */
+  /** The longest timer delay so far, ignoring any that exceed the default time allowed for recovery from faults. */
   longestTimerMicros = 0;
   /** Called before each write to an outgoing connection. If it holds back a call, it returns that call. */
   onWrite: ((connection: TcpConnection, bytes: string, readings: readonly Reading[]) => Call | undefined) | undefined =
     undefined;
-  /** Called for each HTTP request on connections opened after this is set. Those connections retain bodies. */
+  /** Called for each HTTP request on connections opened after this is set. Bodies are kept in memory for it to read. */
   onRequest: ((request: Call) => void) | undefined = undefined;
 
   constructor(guest: Guest, options: RuleOptions, createRules: (watched: WatchedProcess) => LiveRules) {

@@ -16,8 +16,9 @@ export const STEPS: PlannedWork = {
   sizesOf: (items) => [items.length, clientsOf(items).length],
 
   /**
-   * Removes all steps with the same name together, such as every read. Such steps might hit the bug first and violate a
-   * different property. Until they're gone, the shrinker has to keep any fault that happens to block them.
+   * Removes all steps with the same name together, such as every read. This helps if a fault is only needed because it
+   * blocks those steps, which would otherwise hit the bug first and violate a different property. Once they're gone,
+   * the shrinker can remove that fault too.
    */
   *removeCategories(all) {
     let items = all;

@@ -1,4 +1,7 @@
-/** Reduces host calls to a few basic kinds, so that a capture and its replay see the same calls. */
+/**
+ * Intercepts a program's calls to its `Host` and reduces them to a few basic kinds, so that they look the same when
+ * recorded on a real cluster and when replayed in the simulator.
+ */
 import type { Disk } from '../disk/disk.ts';
 import type { SimCell } from '../disk/sim-cell.ts';
 import type { NodeId, TimerId, Typed } from '../values/ids.ts';

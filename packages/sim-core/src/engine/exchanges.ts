@@ -22,7 +22,7 @@ export const SAMPLE_EVENTS = 127;
 const LONG_HOPS = 250;
 /** A message chain with more distinct messages and state changes than this is progressing, not looping. */
 const MAX_STEPS = 64;
-/** Events to observe before reporting a loop. Hashing node states is slow, so it stops after this many. */
+/** How many events to observe before reporting a loop. Node states are only hashed for these, as hashing is slow. */
 const COMPARED_EVENTS = 500;
 /**
  * A message chain that reaches one of these limits is checked for a loop right away, instead of at the end of the run.
@@ -33,7 +33,7 @@ const LIMITS = { hops: 100_000, events: 1_000_000, inFlight: 100_000 };
 const SILENT_EVENTS = 1_000;
 
 export interface ExchangeOptions {
-  /** See `Plan.busyRoutes`. */
+  /** The senders and message types that loop nonstop even without faults, such as `follower fetch`. */
   readonly busyRoutes?: readonly string[] | undefined;
   readonly disabledRules?: readonly DisabledRule[] | undefined;
   /** The run's normal end time. If a run stops earlier, unfinished message exchanges aren't reported. */
@@ -54,14 +54,14 @@ interface Exchange {
   /** Maps a hash of each message and its state change to the position in the chain where it first appeared. */
   readonly steps: Map<number, number>;
   readonly routes: Map<string, Route>;
-  /** Whether a message repeated further down the chain. This rules out a broadcast with a decreasing TTL. */
+  /** Whether a message led to an identical one. That never happens in a finite broadcast with a decreasing TTL. */
   hasRecurred: boolean;
   /** Whether any handler in the chain wrote to disk, which could be progress that node states don't show. */
   hasWritten: boolean;
   hops: number;
   events: number;
   lastEventIndex: number;
-  /** The value of `events` at which to recount the exchange's in-flight messages if the event queue is long. */
+  /** When `events` reaches this, the in-flight messages are counted again, provided that the event queue is long. */
   nextCountEvents: number;
   /** Number of in-flight messages at the first count. */
   firstInFlight?: number;
@@ -204,7 +204,7 @@ export class ExchangeWatch {
       .every(({ kind, until }) => kind === 'call-fault' || until === undefined);
   }
 
-  /** Records the message's route and returns a digest of its content, or 0 for transport-only messages. */
+  /** Records a message's sender, receiver and type. Returns a hash of its content, or 0 for overhead like TCP acks. */
   #noteMessage({ routes }: Exchange): number {
     const { source: from, node: to, payload } = this.#world.queue;
     const message = payload as Typed;

@@ -63,7 +63,7 @@ export class FindingLog {
     return onlyHarm === undefined || this.harmOf(property) !== undefined || onlyHarm.clients.includes(node);
   }
 
-  /** Records an invariant violation without failing the run. Only the first counts toward coverage. */
+  /** Records an invariant violation without failing the run. Coverage only lists the run's first such violation. */
   ignore(rule: string, seen: string, node: NodeId | undefined): void {
     const { eventCount, nowMicros, queue } = this.#world;
     if (this.brokenRules.length === 0) this.#world.sometimes(IGNORED + rule);
@@ -139,7 +139,7 @@ export class FindingLog {
     if (endsRun === 'immediately' || title === this.#options.endsAt) world.firstViolation ??= violation;
   }
 
-  /** Whether to record the finding. With `onlyHarm`, only findings that end the run are recorded. */
+  /** Whether to record the finding. If only user-visible harm is checked, it is ignored unless it ends the run. */
   #counts({ endsRun }: RuleFinding): boolean {
     return this.#onlyHarm === undefined || endsRun !== undefined;
   }

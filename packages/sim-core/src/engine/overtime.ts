@@ -20,14 +20,20 @@ const MIN_PAUSE_MICROS: Micros = 500 * MILLISECOND;
 const PAUSE_DIVISOR = 8;
 /** A recovery counts as slow if it takes longer than this. */
 const SLOW_MICROS: Micros = SECOND;
-/** For this long, a check whose message changes is treated as a new failure. Later, only timestamps tend to change. */
+/**
+ * If a failing check's message changes within this time, the violation is dated from that change. Later changes are
+ * ignored, because they are usually just timestamps.
+ */
 const SETTLING_MICROS: Micros = 10 * SECOND;
-/** The longest that a rerun waits after a missed deadline. This is enough to show whether a process reconnects. */
+/** The longest wait for recovery when rerunning a known failure. It is enough to show whether a process reconnects. */
 const SHORT_WAIT_MICROS: Micros = 60 * SECOND;
 
 /** How many events a run may spend waiting after a missed deadline: fewer with Node.js processes, which are slower. */
 export const MAX_WAITING_WORK = { inRealms: 300_000, otherwise: 10_000_000 };
-/** One unit of `extraWork` costs about as much as this many timer events, which dominate an idle run. */
+/**
+ * Converts `extraWork` (slow work such as loading modules) to an equivalent number of timer events. Those are the unit
+ * of cost here, because a waiting run does little else.
+ */
 const TIMERS_PER_EVENT = 3;
 
 /** Returns a run's cost in events, including slow work such as loading modules. See `MAX_WAITING_WORK`. */
@@ -41,7 +47,7 @@ export interface OvertimeState {
   workBefore?: number;
   /** The time of the next check, or 0 if there is none. */
   nextCheckMicros: Micros;
-  /** For each failing deadline, by position, the event at which it started failing and its message. */
+  /** Maps the index of each failing deadline check to the event at which it started failing, and to its message. */
   readonly failingSince: Map<number, { readonly at: EventPosition; readonly seen: string }>;
 }
 
@@ -54,7 +60,7 @@ export class Overtime {
   readonly #endRules: EndRules | undefined;
   /**
    * Problems such as hung requests that will be reported if they persist, by title. Checkpoints omit them, because they
-   * only occur in processes.
+   * only occur in Node.js processes, which can't be checkpointed.
    */
   #suspected = new Map<string, { readonly at: EventPosition; readonly suspicion: Suspicion }>();
   #hasCheckedEndRules = false;
@@ -117,7 +123,7 @@ export class Overtime {
     else if (!this.isPending) this.#schedule(againMicros);
   }
 
-  /** Rechecks all due deadlines that have a grace period, since even one that held before may now fail. */
+  /** Reruns every check that is past its deadline and has a grace period, since one that passed may now fail. */
   #checkAgain(): void {
     const { nowMicros, tally } = this.#world;
     const due = [...this.#deadlines.entries()].filter(([, each]) => each.gracePeriod && each.atMicros <= nowMicros);
@@ -201,14 +207,14 @@ export class Overtime {
     return open === undefined ? findings.hasFailed(title) : findings.wouldFail(open.suspicion);
   }
 
-  /** Whether a deadline held at the end of its grace period. Another deadline may still be extending the run. */
+  /** Whether a check was passing when its grace period ended. The run may still be waiting for a different check. */
   #hasHeldInTime(position: number): boolean {
     const { view, nowMicros } = this.#world;
     const { sinceMicros, limitMicros } = this.#deadlines[position]!.gracePeriod!;
     return !this.state.failingSince.has(position) && nowMicros - (sinceMicros(view) ?? nowMicros) > limitMicros;
   }
 
-  /** Returns the time for the next check, or undefined if the deadline holds or is violated. */
+  /** Runs a deadline's check. Returns when to try again, or undefined if it passed or a violation was reported. */
   #check(position: number): Micros | undefined {
     const world = this.#world;
     const { view, nowMicros, eventCount } = world;
@@ -247,7 +253,7 @@ export class Overtime {
     return report(`${seen}${separator}(${describeWait(gracePeriod!, waitedMicros)})`);
   }
 
-  /** Whether an earlier run showed that this check never recovers, and this run has waited long enough. */
+  /** Whether a rerun can stop waiting: the check failed just as in the original run, and the shortened wait is over. */
   #isDecided(title: string, miss: EventPosition): boolean {
     if (this.#short === undefined) return false;
     const { violation, laterEvents } = this.#short;
@@ -288,8 +294,8 @@ function pauseAfter(waitedMicros: Micros): Micros {
  * never recovers, and showing it again could take many times more events than the rest of the run.
  */
 export interface ShortOvertime {
-  /** The violation from a full run. It is reused if the same check first fails at the same event. */
+  /** The violation from the original run. It is reused if the same check first fails at the same event. */
   readonly violation: ReportedViolation;
-  /** The run ends at the first check that is at least this many events, or a minute, after the missed deadline. */
+  /** How many events to wait after the missed deadline (a minute at most). The run then ends at the next check. */
   readonly laterEvents: number;
 }

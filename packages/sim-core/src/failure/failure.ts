@@ -1,4 +1,4 @@
-/** A failing run: everything needed to reproduce it, plus its last events and its story. */
+/** A failing run: everything needed to reproduce it, plus its last events and those that explain the violation. */
 import type { Starvation } from '../starvation/starvation.ts';
 import { titleOf } from '../properties/findings.ts';
 import type { ReportedViolation } from '../properties/observer.ts';
@@ -18,8 +18,8 @@ export interface Failure {
    */
   readonly failingSeed?: SeedRun;
   /**
-   * The seed that first violated an internal invariant, if this failure was found by searching from there for
-   * user-visible harm. Used in the file name.
+   * When a seed violates an internal invariant, barksim searches similar runs for user-visible harm. If that search
+   * found this failure, this is the seed that it started from. Used in the file name.
    */
   readonly ruleSeed?: string;
   /** The commit that was checked out when the file was saved. Absent outside a Git repository. */
@@ -27,14 +27,17 @@ export interface Failure {
   readonly options: FailureOptions;
   /** Node names, indexed by the node ids that faults refer to. */
   readonly nodeNames: readonly string[];
-  /** The run's settings, faults and interventions, with roles resolved to nodes. */
+  /** The run's settings, faults and forced message or timer outcomes. Roles such as `leader` are resolved to nodes. */
   readonly plan: Plan;
   /** The nodes whose recorded server replies contain a credential. Unlike reports, recordings aren't redacted. */
   readonly recordingsWithCredentials?: readonly string[];
   /** The nodes whose recordings contain a private value, such as a `.env` secret. If set, no recordings are saved. */
   readonly withheldRecordings?: readonly string[];
   readonly violation: ReportedViolation;
-  /** Whether passing runs also list the violated check in `tested.checks`, so that a replay can detect its removal. */
+  /**
+   * Whether the violated check appears in `tested.checks` even when it passes. If so, a replay that passes can tell
+   * whether the bug was fixed or the check was just deleted.
+   */
   readonly isCheckListed?: boolean;
   readonly events: number;
   /**
@@ -54,7 +57,7 @@ export interface Failure {
   readonly lastEvents: readonly TraceLine[];
   /** The events that explain the violation. Finding them is slow, so a campaign does it for one seed per finding. */
   readonly story?: Story;
-  /** Undelivered messages, unfired timers and loops that explain a failed liveness phase. */
+  /** If nodes made no progress after faults ended, the undelivered messages, unfired timers and loops behind it. */
   readonly starvation?: Starvation;
 }
 

@@ -61,8 +61,8 @@ export function deferFreezing<T>(body: () => T): T {
 }
 
 /**
- * Restores objects from their snapshots, and returns whether any had changed. Otherwise, a rerun would find a
- * module-level object already mutated and might not mutate it again.
+ * Restores objects from their snapshots, and returns whether any had changed. If they weren't restored, a rerun would
+ * find a module-level object already mutated and might not mutate it again.
  */
 function undoChanges(remembered: ReadonlyMap<object, readonly unknown[]>): boolean {
   let hasChanged = false;

@@ -12,8 +12,8 @@ export const BUILT_IN_SOURCE = /[\\/]((?:barkfs-nodes[\\/]src|scenarios[\\/]src[
 export const SOURCE_COPIES = 'sources';
 
 /**
- * Resolves a path from barksim's source maps to a file on disk, or returns undefined if it isn't a built-in node's
- * source. The maps point into the repository, so an installed package falls back to its bundled copies.
+ * Resolves a path from barksim's source maps to a file on disk, or returns undefined if it isn't Raft or BarkFS source
+ * code. The maps point into the repository, so an installed package falls back to its bundled copies.
  */
 export function findBuiltInSource(mapped: string): string | undefined {
   const [, name] = BUILT_IN_SOURCE.exec(mapped) ?? [];

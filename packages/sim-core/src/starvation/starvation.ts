@@ -1,6 +1,7 @@
 /**
- * Explains why the healed nodes (the core) make no progress: messages that never arrive, timers that never fire, and
- * nodes that repeat the same steps. Uses the trace of the liveness phase.
+ * A liveness check ends all faults on some nodes (the healed nodes, or core), which must then make progress. If they
+ * don't, this file searches the trace for reasons: messages that never arrive, timers that never fire, and nodes that
+ * repeat the same steps.
  */
 import type { SimNode } from '../engine/node/sim-node.ts';
 import type { Micros } from '../values/time.ts';
@@ -8,7 +9,7 @@ import type { TraceLine } from '../trace/trace-line.ts';
 import { findCycle } from './cycle.ts';
 
 export interface Starvation {
-  /** Messages to or from healed nodes that were sent repeatedly but never arrived, grouped by link and type. */
+  /** Messages to or from fault-free nodes that were sent repeatedly but never arrived, grouped by link and type. */
   readonly undelivered: readonly UndeliveredMessages[];
   /** Pending timers on healed nodes, limited to types that haven't fired since the nodes were healed. */
   readonly unfired: readonly UnfiredTimer[];
@@ -58,7 +59,7 @@ interface Step {
 }
 
 export class StarvationWatch {
-  /** The names of the nodes that were healed for the liveness check, or undefined until then. */
+  /** The names of the nodes whose faults the liveness check ended, or undefined until it starts. */
   #core: readonly string[] | undefined = undefined;
   readonly #traffic = new Map<string, Traffic>();
   readonly #fired = new Set<string>();
@@ -111,7 +112,7 @@ export class StarvationWatch {
     if (steps.length > 2 * STEPS_KEPT) steps.splice(0, STEPS_KEPT);
   }
 
-  /** Summarizes why the healed nodes made no progress. Returns undefined if the liveness phase never started. */
+  /** Summarizes why nodes made no progress after their faults ended. Undefined if the liveness check never started. */
   conclude(nodes: readonly SimNode[], nowMicros: Micros): Starvation | undefined {
     const core = this.#core;
     if (core === undefined) return undefined;
@@ -125,7 +126,7 @@ export class StarvationWatch {
     };
   }
 
-  /** Lists undelivered messages, starting with those between healed nodes, whose links are supposed to work. */
+  /** Lists undelivered messages, starting with those between fault-free nodes, whose links are supposed to work. */
   #undelivered(core: readonly string[]): UndeliveredMessages[] {
     const found: UndeliveredMessages[] = [];
     for (const [key, { sent, delivered, drops }] of this.#traffic) {

@@ -14,14 +14,18 @@ export class OutsideError extends ContractError {
   override readonly name: string = 'OutsideError';
 }
 
-/** Thrown for an unknown name. It is reported as a ScenarioError, even if it comes from a handler. */
+/**
+ * Thrown for a name that isn't defined, such as a misspelled message type. It is reported as a ScenarioError rather
+ * than a violation, even if it comes from a handler.
+ */
 export class UnknownNameError extends ContractError {}
 
 /** Thrown when a handler uses an invalid delay, receiver or message. After a fault, this counts as a violation. */
 export class InvalidValueError extends ContractError {}
 
 /**
- * Thrown when a value contains itself. After a fault, a bug could be the cause, so it just makes the run inconclusive.
+ * Thrown when a value contains itself. Before any fault, this is a usage error. After one, a bug may have corrupted the
+ * value, so it just makes the run inconclusive.
  */
 export class CyclicDataError extends ContractError {}
 

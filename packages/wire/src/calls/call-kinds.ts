@@ -41,7 +41,7 @@ export function isWrite(method: string, operation = 'mutation'): boolean {
   return !['GET', 'HEAD', 'OPTIONS'].includes(method) && /^(?:mutation|action)/.test(operation);
 }
 
-/** Strips the host and operation from a call kind, leaving the route as the server sees it. */
+/** Strips the host and operation from a call's label: `POST shop/graphql query me` becomes `POST /graphql`. */
 export function servedRouteOf(kind: string): string {
   return kind.replace(/ [^/]*(\S*).*/, ' $1');
 }

@@ -75,7 +75,7 @@ export class Exchange implements Call, HttpState {
     connection.emit({ type: 'call', call: this });
   }
 
-  /** A label such as `POST shop/orders/*`. It includes any GraphQL operation that was seen before its first use. */
+  /** A label such as `POST shop/orders/*`, plus the GraphQL operation if known. It is cached on first access. */
   get kind(): string {
     const operation = this.#operation === undefined ? '' : ` ${this.#operation}`;
     return (this.#kind ??= httpKind(this.#connection.options.server, this.title) + operation);

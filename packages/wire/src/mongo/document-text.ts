@@ -49,7 +49,7 @@ function listSome<Item>(items: readonly Item[], maxCount: number, format: (item:
   return [...items.slice(0, maxCount).map(format), ...(items.length > maxCount ? ['…'] : [])].join(', ');
 }
 
-/** Converts the first few documents to rows, so that a story can pick out the relevant fields. */
+/** Converts the first few documents to rows, so that a failure report can pick out the relevant fields. */
 export function firstDocumentsOf(documents: readonly BsonDocument[]): FirstRows {
   const first = documents.slice(0, MAX_DOCUMENTS);
   const columns = [...new Set(first.flatMap(Object.keys))];

@@ -7,9 +7,9 @@ import { NO_TERM, show } from '../view-reader.ts';
 import type { RaftView } from '../views.ts';
 import type { WatchedRun } from './watched-run.ts';
 
-/** How many commits pass between cleanups, which drop the entry table rows that are no longer needed. */
+/** Remembered log entries that the nodes have since compacted are discarded once every this many commits. */
 const COMMITS_PER_CLEANUP = 256;
-/** Cleanups ignore a node whose log ends more than this many entries before another node's log starts. */
+/** Entries aren't kept for a node whose log ends more than this many entries before another node's log starts. */
 const FAR_BEHIND = 1_000;
 
 /**

@@ -1,6 +1,6 @@
 /**
  * Draws focused runs, each of which sets up a single situation. Some bugs need more than a fault on one call, yet a
- * swarm hides them, because its crashes and deploys wipe out the broken state.
+ * random mix of faults hides them, because its crashes and deploys wipe out the broken state.
  *
  * | focus | finds mistakes in |
  * |---|---|
@@ -100,7 +100,7 @@ const GENERATORS: Record<Focus, DrawFocus> = {
   'clocks-back': drawClocksBack,
 };
 
-/** Returns the run's faults, or none if the situation isn't possible in this scenario. */
+/** Returns the faults that set up one entry in `FOCUSES`, or none if it isn't possible in this scenario. */
 export function drawFocusedRun(random: RandomStream, run: FocusedRun, options: FocusOptions): Fault[] {
   const faults = GENERATORS[run.item](random, options, run);
   // Kills and slews were already checked against `stops` and `slewsClocks`.
@@ -109,7 +109,10 @@ export function drawFocusedRun(random: RandomStream, run: FocusedRun, options: F
   return hasOutage ? [...drawDualStack(random, options, run), ...faults] : faults;
 }
 
-/** Sometimes adds IPv6 addresses, which change the error for a refused connection. Skipped when `turn` is 0. */
+/**
+ * Sometimes gives hosts an IPv6 address too, so that Node.js reports a refused connection as an AggregateError. The
+ * first run for each entry in `FOCUSES` never does this.
+ */
 function drawDualStack(random: RandomStream, options: FocusOptions, { turn }: FocusedRun): readonly Fault[] {
   if (turn === 0 || !options.draws('dual-stack') || !random.chance(500_000)) return [];
   return drawKind(findKind('dual-stack', options), { random, cluster: options, at: 0, until: options.endMicros });
@@ -144,7 +147,7 @@ function drawClosingOutage(random: RandomStream, options: FocusOptions, { turn }
   return [{ kind: 'refused-connections', nodes, closes: true, ...window }];
 }
 
-/** Returns how long the faults must last in a run with stalls, allowing for slower steps and for long timers. */
+/** Returns how long the `stalls` fault must last for the slowed-down workload to finish and long timers to fire. */
 export function stallsMicrosFor({ dueMicros, affordableMicros }: LongTimers): Micros {
   const awaited = dueMicros.filter((due) => due <= STALLS_MICROS.most);
   return Math.min(STALLS_MICROS.least + Math.max(0, ...awaited), affordableMicros);
@@ -172,7 +175,7 @@ function drawDeadConnections(random: RandomStream, options: FocusOptions): Fault
   });
 }
 
-/** Makes clients disconnect during up to half of the uploads. The rest show how the server normally cleans up. */
+/** Makes clients disconnect during up to half of the uploads. The others are a baseline for the server's cleanup. */
 function drawAbortedUploads(random: RandomStream, options: FocusOptions): CallFault[] {
   const { profile, groups, servers, draws, endMicros } = options;
   if (!draws('call-fault')) return [];
@@ -196,7 +199,8 @@ function drawAbortedUploads(random: RandomStream, options: FocusOptions): CallFa
 
 /**
  * Sets all servers' clocks back together, as a shared time server would, because a correct system may rely on clocks
- * that roughly agree. The step delays stored deadlines, so it's capped at what the run can afford to wait.
+ * that roughly agree. Stored deadlines then take longer to expire, so the jump is capped at what the run can afford to
+ * wait.
  */
 function drawClocksBack(random: RandomStream, options: FocusOptions): Fault[] {
   const { servers, dateReaders = [], longTimers, endMicros } = options;

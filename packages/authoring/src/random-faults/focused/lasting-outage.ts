@@ -1,8 +1,8 @@
-/** Schedules outages so that retries give up, and every long timer fires while its server is unreachable. */
+/** Schedules outages so that retries give up, and long timers (such as hourly jobs) fire while a dependency is down. */
 import { MINUTE, SECOND, type Micros } from '@barksim/sim-core';
 import type { LongTimers } from '../fault-targets.ts';
 
-/** How long an outage lasts, in order to exhaust retries. It's a constant because fault-free runs show no retries. */
+/** Long enough for most clients to run out of retries. We can't measure that, since fault-free runs don't retry. */
 const OUTAGE_MICROS: Micros = 2 * MINUTE;
 /** An outage starts this long before a timer is due, because the due time varies from seed to seed. */
 const LEAD_MICROS: Micros = 15 * SECOND;

@@ -15,7 +15,7 @@ import { packScenario } from './pack-scenario.ts';
 import { readPagePart } from './page-parts.ts';
 
 /**
- * Returns the simulator's source code, or undefined if the page can't execute the run because the scenario needs
+ * Returns the simulator's source code, or undefined if the HTML report can't execute the run because the scenario needs
  * Node.js or contains a credential. `catalogUrl` points to the user's scenario file, if there is one.
  */
 export async function findSimulator(

@@ -112,7 +112,7 @@ interface FoundRun extends ScreenRun {
   readonly catalogUrl: string;
 }
 
-/** Returns the runs to debug. With `isScreen`, the shrunk run comes first, if there is one. */
+/** Returns the runs to debug. The full-screen UI (`isScreen`) also gets the shrunk run, if any, listed first. */
 async function findRuns(
   context: CommandContext,
   words: readonly string[],

@@ -136,7 +136,7 @@ async function replayInInspector(
   return EXIT.violation;
 }
 
-/** Whether a script is the user's own. Also excludes the bundle, which is outside `node_modules` when linked. */
+/** Whether a script is the user's own. Excludes barksim itself, even if `npm link` puts it outside `node_modules`. */
 function isUserCode(url: string): boolean {
   return (
     url.startsWith('file:') && !url.includes('/node_modules/') && !url.startsWith(new URL('.', import.meta.url).href)

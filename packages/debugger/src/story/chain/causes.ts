@@ -1,4 +1,4 @@
-/** The causal graph behind a story. It links each fact (a call, fault, log line or state change) to its causes. */
+/** The causal graph that explains a violation. It links each call, fault, log line and state change to its causes. */
 import type { RunCall } from '../../model/run-activity.ts';
 import { queriedNamesOf, startOfRace, transactionsNamedBy, transactionsOf } from '../../model/trace-facts.ts';
 import { nameOf } from '../../rendering/file-text.ts';
@@ -31,7 +31,7 @@ import { familyOf, FaultEffects, untilOf } from '../facts/fault-effects.ts';
 import type { Steps } from '../facts/steps.ts';
 import { carries, findReportedValues } from '../facts/values.ts';
 
-/** In a transaction with up to this many statements, all of them count as causes. Longer ones are filtered. */
+/** Up to this length, all of a transaction's statements count as causes. See `#ofStatement` for longer ones. */
 const SHORT_TRANSACTION = 12;
 const MAX_RESTARTS = 3;
 
@@ -243,7 +243,7 @@ export class Causes {
     ];
   }
 
-  /** Returns a reply's causes: the calls that its handler made or, if there were none, the server's history. */
+  /** Returns a reply's causes: the calls that its handler made or, if there were none, what the server did earlier. */
   #ofRequest(fact: CallFact): Series[] {
     const { call, arrival, end } = fact;
     if (isFileCall(fact)) return [];
@@ -316,7 +316,8 @@ export class Causes {
 
   /**
    * Returns a statement's causes: the lock holders and the rest of its transaction. In a long transaction, it keeps
-   * only the statements that wait, fail, touch a checked table, or conflict with a concurrent transaction.
+   * only the statements that wait, fail, touch a table that the failed check queried, or conflict with a concurrent
+   * transaction.
    */
   #ofStatement(fact: StatementFact): Series[] {
     const holders = transactionsOf(fact.step).flatMap((key) => this.#transactions.get(key)?.slice(-1) ?? []);
@@ -398,7 +399,7 @@ function withoutExecuted(facts: readonly Fact[]): Fact[] {
   });
 }
 
-/** Whether this is a barksim note or program output, other than a routine log record. */
+/** Whether this is program output or a `note` line in the trace, other than a routine log record. */
 export function isRemark(fact: Fact): boolean {
   return (fact.kind === 'output' || fact.kind === 'note') && fact.isRoutine !== true;
 }

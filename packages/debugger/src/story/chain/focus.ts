@@ -21,7 +21,7 @@ import type { Steps } from '../facts/steps.ts';
 import type { Causes } from './causes.ts';
 import type { Chain } from './chain.ts';
 
-/** A cause that the story marks with `>`, and the location of the code behind it. */
+/** A likely cause, which the failure report marks with `>`, and the location of the code behind it. */
 export interface Mark {
   readonly fact: Fact;
   readonly focus: Focus;
@@ -36,7 +36,7 @@ export interface StaleRead {
 
 /**
  * Finds two requests or transactions that each missed the other's write, and returns their reads, the later one first.
- * Returns nothing if the chain contains an uncaught error, which is explanation enough.
+ * Returns nothing if the violation's causes (`chain`) include an uncaught error, which is explanation enough.
  */
 export function findRace(chain: ReadonlySet<Fact>, causes: Causes): StaleRead[] {
   if ([...chain].some(isUncaught)) return [];
@@ -111,7 +111,7 @@ export function findFocus(
   return candidates[0];
 }
 
-/** Picks out a Linux server's exit, data loss or reply. These are the only actions we can attribute to it. */
+/** Returns a `Mark` if `fact` is a Linux server's exit, data loss or reply. We can't attribute anything else to it. */
 function markInBlackBox(fact: Fact): Mark[] {
   if (isLife(fact)) return [markOf(fact)];
   if (!isCall(fact) || fact.arrival === undefined || isFailedOrHit(fact)) return [];

@@ -33,7 +33,7 @@ const MAX_VALUES = 2;
 
 export interface Life {
   readonly trails: readonly Trail[];
-  /** The step that lost the value on the node that needed it, or that restored an overwritten value. */
+  /** The handler call that lost the value on the node that needed it, or that restored an overwritten value. */
   readonly culprit?: StepFact | undefined;
 }
 
@@ -123,7 +123,10 @@ export function followWrites(steps: Steps): Life | undefined {
   };
 }
 
-/** Tracks the ids in a violation through node state. If an id contains a node name, adds that node's last restart. */
+/**
+ * Finds where nodes stored and lost the ids that a violation mentions. If an id contains a node's name, as in `n2-17`,
+ * the result also includes that node's last restart.
+ */
 export function followIdentifiers(steps: Steps, reported: readonly string[], [suspect]: readonly string[]): Life {
   // In a long list, most identifiers have nothing to do with the bug.
   const named = reported.length > MAX_VALUES ? [] : reported.filter(isIdentifier);
@@ -156,8 +159,8 @@ function lastLossesIn(moves: readonly Move[]): Move[] {
 }
 
 /**
- * Collects the values that clients wrote. `valuesAt` returns the values that the operation ending in a given event read
- * or wrote, keeping only those written exactly once.
+ * Collects the values that clients wrote. `valuesAt` finds the operation that ended in an event, and returns the values
+ * that it read or wrote. It only returns values written exactly once, since others can't be traced to one write.
  */
 function readOperations({ narration }: Steps) {
   const lines = narration.events.flatMap((event) => event.lines);
@@ -174,7 +177,7 @@ function readOperations({ narration }: Steps) {
   return { valuesAt, written };
 }
 
-/** Returns the last identifier that a node dropped while another node kept it. */
+/** Returns the last id that disappeared from this node's state but is still in another node's, if any. */
 function findDropped({ all, narration }: Steps, node: string): string[] {
   const { states } = narration.ending;
   const held = new Set(leavesOf([...states.values()]));
@@ -235,8 +238,9 @@ function findRival({ all, narration }: Steps, { path: whole, step: store, value 
 }
 
 /**
- * Shows how the node that served a bad read kept up with the node that confirmed the write. Returns its last change to
- * the written path, and the events in which counters such as its commit index caught up.
+ * Compares the node that served a bad read with the node that confirmed the write. For each counter that the write
+ * advanced, such as a commit index, returns the event in which the reading node caught up. Also returns the reading
+ * node's last change to the written field, if that came after the write.
  */
 function findCounterparts(steps: Steps, confirmation: StepFact, { node, at }: StepFact, written: unknown): Trail[] {
   const own = steps.all.filter((step) => step.node === node && step !== confirmation);
@@ -266,9 +270,11 @@ function withOverwrite(loss: Move, written: readonly unknown[]): Move {
 }
 
 /**
- * Tracks a value through messages to the nodes whose state doesn't show it. Returns its first arrival at each such
- * node, each Linux server's next restart, and the first lost message on each link. An arrival at a Linux server is
- * represented by the sender's event, because stories only show what such a server sends.
+ * Follows a value through messages, for nodes whose state doesn't show it. Returns its first arrival at each such node,
+ * and the first message on each link that carried it but was lost.
+ *
+ * Reports only show what a Linux server sends, so an arrival there is represented by the sender's event. The server's
+ * next restart is included too.
  */
 function findRoute(steps: Steps, value: unknown, moves: readonly Move[]): Trail[] {
   const { blackBoxes } = steps.model.nodes;

@@ -1,6 +1,6 @@
 /**
- * Collects facts, the raw material for a story. A fact is one thing that happened: a call, log line, fault, crash or
- * restart. `Steps` adds handler calls, and `StoryWriter` turns the selected facts into sentences.
+ * Collects facts, the raw material for explaining a violation. A fact is one thing that happened: a call, log line,
+ * fault, crash or restart. `Steps` adds handler calls, and `StoryWriter` turns the selected facts into sentences.
  */
 import {
   kindOfLine,
@@ -101,7 +101,7 @@ export interface StatementFact extends FactBase {
   readonly sentAs?: RunCall | undefined;
 }
 
-/** A barksim note or a program's output. Stories search this text for identifiers, but don't interpret it. */
+/** Program output, or a `note` line in the trace. The text is searched for identifiers, but not interpreted. */
 export interface TextFact extends FactBase {
   readonly kind: 'note' | 'output';
   /** The text, without the node name or source location. */
@@ -132,12 +132,15 @@ export type Fact = CallFact | FaultFact | LifeFact | StatementFact | StepFact | 
 /** Related causes, most relevant first, such as the writes to a row before it was read. */
 export type Series = readonly Fact[];
 
-/** A list of causes to explore. Each entry counts as 1 further from the violation than the one before it. */
+/**
+ * Possible causes of one effect. Causes are explored in order of their distance from the violation, a score where lower
+ * means more relevant. Each entry's distance is 1 more than the previous entry's.
+ */
 export interface Trail {
   readonly facts: Series;
-  /** The distance from the effect to `facts[0]`. Defaults to 0 if the effect is the violation, and to 1 otherwise. */
+  /** Added to the effect's distance to get that of `facts[0]`. Default: 1, or 0 if the effect is the violation. */
   readonly distance?: number;
-  /** Further causes rank higher the closer they are to this event index. Inherited from the effect by default. */
+  /** When looking for these facts' own causes, prefer events near this index. Default: the effect's `origin`. */
   readonly origin?: number;
   /** Whether `facts[0]` belongs in the story even if it's routine. */
   readonly isEssential?: boolean;
@@ -167,13 +170,13 @@ export interface FactsOfRun {
   readonly blackBoxes: readonly string[];
   /** The node that runs the workload and its checks. */
   readonly tester: string | undefined;
-  /** The run's activity. It extends past the violation if the run kept waiting after a missed deadline. */
+  /** The run's calls, output and crashes, including any that came after the violation while waiting for recovery. */
   readonly activity: RunActivity;
 }
 
 /** Number of events before the violation that a story covers. Replaying them takes less than a second. */
 export const MAX_EVENTS = 10_000;
-/** How many stack traces a story can capture before it has to be selective. Capturing them takes about a second. */
+/** Above this many stack traces (about a second's work), we only capture those near the violation's likely causes. */
 export const FREE_ORIGINS = 20_000;
 
 type Traced = Pick<TimelineEvent, 'index' | 'atMicros' | 'header' | 'lines'>;
@@ -185,7 +188,7 @@ export const END_OF_EVENT = 0.9;
 const REPLY_MICROS = SECOND;
 /** Delays of at least this long are worth mentioning. */
 export const SLOW_MICROS = SECOND / 10;
-/** Matches a log line's timestamp, which is stripped because the story shows its own times. */
+/** Matches a log line's timestamp, which is stripped because the failure report shows its own times. */
 const TIMESTAMP = /\[?(?:\d{4}[-/]\d\d[-/]\d\d[T ])?\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-][\d:]+)?\]?\s+/;
 /** Matches a line that continues the previous one, as in a stack trace. */
 const CONTINUATION = /^(?:\t| {2}|at )/;

@@ -1,4 +1,4 @@
-/** Links calls, messages and steps to the faults and outages that affected them. */
+/** Links calls, messages and handler executions to the faults and outages that affected them. */
 import { findFaultDefinition, SECOND, type FaultDefinition, type Micros } from '@barksim/sim-core';
 import type { SentMessage } from '../../model/message-fates.ts';
 import type { RunCrash } from '../../model/run-activity.ts';
@@ -37,7 +37,7 @@ export class FaultEffects {
   readonly #faults: readonly FaultFact[];
   readonly #run: FactsOfRun;
 
-  /** `stops` lists state machine crashes, because `run.activity` only records process crashes. */
+  /** Pass the crashes of state machine nodes as `stops`, because `run.activity` only records crashes of processes. */
   constructor(run: FactsOfRun, stops: readonly Stop[] = []) {
     const { facts, activity } = run;
     this.#run = run;
@@ -107,7 +107,7 @@ export class FaultEffects {
     return reason === 'down' ? (outage?.facts.slice(0, 1) ?? []) : [];
   }
 
-  /** Returns the last fault that could have affected a step since its message was sent or its timer was set. */
+  /** Returns the last fault that could have affected a handler since its message was sent or its timer was set. */
   around({ node, at, event: { cause, header, accesses } }: StepFact): Fact[] {
     const usesDisk = accesses === undefined || accesses.diskReads.size + accesses.diskWrites.size > 0;
     const nodes = header.kind === 'message' ? [node, header.from!] : [node];

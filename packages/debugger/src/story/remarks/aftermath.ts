@@ -1,4 +1,7 @@
-/** Describes how a failed call's retries ended, since a missed deadline is reported at the call's first failure. */
+/**
+ * Describes how a failed call's retries ended. The report would otherwise omit them, because a missed deadline is
+ * backdated to the first failure.
+ */
 import { formatMicros, readLogRecord, type ReportedViolation } from '@barksim/sim-core';
 import type { EventMoment, RunActivity } from '../../model/run-activity.ts';
 import { excerpt } from '../facts/excerpts.ts';
@@ -7,7 +10,7 @@ import { describeReply, describeRequest } from '../sentences/call-lines.ts';
 
 const OUTPUT_WIDTH = 160;
 
-/** Returns one line, or none if the last retry ended the same way as the attempt shown in the story. */
+/** Returns a line about the last retry, unless it ended the same way as the attempt that the report already shows. */
 export function describeAftermath(
   ending: readonly CallFact[],
   { calls, output }: RunActivity,

@@ -20,7 +20,7 @@ export interface CallContext {
   readonly wanted: readonly string[];
   readonly remarks: readonly string[];
   readonly resultRemarks: readonly string[];
-  /** The source lines that the remarks cite. */
+  /** The source lines that the text in `remarks` refers to. */
   readonly mentions: readonly SourcePlace[];
   readonly endMicros: Micros;
   /** Whether the story shows something between two moments, so that they need separate lines. */

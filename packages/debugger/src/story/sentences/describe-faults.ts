@@ -1,4 +1,7 @@
-/** Writes a story's extra lines about faults: single-message faults, when all faults ended, and which were omitted. */
+/**
+ * Writes a failure report's extra lines about faults. They list the faults that hit individual messages, say when all
+ * faults ended, and name the faults that the report leaves out.
+ */
 import type { Intervention, TimelineEvent } from '@barksim/sim-core';
 import { faultKindOf } from '../../branches/change.ts';
 import type { EventSentence, PlacedSentence } from '../../model/run-event.ts';
@@ -6,14 +9,14 @@ import { isFault, type Fact, type Series } from '../facts/facts.ts';
 import { patternOf } from '../facts/repeats.ts';
 
 /**
- * Maximum number of interventions listed per action. A shrunk run stays within this limit, but a search or branch can
- * produce many more.
+ * How many targets to list for one action, such as the messages hit by `drop`. A shrunk run stays within this limit,
+ * but other runs can have many more.
  */
 const MAX_INTERVENTIONS = 6;
 
 /**
- * Returns one line for each kind of intervention in a plan. The `drop` line is placed at the first dropped message, and
- * the others at the start of the story.
+ * Returns one line for each kind of change that a plan makes to individual messages or timers. The `drop` line is
+ * placed at the first dropped message, and the others at the start of the story.
  */
 export function describeInterventions(
   all: readonly Intervention[],
@@ -51,7 +54,7 @@ function ordinal(digits: string): string {
   return digits + ((digits.at(-2) !== '1' && ['st', 'nd', 'rd'][Number(digits.at(-1)) - 1]) || 'th');
 }
 
-/** Reports when the liveness phase ended all faults, overriding their planned end times. */
+/** Reports when a liveness check ended all faults on some nodes, overriding the faults' planned end times. */
 export function describeHealing(events: readonly TimelineEvent[]): PlacedSentence[] {
   const healing = events.find(({ header }) => header.type === 'core-healed');
   if (healing === undefined) return [];

@@ -46,7 +46,7 @@ function mayHaveHealed({ view, options }: ObserverContext): boolean {
   return options.chunkServers.some((server) => view.bootCountOf(server) > 1 && mayHaveCorruptReplicas(view, server));
 }
 
-/** Classifies the data that a read needs. Servers that are down count too, because they may come back. */
+/** Determines how corrupt a read's data is. Replicas on servers that are down count too, since they may come back. */
 function conditionOf({ view, options, state }: ObserverContext, record: OperationRecord): Condition {
   const { chunkBytes, checksumBlockBytes, chunkServers } = options;
   const { offset, length }: Extract<FileOperation, { f: 'read' }> = record.operation;

@@ -60,7 +60,7 @@ export interface WatchedServer {
 }
 
 export interface FileAppends {
-  /** The `returnedOrder` of each append to this file, in ascending order. */
+  /** For each append to this file, the position in the history at which it returned. Sorted in ascending order. */
   returnedOrders: number[];
   /** For each entry in `returnedOrders`, the highest file position that any append had returned by then. */
   furthest: number[];

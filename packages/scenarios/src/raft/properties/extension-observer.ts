@@ -195,7 +195,7 @@ export class ExtensionObserver implements Observer {
     if (sent.hasRefusedChange) checkRefusal(event);
   }
 
-  /** Runs the checks that a node's `trackedFor` flags turn on, and those due when its CheckQuorum deadline changes. */
+  /** Runs the checks enabled by the node's `trackedFor` flags, and the quorum check if its deadline has changed. */
   #onTrackedEvent(event: RaftEvent): void {
     const { node, state, before } = event;
     if ((before.trackedFor & TRACK_QUORUM) !== 0 || state.quorumCheckAtMicros !== before.quorumCheckAtMicros)
@@ -326,7 +326,7 @@ export class ExtensionObserver implements Observer {
     if (this.#isQuiet) this.#checks.liveness.onSend(from, to, message);
   }
 
-  /** Turns on message checks for the receiver or, for snapshots, for the sender that will handle the reply. */
+  /** Starts checking the messages that `to` receives. For a snapshot, watches `from` instead, as it gets the reply. */
   #trackReceiver(from: NodeId, to: NodeId, type: RaftMessage['type']): void {
     if (type === 'timeout-now' || type === 'read-index-request') this.#trackMessages(to);
     else if (type === 'install-snapshot' || type === 'install-snapshot-chunk') this.#trackMessages(from);

@@ -28,7 +28,7 @@ export function withRevealingClients(random: RandomStream, settings: RaftSetting
   return random.chance(700_000) ? withoutOverwrites(light) : light;
 }
 
-/** Reduces the cluster size and load. Faults are mostly triggered by elections, so a cheaper run still gets many. */
+/** Reduces the cluster size and load. The run gets cheaper but still has many faults, since elections trigger most. */
 function withLessWork(random: RandomStream, { raft, client, clientCount, ...settings }: RaftSettings): RaftSettings {
   return {
     ...settings,

@@ -21,8 +21,8 @@ export interface FaultEffect<F = any> {
   /** Whether the fault must know its end time up front. Triggers can't start it, since they may end faults early. */
   readonly needsItsEnd?: boolean;
   /**
-   * Whether the fault affects every running node as soon as it starts. Coverage then counts its effect at the start.
-   * Other faults report an effect when they change a message, a sync or a read.
+   * Whether the fault affects every running node as soon as it starts. If so, starting is enough to count it as having
+   * had an effect. Other faults only count once they change a message, a sync or a read.
    */
   readonly takesEffectImmediately?: boolean;
   /** Whether the fault may lose or corrupt durable data. A `FaultBudget` limits such faults. */
@@ -36,7 +36,10 @@ export interface FaultEffect<F = any> {
   cuts?(fault: F, link: LinkEnds): boolean;
   /** Validates the fault against the world. Any error message must start with the name of the invalid field. */
   problem?(fault: F, world: World): string | undefined;
-  /** Roles that this fault assigns while active, for other faults to target. The most recent fault wins. */
+  /**
+   * Names such as `bridge` that this fault gives to nodes while it is active, so that other faults can target them. If
+   * two faults define the same name, the most recent one wins.
+   */
   readonly roles?: Readonly<Record<string, (fault: F) => Target>>;
   applyToLink?(fault: F, link: Link, world: World): void;
   /**
@@ -44,7 +47,7 @@ export interface FaultEffect<F = any> {
    * means never. Default: the fault ends at `until`.
    */
   healingInstants?(fault: F, world: World): readonly Micros[];
-  /** Returns the links in use that heal at the current step. Required if `healingInstants` is defined. */
+  /** Returns the links in use that heal now. Required with `healingInstants`, and called at each of those times. */
   healingLinks?(fault: F, world: World): readonly Link[];
   applyToDisk?(fault: F, disk: SimDisk, node: SimNode, world: World): void;
   applyToClock?(fault: F, clock: SimClock, node: SimNode, world: World): void;
@@ -55,7 +58,7 @@ export interface FaultEffect<F = any> {
   step?(fault: F, step: number, nodes: readonly SimNode[], world: World): void;
   /** Runs once when the fault ends, after its effects have been removed. */
   end?(fault: F, nodes: readonly SimNode[], world: World): void;
-  /** Runs instead of `end` when nodes are healed for the liveness check. Define it if `end` itself does damage. */
+  /** Runs instead of `end` when a liveness check ends the fault early. Define it if `end` itself does damage. */
   heal?(fault: F, nodes: readonly SimNode[], world: World): void;
 }
 

@@ -52,7 +52,7 @@ export type AnyTrigger = TriggerOf<Pick<AnyFault, 'kind'>>;
 /** The roles that are only available to a trigger's fault. */
 export const TRIGGER_ROLES = ['it', 'peer', 'others'] as const;
 
-/** Required triggers are counted like checks, under names with this prefix, to detect ones that never fire. */
+/** Name prefix under which `tested.checks` counts each required trigger's firings, to detect ones that never fire. */
 export const TRIGGER_CHECK = 'trigger on ';
 
 const TRIGGER = s.fields(

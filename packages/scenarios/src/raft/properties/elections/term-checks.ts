@@ -39,7 +39,7 @@ const NO_REPLY_DUE = -1;
  * The check starts once faults have stopped, and allows time for the reply to wait for a sync.
  */
 export class StaleLeaderChecks {
-  /** The time at which each outstanding reply became due, indexed by node and then by leader. */
+  /** When each node received a stale AppendEntries that it hasn't answered yet, indexed by node and then by leader. */
   memory: Micros[][];
   readonly #view: WorldView;
   readonly #report: Reporter;
