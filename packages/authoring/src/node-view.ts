@@ -1,7 +1,7 @@
-/** The nodes as checks and roles see them. */
+/** The read-only view of a node that a scenario's `checks` and `roles` functions receive. */
 import { ContractError, type DurableView, type Micros, type NodeId, type WorldView } from '@barksim/sim-core';
 
-/** A node, as seen by checks and roles. */
+/** A node, as passed to the functions in a scenario's `checks` and `roles`. */
 export interface NodeView<State = any> {
   readonly id: NodeId;
   readonly name: string;

@@ -25,7 +25,7 @@ export const PROFILING_SEED = 'timeouts';
 const DEFAULT_TIMEOUT: Micros = 100 * MILLISECOND;
 /** A timeout is attributed to a call if it is set within this time before or after the call. */
 const NEAR_MICROS: Micros = 10 * MILLISECOND;
-/** A chain of this many messages, each caused by the last, marks a message type as looping by design. */
+/** If this many messages each cause the next even without faults, we assume that the loop is intentional. */
 const BUSY_HOPS = 100;
 
 /** All the timers that share a call site or a timer type. */
@@ -55,7 +55,7 @@ export interface ProfilingSetup {
 export class ProfilingRun extends OpenRun {
   readonly #recorder: ActivityRecorder;
 
-  /** `addToProbe` is called for each node and returns extra methods for the node's probe. */
+  /** `addToProbe` is called for each node and returns extra methods for its `host.probe`. */
   constructor({ scenario, plan, cluster }: ProfilingSetup, addToProbe?: (group: string) => object) {
     const recorder = new ActivityRecorder(cluster, () => this);
     const observe = (node: NodeSpec, id: NodeId): NodeSpec =>
@@ -92,7 +92,7 @@ export class ProfilingRun extends OpenRun {
   }
 }
 
-/** Profiles a scenario made up of state machines. Extensions do their own profiling. */
+/** Profiles a scenario made up of state machines. The `services` package profiles those with processes. */
 export function runProfiling(setup: ProfilingSetup): ActivityProfile {
   const run = new ProfilingRun(setup);
   try {
@@ -226,7 +226,7 @@ class ActivityRecorder {
   }
 }
 
-/** How many calls and timers on either side of a call are searched for that call's timeout. */
+/** To find the timer that acts as a call's timeout, we search this many calls and timers before and after it. */
 const MAX_NEIGHBORS = 8;
 
 function neighborsOf(moments: readonly Moment[], at: number): Moment[] {

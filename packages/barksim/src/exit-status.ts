@@ -2,7 +2,7 @@
 export const EXIT = {
   pass: 0,
   violation: 1,
-  /** The arguments, an input file or the scenario are invalid, or a program breaks the node contract. */
+  /** The arguments, an input file or the scenario are invalid, or a program misuses barksim's API. */
   usage: 2,
   /** A harness error, a nondeterministic seed, or incomplete output. */
   harness: 3,

@@ -4,8 +4,9 @@
 export const PHASE_PPM = 150_000;
 
 /**
- * Returns a `rules.disable` value that lets a campaign pass even if `property` was never checked, since a short
- * campaign may not include any run with a liveness phase. Longer campaigns list `liveness/phase` as missing coverage.
+ * Returns a `rules.disable` value that lets a campaign pass even if `property` was never checked. Only some runs have
+ * the liveness phase that checks it, so a short campaign may have none. Longer campaigns still report that, by listing
+ * `liveness/phase` as missing coverage.
  */
 export function phaseMayLack(property: string): readonly `checks/run:${string}`[] {
   return [`checks/run:${property}`];

@@ -56,7 +56,7 @@ export interface Checker {
   readonly observe?: (view: WorldView, report: Reporter, run: CheckedRun) => Observer;
   /** Returns a condition that must hold at a virtual time. `observerOf` returns this check's observer for a world. */
   readonly deadline?: (run: CheckedRun, observerOf: (view: WorldView) => Observer | undefined) => Deadline;
-  /** Options for the liveness phase that this check adds to the end of some runs. */
+  /** Options for the liveness phase, which ends some runs by healing a set of nodes that must then make progress. */
   readonly phase?: LivenessOptions;
   /** Protocol-specific support that comes with the check, such as Raft's `leader` role and election faults. */
   readonly kit?: Kit;
@@ -67,7 +67,7 @@ export interface CheckedCluster {
   readonly roster: Roster;
   /** The kind of each node, indexed by node id. */
   readonly nodeKinds: readonly NodeKind[];
-  /** Returns live views of the nodes, by group. */
+  /** Returns the nodes, keyed by group name. Each `NodeView` always reflects its node's current state. */
   view(view: WorldView): Readonly<Record<string, NodeView | readonly NodeView[]>>;
 }
 
@@ -84,7 +84,10 @@ export interface CheckedRun {
   readonly watch: (property: Property) => Property;
 }
 
-/** Creates a check. `read` is deferred until the scenario parses its checks, so that errors point to the scenario. */
+/**
+ * Creates a check. `read` runs later, when the scenario parses its `checks`, so that errors can include the scenario's
+ * file and line.
+ */
 export function defineCheck(read: (locate: Locate) => Checker): Check {
   return Object.assign(read, { isCheck: true as const });
 }
@@ -127,7 +130,7 @@ export class CheckList {
     );
   }
 
-  /** Rejects conditions that share a name and have no `expected`, because a report couldn't tell them apart. */
+  /** Throws if two checks have the same name and neither has an `expected` message to tell them apart in reports. */
   #checkNames(): void {
     const names = this.checkers.flatMap(({ condition }) =>
       condition !== undefined && condition.expected === undefined ? [condition.name] : [],

@@ -320,9 +320,10 @@ function lastReturned(history: History, witness: readonly Pick<Operation, 'id' |
 }
 
 /**
- * Returns the events to attach to a violation. The violating event is the response to the `wrong` operation. The
- * evidence is the last response to a `witness` operation before `wrong` started, such as the write that a stale read
- * missed. The run's HTML page highlights the `witness` operations.
+ * Returns the events to attach to a violation. `wrong` is the operation with the impossible result, and `witness` lists
+ * the operations that prove it impossible. The violation is placed at the response to `wrong`. The evidence is the last
+ * response to a `witness` operation before `wrong` started, such as the write that a stale read missed. The run's HTML
+ * page highlights the `witness` operations.
  *
  * @example
  * import { contradictionOf, type Reporter, type WorldView } from 'barksim/protocols';

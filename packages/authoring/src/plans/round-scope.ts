@@ -12,12 +12,12 @@ type Limits = Pick<RoundScope, 'nodes' | 'kinds' | 'timeoutMicros'>;
 
 /** How many seeds are sampled to find out which fault kinds a custom `draw` returns. */
 const SAMPLE_SEEDS = 30;
-/** With a custom `draw`, timeouts aren't measured. We estimate one by dividing the fault period by this number. */
+/** A custom `faults.draw` gives us no measured timeout, so we assume that faults span this many timeouts. */
 const ASSUMED_TIMEOUTS = 20;
 
 const samples = new WeakMap<Definition, readonly DrawnRun<unknown>[]>();
 
-/** Returns the limits for fault rounds, or undefined if the scenario allows none of the fault kinds that they use. */
+/** Returns the nodes, fault kinds and time range that fault rounds may use, or undefined if any of them is empty. */
 export function roundScopeOf(definition: Definition, plan: Plan): RoundScope | undefined {
   const fromMicros = definition.driver?.startMicros ?? 0;
   const untilMicros = definition.faultsEndOf(plan) ?? definition.durationMicros;
@@ -28,9 +28,9 @@ export function roundScopeOf(definition: Definition, plan: Plan): RoundScope | u
 }
 
 /**
- * Whether a search may shorten, move and add faults. A custom `draw` may follow rules that barksim can't see, so the
- * scenario must declare what the system survives. Scripted runs never qualify, because their checks expect exactly the
- * scripted faults.
+ * Whether a search may shorten, move and add faults. A custom `faults.draw` may be avoiding combinations that the
+ * system can't survive, so it only qualifies if the scenario states its limits with `atMost` or `budget`. Plans with
+ * `requiresFaults` never qualify, because their checks expect exactly those faults.
  */
 export function allowsBranches(definition: Definition): boolean {
   const { draw, atMost, budget } = definition.faultOptions;
@@ -73,7 +73,10 @@ function sampleOf(definition: Definition): readonly DrawnRun<unknown>[] {
   return samples.get(definition)!;
 }
 
-/** Whether this kind may target a kit's servers. If `faults.on` spares any of them, only network faults may. */
+/**
+ * Whether a protocol kit, such as `raftKit`, may inject this kind of fault into its servers. If `faults.on` excludes
+ * any of those servers, only network faults are allowed.
+ */
 export function isAllowedInKit(
   faults: FaultPlan,
   { kit, servers }: { readonly kit: Kit; readonly servers: readonly NodeId[] },

@@ -239,7 +239,7 @@ function drawSlowDisk(drawing: Drawing): Fault[] {
   ];
 }
 
-/** The leader is briefly cut off, so requests from it and from rival candidates arrive during slow syncs. */
+/** Slows all disks and briefly cuts off the leader, so that competing requests reach nodes in mid-sync. */
 function drawOverlaps(drawing: Drawing): Fault[] {
   const { random, servers, timeoutMicros } = drawing;
   const { at, until } = drawWindow(drawing, 4, 10);

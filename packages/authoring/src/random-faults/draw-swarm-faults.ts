@@ -3,7 +3,7 @@
  * fault kinds, because leaving a kind out lets the run reach states that it would otherwise prevent.
  *
  * Each kind has its own random stream, `faults/<kind>`, so adding a kind doesn't change the other kinds' faults, except
- * in chains (`fault-chains.ts`).
+ * for those that are timed to hit a node as it recovers from another fault (`fault-chains.ts`).
  */
 import type {
   Fault,
@@ -149,7 +149,7 @@ function drawLength(random: RandomStream, decisiveMicros: readonly Micros[]): Mi
 }
 
 /**
- * Returns the fault kinds that a swarm can draw for state machines, given these exceptions.
+ * Returns the fault kinds that `drawSwarmFaults` can pick for state machines, given its `exceptions` option.
  *
  * @example
  * import { drawnKinds } from 'barksim/protocols';

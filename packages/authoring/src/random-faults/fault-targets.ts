@@ -1,4 +1,4 @@
-/** Describes what a scenario's random faults can target. The extension, if any, fills in the optional fields. */
+/** Describes what a scenario's random faults can target. The `services` package fills in the optional fields. */
 import type { Micros, NodeId } from '@barksim/sim-core';
 import type { SwarmCluster } from './kinds/drawing.ts';
 
@@ -17,7 +17,7 @@ export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'
   readonly peers?: readonly NodeId[];
   /** Whether `dateChanges` covers a time zone other than UTC. */
   readonly usesLocalTime?: boolean;
-  /** The run's duration. Measured timeouts are capped at this value when choosing how long faults last. */
+  /** The run's duration. Fault lengths are based on the programs' timeouts, which are first capped at this value. */
   readonly durationMicros: Micros;
   /** The groups that the user's programs connect to. */
   readonly dependencies?: readonly Dependency[];
@@ -39,7 +39,7 @@ export interface Dependency {
 /** A scenario group whose nodes belong to a replicated server, such as a database's replicas. */
 export interface MemberGroup {
   readonly nodes: readonly NodeId[];
-  /** All of the server's nodes, across its groups. */
+  /** All nodes in the same replicated system, including those in other groups, such as Redis and its Sentinels. */
   readonly members: readonly NodeId[];
   /** The subset of `nodes` that can fail permanently without taking the service down. */
   readonly replaceable: readonly NodeId[];

@@ -1,6 +1,6 @@
 /**
  * Draws scripted outage sequences for a cluster of real servers. Each outage takes down the members that are most up to
- * date after the previous one. Such clusters are too slow to simulate to wait for this to happen by chance.
+ * date after the previous one. Random faults rarely do that, and real servers are too slow for us to try many seeds.
  */
 import {
   shuffled,
@@ -46,7 +46,10 @@ const TAKEOVER = [2, 4] as const;
 
 const CHAINS = [returnStaleMembersFirst, cutOffEachMinority, restartEveryone];
 
-/** Fills the run with scripted outage sequences. `turn` counts earlier runs of this type and picks the first script. */
+/**
+ * Fills the run with outage sequences from `CHAINS`. The first is chosen round-robin by `turn`, the number of earlier
+ * runs of this type, and the rest at random.
+ */
 export function drawOutageChains(random: RandomStream, turn: number, options: OutageOptions): Fault[] {
   const { members, kinds, timeoutMicros, endMicros } = options;
   if (kinds.length === 0) return [];

@@ -207,8 +207,8 @@ export interface SnapshotReply {
 }
 
 /**
- * Asks the leader to execute an operation. A retry resends the same message. If sessions are limited, sequence number 0
- * opens the session.
+ * Asks the leader to execute an operation. A retry resends the same message. If `sessionLimit` is set, sequence number
+ * 0 opens the session.
  */
 export interface ClientRequest {
   readonly type: 'client-request';
@@ -308,7 +308,7 @@ export interface ReadRound {
 export interface ReadRoundReply {
   readonly type: 'read-round-reply';
   readonly term: number;
-  /** The confirmed round, or 0 if the request came from an earlier term. */
+  /** The request's `round`, or 0 if the request came from an earlier term. */
   readonly round: number;
 }
 

@@ -18,8 +18,8 @@ export function brokenSeedLine(terminal: Terminal, scenario: string, broken: Bro
 }
 
 /**
- * Returns the command that reproduces a failing seed. With `onlyHarm`, it uses `fuzz`, because the harm may only occur
- * in a run that branches off from this seed.
+ * Returns the command that reproduces a failing seed. With `--only-harm`, that is `fuzz` rather than `run`, because the
+ * failure may come from a variant of the seed's run that the fuzzer generated.
  */
 export function failingSeedLine(terminal: Terminal, scenario: string, seed: string, options: SeedOptions): string {
   return (options.onlyHarm === true ? fuzzLine : runLine)(terminal, scenario, seed, options);

@@ -93,7 +93,7 @@ function tablesOf({ nodes, checks, steps = {} }: Tested): string[] {
   ];
 }
 
-/** Describes how many `serialRuns` trials ran and what they can't detect. Empty if there are no trials. */
+/** Describes how many request pairs and faults `serialRuns` tested, and what it can't detect. May be empty. */
 export function describeSerialRuns(
   { style, width }: Pick<Terminal, 'style' | 'width'>,
   { serialRuns = {}, deferredSeeds = 0 }: Tested,
@@ -123,7 +123,7 @@ export function describeSerialRuns(
   ].join('\n');
 }
 
-/** Collapses a column that appears in three or more tables, so that `id` doesn't drown out `password_hash`. */
+/** Lists fields, but shortens a column name that occurs three or more times to one entry, like `id in 5 places`. */
 function summarizeFields(fields: readonly string[]): string[] {
   const columns = fields.map((field) => field.slice(field.lastIndexOf('.') + 1));
   const countOf = (column: string): number => columns.filter((each) => each === column).length;
@@ -233,7 +233,7 @@ export function describeFailed({ seedsRun, tested }: CampaignResult, failures: C
   return seedsRun === 0 ? `${ofTrials} failed` : `${ofTrials} and ${ofSeeds} failed`;
 }
 
-/** Returns text such as `; 3 of 9 trials did not run`, or an empty string if all ran or that is already reported. */
+/** Returns text such as `; 3 of 9 trials did not run`. Empty if they all ran, or if the report already says this. */
 export function describeMissingTrials(result: CampaignResult): string {
   const { planned = {}, tried = 0 } = result.tested.serialRuns ?? {};
   const all = Object.values(planned).reduce((sum, byNumber) => sum + Number(Object.keys(byNumber)[0]), 0);

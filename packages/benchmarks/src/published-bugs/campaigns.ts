@@ -52,7 +52,7 @@ interface Report {
   readonly nondeterministic?: unknown;
 }
 
-/** Creates a project in the temp folder, where it stays so that failures can be replayed. `barksim` is a path. */
+/** Creates a temporary project that uses the barksim package at the given path. It's kept for replaying failures. */
 export function createProject(barksim: string): string {
   const project = fs.mkdtempSync(path.join(os.tmpdir(), 'published-bugs-'));
   fs.cpSync(SOURCE, project, { recursive: true, dereference: true });
@@ -103,7 +103,10 @@ async function fuzz(cwd: string, scenario: string, args: readonly string[]): Pro
   return report;
 }
 
-/** Returns the result of `work` and its CPU seconds. Polls, since a server's CPU time is lost once barksim exits. */
+/**
+ * Returns the result of `work` and the CPU seconds that our process tree spent on it. We sample as it runs, because the
+ * servers that barksim starts drop out of the total when barksim exits.
+ */
 async function measure<T>(work: () => Promise<T>): Promise<[T, number]> {
   const startSeconds = treeSeconds();
   let seconds = 0;

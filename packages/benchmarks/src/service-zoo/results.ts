@@ -1,4 +1,4 @@
-/** Saves the service zoo's failing seeds, generates their table in the docs, and formats campaign results. */
+/** Saves the seed that finds each bug in `service-zoo/`, lists those seeds in the docs, and formats results. */
 import fs from 'node:fs';
 import { NO_FAULTS } from '@barksim/sim-core';
 import { readJson } from '../saved-results.ts';
@@ -25,7 +25,7 @@ export function savedSeedOf(name: string): string | undefined {
   return readJson<Record<string, string>>(FILE)[name];
 }
 
-/** Counts the bugs that a 100-seed campaign finds, based on their saved seeds. */
+/** Counts the bugs that show up within 100 seeds, according to the first failing seed that `record` saved for each. */
 export function countFoundIn100Seeds(bugs: readonly ServiceBug[]): number {
   return bugs.map(({ name }) => savedSeedOf(name)).filter((seed) => seed === NO_FAULTS || Number(seed) < 100).length;
 }

@@ -122,7 +122,7 @@ class Explainer {
     return prefix;
   }
 
-  /** Splits the history at the last point before `blocked` was called at which no operation was in progress. */
+  /** Splits the history at the last idle point (no operation in progress) before `blocked` was called. */
   #cutAtQuietMoment(operations: readonly Operation[], blocked: Operation): QuietCut {
     let cut = 0;
     let latestReturn = -Infinity;

@@ -232,7 +232,10 @@ export class LinearizationSearch {
     return 'open';
   }
 
-  /** Returns the next operation to try in a frame. A cursor of `anchor + i` refers to `#pending[i]`. */
+  /**
+   * Returns the next operation to try at this search depth. The cursor visits the completed operations first, and then
+   * the pending ones: a value of `model.count + i` means `#pending[i]`.
+   */
   #nextCandidate(depth: number): number {
     const model = this.#model;
     const next = this.#next;

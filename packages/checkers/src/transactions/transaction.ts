@@ -20,7 +20,7 @@ export interface Transaction {
   /** If `unknown`, the transaction may have committed, and the results of its reads are unknown. */
   readonly outcome: 'committed' | 'aborted' | 'unknown';
   readonly steps: readonly TransactionStep[];
-  /** The start and end positions in real-time order. -Infinity and Infinity if the history has no timestamps. */
+  /** When the transaction started and ended, for ordering only. -Infinity and Infinity if there are no timestamps. */
   readonly invokedOrder: number;
   readonly returnedOrder: number;
   /** Line in the history file, for error messages. */

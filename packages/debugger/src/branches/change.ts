@@ -20,7 +20,7 @@ export type BranchChange =
   /** Draws all random numbers after the event from a different seed. */
   | { readonly action: 'reseed'; readonly event: number; readonly seed: string };
 
-/** Returns the kind of fault that a story shows for an intervention, or undefined if it only reorders events. */
+/** Returns the fault name that reports use for a change to one message or timer. Undefined if it only reorders. */
 export function faultKindOf({ action }: Intervention): string | undefined {
   if (action === 'at' || action === 'never') return undefined;
   return action === 'skip' ? 'drop' : action;

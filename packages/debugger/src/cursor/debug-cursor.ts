@@ -62,8 +62,8 @@ export class DebugCursor {
   }
 
   /**
-   * The report's `look at` location, while the debugger is positioned there. `stop` is undefined during that time,
-   * because finding the exact statement requires a replay.
+   * The source line that the failure report suggests under `look at`, or undefined once the debugger has moved away
+   * from it. While this is set, `stop` is undefined, because finding the exact statement requires a replay.
    */
   get focus(): Focus | undefined {
     return this.#focus;

@@ -57,7 +57,7 @@ export interface LoggedRun {
 }
 
 const NOTHING = { breakpoints: [], logs: [] } as const;
-/** How many conditions a backward search evaluates in its first replay. The number quadruples with each replay. */
+/** When running backward, how many breakpoint conditions the first replay evaluates. Quadruples with each replay. */
 const FIRST_BATCH = 16;
 
 /** Explains why a step has nowhere to go. */
@@ -242,8 +242,9 @@ export class LineAnswers implements Answers {
   }
 
   /**
-   * Evaluates an expression. If V8 suspects side effects, as it does even for `response.status`, and replays are
-   * isolated, evaluates it anyway. The next request then starts a fresh replay.
+   * Evaluates an expression, at first with side effects forbidden. V8 rejects even harmless ones such as
+   * `response.status`, so we retry without that restriction if side effects can't leak into other replays. The next
+   * request then starts a fresh replay.
    */
   #evaluate(pause: Pause, { stop, depth }: FrameId, expression: string): unknown {
     const { file } = depth === 0 ? this.#stopLog.functionOf(stop) : this.#stopLog.stack(stop)[depth]!;

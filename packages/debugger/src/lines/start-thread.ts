@@ -33,8 +33,8 @@ export function startThread(
 }
 
 /**
- * Traces the code that runs in each event of a failure's story. Returns an empty list if the story is about a node
- * whose code can't be inspected, or if the violation no longer reproduces. Rejects if the thread fails.
+ * Traces the code that runs in each event that a failure report shows. Returns an empty list if the report is about a
+ * node whose code can't be inspected, or if the violation no longer reproduces. Rejects if the thread fails.
  */
 export async function traceHandlers(target: DebugTarget): Promise<HandlerTrace[]> {
   const { scenario, plan, bug, story, savedViolation: violation } = target;

@@ -103,7 +103,10 @@ export class StopLog {
     return { index, event, atMicros: this.times[event]!, line: this.lines.at(index), ...this.functionOf(index) };
   }
 
-  /** Returns a line's last execution up to `event`, or -1. It can be in an earlier event if a pool queued its call. */
+  /**
+   * Returns a line's last execution in or before `event`, or -1. Earlier events matter because a connection pool may
+   * send a query well after the line that issued it ran.
+   */
   findLine(event: number, place: Pick<LineStop, 'node' | 'file' | 'line'>): number {
     let stop = this.startOf(event + 1) - 1;
     while (stop >= 0 && !(this.lines.at(stop) === place.line && isSameLine(this.describe(stop), place))) stop -= 1;
@@ -205,7 +208,7 @@ export class StopLog {
     return next < this.length ? next : -1;
   }
 
-  /** Returns the next statement in this function or, failing that, in its nearest caller or sender. -1 if none. */
+  /** Returns the next statement in this function, or else in the nearest one that called or awaits it. -1 if none. */
   #nextOfCallers(stop: number): number {
     for (let at: number | undefined = stop; at !== undefined;) {
       let next = this.next.at(at);
@@ -246,7 +249,10 @@ export class StopLog {
     return -1;
   }
 
-  /** Returns the statement that sent the message being handled, preferring the original request to later replies. */
+  /**
+   * Returns the statement that sent the message being handled, or -1. If a request handler has resumed after a reply
+   * (from its database, say), prefers the statement that sent the request.
+   */
   #senderOf(stop: number): number {
     const { event } = this.describe(stop);
     const frames = this.stack(stop);

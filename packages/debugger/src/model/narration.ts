@@ -1,4 +1,4 @@
-/** Describes a range of events using the scenario's narrators. This is slow, because it records every state. */
+/** Describes a range of events in words (see `Narrator`). This is slow, because it records every state. */
 import type { TraceLine } from '@barksim/sim-core';
 import { describeCall, type CallSentence } from './call-sentences.ts';
 import { toRunEvent, withLosses } from './describe-event.ts';
@@ -23,7 +23,7 @@ export class Narration {
   readonly fates = new MessageFates();
   readonly #byEvent: ReadonlyMap<number, readonly NodeSentence[]>;
   readonly #nodes: RunNodes;
-  /** Each node's generic narrator, which describes notes and operations. */
+  /** For each node, describes its `note()` calls and client operations, which needs no knowledge of the protocol. */
   readonly #plain: ReadonlyMap<string, PlainNarrator>;
   readonly #calls: ReadonlyMap<number, readonly CallSentence[]>;
   /** The latest state of each node. */
@@ -33,8 +33,8 @@ export class Narration {
   /** The nodes that get generic descriptions of their handlers and state, because the scenario has no narrator. */
   readonly #unnarrated: ReadonlySet<string>;
   /**
-   * The latest values exposed by each process whose narrator has no `replica` method. They are kept across restarts, so
-   * that the story can show which values a process lost.
+   * The values that each process last exposed, kept across restarts so that reports can show which ones it lost. Omits
+   * processes whose state is already described by `Narrator.replica`.
    */
   readonly #exposed = new Map<string, object>();
   #fields: StateFields | undefined = undefined;
@@ -64,7 +64,7 @@ export class Narration {
     this.#byEvent = groupByEvent(this.sentences);
   }
 
-  /** Classifies each state field as a log, a constant and so on. Computed on first access. */
+  /** Guesses about how each state field behaves, such as whether it's a log or a constant. Computed on first access. */
   get fields(): StateFields {
     return (this.#fields ??= new StateFields(this.#nodes.names, {
       events: this.events,
@@ -85,7 +85,7 @@ export class Narration {
     return this.#byEvent.get(eventIndex) ?? [];
   }
 
-  /** Whether a narrator described the event and marked every sentence as unimportant. */
+  /** Whether the scenario's `Narrator` described the event, but gave every sentence an `importance` of 0. */
   isDismissed(eventIndex: number): boolean {
     const sentences = this.sentencesIn(eventIndex);
     return sentences.length > 0 && sentences.every(({ isNarrated, importance }) => isNarrated && importance === 0);
@@ -204,7 +204,7 @@ export class Narration {
     return undefined;
   }
 
-  /** Returns all events, each with its matching `sentences` attached. */
+  /** Returns all events, each with the sentences that describe it. */
   describeEvents(sentences: readonly PlacedSentence[] = this.sentences): TracedEvent[] {
     const byEvent = groupByEvent(sentences);
     return this.events.map((event) => ({

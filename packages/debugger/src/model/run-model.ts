@@ -1,6 +1,6 @@
 /**
- * Describes what each event in a run was, using the scenario's narrators, and why it happened. Stories, the terminal,
- * the HTML viewer, the debug adapter and the exports only select and format what this model returns.
+ * Describes what happened in each event of a run, and why. Failure reports, the terminal, the HTML viewer, the debug
+ * adapter and the exports only select and format what this model returns.
  *
  * This file also runs in browsers.
  */
@@ -39,13 +39,13 @@ export interface EventReasons {
   readonly cause?: Cause | undefined;
   /** The events that last modified the state that the handler read. */
   readonly writes: readonly StateWrite[];
-  /** Earlier events that led to this one, minus acks and the like. Only filled if `cause` and `writes` can't be. */
+  /** A fallback for when `cause` and `writes` are unavailable: the events that led here, except acks and the like. */
   readonly origins: readonly number[];
 }
 
 /** One event in a chain of causes. */
 interface Link {
-  /** The latest non-routine event that led to this one. */
+  /** The latest event that led to this one, skipping routine ones such as acks. */
   readonly origin: number | undefined;
   readonly isRoutine: boolean;
   readonly node: string | undefined;
@@ -61,7 +61,7 @@ interface Recording {
   readonly collector: ActivityCollector;
 }
 
-/** How many events `eventAt` narrates per batch. A run can have millions. */
+/** How many events `eventAt` replays and describes per batch. A run can have millions. */
 const CHUNK_SIZE = 500;
 const CHUNKS_KEPT = 8;
 /** How many events ahead `findEffect` searches. */
@@ -69,17 +69,17 @@ const EFFECT_SEARCH = 2_000;
 /** How many events back `findReasonsFrom` searches. */
 const REASON_SEARCH = 10_000;
 const MAX_ORIGINS = 8;
-/** How many events to replay after a check first fails, so that stories and pages can show how its retries went. */
+/** How many more events to replay after a check first fails, so that reports can show it being retried. */
 export const LATER_EVENTS = 1_000;
 
-/** The parts of a failure that determine its story. */
+/** The parts of a failure that are needed to replay and explain it. */
 export interface StoryFailure extends Pick<Failure, 'seed' | 'plan' | 'violation' | 'foundIn'> {
   readonly options: Pick<Failure['options'], 'bug' | 'untilMicros'>;
 }
 
 /**
- * Replays a failure up to its violation, even if the violation was detected later. If the final check failed, the
- * replay continues so that it includes the check's retries.
+ * Replays a failure up to the time when the violation happened, which can be earlier than when it was detected. If the
+ * final check failed, the replay continues so that it includes the check's retries.
  */
 export function timelineOfFailure(scenario: Scenario, failure: StoryFailure, listener?: ActivityListener): Timeline {
   const {
@@ -124,8 +124,9 @@ export class RunModel {
   }
 
   /**
-   * Replays the run once and returns its events starting at `first`, calling `watch` after each event. The recording is
-   * then reused for the activity, for event reasons, and for narrations that end at the violation or the last event.
+   * Replays the run once and returns its events starting at `first`, calling `watch` after each event. The result is
+   * cached, so `activity` needs no further replay. Nor do `findReasonsFrom` and `narrate`, if their range is cached and
+   * ends at the violation or the last event.
    */
   record(first: number, watch: (world: World) => void): readonly TimelineEvent[] {
     const { timeline, violation } = this;
@@ -144,8 +145,9 @@ export class RunModel {
   }
 
   /**
-   * Returns a model of the part of the recording that `timelineOfFailure` would replay. Returns undefined if the
-   * recording might not cover that part, or if the part has more than `maxOrigins` stack traces.
+   * Returns a model that ends where `timelineOfFailure` would, using the events cached by `record` instead of a new
+   * replay. Returns undefined if they might not cover that range, or if finding the source lines of its calls takes
+   * more than `maxOrigins` stack traces.
    */
   recordedFailure(maxOrigins: number): RunModel | undefined {
     if (this.#recording === undefined) return undefined;
@@ -176,7 +178,7 @@ export class RunModel {
     return new Narration(this, this.replay(Math.max(1, first), last, options));
   }
 
-  /** Returns the events from `first` to `last` with their states. The first replay also collects the activity. */
+  /** Returns the events from `first` to `last` with their states. The first replay also fills in `activity`. */
   replay(first: number, last: number, options?: ReplayedEventsOptions): ReplayedRun {
     const { run, endings } = this.#recording ?? {};
     const ending = endings?.get(last);
@@ -214,7 +216,7 @@ export class RunModel {
     return this.#reasonsOf(index, explainEvent(this.timeline, index));
   }
 
-  /** Returns the reasons for all events starting at `first`. Unlike `findReasons`, it doesn't replay once per event. */
+  /** Like calling `findReasons` for every event from `first` on, but without a separate replay for each. */
   findReasonsFrom(first: number): EventReasons[] {
     const { hasCheckpoints, totalEvents } = this.timeline;
     if (!hasCheckpoints)
@@ -261,7 +263,10 @@ export class RunModel {
     return property === 'finalCheck' && eventIndex === index && this.timeline.eventAt(index).header.kind === 'deadline';
   }
 
-  /** Returns the last event so far in which the final check failed, or else the test's last non-routine event. */
+  /**
+   * Returns the last event so far in which the final check failed. Falls back to the test process's last event,
+   * ignoring routine ones such as acks.
+   */
   #findLastTry(): number | undefined {
     const tester = this.timeline.scenario.extension?.work?.node;
     const ofTest = [...this.#chain.keys()].filter((index) => this.#chain[index]!.node === tester);

@@ -1,4 +1,8 @@
-/** Stores invariant violations as points to branch from, and picks the next, as in Go-Explore (Ecoffet et al.). */
+/**
+ * Stores the points at which runs violated an internal invariant, and picks which one to explore next, as in Go-Explore
+ * (Ecoffet et al.). The search then *branches*: it replays the run to about that point, and continues with different
+ * faults.
+ */
 import {
   SECOND,
   type BrokenRule,
@@ -13,9 +17,9 @@ import type { PlanRecipe } from './plan-recipe.ts';
 
 /** The details that a branch inherits from the run it branches from. */
 export interface Origin {
-  /** The settings for the run's most recent fault rounds, if it had any. */
+  /** The settings for the run's latest rounds (faults that force another majority to take over), if it had any. */
   readonly rounds: Rounds | undefined;
-  /** Faults from the original plan that a branch may inject again. */
+  /** Faults from the original plan that runs derived from it may inject again. */
   readonly ownFaults: readonly Fault[];
   readonly serverCount: number;
   /** Shared by all runs derived from one plan. The higher `tries` gets, the less often the search picks them. */
@@ -25,7 +29,7 @@ export interface Origin {
 /** A point that the search can branch from: an internal invariant violation, and the run in which it occurred. */
 export interface Lead extends BrokenRule, Origin {
   readonly seed: string;
-  /** The run's plan, with triggers and rounds resolved to timed faults. */
+  /** The run's plan. Faults that started in response to events are listed with the times at which they fired. */
   readonly plan: Plan;
   readonly eventsPerSecond: number;
   tries: number;
@@ -39,9 +43,9 @@ interface RuleLeads {
 
 export interface ArchivePolicy {
   readonly leadsPerRule: number;
-  /** Maximum number of violations of one invariant to keep from runs that derive from the same plan. */
+  /** Limits how many of an invariant's stored violations may come from variants of the same plan. */
   readonly leadsPerFamily: number;
-  /** Estimates the cost of branching from `lead`, which includes replaying up to it. Lower costs are preferred. */
+  /** Estimates the cost of replaying a run up to this violation and exploring from there. Lower costs are preferred. */
   readonly costOf: (lead: Lead) => number;
 }
 

@@ -1,4 +1,7 @@
-/** Tuning for the two search stages. See docs/internals/architecture.md for the measurements behind it. */
+/**
+ * Tuning for the two stages of the search that tries to turn an invariant violation into a user-visible failure. See
+ * docs/internals/architecture.md for the measurements behind it.
+ */
 import type { ArchivePolicy } from './lead-archive.ts';
 
 /** The search can branch from an earlier run, restart with its settings, generate a new plan, or mutate an old one. */
@@ -7,12 +10,15 @@ export type RunKind = 'branch' | 'restart' | 'draw' | 'mutant';
 export interface Stage extends ArchivePolicy {
   /** The fraction of all events to spend on each kind of run. */
   readonly shares: Partial<Record<RunKind, number>>;
-  /** Choices for how long before the violation a branch may start, in multiples of `RoundScope.timeoutMicros`. */
+  /**
+   * How long before the violation a new run may diverge from the original, in multiples of `RoundScope.timeoutMicros`.
+   * One entry is picked at random.
+   */
   readonly backTimeouts: readonly number[];
   readonly timeoutsPerRound: number;
-  /** Time for the cluster to recover after a branch's faults end, in multiples of `RoundScope.timeoutMicros`. */
+  /** Time for the cluster to recover after the added faults end, in multiples of `RoundScope.timeoutMicros`. */
   readonly quietTimeouts: number;
-  /** Choices for a branch's event limit. Most are low, because data loss tends to show up early. */
+  /** Limits on a run's new events, one picked at random. Most are low, because data loss tends to show up early. */
   readonly branchEvents: readonly number[];
 }
 
@@ -36,7 +42,7 @@ export const NARROW: Stage = {
 
 /**
  * The search's second stage briefly tries many different plans, including busy clients and larger clusters. The first
- * stage's settings may have hidden the damage, for example because no client reads.
+ * stage's settings may have kept data loss from being noticed, for example because no client reads.
  */
 export const WIDE: Stage = {
   shares: { branch: 0.35, restart: 0.13, draw: 0.1, mutant: 0.42 },

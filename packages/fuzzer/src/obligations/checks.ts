@@ -10,7 +10,7 @@ import {
   type Tested,
 } from '@barksim/sim-core';
 
-/** Requires that no check was skipped because a run was cut short. */
+/** Requires runs to last long enough that none of their checks are skipped. */
 export function completeRuns({ skipped }: Tested): Obligation[] {
   const names = Object.keys(skipped).map((name) => `'${name}'`);
   const missing = `The run was cut short and skipped these checks: ${names.join(', ')}. Let it run to completion.`;
@@ -26,7 +26,7 @@ export function someCheck({ hasChecks = true }: Scenario, { checks }: Tested): O
   return { rule: 'checks/exist', missing: isMet ? undefined : missing };
 }
 
-/** Requires every check to run and every non-optional trigger to fire. */
+/** Requires every check to run, and every event-triggered fault to fire unless it sets `isOptional`. */
 export function checkObligations(tested: Tested): Obligation[] {
   const hasOperations = activityOfGroups(tested).some(([, { operations }]) => Object.keys(operations).length > 0);
   const hint = hasOperations ? '' : ' If it reads the history, note that no node recorded an operation.';

@@ -1,7 +1,7 @@
 /** Compares a campaign's first run with a later repeat. This is the only way to catch state left by the first run. */
 import type { RunReport, Scenario } from '@barksim/sim-core';
 
-/** A plain-data summary of the scenario's profiling run, or of the `no-faults` seed if there is no profiling run. */
+/** Summarizes a campaign's first run: the fault-free run that profiles the scenario, or else the `no-faults` seed. */
 export interface ColdRun extends Pick<RunReport, 'events' | 'fingerprint'> {
   readonly isProfilingRun: boolean;
 }

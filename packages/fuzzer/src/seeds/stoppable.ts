@@ -115,7 +115,7 @@ export interface RunToLimit {
   readonly options: RunOptions;
 }
 
-/** Prepares the real servers, unless the run uses server recordings. Call this before starting the time limit. */
+/** Prepares the real servers, unless their recorded replies are used. Call this before you start timing the run. */
 export function prepareRun({ scenario, options }: Omit<RunToLimit, 'seed'>): void {
   if (options.plan?.serverRecordings === undefined) scenario.prepare?.();
 }

@@ -266,7 +266,7 @@ function optionsFor(
   return { plan, untilMicros: Math.min(untilMicros, endMicros) };
 }
 
-/** Limits how long the scenario waits for recovery after missing this deadline, which often dominates run time. */
+/** Caps how long a run waits for recovery before it reports `violation`. That wait often dominates run time. */
 function withOvertimeCap(scenario: Scenario, violation: ReportedViolation, maxMicros: Micros | undefined): Scenario {
   if (maxMicros === undefined) return scenario;
   return {
@@ -280,7 +280,7 @@ function withOvertimeCap(scenario: Scenario, violation: ReportedViolation, maxMi
   };
 }
 
-/** If the deadline can report this violation, shortens how long it waits and makes the violation end the run. */
+/** If missing this deadline causes `violation`, caps its grace period and makes the violation end the run. */
 function withLimit(deadline: Deadline, violation: ReportedViolation, maxMicros: Micros): Deadline {
   const { property, gracePeriod, asFinding } = deadline;
   if (gracePeriod === undefined || ![property, asFinding?.rule].includes(violation.property)) return deadline;
@@ -312,8 +312,8 @@ function withDueTime(endRules: EndRules, title: string, maxMicros: Micros): EndR
 }
 
 /**
- * Returns the plan without interventions that matched nothing. Also clears `liveness.core`, so that each run chooses
- * again which nodes to heal.
+ * Returns the plan without the `interventions` whose target message, timer or operation never occurred. Also clears
+ * `liveness.core`, so that each run chooses again which nodes to heal.
  */
 function simplestPlan({ plan, unmatchedInterventions }: RunReport): Plan {
   const { liveness, interventions = [], ...others } = plan;

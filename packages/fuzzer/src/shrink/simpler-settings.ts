@@ -1,4 +1,4 @@
-/** Applies the simplifications that the scenario offers. */
+/** Shrinks a failing run by trying the simpler settings that the scenario lists in `simplifications`. */
 import type { Intervention, Scenario, Simplification } from '@barksim/sim-core';
 import { applyChange } from '../simpler-plan.ts';
 import { changePlan, interventionsLeft, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
@@ -8,7 +8,7 @@ export function* simplifySettings(start: FailingRun, { scenario }: StageContext)
   return yield* simplify(start, scenario, new Set(scenario.simplifications), []);
 }
 
-/** Like `simplifySettings`, but can also turn random message losses into interventions. */
+/** Like `simplifySettings`, but can also replace random message loss with a list of specific messages to drop. */
 export function* simplifySettingsWithLosses(start: FailingRun, { scenario, found, trace }: StageContext): Stage {
   // Apply each simplification at most once, because two of them could undo each other.
   const left = new Set(scenario.simplifications);
@@ -26,7 +26,10 @@ export function* simplifySettingsWithLosses(start: FailingRun, { scenario, found
   }
 }
 
-/** Applies simplifications until none succeeds. If `added` isn't empty, stops after the first success. */
+/**
+ * Simplifies the settings for as long as the run keeps failing. `added` lists message drops to add to each attempt. If
+ * there are any, stops after the first simplification that still fails.
+ */
 function* simplify(
   start: FailingRun,
   scenario: Scenario,

@@ -11,14 +11,14 @@ export class EarlierStart {
   readonly #first: Draft;
   readonly #digest: string;
 
-  /** A cached result is reused only if the sources, variables and `--data` answer are unchanged. */
+  /** A cached result is reused only if the source files, environment and `--data` value (`answer`) are unchanged. */
   constructor(first: Draft, answer: string | undefined) {
     const sources = digestSources({ command: '', inputs: [], cwd: first.base, databases: [] });
     this.#first = first;
     this.#digest = digestOf(first.base, sources, first.givenEnv, answer);
   }
 
-  /** Caches a draft and its dry run if the service booted. The generated source, `scenario`, is part of the key. */
+  /** Caches a draft scenario and its dry run, if the service booted. Its source code, `scenario`, is in the key. */
   save(scenario: string, { draft, dryRun }: Attempt): void {
     const servers = draft.servers.map((server) => ({ ...server, kind: server.kind.create }));
     const saved = {
@@ -29,7 +29,7 @@ export class EarlierStart {
     if (dryRun.hasBooted) storeInCache(this.#pathFor(scenario), JSON.stringify(saved));
   }
 
-  /** Returns the draft and dry run cached for this scenario source, if any. The run's report and output are omitted. */
+  /** Returns what `save` cached for this scenario source code, if anything. The dry run has no report or output. */
   recall(scenario: string): Attempt | undefined {
     if (!fs.existsSync(this.#pathFor(scenario))) return undefined;
     const { draft, servers, dryRun } = JSON.parse(fs.readFileSync(this.#pathFor(scenario), 'utf8'));

@@ -62,7 +62,7 @@ function vitestTest(
   return { file, text, command: `${vitest} run ${file}`, listCommand: `${vitest} list --filesOnly` };
 }
 
-/** Falls back to CommonJS, because Jest needs a flag for ES modules and a transformer for TypeScript. */
+/** Generates a Jest test. It's plain CommonJS unless the project has set Jest up for ES modules or TypeScript. */
 function jestTest(project: UserProject, scenario: TestedScenario, given?: string): FirstTest {
   const { packages, isModule, testScript } = project;
   const hasFlag = isModule && testScript.includes('--experimental-vm-modules');

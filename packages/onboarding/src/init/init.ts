@@ -305,8 +305,8 @@ function stopUntested(
 }
 
 /**
- * Suggests scripts to record. Tests are listed second because they may mock the database. Scripts that call Docker are
- * skipped, since a recorded command can't reach it.
+ * Suggests package scripts to run under `barksim record`. The start script comes before the tests, which may mock the
+ * database. Scripts that call Docker are skipped, since it's unreachable during a recording.
  */
 function recordingHints(project: UserProject): Hint[] {
   const exists = (name: string): boolean => name in project.scripts && (name !== 'test' || project.testScript !== '');
@@ -416,7 +416,7 @@ function warnAboutInstallation(terminal: Terminal, project: UserProject): void {
   warnIfNoDependency(terminal, project);
 }
 
-/** Warns if barksim isn't a dependency. Suggests the tarball, since the name on npm could belong to someone else. */
+/** Warns if barksim isn't a dependency. Suggests a local `.tgz`, since someone else could own the name on npm. */
 function warnIfNoDependency(terminal: Terminal, project: UserProject): void {
   if (!('barksim' in project.packages)) {
     const line = commandLine(project, 'add', '-D', 'path/to/barksim.tgz');

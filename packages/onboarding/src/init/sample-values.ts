@@ -93,7 +93,10 @@ export function isEssential(name: string, needed: DatabaseKind | undefined): boo
   return !/REPLICA|TEST|PROD/.test(name) && serverValue(name, {}, needed) !== undefined;
 }
 
-/** Replaces placeholders like `<password>` and addresses that can't work in a simulation. `URL=url` counts as empty. */
+/**
+ * Replaces placeholders like `<password>`, and addresses that can't work in a simulation. A URL variable whose value is
+ * just the word `url` is set to an empty string.
+ */
 export function withoutPlaceholders(given: Variables, main?: DatabaseKind): Variables {
   const needsSample = ([name, value]: [string, string]): boolean =>
     BRACKETED_PLACEHOLDER.test(value) ||

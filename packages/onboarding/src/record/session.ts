@@ -29,7 +29,7 @@ const RECORDER = '../../dist/record/recorder.js';
 export interface SessionOptions extends CommandEnvironment {
   readonly command: readonly string[];
   readonly stdio: StdioOptions;
-  /** The absolute paths of the row files from a previous recording. */
+  /** The absolute paths of the fixture files in which an earlier `barksim record` saved the rows that tests wrote. */
   readonly rowsFiles: readonly string[];
   readonly onMail: (mail: Mail) => void;
 }
@@ -84,9 +84,7 @@ export async function recordSession(options: SessionOptions, interruption: Abort
   }
 }
 
-/**
- * Lists the requests that changed data. Changes to ordinary files, which may be logs, count only without a database.
- */
+/** Lists the requests that changed data. If the service has a database, other files are ignored: they may be logs. */
 async function listChanging(exchanges: Exchange[], servers: TemporaryServer[], copy: ProjectCopy) {
   const changeMillis = await Promise.all(servers.flatMap((server) => server.listChangeMillis?.() ?? []));
   const hasDatabase = changeMillis.length > 0 || [...stampFiles(copy.directory).keys()].some(isSqliteFile);

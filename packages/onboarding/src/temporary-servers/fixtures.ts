@@ -37,7 +37,7 @@ export interface Fixtures {
 
 type Row = Readonly<Record<'table' | 'after', string>>;
 
-/** Returns each inserted row once, with its final values. Updates to any other rows are reported as omitted. */
+/** Returns each inserted row once, with its final values. `omitted` lists updates to rows that already existed. */
 export function applyUpdates(writes: readonly RowWrite[]): { rows: Row[]; omitted: OmittedWrite[] } {
   const rows: Row[] = [];
   const omitted: OmittedWrite[] = [];

@@ -35,7 +35,7 @@ export class TemporaryMongo implements TemporaryServer {
     this.#databases = new Set([...SYSTEM_DATABASES, setup.database, ...existing.map(({ name }) => name as string)]);
   }
 
-  /** Starts the server without loading `rowsFiles`. */
+  /** Starts the server with the scenario's data, except for `rowsFiles`, the fixtures from an earlier recording. */
   static start(setup: LiveDatabaseSetup, rowsFiles: readonly string[]): TemporaryMongo {
     const prepared = setup.prepare(rowsFiles);
     return startLive(prepared, (server) => new TemporaryMongo(prepared, server, setup));

@@ -38,7 +38,7 @@ export class TemporaryMysql implements TemporaryServer {
     watchTables(this.#administrator);
   }
 
-  /** Starts the server without loading `rowsFiles`. */
+  /** Starts the server with the scenario's data, except for `rowsFiles`, the fixtures from an earlier recording. */
   static start(setup: LiveDatabaseSetup, rowsFiles: readonly string[]): TemporaryMysql {
     const prepared = setup.prepare(rowsFiles);
     // With binary logging on, MySQL rejects a transaction that also writes to a MyISAM table.

@@ -1,4 +1,4 @@
-/** The temporary PostgreSQL server for `barksim record`. It starts from the scenario's image and logs client writes. */
+/** The temporary PostgreSQL server for `barksim record`. It starts from the scenario's data and logs client writes. */
 import type net from 'node:net';
 import path from 'node:path';
 import {
@@ -44,7 +44,7 @@ export class TemporaryPostgres implements TemporaryServer {
     run(server, 'template1', LOG_WRITES);
   }
 
-  /** Starts the server without loading `rowsFiles`. */
+  /** Starts the server with the scenario's data, except for `rowsFiles`, the fixtures from an earlier recording. */
   static start(setup: LiveDatabaseSetup, rowsFiles: readonly string[]): TemporaryPostgres {
     const prepared = setup.prepare(rowsFiles);
     const withLog = addNodeLaunch(prepared, { args: LOG_SETTINGS });

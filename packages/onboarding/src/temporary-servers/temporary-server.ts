@@ -6,7 +6,7 @@ import type { Fixtures, IsDirect } from './fixtures.ts';
 export interface TemporaryServer {
   /** Handles a connection from the process with this `pid`. */
   serve(client: net.Socket, pid: number): void;
-  /** Exports the rows that tests wrote directly, as determined by `isDirect`. Only databases implement this. */
+  /** Exports the rows that tests wrote without going through the service. Only databases implement this. */
   fixtures?(isDirect: IsDirect): Promise<Fixtures>;
   /** Returns the wall-clock times of committed changes. Only servers that store data implement this. */
   listChangeMillis?(): Promise<readonly number[]>;

@@ -22,7 +22,7 @@ export interface IpcOptions {
   getNet(): typeof net;
   /** Returns the process at the other end, or undefined if it hasn't started. */
   findPeer(): Life | undefined;
-  /** Whether the channel keeps the process running, unless the program has called `ref` or `unref`. */
+  /** Whether the channel keeps the process running by default. Calling `ref` or `unref` overrides this. */
   isNeeded(): boolean;
   onClose?(): void;
 }

@@ -52,8 +52,9 @@ export interface StopOptions {
    */
   readonly stopsAtTopLevel: boolean;
   /**
-   * Whether to pass each condition and value that a line evaluates to `StopTracker.read`. If set, the inspector may not
-   * see unused variables, and errors that quote code, such as `list.add is not a function`, read differently.
+   * Whether to call `StopTracker.read` with each condition and value that a line evaluates. This has two drawbacks:
+   * V8's inspector may not see unused variables, and error messages that quote code, such as
+   * `list.add is not a function`, change.
    */
   readonly tracksReads?: boolean;
   readonly compiledNamesOf?: (file: string) => CompiledNames;

@@ -94,7 +94,7 @@ function acceptGlobalVariables(): void {
   if (!objects.global.areVariablesUnchanged()) objects.global.takeSnapshot();
 }
 
-/** Undoes any patches to built-in objects that went unnoticed after their event, and records them as leaks. */
+/** Undoes any patches to built-ins that the per-event check missed, and records that they may have leaked. */
 function undoLeaks(): void {
   if (!mayHaveLeaks) return;
   mayHaveLeaks = false;
@@ -272,7 +272,7 @@ export function findNamedObjects(source: string, file: string): readonly SharedO
   return objects.findNamedIn(source, file);
 }
 
-/** Call this before defining properties on `target`. If a process is changing a shared object, returns that object. */
+/** Call this before defining properties on `target`. Returns its `SharedObject` if a process is patching a built-in. */
 export function noteRedefinition(target: unknown): SharedObject | undefined {
   const shared = shown === undefined ? undefined : objects.find(target as object);
   if (shared !== undefined && !has(redefined, shared)) redefined[redefined.length] = shared;

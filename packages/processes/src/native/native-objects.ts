@@ -1,6 +1,6 @@
 /**
- * Proxies for the functions and objects on the helper thread. A call does its work synchronously, but its callbacks run
- * and its promise settles in a later event.
+ * Proxies for the functions and objects on the helper thread, which runs native addons outside the simulation. A call
+ * does its work synchronously, but its callbacks run and its promise settles in a later event.
  *
  * Not modeled: callback return values, callbacks that an addon stores for a later call, and abort signals.
  */

@@ -79,7 +79,10 @@ export class TcpStack {
     return this.#lastPort;
   }
 
-  /** Whether a port is reserved. Nodes that share `localhost` divide up the ports, as only the port identifies them. */
+  /**
+   * Whether a port is reserved. When nodes share `localhost`, a port number has to identify its node, so each of the N
+   * nodes may only pick every Nth port.
+   */
   #isReserved(port: number): boolean {
     const { nodeId, options } = this.#owner;
     return (
@@ -108,7 +111,7 @@ export class TcpStack {
     return [...this.#connections.values()];
   }
 
-  /** Whether any process on the machine is listening on the port, ignoring others with the same `sharedBy`. */
+  /** Whether the port is taken on this machine. Other processes don't count if they share it through `sharedBy`. */
   isListening(port: Port, sharedBy?: object): boolean {
     return this.#owner.machine.lives.some(({ tcp }) => {
       const listener = tcp.#listeners.get(port);

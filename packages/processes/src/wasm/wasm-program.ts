@@ -42,7 +42,7 @@ export const WASM_NODE: NodeKind<WasmState> = {
 export function createWasmProgram(group: WasmGroup): NodeProgram<WasmState, Typed, WasmTimer, unknown> {
   const { module, messageTypes, options, names, peers, epochMicros } = group;
 
-  /** Performs the module's actions only after it returns, because it couldn't handle a thrown crash or disk error. */
+  /** Runs the module, then performs the actions it requested. They can throw, which WebAssembly couldn't handle. */
   function handle(state: WasmState, event: GuestEvent, host: Host): void {
     for (const effect of guests.get(state)!.step(event, host)) apply(effect, state, host, group);
   }

@@ -15,7 +15,8 @@ export const barkfsRoles: NonNullable<FaultOptions<string, any, BarkfsSettings>[
 };
 
 /**
- * Returns a number that changes with the server's session or replica versions. Faults can delay messages until then.
+ * Returns a number that changes with the server's session or replica versions. A `late-delivery` fault holds messages
+ * until it changes.
  */
 export function chunkServerEpoch({ session, replicas }: ChunkServerState): number {
   let epoch = session;

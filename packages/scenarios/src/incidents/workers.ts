@@ -1,4 +1,4 @@
-/** Service capacity for the overload incidents. */
+/** Limits a server's capacity, for the scenarios that reproduce outages caused by overload. */
 import { MILLISECOND } from '@barksim/authoring';
 import type { CapacityOptions } from '@barksim/authoring/protocols';
 

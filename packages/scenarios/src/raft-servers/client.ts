@@ -1,8 +1,8 @@
 /**
- * A client for a Raft-replicated machine. It runs one operation at a time, tracks the leader, and retries within the
- * same session so that an operation is never applied twice (dissertation 6.3).
+ * A client for a state machine replicated with Raft. It runs one operation at a time, tracks the leader, and retries
+ * within the same session so that an operation is never applied twice (dissertation 6.3).
  *
- * In a scenario, the client generates its own operations. On a real host, it receives them as inputs.
+ * In the simulator, the client generates its own operations. In a real deployment, the application supplies them.
  */
 import {
   MILLISECOND,
@@ -52,7 +52,7 @@ export interface MachineClientState {
 interface ClientSetup {
   readonly machine: Machine;
   readonly servers: readonly NodeId[];
-  /** Generates the next operation. Not set on a real host. */
+  /** Generates the next operation. Not set outside the simulator, where the application supplies operations. */
   readonly draw?: (state: MachineClientState, host: ClientHost) => Typed;
 }
 

@@ -61,7 +61,7 @@ export interface RaftServers<State, Operation extends Typed> extends PlacedProgr
 /** The program for a group of clients. */
 export interface RaftClients extends PlacedProgram {
   createProgram(...args: Parameters<PlacedProgram['createProgram']>): MachineClient;
-  /** The model that `linearizable()` checks these clients against, derived from the machine. */
+  /** The model that `linearizable()` checks these clients against, derived from your state machine. */
   readonly records: Specification;
 }
 
@@ -69,8 +69,9 @@ export interface RaftClients extends PlacedProgram {
 const SAFE_DEFAULTS = { ...DEFAULT_RAFT_OPTIONS, preVote: true, checkQuorum: true, awaitsDurableSnapshots: true };
 
 /**
- * Returns servers that replicate a machine with the built-in Raft. Retries are deduplicated and snapshots are taken for
- * you. In the simulator, the run fails if the machine is nondeterministic, throws, or changes its state during a read.
+ * Returns servers that replicate your state machine with the built-in Raft. Retries are deduplicated and snapshots are
+ * taken for you. In the simulator, the run fails if the machine is nondeterministic, throws, or changes its state
+ * during a read.
  *
  * @example
  * import { defineScenario, linearizable, progress } from 'barksim';

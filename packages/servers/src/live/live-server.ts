@@ -11,7 +11,7 @@ import { StandaloneServer } from '../supervised/standalone-server.ts';
 
 /** Observes the bytes on one connection before they are delivered. */
 export interface Tap {
-  /** Called with the client's bytes. It is safe to use the `ServerLink` here. */
+  /** Called with the client's bytes before they are forwarded. It may send its own requests to the server first. */
   fromClient?(bytes: string): void;
   /** Rewrites the client's bytes before they reach the server. */
   adaptInput?(bytes: string): string;
@@ -30,7 +30,7 @@ export interface Tap {
  */
 export type LiveClock = 'wall' | 'virtual';
 
-/** The server's random seed for each clock mode. They differ, or new random ids would repeat the migration's. */
+/** The random seed for each clock mode. With a single seed, tests would get the same random ids as the migration. */
 const SEEDS: Readonly<Record<LiveClock, number>> = { virtual: 0, wall: 1 };
 /** The longest timer delay to use, because Node.js timers overflow after 24 days. */
 const MAX_DELAY_MICROS = 3_600 * SECOND;

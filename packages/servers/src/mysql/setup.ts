@@ -1,4 +1,4 @@
-/** Builds a MariaDB or MySQL image: creates the system tables and users, then runs the migration and SQL files. */
+/** Builds MariaDB's or MySQL's initial data: creates system tables and users, then runs the migration and SQL files. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { encodeLogin, encodeQuery } from '@barksim/wire/mysql';

@@ -40,7 +40,7 @@ export function removeTree(file: string): void {
 
 /**
  * Removes a large server directory in the background. It is first renamed to include the cleanup process's pid, so that
- * it doesn't look stale while that process is running.
+ * `removeStaleDirectories` leaves it alone while that process is running.
  */
 export function removeInBackground(directory: string): void {
   const script = `taken="$1$$$2"; mv "$0" "$taken" && exec rm -rf "$taken"`;

@@ -95,7 +95,10 @@ export class ClusterClient {
     };
   }
 
-  /** Tries each member until one succeeds. Steps start at a random member, so they also reach former leaders. */
+  /**
+   * Tries each member until one succeeds. Workload steps start at a random member, so that some requests reach a
+   * deposed leader that still thinks it's in charge.
+   */
   async #tryMembers(call: Try, step?: StepContext, earlierTries = 0): Promise<Reply[]> {
     const { members } = this;
     const first = step?.random.int(0, members.length - 1) ?? 0;

@@ -1,4 +1,4 @@
-/** The node program for a service: a simulated process with the rules and tracers attached. */
+/** The node program for a service: a simulated process with the built-in checks and tracing attached. */
 import {
   createProcessProgram,
   findMachine,
@@ -21,9 +21,9 @@ export interface ServiceOptions {
   readonly rules: RuleOptions;
   /** Other programs on the same machine. */
   readonly sidecars: readonly ServiceOptions[];
-  /** Returns the configuration of the real server behind this process, if any, for use in cache keys. */
+  /** If this process represents a real server, such as PostgreSQL, returns its configuration for use in cache keys. */
   readonly describeDevice?: () => unknown;
-  /** Returns extra event handlers for the process, in addition to those used for rules and tracing. */
+  /** Returns extra event handlers for the process, in addition to those used for built-in checks and tracing. */
   readonly listen?: (
     guest: Guest,
   ) => Pick<GuestListener, 'onLoaded' | 'onAttemptFailed' | 'onFetchSent' | 'onFetchError'>;

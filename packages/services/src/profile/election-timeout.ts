@@ -9,7 +9,7 @@ import { findReplicated, type GroupPath } from './traffic.ts';
 
 const SAMPLE_MICROS: Micros = 2 * SECOND;
 const LONGEST_MICROS: Micros = 10 * SECOND;
-/** The shortest election timeout to report. Faults scaled to a shorter one would end before TCP retransmits. */
+/** The minimum timeout to report. Fault lengths are based on it, and shorter faults end before TCP retransmits. */
 const SHORTEST_MICROS: Micros = 200 * MILLISECOND;
 /** How many extra messages, beyond twice the usual rate, indicate an election. Periodic health checks send fewer. */
 const SURPLUS_MESSAGES = 20;

@@ -8,7 +8,7 @@ export type GroupPath = readonly [from: string, to: string];
 
 export interface Traffic {
   readonly paths: readonly GroupPath[];
-  /** Paths with connections that sit idle for minutes, long enough for a real NAT gateway to drop them. */
+  /** Pairs of node groups whose connections sit idle for minutes, long enough for a real NAT gateway to drop them. */
   readonly idlePaths: readonly GroupPath[];
   /** Each group's own time zone, plus any that it passed to `Intl`. Empty for groups that never read the date. */
   readonly timeZones: Readonly<Record<string, readonly string[]>>;
@@ -38,7 +38,7 @@ export function learnTraffic(run: OpenRun, cluster: Cluster, findsIdlePaths: boo
   return { paths, idlePaths, timeZones: Object.fromEntries(zones) };
 }
 
-/** Drops paths to or from built-in servers such as Redis, which in production ping or close idle connections. */
+/** Drops the group pairs that include a built-in server like Redis, since those ping or close idle connections. */
 export function withoutReadyMade(paths: readonly GroupPath[], { readyMadeGroups }: Cluster): GroupPath[] {
   return paths.filter((path) => !path.some((group) => readyMadeGroups.includes(group)));
 }

@@ -57,7 +57,10 @@ export function parseJson(text: string): object | undefined {
   return /^\s*[[{]/.test(text) ? tryParseJson(text) : undefined;
 }
 
-/** Whether a replayed response has the recorded outcome. Redirects are compared, since HTML forms fail that way. */
+/**
+ * Whether a replayed response has the same outcome as the recorded one. Redirect targets must match too, because a form
+ * handler often signals failure by redirecting somewhere else, such as `/login`.
+ */
 export function isSameOutcome(recorded: HttpReply, live: HttpReply): boolean {
   if (!mayBeSuccess(recorded)) return live.status === recorded.status;
   return mayBeSuccess(live) && redirectOf(live) === redirectOf(recorded);

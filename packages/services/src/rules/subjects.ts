@@ -11,7 +11,7 @@ const WITHOUT_SUBJECT: readonly Rule[] = [
   'trials/run',
 ];
 
-/** Matches routes such as `GET shop/users/bob`. Recorded routes have no host, and are step names instead. */
+/** Matches routes with a host, such as `GET shop/users/bob`, but not recorded steps' names, like `GET /users/*`. */
 const ROUTE_WITH_HOST = /^[A-Z]+ [^/]+\//;
 
 /** The names that a scenario declares. */

@@ -1,4 +1,7 @@
-/** Checks whether a trial's data and responses match those of some serial run, and describes the difference if not. */
+/**
+ * Checks the outcome of a trial (two concurrent requests, or one request with a fault). Its data and responses must
+ * match those of a serial run, which sends requests one at a time without faults. Describes any difference.
+ */
 import type { RuleFinding } from '@barksim/sim-core';
 import { isWriteRoute } from '@barksim/wire';
 import type { Expectation, Outcome, Reply, Sending } from './script.ts';
@@ -44,7 +47,7 @@ export function compareWithSerial({ replies, state }: Outcome, all: readonly Out
     .sort((left, right) => left.difference.rows.length - right.difference.rows.length);
 }
 
-/** Returns a finding if a trial's data or responses don't match any of its serial runs. */
+/** Returns a finding unless the data and responses match those of a fault-free run with one request at a time. */
 export function judge(
   sending: Sending,
   outcome: Outcome,
@@ -163,7 +166,7 @@ function describeFirstTry(seen: Snapshot | undefined, serial: readonly Outcome[]
   return made.length === 0 || missing.length === 0 ? [] : [...labeled('written', made), ...labeled('missing', missing)];
 }
 
-/** Builds a violation. Its title includes the tables, so that one bug in a route doesn't hide another. */
+/** Builds a violation. Its title names the tables that differ, so two bugs in one route are reported separately. */
 function violationOf(name: string, lines: readonly string[], difference: Difference, { ignore }: Noise): Verdict {
   return {
     subject: `${name} (${difference.tables.join(', ')})`,

@@ -40,7 +40,7 @@ export interface Candidate extends Effect {
 export class Survey {
   readonly candidates: readonly Candidate[];
   readonly variations: Variations;
-  /** The generated fields that are keys or foreign keys. */
+  /** The keys and foreign keys whose values vary from run to run, such as random ids. */
   readonly references: readonly string[];
   readonly unusedIgnores: readonly string[];
   readonly shiftsIds: boolean;
@@ -50,7 +50,10 @@ export class Survey {
   readonly #steps: readonly PlannedStep[];
   readonly #recorded: ReadonlyMap<string, RecordedStep>;
 
-  /** Runs the steps and analyzes their requests. `stubs` lists group names. Throws NoResult if the steps can't run. */
+  /**
+   * Runs the steps and analyzes their requests. `stubs` names the node groups that stand in for third-party services.
+   * Throws NoResult if the steps can't run.
+   */
   constructor(stage: Stage, recorded: ReadonlyMap<string, RecordedStep>, stubs: readonly string[]) {
     this.#recorded = recorded;
     this.#steps = stage.base.workload!.steps.filter(
@@ -95,7 +98,7 @@ export class Survey {
     );
   }
 
-  /** Returns the routes that only change data that the comparison ignores, along with the names of that data. */
+  /** Returns the routes whose writes are all ignored when runs are compared, with the fields and tables they write. */
   findLeftOut(): [route: string, names: string[]][] {
     return [...groupBy(this.candidates, ({ example }) => example.route)].flatMap(([route, all]) => {
       const names = [...new Set(all.flatMap(({ leftOut }) => leftOut))];
@@ -104,7 +107,7 @@ export class Survey {
     });
   }
 
-  /** Whether a step needs a value from an earlier one. This is known only for recordings. */
+  /** Whether a step needs a value from an earlier one. This is known only for steps from `barksim record`. */
   needs(later: PlannedStep, earlier: PlannedStep): boolean {
     const [recording, other] = [later, earlier].map(({ name }) => this.#recorded.get(name)?.recording);
     return (
@@ -114,7 +117,10 @@ export class Survey {
     );
   }
 
-  /** Whether two steps write different data. Handwritten steps are compared by table, since their rows can vary. */
+  /**
+   * Whether two steps write different data. Unlike a recorded request, a step written as a function may touch different
+   * rows each time, so it conflicts with any step that writes to the same table.
+   */
   areApart(one: PlannedStep, other: PlannedStep): boolean {
     if (one === other || this.needs(one, other) || this.needs(other, one)) return false;
     const [left, right] = [one, other].map((step) => this.candidates.filter(({ example }) => example.step === step));
@@ -170,7 +176,10 @@ function effectOfRequest(surveyed: SurveyedRequest, noise: Noise, restless: read
   return mayComeLater ? effectOf(before, settled, noise, restless) : own;
 }
 
-/** Returns the run that uses a different id range, unless fewer requests work in it, as when steps hard-code ids. */
+/**
+ * Calls `play`, which repeats the `plain` run with database ids in a different range. Returns that run, or undefined if
+ * fewer requests work in it, for example because the steps hard-code ids.
+ */
 function unlessWorse(play: () => ScriptRun, plain: ScriptRun, ignore: readonly string[]): ScriptRun | undefined {
   const progressOf = ({ surveyed }: ScriptRun): number =>
     surveyed.reduce(

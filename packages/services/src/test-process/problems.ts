@@ -27,7 +27,7 @@ export function problemOf(error: unknown, { project }: Guest): Problem {
   return { text: `${error.name}: ${shortenMessage(stripVTControlCharacters(message))}`, place };
 }
 
-/** Returns the "expected" line for a step that threw. It never suggests `attempt` for a failed assertion. */
+/** Returns the report's "expected" line for a step that threw, with advice if a fault may have caused the error. */
 export function expectationFor(error: unknown, isUndisturbed: boolean, unknown: UnknownOutcomes): string {
   if (error instanceof Error && error.name === 'AssertionError') return "the step's assertions hold";
   if (isUndisturbed) return 'without faults, the step does not throw';

@@ -15,7 +15,7 @@ import type { RecallSteps } from '../recorded-requests/recorded-requests.ts';
 import type { TestDefinition, TestFunctions } from '../workload/test-options.ts';
 import { createInert } from './inert.ts';
 
-/** Matches barksim's entry points and packages, except `barksim/inside`, which works as usual. */
+/** Matches the barksim imports that are stubbed out in the test process: all of them except `barksim/inside`. */
 const BARKSIM = /^@?barksim(?:$|\/(?!(?:processes\/)?inside$))/;
 const TIME = { DAY, formatMicros, HOUR, MICROSECOND, MILLISECOND, MINUTE, SECOND };
 

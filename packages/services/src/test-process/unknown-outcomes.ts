@@ -12,8 +12,8 @@ export function isNetworkError(error: unknown): boolean {
 }
 
 /**
- * Remembers errors that leave it unknown whether a call took effect: `fetch` network errors, and rejections inside
- * `attempt` other than failed assertions. Errors are compared by identity.
+ * Remembers errors that leave it unknown whether a call took effect: `fetch` network errors, and rejections inside a
+ * step's `attempt(() => …)` wrapper, other than failed assertions. Errors are compared by identity.
  */
 export class UnknownOutcomes {
   readonly #errors = new WeakSet<object>();

@@ -57,7 +57,7 @@ export class Site {
 }
 
 export interface ClosedResource extends Pick<Resource, 'openedMicros' | 'requestMicros'> {
-  /** The circumstances in which the resource was closed. `otherwise` means that another request may have closed it. */
+  /** When the resource was closed: by the request that opened it, while the process was idle, or at any other time. */
   readonly closing: 'with its request' | 'when idle' | 'otherwise';
   /** The kinds of calls made on the connection. Only set for outgoing connections. */
   readonly callKinds: ReadonlySet<string> | undefined;

@@ -1,8 +1,8 @@
 /**
- * Narrators describe a run in words, for stories, pages and `--notes`. They are optional, and are never called while
- * fuzzing.
+ * Narrators describe a run in words, for failure reports, HTML pages and `--notes`. They are optional, and are never
+ * called while fuzzing.
  *
- * Without a narrator, a story shows the nodes' notes, client operations and state changes.
+ * Without a narrator, a report shows what the nodes logged with `note()`, client operations and state changes.
  */
 import type { DurableView } from '../disk/durable-image.ts';
 import type { Micros } from '../values/time.ts';
@@ -108,7 +108,7 @@ export interface Sentence {
    * - 3: a turning point, such as an election. `--notes` prints these.
    * - 2: explains a turning point.
    * - 1: routine.
-   * - 0: omitted from stories, unless the event also includes a restart, a note, an operation or the violation.
+   * - 0: omitted from reports, unless the event also includes a restart, a `note()`, an operation or the violation.
    */
   readonly importance: 0 | 1 | 2 | 3;
 }
@@ -121,7 +121,7 @@ export interface Gist {
   readonly nodes?: readonly string[];
   /** The strings that the sentence quotes: messages, operations, values and text from the scenario. */
   readonly texts?: readonly string[];
-  /** Any other data, such as a line of code. Sentences with different details are never merged. */
+  /** Anything else that must be equal for a report to merge two sentences into one, such as a line of code. */
   readonly detail?: unknown;
 }
 

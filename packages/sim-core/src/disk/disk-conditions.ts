@@ -1,7 +1,7 @@
 /** The combined effects of the active faults on one disk. Rebuilt whenever such a fault starts or ends. */
 import type { DelayShape } from '../random/delay.ts';
 
-/** The probability that a fault hits an operation on a file, log or cell whose name starts with `prefix`. */
+/** The probability that a fault hits an operation on a file, log or `disk.cell()` whose name starts with `prefix`. */
 export interface OperationChance {
   readonly ppm: number;
   readonly prefix: string;
@@ -21,7 +21,7 @@ export class DiskConditions {
   stalls = 0;
   /** Number of `sync-hangs` faults. */
   hangs = 0;
-  /** For each fault, the probability that a sync fails and whether the cache then reverts to the durable data. */
+  /** For each `sync-fails` fault, how likely a sync is to fail, and whether the page cache then loses the writes. */
   readonly syncFailures: { readonly ppm: number; readonly revertsCache: boolean }[] = [];
   /** Probabilities, in parts per million, that a sync reports success without making anything durable. */
   readonly syncLies: number[] = [];
@@ -33,7 +33,7 @@ export class DiskConditions {
   capacityBytes = Infinity;
   // Which unsynced writes survive a power loss (`power-loss.ts`).
   keepsPrefix = false;
-  /** Probability that each write survives, independently of earlier writes. */
+  /** Probability that each unsynced write survives a power loss, independently of earlier writes. */
   scatterPpm = 0;
   /** Whether `scatterPpm` applies to file and log data as well as metadata. */
   scattersData = true;

@@ -1,4 +1,4 @@
-/** Finds the log, cell and file writes that a power loss erased. Only used for traces. */
+/** Finds the writes to logs, files and `disk.cell()` values that a power loss erased. Only used for traces. */
 import type { LostWrite } from '../trace/facts.ts';
 import type { DiskImage } from './disk-save.ts';
 import type { LogSave } from './sim-log.ts';

@@ -1,6 +1,6 @@
 /**
- * A file on a simulated disk, with a cached and a durable copy. Damage hides bytes until they are rewritten, or until
- * its fault ends.
+ * A file on a simulated disk, with a cached and a durable copy. Corruption is stored as an overlay on the original
+ * bytes, and lasts until they are rewritten or the fault that caused it ends.
  */
 import type { Typed } from '../values/ids.ts';
 import { payloadText, type Payload } from '../values/payload.ts';
@@ -123,7 +123,7 @@ export class SimFile implements File {
     return this.#durable.length;
   }
 
-  /** Reads synced bytes for a check. Corruption is visible, but unreadable sectors return their original data. */
+  /** Reads synced bytes for a check, including any corruption. It never fails, even on an unreadable sector. */
   readDurable(offset: number, length: number): Uint8Array {
     const bytes = this.#durable.read(offset, length);
     if (this.#durablePatches !== null) applyFilePatches(this.#durablePatches, offset, bytes);

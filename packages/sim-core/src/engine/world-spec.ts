@@ -61,9 +61,9 @@ export interface NodeSpec {
   readonly versions?: Readonly<Record<string, ProgramVersion>>;
   /** Returns a value that changes with the node's role, term or session. `late-delivery` faults wait for a change. */
   readonly epoch?: (state: any) => number | string;
-  /** Named events that triggers can wait for, such as winning an election. */
+  /** Named events, such as winning an election, that can trigger a fault. */
   readonly moments?: Moments;
-  /** Describes the node's behavior in failure stories. */
+  /** Describes the node's behavior in words, for failure reports. */
   readonly narrator?: Narrator;
 }
 
@@ -85,7 +85,7 @@ export interface WorldSpec {
   readonly onlyHarm?: { readonly clients: readonly NodeId[] };
   readonly deadlines?: readonly Deadline[];
   readonly endRules?: EndRules;
-  /** The property to check in the liveness phase. Required if the plan has such a phase. */
+  /** What the healed nodes must achieve if the run ends by healing only some. Required if `plan.liveness` is set. */
   readonly liveness?: LivenessDemand;
   /** The start of the final fault-free period, or null if there isn't one. Interventions stop applying at this time. */
   readonly quietFromMicros?: Micros | null;

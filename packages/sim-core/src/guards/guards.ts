@@ -160,8 +160,10 @@ function restoreProperties(guards: readonly Guard[]): void {
 }
 
 /**
- * Runs `body` with APIs such as `Date.now` blocked, or simulated if `realms` are given. In nested calls the outer one
- * wins, except that simulating overrides blocking, so that processes can be profiled while a plan is generated.
+ * Runs `body` with APIs such as `Date.now` blocked, or simulated if `realms` are given.
+ *
+ * A nested call normally keeps the outer call's setup, but it can switch from blocked to simulated. That is needed
+ * because generating a plan, which blocks these APIs, may run processes to profile them.
  */
 export function withGuards<T>(body: () => T, isStrict = false, realms: readonly Realm[] = []): T {
   if (realms.length > 0 && areGuardsInstalled()) return withoutGuards(() => withGuards(body, isStrict, realms));

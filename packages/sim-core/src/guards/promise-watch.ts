@@ -1,6 +1,6 @@
 /**
  * Detects promises created during a strict run, because an async function called by a handler could outlive the run.
- * Guards catch `then` but not `await`, so this uses Node's promise hooks. Other platforms rely on the guard alone.
+ * Patching `then` doesn't catch `await`, so this uses Node's promise hooks. Other platforms only detect `then`.
  */
 
 interface V8Module {

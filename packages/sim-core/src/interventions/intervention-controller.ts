@@ -1,6 +1,7 @@
 /**
- * Applies a plan's interventions. To do so, it counts the messages, timers and operations that they refer to (or, on
- * request, all of them). Most worlds have no interventions and don't create a controller.
+ * Applies a plan's interventions: changes to individual messages, timers or operations, such as dropping the third vote
+ * from n1 to n2. It counts occurrences to find the right one. Most runs have no interventions and don't create a
+ * controller.
  */
 import type { SimHistory } from '../history/history.ts';
 import * as s from '../validation/schema.ts';
@@ -82,7 +83,7 @@ export class InterventionController {
     return intervention;
   }
 
-  /** Call this for every message sent. An intervention on that specific message takes precedence over wildcards. */
+  /** Call this for every message sent. A selector like `n1>n2 vote #3` takes precedence over one like `n1>n2 *`. */
   nextMessage(from: string, to: string, type: string): Intervention | undefined {
     const single = this.#next(`${from}>${to} ${type}`);
     if (single !== undefined || !this.#hasWildcards) return single;

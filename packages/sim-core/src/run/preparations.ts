@@ -3,7 +3,7 @@ import { withoutGuards } from '../guards/guards.ts';
 
 const CHANNEL = 'barksim/preparations';
 
-/** Announcements that were already delivered. Filters out duplicates when several threads do the same work. */
+/** The progress messages already shown, so that each appears only once when several threads do the same work. */
 const announced = new Set<string>();
 let listener: ((text: string) => void) | undefined;
 

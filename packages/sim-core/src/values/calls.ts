@@ -27,7 +27,10 @@ export const CALL_ACTIONS = [
  */
 export type CallAction = (typeof CALL_ACTIONS)[number];
 
-/** How a call travels. `proxied` is a request that a proxy could answer; `stream` is any other call on a connection. */
+/**
+ * How a call travels. Calls on a connection are `proxied` if their protocol lets a fault fake an error response, as a
+ * proxy does with HTTP 503, and `stream` otherwise.
+ */
 export type CallMedium = 'proxied' | 'stream' | 'file' | 'message';
 
 export interface Call {
@@ -40,10 +43,7 @@ export interface Call {
   readonly callee?: NodeId;
   /** Whether the call commits a transaction. Generated faults target commits first. */
   readonly isCommit?: boolean;
-  /**
-   * The approximate size of a call that arrives in chunks, which the callee may start processing before it has them
-   * all.
-   */
+  /** The approximate size of a streamed request. The callee may start processing it before all of it has arrived. */
   readonly uploadBytes?: number;
   /** Whether the call is known to be read-only, which makes it a low-priority fault target. Slow to compute. */
   readonly isRead?: () => boolean;
@@ -88,7 +88,10 @@ export interface Interference {
   readonly code: number | undefined;
   /** Describes what happens to the caller, such as `is killed right after write orders.json`. */
   describe(): string;
-  /** For `hold`, registers a callback for when the call being waited for starts. It receives the remaining delay. */
+  /**
+   * A `hold` fault delays this call until a competing call starts. This registers a callback for that moment, which is
+   * told how much longer to wait.
+   */
   onCompetitor(release: (delay: Micros) => void): void;
   /**
    * For `pause`, `kill` and `crash`, invoke this right after the call. For `kill` and `crash`, it throws to abort the

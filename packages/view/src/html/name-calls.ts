@@ -1,4 +1,4 @@
-/** Relabels a service's events and arrows so that they describe calls rather than raw packets. */
+/** Relabels the events and arrows in a run's diagram, so that they describe requests rather than raw packets. */
 import {
   shortened,
   type EventSentence,
@@ -62,8 +62,9 @@ export function withCallNames(run: RunOverview): RunOverview {
 }
 
 /**
- * Returns the label for a datagram. `name` is either a narrator's label, which is kept, or the datagram's content.
- * A JSON object is labeled with its type, or with its first string value that isn't a node name (`request-vote`, say).
+ * Returns the label for a datagram. `name` is either a label from `Narrator.message`, which is kept, or the datagram's
+ * content. A JSON object is labeled with its type, or with its first string value that isn't a node name
+ * (`request-vote`, say).
  */
 function nameDatagram(name: string, nodeNames: readonly string[]): string {
   const strings = name.startsWith('{') ? [...name.matchAll(/:\s*"([^"]+)"/g)].map(([, text]) => text!) : [];

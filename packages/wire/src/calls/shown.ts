@@ -1,7 +1,8 @@
 /** The display form of requests and replies, used in reports and pages. */
 
 /**
- * The most bytes kept per request or reply. It's more than is shown, because secrets are redacted before truncation.
+ * The most bytes kept per request or reply. We keep more than we show, so that a secret that straddles the end of the
+ * visible part can still be recognized and masked.
  */
 export const MAX_KEPT_BYTES = 128 * 1_024;
 /** If a reply is longer than this, its one-line summary shows its size instead of its content. */

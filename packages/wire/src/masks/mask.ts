@@ -35,7 +35,7 @@ export class Mask {
   readonly #learned: Set<string>;
   #knownCount = 0;
 
-  /** When replaying a run, pass the secrets that it `learned`, so that they are masked from the very first event. */
+  /** For a replay, pass the secrets found during the original run, so that they are masked from the first event. */
   constructor(learned = new Set<string>()) {
     this.#learned = learned;
   }

@@ -13,7 +13,7 @@ const LINE_END = '\r\n';
 const ZERO = '0'.charCodeAt(0);
 const TEXT_TYPES = '$=!';
 const LIST_TYPES = '*%~>';
-/** The maximum length of a bulk string or list header. */
+/** The maximum length of a header line, such as `$5` for a bulk string or `*3` for a list. */
 const MAX_HEADER_BYTES = 24;
 
 /** Splits a byte stream into values. A long list is parsed only once, no matter how many chunks it arrives in. */

@@ -1,4 +1,4 @@
-/** Plain-data records of a SQL server's activity. The server adds them to the trace for stories to use. */
+/** Plain-data records of a SQL server's activity. The server adds them to the trace for use in failure reports. */
 import { describeRows, type FirstRows } from '../sql/statement-text.ts';
 import type { TableAccess } from '../sql/table-access.ts';
 
@@ -12,7 +12,7 @@ export interface SqlSession {
 
 /** A group of statements that a client sent together. */
 export interface SentBatch {
-  /** Matches `Call.batch` for each of the statements. */
+  /** The batch's id. The client's `Call` for each statement has the same value in its `batch` field. */
   readonly id: string;
   /** The SQL text, with parameter values filled in. */
   readonly sql: string;
@@ -48,7 +48,7 @@ export type SessionFact =
       readonly holders: readonly LockHolder[];
     }
   | { readonly type: 'session-end'; readonly session: SqlSession; readonly error?: string }
-  /** The server crashed during a transaction. If `batch` is set, it never received a reply. */
+  /** The server crashed during a transaction. `batch` holds any statements that it hadn't answered yet. */
   | { readonly type: 'session-lost'; readonly session: SqlSession; readonly batch?: SentBatch };
 
 /** Links a violation to a database session. */

@@ -1,4 +1,4 @@
-/** Formats a statement and its results as a call, in the same way for every SQL database. */
+/** Formats a statement and its results for display, in the same way for every SQL database. */
 import type { ShownReply, ShownRequest } from '../calls/shown.ts';
 import { maskParameters, maskRow } from '../sql/secret-values.ts';
 import { describeResult, describeStatement, quoteValue } from '../sql/statement-text.ts';

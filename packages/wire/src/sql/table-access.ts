@@ -1,6 +1,6 @@
 /**
  * Guesses which rows a statement touches and which names a query uses, by pattern matching rather than parsing. This
- * only affects which lines a story shows, never a verdict.
+ * only affects what a failure report shows, never whether a run passes.
  */
 import { isSecretColumn } from '../secret-names.ts';
 import { COMMENT_OR_LITERAL } from './statement-kind.ts';
@@ -25,7 +25,7 @@ export interface ColumnValues {
   readonly values: readonly string[];
 }
 
-/** Links a violation to the query that its check ran. */
+/** Describes the SQL query of a failed check, so that the report can show statements that touched the same data. */
 export interface QuerySubject {
   readonly type: 'query';
   /** Every word in the query, which includes the table and column names. */

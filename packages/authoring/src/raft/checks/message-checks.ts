@@ -1,8 +1,8 @@
 /**
- * Checks the messages that a node sends (figure 2).
+ * Checks the messages that a node sends (Raft paper, figure 2).
  *
- * The sender's handler is still running, so its last view may be out of date. Any claim that this view doesn't confirm
- * is checked again after the event.
+ * The sender's handler is still running, so the state that we last saw may be out of date. If a message refers to a log
+ * entry that isn't in that state, we look for the entry again after the event.
  */
 import { isEligible } from './election-checks.ts';
 import { committedAt } from './entry-table.ts';
@@ -26,8 +26,8 @@ export interface Claim {
 }
 
 /**
- * Checks an outgoing message. If it refers to a log entry that can only be verified after the event, returns that
- * claim.
+ * Checks an outgoing message. If we can't tell yet whether the sender holds the log entry that the message refers to,
+ * returns a `Claim` to pass to `checkClaim` after the event.
  */
 export function checkSent(run: WatchedRun, from: number, to: number, message: RaftMessageView): Claim | undefined {
   const { type } = message;
@@ -101,7 +101,7 @@ function checkVote(run: WatchedRun, voter: number, candidate: number, term: numb
   run.violation('raft/durable-vote', seen, [voter, candidate]);
 }
 
-/** Checks a voter that refuses the candidate it voted for. That's fine if the request is from an earlier term. */
+/** Reports a node that voted for a candidate, but refuses it without cause when asked again in the same term. */
 function checkRepeatedVote(run: WatchedRun, voter: number, candidate: number, term: number): void {
   const request = senderOfEvent(run) === candidate ? run.reader.message(run.world.handled) : undefined;
   if (request?.type !== 'request-vote' || request.term !== term || term <= run.memory.unseenTerm) return;

@@ -1,6 +1,6 @@
 /**
- * Checks the messages that processes send. A process can queue a request, and its state can change again before the
- * reply goes out, so only the reply proves that the request was handled.
+ * Checks the replies that processes send. Unlike a state machine, a process may handle a request long after it arrives,
+ * so we wait for the reply before checking what the request did.
  */
 import { checkSent, type Claim } from './message-checks.ts';
 import type { FoundMessage } from '../packets.ts';

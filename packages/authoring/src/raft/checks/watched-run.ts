@@ -19,11 +19,11 @@ import { ViewReader, type KitDefinition } from '../view-reader.ts';
 interface KnownTerm {
   leader: number;
   electedInEvent: number;
-  /** The set of candidates in this term. */
+  /** A bit set of candidates in this term. */
   candidates: number;
-  /** The set of nodes that may have won the election and stepped down again without being observed as leader. */
+  /** A bit set of the nodes that may have won the election and stepped down before we saw them as leader. */
   unseenLeaders: number;
-  /** For each candidate, the set of nodes that sent a vote for it. */
+  /** For each candidate, a bit set of the nodes that sent a vote for it. */
   sentVotes: number[];
 }
 
@@ -41,12 +41,18 @@ export interface Memory {
   committers: Members | undefined;
   /** The highest term in any message so far. */
   sentTerm: number;
-  /** Whether the `message` option has recognized any vote (or ack). Until it has, the checks don't require them. */
+  /**
+   * Whether `raftKit`'s `message` callback has identified any message as a vote (or, for `seesAcks`, an ack). It may
+   * not support them, so until it has, we don't check that a quorum sent them.
+   */
   seesVotes: boolean;
   seesAcks: boolean;
   /** Whether any reply between processes has been matched to its request. */
   seesRequests: boolean;
-  /** The highest term in which an interrupted handler may have acted unobserved. Checks are lenient up to this term. */
+  /**
+   * The highest term in which we may have missed something, such as an election started by a handler that crashed
+   * midway. Checks are lenient up to this term.
+   */
   unseenTerm: number;
   /** The time at which any node first had a role other than follower. */
   firstElectionMicros: number | undefined;
@@ -156,7 +162,7 @@ export class WatchedRun {
     return terms.get(term)!;
   }
 
-  /** Returns the set of nodes for which the condition holds. */
+  /** Returns a bit set of the nodes for which the condition holds. */
   nodesWhere(condition: (known: KnownNode, node: number) => boolean): number {
     return this.memory.nodes.reduce((set, known, node) => (condition(known, node) ? set | (1 << node) : set), 0);
   }

@@ -20,7 +20,7 @@ export interface FailoverOptions extends Pick<FocusOptions, 'servers' | 'stops' 
 
 /** Probability that a replica is partitioned before it fails for good, so that it takes unreplicated data with it. */
 const CUT_OFF_PPM = 400_000;
-/** How often the clients restart, which makes them forget every address except the configured ones. */
+/** Probability that the clients restart, which makes them forget every address except the configured ones. */
 const RESTART_PPM = 500_000;
 
 /** Returns a fault generator for each client failover test that the scenario supports. */

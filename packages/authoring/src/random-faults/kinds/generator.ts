@@ -30,7 +30,7 @@ export type Generators = { readonly [Kind in FaultKind]?: FaultGenerator<Fault &
 /** A fault kind's definition together with its generator. */
 export type DrawableKind = FaultDefinition & FaultGenerator;
 
-/** The definition of a fault kind that an extension adds. Its generator is in `programs.ts`. */
+/** The definition of a fault kind that the `services` package adds. Its generator is in `programs.ts`. */
 export type AddedFaultKind<Kind extends FaultKind> = ProgramFaultKind<Extract<Fault, { kind: Kind }>>;
 
 /** Runs a fault kind's generator. */

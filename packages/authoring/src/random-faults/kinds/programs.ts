@@ -1,6 +1,6 @@
 /**
  * Generators for the faults that happen inside a process, a database or a Linux program. The `services` package defines
- * their effects, and a scenario draws them only if its extension lists them.
+ * their effects, and decides which of them a scenario can use.
  */
 import { MILLISECOND, SECOND, type FaultWindow, type Micros, type NodeId, type Target } from '@barksim/sim-core';
 import { hasFeature, type FaultDrawing } from './drawing.ts';

@@ -3,7 +3,7 @@
  * takes three steps, each of which must be durable before the next begins:
  *
  * 1. Sync the log up to some index.
- * 2. Apply those changes to the files, and write each replica's metadata as of that index to its cell.
+ * 2. Apply those changes to the files, and write each replica's metadata as of that index to its `disk.cell()`.
  * 3. Drop the log records up to that index.
  */
 import { DiskError } from '@barksim/authoring/protocols';

@@ -201,7 +201,7 @@ export type ChunkServerTimer =
   | { readonly type: 'log-durable'; readonly index: number }
   /** Like `log-durable`, but also carries the replicas that have changed since the last checkpoint. */
   | { readonly type: 'checkpoint'; readonly index: number; readonly replicas: readonly StoredReplica[] }
-  /** A checkpoint's cells and files are durable, so the log records up to `index` are no longer needed. */
+  /** A checkpoint's metadata and data are durable, so the log records up to `index` are no longer needed. */
   | { readonly type: 'checkpoint-durable'; readonly index: number }
   /** The data for a read, a copy or a scrub has been loaded into the page cache. */
   | { readonly type: 'read-loaded'; readonly client: NodeId; readonly request: ChunkReadRequest }

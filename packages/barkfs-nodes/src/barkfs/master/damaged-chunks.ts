@@ -8,8 +8,9 @@ import { coordinationOf } from './master-context.ts';
 import type { ChunkCoordination, KnownReplica, LeadingState, MasterNode } from './master-state.ts';
 
 /**
- * Returns the replicas whose intact blocks contain all acknowledged writes, meaning those at `settledVersion` or later.
- * If they are all corrupt, also returns any stale replicas whose digest matches a current replica's.
+ * Returns the replicas that have received all acknowledged writes, even if some of their blocks are now corrupt. These
+ * are the replicas at `settledVersion` or later. If they are all corrupt, older replicas also qualify, provided that
+ * their digest matches a current replica's.
  */
 export function usableReplicas(replicas: readonly KnownReplica[], chunk: ChunkMetadata): KnownReplica[] {
   const usable = replicas.filter(({ version }) => chunk.version > 0 && version >= chunk.settledVersion);

@@ -27,7 +27,7 @@ export function createChunk(
   return handle;
 }
 
-/** Shares a chunk with another file. If it has no replicas to share yet, creates an equivalent chunk instead. */
+/** Shares a chunk with another file. If it has no replicas yet, returns a new chunk with the same initial data. */
 export function shareChunk(metadata: MasterMetadata, handle: ChunkHandle, fileId: FileId): ChunkHandle {
   const chunk = metadata.chunks.get(handle)!;
   if (chunk.version === 0)

@@ -19,7 +19,7 @@ export interface KeyValueClientOptions {
   readonly casPpm: number;
   /** Probability that a `get` is sent as a direct read, which bypasses the log (dissertation 6.4). */
   readonly directReadPpm: number;
-  /** Probability that a direct read is first sent to a random server. */
+  /** Probability that a read that bypasses the log is first sent to a random server. */
   readonly anyServerPpm: number;
   /** Probability that the client requests a leadership transfer before an operation. */
   readonly transferPpm: number;

@@ -50,7 +50,7 @@ export function admitRead(
 
 /**
  * Adds a read to `pendingReads`, which holds at most one read per client. Returns false for a retry or a stale copy.
- * Messages for the service's leader program are never deduplicated.
+ * Reads on behalf of the `LeaderProgram` are never deduplicated.
  *
  * A retry keeps its original round and index. Otherwise, a client that retries faster than rounds complete would never
  * get a reply. The reply goes to the node that sent the last retry.

@@ -51,7 +51,7 @@ export function pageFileOf(file: string): string {
   return file.replace(/(\.small)?(\.json)?$/, '.html');
 }
 
-/** Renders one HTML report for the failure files, shrunk one first. `recording` belongs to the first file. */
+/** Renders several failure files as one HTML report. Pass the shrunk one first, as `recording` applies to it. */
 export function renderFailurePage(
   terminal: Terminal,
   found: PageScenario,

@@ -26,7 +26,7 @@ export function packScenario(file: string): string {
   return `globalThis.packedModules=[${packed.join(',')}];\n`;
 }
 
-/** The names that the compiler gives to exports and imports. */
+/** The variables that `moduleRunnerTransformSync`'s output uses in place of `import` and `export`. */
 const PARAMETERS = [
   '__vite_ssr_exports__',
   '__vite_ssr_import__',

@@ -6,8 +6,9 @@ import { createHarmProgress, withProgress } from '../../output/progress.ts';
 import { explainFailure, type ExplainOptions } from './explain-failure.ts';
 
 /**
- * Searches for a run that causes harm, then saves and shrinks it. Returns undefined if the campaign already found harm,
- * or found no rule violations. `explained` holds the campaign's failures after shrinking.
+ * Searches for a run in which a broken internal invariant leads to user-visible harm, such as data loss, then saves and
+ * shrinks it. Returns undefined if the campaign already found harm, or broke no such invariant. `explained` holds the
+ * campaign's failures after shrinking.
  */
 export async function findHarm(
   result: CampaignResult,

@@ -36,7 +36,7 @@ export function touchSameData(one: Fact, other: Fact): boolean {
   return `${left}/`.startsWith(`${right}/`) || `${right}/`.startsWith(`${left}/`);
 }
 
-/** Returns a call's file, table, path or key. In HTTP, Redis and most other protocols, this follows the verb. */
+/** Returns the file, table, URL path or key that a call accesses. It's usually the second word, as in `GET /cart`. */
 function keyOf({ file, isSql, kind, title, request, scriptArguments, target }: RunCall): string | undefined {
   if (file !== undefined) return file.to ?? file.path;
   if (isSql === true) return kind.slice(0, -` to ${target}`.length).split(' ')[1];
@@ -51,7 +51,10 @@ export function listChanges(facts: readonly Fact[], node: string, path: string):
   return changes.filter(({ call }) => names.has(call.file!.path));
 }
 
-/** Returns the call that later truncated, replaced or deleted a written file, preceded by the file's last rename. */
+/**
+ * Returns the call that truncated, replaced or deleted the file after `write`, or an empty list if none did. If the
+ * file was renamed in between, the list starts with the last rename.
+ */
 export function findErasure(facts: readonly Fact[], write: CallFact): CallFact[] {
   let moves: CallFact[] = [];
   let name = write.call.file!.path;

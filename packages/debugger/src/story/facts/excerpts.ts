@@ -32,8 +32,8 @@ export function excerpt(text: string, width: number, wanted: readonly string[] =
 }
 
 /**
- * Shortens a script call to its first key, plus the keys and arguments that contain a `wanted` word. Returns undefined
- * if the call isn't a script, or has no keys or arguments.
+ * Shortens a Redis script call, such as `EVAL`, to its first key, plus the keys and arguments that contain a `wanted`
+ * word. Returns undefined if the call isn't a script, or has no keys or arguments.
  */
 export function excerptScriptCall(
   { request: { body: command }, scriptArguments = [] }: RunCall,

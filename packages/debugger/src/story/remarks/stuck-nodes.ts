@@ -24,7 +24,7 @@ export interface Symptoms {
   readonly difference: Difference | undefined;
 }
 
-/** Returns the `ending` calls that reached their target, but were neither answered nor lost in a crash. */
+/** Returns the calls pending at the violation that reached a server, which then neither replied nor crashed. */
 export function findUnanswered({ violation, facts, ending }: Symptoms): CallFact[] {
   const lives = facts.filter(({ kind, at }) => kind === 'life' && at.eventIndex < violation.eventIndex);
   return ending.filter(({ arrival, end, call, isIdle }) => {

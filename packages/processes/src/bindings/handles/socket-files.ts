@@ -7,7 +7,7 @@ import { systemCallsOf } from '../fs/system-calls.ts';
 /** libuv reports a missing directory as `EACCES`. */
 const BIND_ERRORS: Readonly<Record<string, string>> = { EEXIST: 'EADDRINUSE', ENOENT: 'EACCES' };
 
-/** Before version 1.51, libuv added to a socket file's permissions instead (libuv/libuv#4749). */
+/** Whether libuv replaces a socket file's permissions. Before 1.51, it only added to them (libuv/libuv#4749). */
 const REPLACES_PERMISSIONS = Number(process.versions.uv.split('.')[1]) >= 51;
 
 /** Creates a socket file. Returns its canonical path, or an errno. */

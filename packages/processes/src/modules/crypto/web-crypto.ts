@@ -1,6 +1,7 @@
 /**
- * `crypto.subtle`. Node's own functions run on the helper thread, because they use the thread pool. If a result
- * involves real randomness, the call only serves to validate the arguments, and a seeded result is returned instead.
+ * `crypto.subtle`. Node's own functions finish at unpredictable times on the thread pool, so we run them on a helper
+ * thread and block until they're done. If a result involves real randomness, the call only serves to validate the
+ * arguments, and a seeded result is returned instead.
  */
 import crypto, { webcrypto } from 'node:crypto';
 import { types } from 'node:util';

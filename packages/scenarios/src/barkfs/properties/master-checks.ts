@@ -205,7 +205,7 @@ function onVersions(context: ObserverContext, operation: OperationOf<'versions'>
   for (const before of chunksBefore) onVersionGranted(context, before);
 }
 
-/** Records which servers hold a new chunk version. If there are too few, the earlier holders still count too. */
+/** Records which servers hold a new chunk version. If there are too few, keeps tracking the old holders too. */
 function onVersionGranted(
   context: ObserverContext,
   before: Pick<ChunkMetadata, 'handle' | 'fileId' | 'origin' | 'version'>,

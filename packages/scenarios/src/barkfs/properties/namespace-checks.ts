@@ -81,7 +81,10 @@ export function checkNamespace(context: ObserverContext): void {
     .map((operation) => ({ ...operation, isCarriedOver: true }));
 }
 
-/** Checks that the remaining operations are linearizable, if diverging metadata stopped the periodic checks. */
+/**
+ * Checks that the remaining operations are linearizable. This is only needed if the periodic checks stopped because the
+ * metadata diverged.
+ */
 export function checkFinalNamespace(context: ObserverContext): void {
   const { state, view } = context;
   if (state.knowsMetadata) return;
@@ -132,8 +135,8 @@ function isAnswered({ returnedOrder }: Operation): boolean {
 
 /**
  * Whether an unanswered change may still take effect, given the `operations` since the last check. All clients were
- * idle at that check, so an older change is ruled out once the same client completes another one
- * (docs/internals/barkfs.md, Retries).
+ * idle at that check, so they had given up on older changes. A client's next completed change tells the masters never
+ * to execute those (docs/internals/barkfs.md, Retries).
  */
 function mayStillTakeEffect(operation: NamespaceOperation, operations: readonly Operation[]): boolean {
   const isOvertaken = (later: Operation): boolean =>

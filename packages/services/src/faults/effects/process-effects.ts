@@ -13,14 +13,14 @@ import { at } from '../../watch/places.ts';
 /** How far a stall runs past the next whole second, so that deadlines on or just after that second expire too. */
 const OVERRUN_MICROS: Micros = 10 * MILLISECOND;
 
-/** Each node's read and write counts for `dead-connection` faults. The key is its probe, which survives restarts. */
+/** Each node's read and write counts for `dead-connection` faults. Keyed by `guest.probe`, which survives restarts. */
 const transfersByNode = new WeakMap<Guest['probe'], Map<Fault, number>>();
 
 export class ProcessEffects {
   readonly #guest: Guest;
   /** For each `dead-connection` fault, the number of socket reads and writes on this node while it was active. */
   readonly #transfers: Map<Fault, number>;
-  /** For each call site, how many of its clock reads could have been stalled. */
+  /** For each call site, how many times a `stalls` fault has had the chance to pause it as it read the clock. */
   readonly #dateReadings = new Map<string, number>();
 
   constructor(guest: Guest) {
@@ -29,7 +29,10 @@ export class ProcessEffects {
     transfersByNode.set(guest.probe, this.#transfers);
   }
 
-  /** Returns how long to stall before this clock read. `dateMicros` is set if the handler is rereading the date. */
+  /**
+   * Returns how long a `stalls` fault pauses the process before this clock read. `dateMicros` is the current date, and
+   * is only passed if the same event handler has already read it.
+   */
   stallMicros(dateMicros: number | undefined): Micros {
     const guest = this.#guest;
     const fault = this.#find('stalls', ({ ppm }) =>

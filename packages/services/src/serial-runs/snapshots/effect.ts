@@ -1,4 +1,4 @@
-/** Determines how a request changed the data, and whether a comparison would notice if that change were lost. */
+/** Determines how a request changed the data, and whether `compareSnapshots` would notice if that change were lost. */
 import { compareSnapshots, NO_NOISE, type Noise } from './compare.ts';
 import { namesOf } from './describe-difference.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -6,7 +6,7 @@ import type { Snapshot } from './snapshot.ts';
 export interface Effect {
   /** The changed tables, without the ignored ones. */
   readonly tables: readonly string[];
-  /** The fields and tables that changed, if comparisons with serial runs would ignore them all. Otherwise empty. */
+  /** If the request only changed data that is ignored when runs are compared, the names of those fields and tables. */
   readonly leftOut: readonly string[];
 }
 

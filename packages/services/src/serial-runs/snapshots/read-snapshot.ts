@@ -33,7 +33,10 @@ export function prepareSnapshots(
   }
 }
 
-/** Takes a snapshot in zero virtual time. Its queries are part of the run, so they appear in server recordings. */
+/**
+ * Reads all nodes' stored data without advancing virtual time. The queries are part of the run, so their replies are
+ * saved for replay like any others.
+ */
 export function readSnapshot(tester: Guest): Snapshot {
   const { variant, withData } = readings.get(tester)!;
   const nodes: Record<string, Tables> = {};
@@ -73,7 +76,7 @@ export function isFailingOver(tester: Guest): boolean {
   );
 }
 
-/** Merges the tables of a group's instances, because it doesn't matter which instance holds a row. */
+/** Merges the tables of nodes in the same group, because it doesn't matter which of them holds a row. */
 function joinTables(earlier: Tables | undefined, added: Tables): Tables {
   const tables = new Map(Object.entries(earlier ?? {}));
   for (const [name, rows] of Object.entries(added)) tables.set(name, [...(tables.get(name) ?? []), ...rows]);

@@ -94,12 +94,12 @@ export class ConnectionTracer implements Delivery {
     this.#activity.start(start, this.#context).end(code, true);
   }
 
-  /** Returns the call in the latest write that a fault on this kind of call would hit. */
+  /** Of the calls sent in the latest socket write, returns the first of this kind, or else the very first. */
   findNewest(kind: string): TracedCall | undefined {
     return (this.#newest.find((each) => each.kind === kind) ?? this.#newest[0])?.call;
   }
 
-  /** Marks a request that `serialRuns` held back as unsent, so that its eventual timeout isn't traced. */
+  /** Marks a request as not sent, because `serialRuns` will send it later. Its eventual timeout isn't traced. */
   withdraw(call: Call): void {
     this.#records.get(call)?.update({ isWithdrawn: true });
     this.#records.get(call)?.end('not sent: the trial sends it later', false);

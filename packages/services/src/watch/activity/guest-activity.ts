@@ -41,7 +41,7 @@ type Side = 'client' | 'server';
 export interface Delivery {
   /** Records that the server received `length` more bytes. `writtenBytes` is the total that it has written. */
   noteArrival(length: number, writtenBytes: number): void;
-  /** Returns the id of the oldest HTTP request with this title that the server has not begun to handle. */
+  /** Returns the id of the oldest unhandled HTTP request with this method and path, such as `GET /cart`. */
   takeRequest(title: string): string | undefined;
   noteProcessEnd(side: Side): void;
 }
@@ -90,7 +90,7 @@ export class GuestActivity {
   #candidates: { readonly call: TracedCall; readonly origin: Origin }[] = [];
   /** The calls that received a reply during this event. */
   #answered: TracedCall[] = [];
-  /** The source lines whose promises settled after a reply arrived during this event. */
+  /** For each promise that settled in this event after a reply arrived, the source line that it came from. */
   #woken: Origin[] = [];
   /** The source lines that ran while handling a request. */
   #handling: Origin[] = [];
@@ -173,7 +173,10 @@ export class GuestActivity {
     this.#handling.push(origin);
   }
 
-  /** Attributes this event's calls to source lines that are still awaiting them, or that their replies resumed. */
+  /**
+   * Works out which source line made each call. A call that started in this event gets the line that is still awaiting
+   * it. A call that was answered, and has no line yet, gets the line that its reply resumed.
+   */
   endEvent(): void {
     for (const { call, origin } of this.#candidates) if (origin.pendingPromises > 0) call.setOrigin(origin);
     const woken = this.#answered.length === 1 ? [...new Set(this.#woken)] : this.#woken;
@@ -187,7 +190,7 @@ export class GuestActivity {
     endEventOfOrigins();
   }
 
-  /** Records how far each request handler got: its deepest waiting line, or else the deepest line that ran. */
+  /** Records how far each request handler got. Prefers a line that is awaiting a promise, then the deepest stack. */
   #recordHandlers(): void {
     const waits = ({ pendingPromises }: Origin): number => Number(pendingPromises > 0);
     const ranked = this.#handling.toSorted((a, b) => waits(a) - waits(b) || a.calls.length - b.calls.length);
@@ -304,8 +307,8 @@ export class GuestActivity {
 }
 
 /**
- * Explains an unhandled rejection by where the work began, because that's where the handler is missing. The error's own
- * stack only shows where it was created, such as inside a pool.
+ * Describes an unhandled rejection, naming the request, timer or unawaited call that started the work, because that's
+ * where a `catch` is missing. The error's own stack may only point into a library, such as a connection pool.
  */
 function explainRejection(promise: Promise<unknown>): ExitCause {
   const { request, timer: set } = triggerOf(promise);

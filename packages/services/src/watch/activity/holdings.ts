@@ -1,4 +1,4 @@
-/** Describes a process's open connections, timers, files and steps. Stories show them for a hang or a leak. */
+/** Describes a process's open connections, timers, files and workload steps, for reports about a hang or a leak. */
 import { groupBy } from '@barksim/checkers/internal';
 import type { Guest, Machine, Timeout } from '@barksim/processes';
 import {
@@ -53,7 +53,7 @@ export function listHoldings(
   return [...held, ...lives.flatMap(({ guest }) => describeOldestStep(guest) ?? [])];
 }
 
-/** Describes where the oldest pending step is waiting. Returns undefined if there is none, or its line is unknown. */
+/** Describes the line at which the oldest unfinished workload step is waiting, if there is one and it is known. */
 function describeOldestStep(guest: Guest): Holding | undefined {
   const [step] = findActivity(guest)?.openSteps ?? [];
   const [place] = placesOf(step?.origins.findLast(({ pendingPromises }) => pendingPromises > 0)?.calls ?? []);

@@ -40,7 +40,10 @@ export class TracedCall {
   hasOrigin = false;
   hasEnded = false;
   readonly #activity: GuestActivity;
-  /** The requests in progress when the call started. Needed because a timer can outlive the request that set it. */
+  /**
+   * The incoming requests in progress when the call started. Only these can be its parent in the trace, so a call from
+   * a timer isn't attributed to a request that set the timer but has since finished.
+   */
   readonly #unfinished: readonly IncomingRequest[];
 
   constructor(activity: GuestActivity, id: string, { title, request, ...start }: Omit<CallStart, 'id'> & CallPlaces) {

@@ -1,4 +1,7 @@
-/** Matches calls against the active `call-fault`s and applies the effects that the engine implements (`calls.ts`). */
+/**
+ * Matches calls against the active `call-fault`s. Applies pauses, crashes and faults on messages itself, and leaves
+ * other effects to the caller's runtime (see `Interference`).
+ */
 import {
   canAffect,
   stopsCaller,
@@ -151,7 +154,10 @@ export class CallInterceptor {
     return isAfter && (follows === 'any-call' || made.get(call.kind) === 1);
   }
 
-  /** Records which call the fault hit, so that it hits the same call even if the preceding fault is removed. */
+  /**
+   * Rewrites the fault to name the exact call that it hit. It then no longer depends on the previous fault through
+   * `follows`, so the shrinker can remove that one.
+   */
   #resolve(target: CallTarget, { kind }: Call): void {
     const { follows, ...fault } = this.#faultAt(target.position);
     if (fault.call !== undefined && follows === undefined) return;
@@ -318,7 +324,7 @@ export function describeCallFault(fact: CallFaultFact): string {
 
 /**
  * A fault that targets individual calls, such as HTTP requests, SQL statements or file operations. Calls are counted
- * across all of `nodes`. When it hits one, `call` and `occurrence` are updated to identify it.
+ * across all of `nodes`. Once the fault hits a call, `call` and `occurrence` are updated to identify that call.
  */
 export interface CallFault extends FaultWindow {
   readonly kind: 'call-fault';

@@ -59,7 +59,10 @@ export class FaultController {
   /** The cache behind `derive`. */
   readonly #derived = new Map<FaultWindow, unknown>();
   readonly #budget: FaultBudget | undefined;
-  /** The tie-breaker for each fault's end event. Only triggers and rounds need these, so checkpoints omit them. */
+  /**
+   * For each fault, the random number that orders its end among simultaneous events. Only `endEarly` reads these, and
+   * replays don't call it, so checkpoints omit them.
+   */
   readonly #endTies: number[] = [];
   /** The value of the `effect/<kind>` coverage counter when each fault started. */
   readonly #effectsAtStart: number[] = [];
@@ -98,8 +101,8 @@ export class FaultController {
   }
 
   /**
-   * Queues a fault event and returns its tie-breaker. Each fault kind and start time has its own random stream, so that
-   * removing one fault does not reorder the others.
+   * Queues a fault event and returns the random number that orders it among simultaneous events. Each fault kind and
+   * start time has its own random stream, so that removing one fault does not reorder the others.
    */
   #schedule(at: Micros, kind: number, position: number, fault: AnyFault, drawnTie?: number): number {
     const { queue, streams } = this.#world;
@@ -123,7 +126,7 @@ export class FaultController {
     this.#schedule(until, HEAL, position, fault, this.#endTies[position]);
   }
 
-  /** Whether a queued fault start, step or end should still run. None do once the liveness phase has started. */
+  /** Whether a queued fault event should still run. None do after `healPermanently`. */
   isAlive(kind: number, position: number): boolean {
     return this.core === null && (kind !== HEAL || this.active.includes(position));
   }
@@ -281,7 +284,7 @@ export class FaultController {
     if (effect.applyToNode !== undefined) for (const node of nodes) this.#applyToNode(node);
   }
 
-  /** Applies a new link fault on top of the others. No reset is needed, since faults apply in start order. */
+  /** Applies a new link fault on top of the active ones. It's the latest, so they don't have to be reapplied. */
   #addLinkFault(fault: AnyFault, effect: FaultEffect): void {
     const world = this.#world;
     for (const link of world.network.usedLinks()) effect.applyToLink!(fault, link, world);
@@ -344,7 +347,7 @@ export class FaultController {
     refreshHost(node, this.#world);
   }
 
-  /** Whether the node was permanently healed by the liveness phase. */
+  /** Whether `healPermanently` has removed all faults from this node. */
   isHealed(node: NodeId): boolean {
     return this.core !== null && this.core.members.includes(node);
   }

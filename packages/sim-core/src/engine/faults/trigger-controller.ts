@@ -21,7 +21,7 @@ interface Watch {
   readonly trigger: AnyTrigger;
   readonly createWatcher: () => MomentWatcher;
   watcher: MomentWatcher | undefined;
-  /** When the trigger's condition was last met, keyed by the watcher's return value. */
+  /** When the condition was last met, for each distinct `MomentWatcher` result. Used to enforce `rareMicros`. */
   readonly occurredAt: Map<unknown, Micros>;
 }
 

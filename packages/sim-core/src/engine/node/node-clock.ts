@@ -14,7 +14,7 @@ interface WorldContext {
   readonly nowMicros: Micros;
 }
 
-/** Applies pending fault changes to a node's clocks and reschedules its timers. */
+/** Call this after faults have adjusted a node's clocks. It puts the changes into effect and reschedules timers. */
 export function settleClock(node: SimNode, world: WorldContext): void {
   const { clock, timers } = node;
   const now = world.nowMicros;
@@ -32,7 +32,7 @@ export function settleClock(node: SimNode, world: WorldContext): void {
   }
 }
 
-/** Requeues a timer. Its tie-breaker comes from a separate stream, so that other events keep their order. */
+/** Requeues a timer. A separate random stream orders it among simultaneous events, so the others keep their order. */
 function moveTimer({ id, name, timers }: SimNode, slot: number, deadline: Micros, world: WorldContext): void {
   const pending = timers.slots[slot]!;
   pending.deadline = deadline;

@@ -43,7 +43,7 @@ export class SimNode {
   readonly awaitingSync = new AwaitingSyncQueue();
   readonly clock: SimClock;
   readonly disk: SimDisk;
-  /** The random stream for timer tie-breakers. */
+  /** The random stream that orders this node's timers among events due at the same time. */
   readonly schedule: Stream;
   readonly random: Stream;
   /** Set right after construction, because the host needs the node. */
@@ -64,15 +64,15 @@ export class SimNode {
   hasExited = false;
   /** The labels of the outages that `beginOutageFor` started and that haven't ended yet. */
   downFor: string[] = [];
-  /** Whether the node boots when its pause ends, because an outage ended during the pause. */
+  /** Whether the node was due to restart while it was paused. If so, it boots when the pause ends. */
   awaitsBoot = false;
-  /** When the node stops being busy after `probe.stall`, or 0. Such nodes can't be checkpointed, so it isn't saved. */
+  /** When the current `probe.stall` ends, or 0. Not saved, since programs that stall don't support checkpoints. */
   stalledUntilMicros: Micros = 0;
   /** Events that arrived during a pause. */
   parked: ParkedEvent[] = [];
-  /** When a deferred timer was last released, or 0. */
+  /** When the node last got a timer that had been kept waiting, for example by a pause or a busy worker, or 0. */
   timerReleaseMicros: Micros = 0;
-  /** Whether events reach their handlers immediately. Otherwise `admission.ts` decides. */
+  /** Whether events reach their handlers immediately. If not, `admission.ts` decides which ones must wait. */
   isOpen = true;
   readonly work: WorkQueue;
   /** Whether the program can look up host names. */
@@ -81,11 +81,11 @@ export class SimNode {
   newConnections: NewConnections = 'accepted';
   /** See `RuntimeProbe.programFaults`. */
   programFaults = NO_FAULTS;
-  /** Set while a deploy is replacing the process. Not saved, since nodes with signals can't be checkpointed. */
+  /** Set while a deploy is replacing the process. Not saved, since processes can't be checkpointed. */
   replacement: Replacement | undefined = undefined;
   /** Number of times a deploy has given the node a new address. */
   addressChanges = 0;
-  /** The active gray failures' request filters, and the events they have held so far. */
+  /** Which requests each active `gray-failure` fault causes to hang. `stuckEvents` holds the hung requests. */
   stuckRequests: StuckRequests[] = [];
   stuckEvents: StuckEvent[] = [];
   readonly late = new LateMessages();
@@ -126,7 +126,7 @@ export class SimNode {
     return this.downCount === 0 && !this.awaitsBoot;
   }
 
-  /** The current boot count and epoch. Only valid while the node is up. */
+  /** The current boot count and `NodeSpec.epoch` value, such as a Raft term. Only valid while the node is up. */
   get incarnation(): Incarnation {
     return { bootCount: this.bootCount, epoch: this.#spec.epoch?.(this.state) };
   }

@@ -162,8 +162,8 @@ export class ReadDutyChecks {
   }
 
   /**
-   * Reports a read that is still pending although a quorum confirmed it. Skipped after a membership change, which can
-   * turn existing replies into a quorum before the leader counts them again.
+   * Reports a read that is still pending although a quorum confirmed it. Skipped after a membership change, because the
+   * leader may not have noticed yet that the replies it already has now form a quorum.
    */
   #checkConfirmed({ node, client, configurationIndex }: PendingRead, state: RaftState): void {
     const read = state.pendingReads.find((each) => each.client === client);

@@ -47,7 +47,7 @@ interface Campaign {
   timeoutNowTerms: number[];
   /** Terms in which this node started an election because of a leadership transfer, oldest first. */
   transferTerms: number[];
-  /** The first vote request in the latest election. It is saved because a snapshot may extend the log later. */
+  /** Where the log ended when the node first asked for votes in this election. It may install a snapshot afterward. */
   request: Pick<RequestVote, 'term' | 'lastLogIndex' | 'lastLogTerm'>;
   /** The latest term in which this node was leader. */
   ledTerm: number;
@@ -80,7 +80,7 @@ export class CampaignChecks {
     return this.memory[node]!.timeoutNowTerms.includes(term);
   }
 
-  /** Returns the nodes that granted a pre-vote in the latest attempt, whether or not it was delivered. */
+  /** Returns a bit set of the nodes that granted a pre-vote in the latest attempt, whether or not it was delivered. */
   preVotesOf(candidate: NodeId): number {
     return this.memory[candidate]!.preVotes;
   }

@@ -27,10 +27,10 @@ export class SentMessages {
   readRepliesTo = 0;
   /** Clients whose reads a follower may now serve. */
   readIndexFor = 0;
-  /** Clients that were sent a result or told that their session expired. */
+  /** A bit set of the clients that were sent a result or told that their session expired. */
   repliesTo = 0;
   expiredSessions: readonly ExpiredSession[] = NO_SESSIONS;
-  /** Clients that were redirected to another node. */
+  /** A bit set of the clients that were redirected to another node. */
   redirected = 0;
   /** Whether the node replied to a membership change request, and with which outcome. */
   hasRepliedToOperator = false;
