@@ -22,7 +22,7 @@ const MAX_DIAGNOSED = 3;
 const HISTORY = 3;
 
 export interface VerifyOptions {
-  /** Every Nth seed is rerun in a child process, and with its state copied by Immer (about five times slower). */
+  /** Every Nth seed is rerun in a child process, and with its state copied by Immer (much slower). */
   readonly every: number;
   /** URL of a module that exports `findScenario(name)`. Child processes import it. */
   readonly catalogUrl: string;

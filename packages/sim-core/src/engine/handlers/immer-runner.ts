@@ -1,7 +1,7 @@
 /**
  * Runs handlers through Immer, which preserves the state before each event and records the changes as patches.
  *
- * It is about fifteen times slower than a direct run. The debugger uses it for the events that it shows, and tests use
+ * It is much slower than a direct run. The debugger uses it for the events that it shows, and tests use
  * it to check that both modes give the same run.
  */
 import { Immer, current, enableMapSet, enablePatches, isDraft, type Draft, type Patch } from 'immer';
