@@ -100,7 +100,7 @@ describe('a trigger', () => {
     [{ when: 'sends:two' }, "triggers[0].when is 'sends:two'; expected changes:FIELD, "],
     [{ lasts: 5 }, 'triggers[0].lasts is not a known field'],
     [{ fault: { kind: 'crash' } }, 'triggers[0].fault.nodes is missing'],
-    [{ fault: { ...SLOW_LINKS, until: 5 } }, 'triggers[0].fault must not set at or until'],
+    [{ fault: { ...SLOW_LINKS, until: 5 } }, 'triggers[0].fault must not set `at` or `until`'],
     [{ fault: { kind: 'crash', nodes: ['itself'] } }, "unknown node or role 'itself' in triggers[0].fault"],
     [{ fault: { kind: 'call-fault' } }, 'triggers[0].fault needs a fixed end time'],
     [{ nodes: [3] }, 'triggers[0].nodes includes 3; expected 0 to 2'],

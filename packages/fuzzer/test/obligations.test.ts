@@ -31,7 +31,7 @@ it.each<[Partial<DeclaredFaults>, string[], string[], string | null]>([
   [{ kinds: ['loss'] }, ['loss'], ['effect/loss'], null],
   [{ written: [CRASH] }, ['crash'], [], 'never started'],
   [{ written: [CRASH] }, ['crash'], ['faults[0]/idle'], 'Schedule it for a time when its nodes are busy'],
-  [{ written: [CALL] }, [], ['faults[0]/idle'], 'did not make the `call` of call-fault #1 often enough'],
+  [{ written: [CALL] }, [], ['faults[0]/idle'], 'did not make the call that call-fault #1 targets often enough'],
   [{ written: [CRASH] }, ['crash'], ['faults[0]/idle', 'faults[0]/effective'], null],
   [{ roles: ['leader'] }, [], [], null],
   [{ roles: ['leader'] }, [], ['unplayed-role/leader'], "No node had the role 'leader'"],

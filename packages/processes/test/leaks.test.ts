@@ -40,7 +40,7 @@ it.each(Object.entries(SEEDED))('runs do not depend on %s', async (_what, expres
 const LEAKS: Readonly<Record<string, [program: string, suspect: RegExp]>> = {
   'a property of a built-in function': [
     `\nArray.prototype.map.served = (Array.prototype.map.served ?? 0) + 1;`,
-    /^all processes and runs share the change to Array\.prototype\.map\.served \(.*main\.ts:2\)$/,
+    /^all processes and later runs see the change to Array\.prototype\.map\.served \(.*main\.ts:2\)$/,
   ],
   'a blob URL': [
     `\nURL.createObjectURL(new Blob(['x']));`,

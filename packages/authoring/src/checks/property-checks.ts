@@ -64,7 +64,7 @@ function timeOf({ name, isChecked }: Property, run: RunFacts): Micros {
   if (atMicros <= durationMicros) return atMicros;
   throw new ContractError(
     `'${name}' is checked at ${formatMicros(atMicros)}, after the end of the run at ${formatMicros(durationMicros)}: ` +
-      'expected a longer `duration` or an earlier `faults.until`',
+      'set a longer `duration` or an earlier `faults.until`',
   );
 }
 

@@ -30,7 +30,7 @@ const DEFINITIONS = {
     needs: ['message'],
   },
   'raft/role-transitions': {
-    expected: 'only a candidate becomes leader; it must win if it has a quorum, or yield to the winner (figure 4)',
+    expected: 'only a candidate becomes leader; it does so with a quorum, or steps down if another wins (figure 4)',
     needs: [],
   },
   'raft/follows-leader': { expected: 'a node follows only the leader of its term (§5.1)', needs: ['leader'] },
@@ -43,7 +43,7 @@ const DEFINITIONS = {
     needs: [],
   },
   'raft/vote-once': { expected: 'a node keeps its vote until its term ends (§5.2)', needs: ['votedFor'] },
-  'raft/votes-for-candidate': { expected: 'a node votes only for a candidate of its term (§5.2)', needs: ['votedFor'] },
+  'raft/votes-for-candidate': { expected: 'a node votes only for a candidate in its term (§5.2)', needs: ['votedFor'] },
   'raft/election-restriction': {
     expected: 'a node votes only for a candidate whose log is at least as up-to-date as its own (§5.4.1)',
     needs: ['votedFor', 'log'],
@@ -92,7 +92,7 @@ const DEFINITIONS = {
   },
   'raft/committed-entries-stay': { expected: 'a node never removes a committed entry (§5.4)', needs: ['log'] },
   'raft/durable-term': {
-    expected: 'a node stores its term before it sends a message of that term (figure 2)',
+    expected: 'a node stores a new term before it sends any message in that term (figure 2)',
     needs: ['message'],
   },
   'raft/durable-vote': { expected: 'a node stores its vote before it sends it (figure 2)', needs: ['message'] },
@@ -107,7 +107,7 @@ const DEFINITIONS = {
   },
 
   'raft/recovery': {
-    expected: 'after the faults, all members follow one leader, and commit what was committed before',
+    expected: 'after the faults, all members follow one leader and catch up on all previously committed entries',
     needs: [],
   },
 } as const satisfies Record<string, PropertyDefinition>;

@@ -18,8 +18,8 @@ const ERRORS: Readonly<Record<string, readonly [status: number, text: string]>> 
   E2BIG: [507, 'its properties exceed the size limit'],
   EBUSY: [
     409,
-    'draining could lose chunks that are missing from the restored backup but belong to a newer backup. ' +
-      'Restore that backup, or run `barkfs purge --orphans` first',
+    'draining could lose chunks that the restored backup does not list, but that a newer backup may need. ' +
+      'Restore the newer backup if you have one, or run `barkfs purge --orphans` first',
   ],
   ENOSPC: [507, 'the chunk servers are out of disk space'],
   EIO: [500, 'part of the file is corrupt or missing on all reachable replicas. `barkfs fsck` lists the lost files'],

@@ -62,7 +62,7 @@ export function describeCredentials(
 ): string | undefined {
   if (withheldRecordings !== undefined) {
     return (
-      `${file} needs the servers installed to replay. Their replies were not saved, because ` +
+      `${file} can only be replayed where the servers are installed. Their replies were not saved, because ` +
       `${withheldRecordings.join(' or ')} sent a secret from .env or your shell. ` +
       'If it is a dummy value, add it to .env.example'
     );

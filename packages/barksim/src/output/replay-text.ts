@@ -59,7 +59,7 @@ function describeOtherCode(
 /** Explains why the replay needed more than one run, if it did. */
 function describeRepeats({ hasDroppedRecordings, isSameRun, outcome }: Replay): string {
   const serverRecordings =
-    ' The server replies in the failure file no longer match the run, so it was restarted with the installed servers.';
+    ' The server replies in the failure file no longer match, so the replay started over with real servers.';
   const twice = ' The events differ from the saved run, so the replay ran twice to confirm that it is deterministic.';
   return (hasDroppedRecordings ? serverRecordings : '') + (isSameRun || outcome === 'nondeterministic' ? '' : twice);
 }
@@ -68,7 +68,7 @@ function describeRepeats({ hasDroppedRecordings, isSameRun, outcome }: Replay): 
 function describeUnmatched({ report: { unmatchedInterventions: names } }: Replay): string {
   if (names.length === 0) return '';
   const more = names.length > 3 ? ` and ${names.length - 3} more` : '';
-  return ` The failure file drops or alters events that no longer occur: ${names.slice(0, 3).join(', ')}${more}.`;
+  return ` Some of the saved faults target events that no longer occur: ${names.slice(0, 3).join(', ')}${more}.`;
 }
 
 function verdictOf({ saved, replay, other }: ReplayReport): string {
@@ -109,7 +109,7 @@ function verdictOf({ saved, replay, other }: ReplayReport): string {
 
 export function describeGone({ violation, isCheckListed }: Failure, where = ''): string {
   const doubt =
-    isCheckListed === true ? '' : ' Make sure that the assertion or observer that reported it still exists.';
+    isCheckListed === true ? '' : ' Make sure that the assertion or observer() check that reported it still exists.';
   return `Gone: ${titleOf(violation)} no longer fails${where}.${doubt}`;
 }
 

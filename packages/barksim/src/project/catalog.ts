@@ -67,7 +67,9 @@ export async function findScenario(
 export async function findScenarioOfFile(catalog: Catalog, name: string): Promise<FoundScenario> {
   if (catalog.named !== undefined) return findScenario(catalog, catalog.named, name);
   if (name.startsWith(PROGRAMS_PREFIX))
-    throw new UsageError('its programs were given on the command line: pass them with --programs and the same options');
+    throw new UsageError(
+      'its programs were given on the command line: pass them with --programs and their original options',
+    );
   const remedy = "run `barksim list` to see all scenarios, or pass the scenario's file with --scenario";
   return findByName(catalog, await findLayout(catalog.project.directory), name, remedy);
 }

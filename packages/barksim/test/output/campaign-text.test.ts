@@ -66,7 +66,7 @@ it('--details prints the tables in as many columns as fit', () => {
       at commit 0123456789 with uncommitted changes
       combined fingerprint of all seeds: cafe
       only user-visible harm was checked; ignored invariant violations: votes
-      each seed ran twice, and 2 also ran with immutable state and in a separate process
+      each seed ran twice, and 2 also ran with mutation checks and in a separate process
 
     Tested
       0 nodes, 0 checks, 20 faults

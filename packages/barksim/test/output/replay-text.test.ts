@@ -27,7 +27,7 @@ it.each([
   [/^Nondeterministic: .* differ\.$/, { outcome: 'nondeterministic', isSameRun: false }, {}],
   [/^Gone: paid no longer fails in the same run\.$/, { outcome: 'gone' }, {}],
   [/^Accepted: paid still occurs/, { outcome: 'gone' }, { remarks: [{ title: 'sent' }, { title: 'paid' }] }],
-  [/was restarted with the installed servers\.$/, { hasDroppedRecordings: true }, {}],
+  [/the replay started over with real servers\.$/, { hasDroppedRecordings: true }, {}],
   [/no longer occur: a, b, c\.$/, {}, { unmatchedInterventions: ['a', 'b', 'c'] }],
   [/no longer occur: a, b, c and 1 more\.$/, {}, { unmatchedInterventions: ['a', 'b', 'c', 'd'] }],
 ])('a replay says %s', (text, replay, run) => {

@@ -163,7 +163,7 @@ it.each([
 it.each([
   [
     { withheldRecordings: ['db'] },
-    'a.json needs the servers installed to replay. Their replies were not saved, because db sent',
+    'a.json can only be replayed where the servers are installed. Their replies were not saved, because db sent',
   ],
   [{ recordingsWithCredentials: ['db', 'cache'] }, 'a.json contains a credential that db or cache sent'],
 ])('a failure with %j triggers a warning', (changes, text) => {

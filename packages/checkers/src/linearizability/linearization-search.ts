@@ -16,7 +16,7 @@ import { VisitedConfigurations } from './visited-configurations.ts';
 /** Returned by `SequentialModel.step` if the operation is not legal in the state. */
 export const ILLEGAL = -1;
 
-/** Operations and their effects on a state. Both are numbered from 0, with operations in invocation order. */
+/** Describes how operations change a state. States are numbered from 0, and so are operations, in invocation order. */
 export interface SequentialModel {
   /** Number of operations. */
   readonly count: number;

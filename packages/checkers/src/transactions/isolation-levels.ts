@@ -99,7 +99,7 @@ export function isolationLevels(
 }
 
 function unknownReason(steps: number, maxSteps: number): string {
-  if (steps === 0) return `the history has more than ${MAX_UNITS} transactions (some levels count a transaction twice)`;
+  if (steps === 0) return `the history has over ${MAX_UNITS} transactions (some isolation levels count them twice)`;
   return `the search for a transaction order took more than ${maxSteps} steps`;
 }
 

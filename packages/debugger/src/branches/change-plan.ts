@@ -72,7 +72,7 @@ function crashNode(
   };
 }
 
-const TOO_LATE = 'this is too late in the run: by then, the checks assume that all faults have stopped';
+const TOO_LATE = 'it is too late in the run to add a fault: by then, the checks assume that all faults have stopped';
 
 /** Returns the time after which a fault or a lost message could make the run miss a liveness deadline. */
 function quietFrom({ scenario, plan, bug }: Timeline): Micros {

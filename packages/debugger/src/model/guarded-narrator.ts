@@ -32,7 +32,7 @@ export function guardNarrator(narrator: Narrator, node: string, problems: Map<st
       // If a node's `start` throws, the node has no state, so don't blame the narrator.
       if (problems.has(node) || given[0] === undefined) return;
       const where = name === 'event' ? `${node} at #${given[0].header.i}` : node;
-      const advice = `It must return ${expected}. The story uses generic descriptions instead`;
+      const advice = `It must return ${expected}. The report uses generic descriptions instead`;
       problems.set(node, `The narrator's ${name}() for ${where} ${describe()}. ${advice}`);
     };
     try {

@@ -57,7 +57,7 @@ function describeWritten(fault: Fault, position: number, subject: string, covera
   // The call isn't quoted, because it may contain a credential that only a run can redact.
   const advice =
     fault.kind === 'call-fault' && fault.call !== undefined
-      ? `Its nodes did not make the \`call\` of ${subject} often enough while it was active, ` +
+      ? `Its nodes did not make the call that ${subject} targets often enough while the fault was active, ` +
         'or its action does not apply to that call.'
       : 'Schedule it for a time when its nodes are busy.';
   return `${name} had no effect in any seed. ${advice}`;

@@ -62,7 +62,7 @@ function findSharedChanges(): string[] {
     const keys = shared.isUnchangedInDetail()
       ? []
       : shared.findChangedKeys().filter((key) => !shared.isLoadedLazily(key));
-    return keys.map((key) => `all processes and runs share the change to ${describeProperty(shared, key)}`);
+    return keys.map((key) => `all processes and later runs see the change to ${describeProperty(shared, key)}`);
   });
 }
 

@@ -31,7 +31,7 @@ export const raftFigure8: Scenario = defineScenario({
   name: 'raft/figure-8',
   description:
     'each leader is cut off at its first commit, to provoke data loss (Raft paper, figure 8)\n' +
-    'At the same moment, the previous leader rejoins with entries that no other server has. Later leaders may ' +
+    'Whenever a leader is cut off, the previous one rejoins with entries that no other server has. Later leaders may ' +
     'replicate or overwrite them, so counting replicas is not enough to commit an entry from an earlier term ' +
     '(§5.4.2). Each message carries one entry. A run ignores violations that clients cannot observe, and continues ' +
     'until a committed entry is lost.',

@@ -77,7 +77,7 @@ export const raftSwarm: Scenario = defineScenario({
     "the runs, faults are triggered by events such as an election or a term's first commit. The last four seconds " +
     'are fault-free, and by the end every client must get replies and every node must catch up. Some runs instead ' +
     'heal only a majority, which must make progress while the other faults continue. One run in six borrows its ' +
-    'plan from raft/lease-reads or raft/bare-majority.',
+    'settings and faults from raft/lease-reads or raft/bare-majority.',
   rules: {
     expectedCoverage: [
       ...SWARM_FAULT_KINDS.map((kind) => `fault/${kind}`),

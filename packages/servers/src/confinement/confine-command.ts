@@ -56,7 +56,7 @@ export function confineCommand(env: NodeJS.ProcessEnv, confinement: Confinement)
 export function throughShell(command: readonly string[], env: NodeJS.ProcessEnv): string[] {
   const { status } = spawnSync('/bin/sh', ['-c', 'command -v -- "$0"', command[0]!], { cwd: env['PWD'], env });
   if (status === 0) return ['/bin/sh', '-c', 'exec "$@"', 'barksim', ...command];
-  const expected = 'expected a program on the PATH or a path, with each argument as a separate word';
+  const expected = 'expected a program on the PATH or a path, with its arguments listed separately';
   throw new ScenarioError(`unknown command '${command[0]}': ${expected}`, undefined);
 }
 

@@ -59,7 +59,7 @@ export function describeHidden(sources: Sources, option: string): string {
   const rule = ` It can't see the \`sim\` folder or git-ignored files unless you list them in \`${option}\`.`;
   if (ignored.length === 0) return rule;
   const names = ignored.slice(0, SHOWN_FILES).map((file) => path.relative(sources.base ?? '', file));
-  return `${rule} These include ${names.join(', ')}. To use another package's output, list it or build it first.`;
+  return `${rule} These include ${names.join(', ')}. To use another package's output, list that too or build it first.`;
 }
 
 /** Returns `cwd`, `base`, and the workspace and repository roots above them, innermost first. */

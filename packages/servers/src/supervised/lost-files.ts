@@ -33,7 +33,7 @@ export function reportLostFiles(host: DeviceHost, { paths, hasData }: LostFiles)
   if (hasData) return;
   host.report({
     rule: 'process/keeps-files',
-    subject: 'writes to a temporary folder, and creates no file in /data',
+    subject: 'writes to a temporary folder but does not create any files in /data',
     expected: 'a store keeps its data in /data, which is its working directory',
     seen: `${host.name} ${loss}. If that data must survive a restart, set the data directory to /data in \`args\``,
     isWarning: true,

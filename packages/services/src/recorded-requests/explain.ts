@@ -9,7 +9,7 @@ import { restoreRequest, STAND_IN, type FindVariable } from './stand-ins.ts';
 const SHOWN_LENGTH = 120;
 const MISSING_PREFIX = 'If your tests omit a route prefix, such as /api, add it to `baseUrl`';
 const RATE_LIMIT =
-  'barksim shortens pauses and repeats requests, so raise the rate limit for your service in the scenario';
+  'barksim sends requests faster and more often than you recorded them, so raise the rate limit in the scenario';
 
 /** Describes an unexpected response. The body is masked before it's truncated, or half a credential could leak. */
 export function explain(

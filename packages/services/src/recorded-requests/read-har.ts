@@ -53,7 +53,7 @@ export function readHar(text: string, file: string, service: URL): Exchange[] {
   if (problem !== undefined) throw invalid(`has an invalid entry: ${problem}`);
   const complete = log.entries.filter(isCompleteRequest);
   const entries = toService(log.pages === undefined ? complete : complete.filter((each) => !isAsset(each)), service);
-  if (entries.length === 0) throw invalid('has no request to replay: expected at least one with a response');
+  if (entries.length === 0) throw invalid('has no requests to replay: expected at least one with a response');
   const numbers = new Map(log.entries.map((entry, index) => [entry, index + 1]));
   return entries.map((entry, index) => {
     const { status, headers, content } = entry.response;

@@ -17,7 +17,7 @@ export function adviseLongLived({ route }: IncomingRequest): string {
 export function checkWait(watched: WatchedProcess, request: IncomingRequest): void {
   const waitedMicros = watched.clock.eventMicros - request.receivedMicros;
   if (waitedMicros < LONG_WAIT_MICROS || request.isLongLived) return;
-  const advice = adviseOnLoop(watched, request) ?? 'Give its calls a timeout, because fetch waits 300 s by default';
+  const advice = adviseOnLoop(watched, request) ?? 'Give outgoing calls a timeout: fetch waits 300 s by default';
   watched.report({
     rule: 'process/answers',
     subject: `answers ${request.route} late`,

@@ -176,11 +176,11 @@ export function describeLeftover(watched: WatchedProcess, leftover: Leftover): P
   const isPooled = connection !== undefined && !(isOwnCode(site) && resource.openedMicros >= request.receivedMicros);
   const held = isPooled ? `a connection to ${target}` : describeResource(resource);
   const proof = 'It is not being kept for reuse, because other requests each open and close a separate one. ';
-  const duty = connection === undefined ? 'opened it must close' : 'acquired it must release or close';
+  const duty = connection === undefined ? 'close' : 'release or close';
   const advice =
     connection === undefined && isOwnCode(site)
       ? ADVICE[site.kind]
-      : `The code that ${duty} it even after this failure. If that code is in a library, try a later version`;
+      : `The code that uses it must ${duty} it even after a failure. If that's a library, try a later version`;
   return {
     subject: `leaks ${subject}`,
     seen: `still holds ${held} from the request ${request.name}, which ${describeFailure(leftover)}. ${proof}${advice}`,

@@ -267,7 +267,7 @@ export class TestRun {
     if (last?.atMicros === this.#nowMicros && last.status >= 400 && last.status < 500)
       probe.report({
         rule: 'steps/succeed',
-        subject: `the step ${name} ends as unknown after status ${last.status}`,
+        subject: `the step ${name} suppresses an error after status ${last.status}`,
         expected: 'attempt() only suppresses errors caused by faults',
         seen:
           `${last.route} gets status ${last.status}, and attempt() suppresses ${this.#describe(error)}. ` +

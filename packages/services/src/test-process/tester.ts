@@ -113,7 +113,7 @@ function warnOfHiddenFiles({ project, probe }: Guest): void {
       expected: 'a scenario is the same in every checkout',
       seen:
         'barksim blocks this read during a run, but not when it first loads the scenario to get its options. ' +
-        `A fresh checkout lacks the file, so it may get different options. ${HIDDEN_REMEDY}`,
+        `A fresh checkout lacks the file, so the options may differ there. ${HIDDEN_REMEDY}`,
       isWarning: true,
     });
 }

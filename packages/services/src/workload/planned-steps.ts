@@ -72,7 +72,7 @@ export interface StepActivity {
   readonly failing?: Readonly<Record<string, Counts>>;
   /** The routes whose latest response was a temporary error, such as a 429 or 5xx. */
   readonly stalled?: Counts;
-  /** If none of a recorded route's requests could be replayed, the reasons why, stored as keys. */
+  /** Why a route's recorded requests couldn't be replayed, one reason per key. Only set if all of them failed. */
   readonly unreplayed?: Counts;
 }
 

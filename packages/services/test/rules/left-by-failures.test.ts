@@ -120,7 +120,7 @@ describe('a leftover', () => {
     const found = describeLeftover(shop.watched, findLeftover(shop.watched, db.record)!);
     expect(subjectsOf([found])).toEqual(['leaks connections to db']);
     expect(found.seen).toMatch(
-      /to db1 from .* lost its connection\. Its call GET.* failed with ERR no\. Other .* The code that acquired/,
+      /to db1 from .* lost its connection\. Its call GET.* failed with ERR no\. Other .* it must release or close/,
     );
   });
 

@@ -196,7 +196,7 @@ describe('a step', () => {
 
   it('gets a warning if attempt() hides a 4xx status', SLOW, async () => {
     const { remarks } = await runInOutage(scenarios.excusing, 'pause');
-    expect(remarks).toMatchObject([{ kind: 'warning', title: expect.stringContaining('unknown after status 404') }]);
+    expect(remarks).toMatchObject([{ kind: 'warning', title: expect.stringContaining('an error after status 404') }]);
   });
 
   it('whose signal times out is unknown', SLOW, async () => {

@@ -18,7 +18,10 @@ export interface CaptureHeader {
   readonly node: string;
   /** The boot number, starting at 1. */
   readonly boot: number;
-  /** A counter that grows with every disk write, so it shows whether the previous boot's last write took effect. */
+  /**
+   * The value at boot of a counter that grows with every disk write. If it equals the value recorded just before the
+   * previous boot's last write, that write never took effect.
+   */
   readonly diskPosition: number;
 }
 

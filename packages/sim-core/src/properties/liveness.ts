@@ -139,7 +139,7 @@ function checkCore(core: LivenessCore, nodeCount: number): void {
   const { members, clients } = core ?? {};
   if (!Array.isArray(members) || !Array.isArray(clients))
     throw new ContractError(
-      "the liveness phase's core (nodes to heal) is invalid: expected { members, clients }, each a list of node ids",
+      'invalid choice of nodes to heal for liveness(): expected { members, clients }, each a list of node ids',
     );
   const unknown = [...members, ...clients].find((node) => !(Number.isInteger(node) && node >= 0 && node < nodeCount));
   if (unknown !== undefined) {

@@ -19,7 +19,7 @@ export interface ShownRun {
   readonly command: string;
   /** The source files that the story, the handlers or the precomputed run refer to. */
   readonly sources: readonly SourceFile[];
-  /** The code that ran in the story's events. */
+  /** The code that ran in the events listed under "What happened" in the report. */
   readonly handlers?: readonly HandlerTrace[];
   /** The run's recorded events, if the browser can't execute the run itself. */
   readonly precomputed?: PrecomputedRun;

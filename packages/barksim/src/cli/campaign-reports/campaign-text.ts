@@ -100,7 +100,7 @@ export function describeTotals({ style }: Terminal, report: CampaignReport): str
   const { result, options, workers, commit, showsDetails } = report;
   const verdict = describeVerdict(style, result) + describeMissingTrials(result);
   const bug = options.bug === undefined ? '' : ` with bug ${options.bug} planted`;
-  const verified = `${grouped(result.verifiedSeeds)} also ran with immutable state and in a separate process`;
+  const verified = `${grouped(result.verifiedSeeds)} also ran with mutation checks and in a separate process`;
   const interrupted = result.endedBy === 'interrupted' ? style.bad(' (interrupted)') : '';
   return [
     `${style.strong(result.scenario)}${bug}: ${verdict}${interrupted}`,

@@ -71,7 +71,7 @@ const OPTIONS = {
   },
   time: {
     coerce: asMillis,
-    describe: 'Stop starting new seeds after this long, such as 30s. The serialRuns checks always finish first',
+    describe: 'Stop starting new seeds after this long, such as 30s. This never cuts `serialRuns` checks short',
   },
   bail: { type: 'boolean', describe: 'Stop at the first failing seed' },
   shrink: {
@@ -84,7 +84,7 @@ const OPTIONS = {
   'verify-every': {
     coerce: asInteger(1, 1_000_000),
     implies: 'verify',
-    describe: 'Also run every Nth seed with immutable state and in a separate process',
+    describe: 'Also check every Nth seed for shared mutable objects, and rerun it in a separate process',
     defaultDescription: String(DEFAULT_VERIFY_EVERY),
   },
   'seed-time': SEED_TIME_OPTION,

@@ -46,7 +46,10 @@ const OPTIONS = {
   notes: NOTES_OPTION,
   events: EVENTS_OPTION,
   'seed-time': SEED_TIME_OPTION,
-  out: { ...OUT_OPTION, defaultDescription: "the file's directory; for a captured folder, the failures directory" },
+  out: {
+    ...OUT_OPTION,
+    defaultDescription: "the file's directory; for a capture from a real cluster, the failures directory",
+  },
   json: JSON_OPTION,
   ...SCENARIO_OPTIONS,
 } as const;

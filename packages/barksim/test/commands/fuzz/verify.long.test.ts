@@ -18,7 +18,7 @@ describe('barksim fuzz --verify', () => {
     const ended = await barksim([...args, '--json']);
     expect(ended.status).toBe(0);
     expect(parsed(ended)).toMatchObject({ seedsRun: 5, nondeterministic: [], verifiedSeeds: 3, endedBy: 'seeds' });
-    expect((await barksim(args)).stdout).toContain('each seed ran twice, and 3 also ran with immutable state');
+    expect((await barksim(args)).stdout).toContain('each seed ran twice, and 3 also ran with mutation checks');
   });
 
   it('exits with status 3 on a mismatch, and shows the event and the cause', async () => {

@@ -23,7 +23,7 @@ const why: Command = {
   details: [
     'Defaults to the current event. Omits state that has not changed for 100,000 events.',
     'In runs with Node.js processes, shows the requests and timers that led to the event.',
-    'At a missed deadline, also shows the "What happened" section of the failure report.',
+    'If the event is a check that failed at its deadline, also shows "What happened" from the failure report.',
   ],
   examples: ['why', 'why 4711'],
   run(context, words) {

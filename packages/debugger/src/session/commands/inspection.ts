@@ -62,7 +62,7 @@ const list: Command = {
   maxWords: 1,
   group: 'inspection',
   summary: 'show n events before and after the current one (default 5)',
-  details: ['list 0 shows all effects of the current event.'],
+  details: ['`list 0` shows all effects of the current event.'],
   examples: ['list', 'l 20'],
   run(context, words) {
     const { cursor, style } = context;

@@ -108,8 +108,9 @@ export const barkfsRestore: Scenario = defineScenario({
   description:
     'all masters are lost, and new ones start from an older backup\n' +
     'A client writes files before and after a backup. All masters are then lost, and new ones start from the backup ' +
-    'while chunk servers and a new master crash. Both old and new files must be readable. Chunks that are not in the ' +
-    'backup must be kept until the operator purges them, and until then the masters must refuse to drain a server.',
+    'while chunk servers and a new master crash. Files in the backup and files written after the restore must be ' +
+    'readable. Chunks that are not in the backup must be kept until the operator purges them, and until then the ' +
+    'masters must refuse to drain a server.',
   duration: RUN_MICROS,
   faults: {
     until: 12 * SECOND,

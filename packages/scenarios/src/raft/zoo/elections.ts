@@ -82,7 +82,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'E6',
-    summary: 'the up-to-date check compares only the lengths of the logs',
+    summary: 'a voter decides which log is more up to date by length alone',
     source: 'a textbook mutation of §5.4.1',
     expectedProperties: [
       'raft/election-restriction',
@@ -108,7 +108,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'E8',
-    summary: 'the up-to-date check compares only the last terms of the logs',
+    summary: 'a voter decides which log is more up to date by last term alone',
     source: 'a textbook mutation of §5.4.1',
     expectedProperties: ['raft/election-restriction', 'raft/leader-completeness'],
     needs: ['partition', 'crash'],
@@ -147,7 +147,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'E11',
-    summary: 'the up-to-date check compares lengths even if the last terms differ',
+    summary: 'a voter compares log lengths even if the logs end in different terms',
     source: 'openraft a48a3282',
     expectedProperties: ['raft/grants-vote', VOTES_REFUSED_FOR_CAUSE, PROGRESS, LEADER_ELECTED, CORE_CONVERGES],
     needs: ['partition'],

@@ -80,7 +80,7 @@ export function triggerProblem(value: unknown, where: string, kinds: FaultEffect
 
 function problemOfFault({ fault }: AnyTrigger, where: string, kinds: FaultEffects): string | undefined {
   if ('at' in fault || 'until' in fault)
-    return `${where} must not set at or until; set delayMicros and lastsMicros on the trigger instead`;
+    return `${where} must not set \`at\` or \`until\`; set \`delayMicros\` and \`lastsMicros\` on the trigger instead`;
   if (kinds.get(fault.kind)?.needsItsEnd === true || 'healSpreadMicros' in fault)
     return `${where} needs a fixed end time, so it can't be triggered; use another kind or remove healSpreadMicros`;
   return s.findProblem({ ...fault, at: 0 }, faultSchema(kinds), { root: where });

@@ -46,7 +46,7 @@ export interface CrashFault extends NodesFault {
 const crash: FaultDefinition<CrashFault> = {
   kind: 'crash',
   family: 'processes',
-  summary: 'the nodes lose power, which erases their memory and unsynced writes, and reboot when the fault ends',
+  summary: 'the nodes lose power, which erases their memory and unsynced writes; they reboot when the fault ends',
   source: 'Pillai et al., All File Systems Are Not Created Equal, OSDI 2014',
   fields: [NODES_FIELD],
   takesEffectImmediately: true,

@@ -13,7 +13,7 @@ const PLACE_FIELDS: readonly FaultField[] = ['cell', 'log', 'file'].map((type) =
     `${type}Prefix`,
     'text',
     `${type}s whose names start with this prefix`,
-    'none, or all if `cellPrefix`, `logPrefix` and `filePrefix` are all omitted',
+    'all of them, but none if you set a different one of `cellPrefix`, `logPrefix` and `filePrefix`',
   ),
 );
 

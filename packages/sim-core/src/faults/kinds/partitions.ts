@@ -28,7 +28,7 @@ const PARTITION_FIELDS: readonly FaultField[] = [
     name: 'healSpreadMicros',
     type: 'micros',
     default: 0,
-    description: 'period over which pairs of nodes reconnect after the fault ends',
+    description: 'how long the partition takes to heal after the fault ends, as links come back gradually',
     details: '0: all at once',
   },
 ];

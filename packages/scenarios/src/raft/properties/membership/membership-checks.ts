@@ -239,7 +239,7 @@ export class MembershipChecks {
     if (isQuorum(setOf(holders), voters)) return;
     this.#reportNode(
       leader,
-      `${view.nameOf(leader)} leaves ${this.#describe(joint)} only once both majorities hold it (dissertation 4.3)`,
+      `${view.nameOf(leader)} leaves ${this.#describe(joint)} only after both majorities store it (dissertation 4.3)`,
       `it is durable on ${countIn(setOf(holders), voters)}`,
     );
   }
@@ -379,7 +379,7 @@ function findStepError(before: Configuration, after: Configuration): string | un
   }
   if (isJoint(after)) {
     const keepsOldVoters = votersThatDiffer(before.voters, after.outgoing) === 0;
-    return keepsOldVoters ? undefined : 'its outgoing voters are not the previous voters';
+    return keepsOldVoters ? undefined : 'the joint configuration lists the wrong nodes as its old voters';
   }
   const count = votersThatDiffer(before.voters, after.voters);
   return count <= 1 ? undefined : `${count} voters differ`;
