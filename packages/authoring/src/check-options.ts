@@ -51,7 +51,7 @@ const RULES = s.object<RuleOptions>({
     "an object that maps finding titles to reasons, such as { 'title from the report': 'clients retry' }",
     s.satisfying(
       (title) => title !== NO_EXCEPTION && title !== NO_RUNAWAY,
-      "a different finding; this one has to be fixed, because a run can't continue after it",
+      "a finding that can be accepted; this one has to be fixed, because a run can't continue after it",
     ),
   ),
   failOnWarnings: s.trueOrFalse,

@@ -50,7 +50,7 @@ describe('the list of checks', () => {
       settings: () => true,
       checks: (waits) => (waits ? [eventually('done', () => true)] : []),
     });
-    expect(() => runSeed(scenario, '1', { plan: { settings: false, faults: [] } })).toThrow('only for some settings');
+    expect(() => runSeed(scenario, '1', { plan: { settings: false, faults: [] } })).toThrow('in only some runs');
   });
 
   it('counts checks separately even if they share a property', () => {

@@ -56,7 +56,7 @@ const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
     },
     {
       usage: 'merge <directories..>',
-      summary: 'Combine the results of a sharded campaign into one report',
+      summary: 'Combine the results of `fuzz --shard` jobs into one report',
       load: async () => (await import('./commands/merge.ts')).mergeCommand,
     },
     {

@@ -55,7 +55,7 @@ export class PropertyChecker {
   assertStateless(): void {
     if (encode(this.#observer?.save()) === this.#firstMemory) return;
     throw new ContractError(
-      'a property remembers earlier states: checks may only look at the current node states and the history',
+      'a check keeps its own state, but in an exhaustive search, checks may only look at node states and the history',
     );
   }
 

@@ -269,5 +269,5 @@ it('refuses a property that remembers earlier states', () => {
     faults: [],
     checks: [always('remembers', (_nodes, { memory }) => memory.set('seen', true).has('seen'))],
   });
-  expect(() => explore(scenario)).toThrow('a property remembers earlier states');
+  expect(() => explore(scenario)).toThrow('a check keeps its own state');
 });

@@ -57,7 +57,7 @@ it.each<[NodeActivity['operations'], string | null]>([
 it.each([
   [{ checks: { sum: 1 } }, null],
   [{ checks: { sum: 0 }, skipped: { sum: 1 } }, null],
-  [{ checks: { sum: 0 } }, 'no node recorded an operation'],
+  [{ checks: { sum: 0 } }, 'No node recorded an operation'],
   [{ checks: { 'trigger on sends:vote': 0 } }, 'The trigger on sends:vote never fired'],
 ])('the counts %j leave the gap: %s', (counts, gap) => {
   expect(gapsIn(checkObligations({ ...NOTHING_TESTED, ...counts }))).toEqual(only(gap));

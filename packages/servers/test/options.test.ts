@@ -100,7 +100,7 @@ it.each<[keyof typeof DEFINITIONS, object, string]>([
   [
     'postgresServer',
     { migrate: { ...migrate, stopAfter: '' } },
-    '`migrate.stopAfter` in postgresServer() is ""; expected a string that the command prints',
+    '`migrate.stopAfter` in postgresServer() is ""; expected text that the command prints once it has migrated',
   ],
   [
     'postgresServer',

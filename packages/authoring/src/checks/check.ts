@@ -125,7 +125,7 @@ export class CheckList {
     const isLike = this.kit?.group === other.kit?.group && !this.phase === !other.phase && this.waits === other.waits;
     if (isLike) return;
     throw new ContractError(
-      '`checks` includes eventually(), liveness() or a kit such as raftKit() only for some settings. Include them ' +
+      '`checks` includes eventually(), liveness() or a kit such as raftKit() in only some runs. Include them ' +
         'in every run. To turn one off, use `applies` for eventually(), or `ppm: 0` (zero probability) for liveness()',
     );
   }

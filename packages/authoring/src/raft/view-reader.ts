@@ -132,7 +132,7 @@ export class ViewReader {
   progress(leader: number, field: 'matchIndex' | 'nextIndex', list: RaftView['matchIndex'], peer: number) {
     if (list === undefined) return undefined;
     if (!Array.isArray(list))
-      this.#refuseField(leader, field, list, 'an array with one item per node, or set the `ids` option');
+      this.#refuseField(leader, field, list, 'an array with one item per node (objects and Maps require `ids`)');
     const index: number | undefined = list[peer] ?? undefined;
     if (index !== undefined && !isAtLeast(index, -1))
       this.#refuseField(leader, `${field}[${peer}]`, index, 'an integer');
@@ -186,7 +186,7 @@ export class ViewReader {
   #refuseEntry(node: number, entry: unknown, term: unknown): never {
     return this.#refuseValue(
       `${this.nameOf(node)}'s \`log\` has an entry whose term is ${show(term)}: expected an integer in ` +
-        `\`entry.term\`, or from the \`termOf\` option; the entry is ${show(entry)}`,
+        `\`entry.term\`, or a \`termOf\` option that returns one; the entry is ${show(entry)}`,
     );
   }
 

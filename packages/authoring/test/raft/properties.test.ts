@@ -537,7 +537,7 @@ it.each<[string, Partial<RaftKitOptions>, object]>([
   ["n1's `log` is undefined", {}, { log: undefined, commitIndex: undefined }],
   ["n1's `votedFor` is undefined", {}, { role: 'leader', votedFor: undefined }],
   ["n1's `log` is {}: expected an array", {}, { log: {}, commitIndex: 0 }],
-  ['or from the `termOf` option', {}, { log: [{ Term: 1 }], commitIndex: 0 }],
+  ['or a `termOf` option that returns one', {}, { log: [{ Term: 1 }], commitIndex: 0 }],
   ['`ids` has n2, n1, n3: expected n1, n2, n3, in this order', { ids: { n2: 2, n1: 1, n3: 3 } }, {}],
   ["n1's `members.voters` is 7", {}, { members: { voters: [7] } }],
   ['`view` for n1 threw TypeError', { view: (state) => state.raft.view }, {}],

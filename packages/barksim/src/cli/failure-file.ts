@@ -38,7 +38,7 @@ export async function readFailure(catalog: Catalog, file: string, terminal?: Ter
   if (terminal !== undefined && failure.plan.serverRecordings !== read.failure.plan.serverRecordings)
     printError(
       terminal,
-      'barksim: the server replies in the failure file no longer match this run, so it uses the installed servers',
+      'barksim: running the real servers, because their saved replies in the failure file no longer match this run',
     );
   return { ...read, failure };
 }

@@ -132,7 +132,7 @@ async function readArguments(
   if (second !== undefined || first.includes('=')) return programsOf(words, args);
   if (!fs.existsSync(first)) throw new UsageError(`cannot load ${first}: no such file`);
   throw new UsageError(
-    `cannot tell whether ${first} is a program or a scenario: write ${quoted(withHostName(first))} ` +
+    `cannot tell whether ${first} is a program or a scenario: pass it as ${quoted(withHostName(first))} ` +
       'if it is a program, or rename it to *.sim.ts if it is a scenario',
   );
 }

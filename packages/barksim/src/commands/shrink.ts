@@ -34,7 +34,7 @@ export const shrinkCommand = defineCommand({
     'max-events': {
       coerce: asInteger(1, Number.MAX_SAFE_INTEGER),
       describe: 'Stop after simulating about this many events in total',
-      defaultDescription: '10 million; 200,000 with WebAssembly; 30,000 or 40 runs with processes',
+      defaultDescription: '10 million; 200,000 with WebAssembly; with processes, 30,000 events but at least 40 runs',
     },
     'seed-time': SEED_TIME_OPTION,
     out: { ...OUT_OPTION, defaultDescription: 'next to the file' },

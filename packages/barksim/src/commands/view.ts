@@ -67,7 +67,7 @@ export const viewCommand = defineCommand({
       type: 'string',
       array: true,
       demandOption: true,
-      describe: 'A failure file, a scenario, or program files',
+      describe: 'A failure file, a scenario, or Node.js programs to run, such as server.ts client.ts',
     },
   },
   options: OPTIONS,

@@ -50,7 +50,7 @@ export function describeTested({ style, width }: Terminal, result: Result, shows
     ...describeNames('checks that never ran', '', idleChecks),
     ...describeRecoveries(coverage),
     ...describeRefusals(coverage),
-    ...describeNames('timers that fire too late to be tested during an outage', UNREACHED_TIMER, coverage),
+    ...describeNames('timers whose delays are too long to test during an outage', UNREACHED_TIMER, coverage),
     ...describeNames('routes that were never exercised', '', unexercised),
     ...describeMissingRoutes(tested, waivers),
     ...describeAllowedErrors(coverage),
@@ -110,11 +110,11 @@ export function describeSerialRuns(
       ? []
       : [`${counted(dependent, 'pair')} cannot overlap, because one request needs the reply to the other`]),
     ...(faults === 0
-      ? ['to test faults, put `call-fault` in `faults` and have a request write to another node or a file']
+      ? ['to test faults, put `call-fault` in `faults` and add a request that writes to another node or a file']
       : []),
     ...(fields.length === 0
       ? []
-      : [`generated fields (values vary by run, hiding lost updates): ${fields.join(', ')}`]),
+      : [`generated fields (vary by run, so lost updates can be missed): ${fields.join(', ')}`]),
     ...describeNames('`ignore` entries that match nothing in fault-free runs', '', unusedIgnores),
   ];
   return [

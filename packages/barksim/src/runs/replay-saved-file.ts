@@ -39,7 +39,7 @@ export async function replaySavedFile(
     );
   if (isGone && replay.outcome === 'inconclusive' && !allowsUndecided)
     throw new UndecidedFailureError(
-      `${file} may still fail, because a check could not be decided: ${replay.report.inconclusive.join('; ')}`,
+      `cannot tell whether ${file} still fails, because a check is undecided: ${replay.report.inconclusive.join('; ')}`,
     );
   return searched;
 }

@@ -142,7 +142,7 @@ describe('a search', () => {
       .toMatchInlineSnapshot(`
         "shop with bug R1 planted: no violation in 900 states, but the search stopped at the --states limit
           bounds: 2 messages in flight, 1 timer, 2 crashes, 1 duplicate, 3 operations
-          the search found no way to satisfy the end-of-run checks from 4 states
+          from 4 states, the search found no path to passing the end-of-run checks
           clocks were frozen, so runs in which time passes were not searched
           states that differ only by swapping interchangeable nodes count as one
           states were compared in full, so hash collisions cannot hide a bug

@@ -77,7 +77,7 @@ it('a passing report lists all its caveats', () => {
       checks that never ran: idle
       slow, but not stuck: 'paid' passed late in 3 runs, up to 12 s after the faults
       not simulated and therefore refused: fs.watch
-      timers that fire too late to be tested during an outage: jobs.ts:7
+      timers whose delays are too long to test during an outage: jobs.ts:7
       routes that were never exercised: POST /refund
       allowed by onError, 2 times: a process exits"
   `);
@@ -125,8 +125,8 @@ it('serial runs report what they compared and what they cannot detect', () => {
       "Compared with serial runs
         0 of 6 pairs of requests, 0 of 0 faults
         2 pairs cannot overlap, because one request needs the reply to the other
-        to test faults, put \`call-fault\` in \`faults\` and have a request write to another node or a file
-        generated fields (values vary by run, hiding lost updates): a.hash, b.hash, id in 3 places
+        to test faults, put \`call-fault\` in \`faults\` and add a request that writes to another node or a file
+        generated fields (vary by run, so lost updates can be missed): a.hash, b.hash, id in 3 places
         \`ignore\` entries that match nothing in fault-free runs: at"
     `);
 });

@@ -51,7 +51,7 @@ describe.each([
 it('a single file is imported only if it is clearly a scenario', async () => {
   write('server.cjs', `require('node:fs').writeFileSync('marker.txt', '');`);
   const { status, stderr } = await barksim(['run', 'server.cjs']);
-  expect(stderr).toContain('cannot tell whether server.cjs is a program or a scenario: write server=server.cjs');
+  expect(stderr).toContain('cannot tell whether server.cjs is a program or a scenario: pass it as server=server.cjs');
   expect({ status, files: filesIn('.') }).toEqual({ status: 2, files: ['server.cjs'] });
 });
 

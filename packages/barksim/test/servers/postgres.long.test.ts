@@ -197,7 +197,7 @@ describe('a failure file', () => {
     expect(await replay(small)).toMatchObject({ outcome: 'reproduced', hasDroppedRecordings: true });
     expect(await barksim(['view', small, '--out', 'page.html'])).toMatchObject({
       status: 0,
-      stderr: expect.stringContaining('the server replies in the failure file no longer match'),
+      stderr: expect.stringContaining('their saved replies in the failure file no longer match'),
     });
     expect((await barksim(['debug', small], { input: 'violation\nquery select 6 * 7\n' })).stdout).toMatch(/^42$/m);
   });

@@ -69,7 +69,7 @@ describe('a saved failure', () => {
         load() {},
       }),
     });
-    expect(await run(undecided)).toContain(`${file} may still fail, because a check could not be decided: dice/fair`);
+    expect(await run(undecided)).toContain(`whether ${file} still fails, because a check is undecided: dice/fair`);
     expect(await run(undecided, { allowsUndecided: true })).toBe('');
   });
 

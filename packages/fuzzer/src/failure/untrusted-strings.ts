@@ -19,7 +19,7 @@ export function rejectUntrustedStrings(scenario: Scenario, failure: Failure): vo
   const [text] = foreign;
   throw new ScenarioError(
     `the scenario never generates ${text!.slice(0, MAX_SHOWN_LENGTH)}, so it isn't safe to send to a real server. ` +
-      'Use a value that the scenario generates, or run the seed instead of the file',
+      'Change this value in the failure file to one that the scenario generates, or run the seed instead of the file',
     undefined,
   );
 }

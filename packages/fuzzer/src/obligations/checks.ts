@@ -29,7 +29,7 @@ export function someCheck({ hasChecks = true }: Scenario, { checks }: Tested): O
 /** Requires every check to run, and every event-triggered fault to fire unless it sets `isOptional`. */
 export function checkObligations(tested: Tested): Obligation[] {
   const hasOperations = activityOfGroups(tested).some(([, { operations }]) => Object.keys(operations).length > 0);
-  const hint = hasOperations ? '' : ' If it reads the history, note that no node recorded an operation.';
+  const hint = hasOperations ? '' : ' No node recorded an operation, so the history is empty.';
   return Object.entries(tested.checks).map(([name, count]) => {
     const missing = name.startsWith(TRIGGER_CHECK)
       ? `The ${name} never fired. Check its condition and its nodes, or set \`isOptional: true\`.`

@@ -46,7 +46,7 @@ export function judgeBlindChecks(
     }
   } catch (error) {
     // The scenario didn't ask for these runs, so an error in them is only a warning.
-    const seen = `Could not confirm that the checks can fail, because an extra run threw an error: ${String(error)}`;
+    const seen = `Could not confirm that the checks can fail, because the run that tests this threw: ${String(error)}`;
     remarks.push({ kind: 'warning', title: 'could not confirm that the checks can fail', seen });
   }
   return { remarks, gaps };

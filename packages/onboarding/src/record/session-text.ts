@@ -78,7 +78,7 @@ export function describeGaps({ end, refusedPorts, others, unanswered, fixtures }
 function describeRefusedPorts(ports: readonly number[]): string {
   const advice = ports.every((port) => port === 443)
     ? 'If a request needs a web API, add a stub for it to the scenario and write that step by hand.'
-    : 'If it expects one of those servers on this port, add the port to `localhost` in the scenario.';
+    : 'If the command expects one of those servers on this port, add the port to `localhost` in the scenario.';
   return (
     `barksim refused connections to port ${ports.join(', ')}. The command can only reach its own processes and ` +
     `the scenario's PostgreSQL, MySQL, MongoDB, Redis and SMTP servers. ${advice}`

@@ -81,7 +81,7 @@ export const SYSTEM_CALLS: Readonly<Record<string, SystemCall>> = {
   poll_oneoff({ memory }, subscriptionAt, eventAt, count, readyAt) {
     const isClock = count === 1 && memory.readUInt8(subscriptionAt + TYPE_OFFSET) === CLOCK_EVENT;
     if (!isClock || memory.readBigUInt64LE(subscriptionAt + TIMEOUT_OFFSET) > 0n)
-      throw new Error('it tried to sleep or wait in poll_oneoff: emit an effect that sets a timer, then return');
+      throw new Error('it tried to sleep or wait in poll_oneoff: call emit() to set a timer instead, then return');
     // The subscription and the event both start with an id. All other fields of a clock event are 0.
     const id = memory.readBigUInt64LE(subscriptionAt);
     memory.fill(0, eventAt, eventAt + EVENT_BYTES).writeBigUInt64LE(id, eventAt);

@@ -105,7 +105,7 @@ function apply(effect: Effect, { exposed }: WasmState, host: Host, { names, mess
       const { name, keep, items } = effect;
       const list = (exposed[name] ??= []);
       if (!Array.isArray(list) || list.length < keep)
-        refuse(`tried to keep ${keep} items when splicing the exposed value '${name}': expected a list that long`);
+        refuse(`tried to keep ${keep} items of the exposed value '${name}', which is too short or is not a list`);
       list.length = keep;
       for (const item of items) list.push(item);
     }

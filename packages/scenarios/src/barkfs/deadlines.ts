@@ -47,7 +47,7 @@ export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
   add(
     replicationBoundMicros,
     REPLICATION_RESTORED,
-    `every chunk with no lost blocks is fully replicated ${inTime} (or of finding a corrupt replica)`,
+    `every chunk with no lost blocks is fully replicated ${inTime}; finding a corrupt replica restarts this timer`,
     (view) => findUnderReplicated(view, options, replicationBoundMicros),
   );
   add(replicationBoundMicros, PLACEMENT, `every chunk spans two racks ${inTime}`, (view) =>

@@ -59,7 +59,7 @@ export const COMMAND_OPTIONS = {
   cwd: s.nonBlank("a directory, such as 'apps/web'"),
 };
 
-const MIGRATION = { ...COMMAND_OPTIONS, stopAfter: s.nonBlank('a string that the command prints') };
+const MIGRATION = { ...COMMAND_OPTIONS, stopAfter: s.nonBlank('text that the command prints once it has migrated') };
 const MIGRATION_DETAILS = {
   required: ['command'],
   expected: "a command and any git-ignored files it reads, such as { command: 'node dist/db.js', inputs: ['dist'] }",

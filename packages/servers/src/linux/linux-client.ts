@@ -65,7 +65,8 @@ class PrintedHistory {
 
   #invoke({ process, f, key, value }: Record<string, unknown>): string | undefined {
     if (typeof f !== 'string') return `the name of the operation in "f", as in ${EXAMPLE}`;
-    if (this.#open.has(process)) return 'its previous operation to complete first. Give each thread its own "process"';
+    if (this.#open.has(process))
+      return 'its previous operation to complete first. Give each thread its own "process" id';
     if (f === 'cas' && !Array.isArray(value)) return 'the old and the new value, as in "value":[3,5]';
     const values = f === 'cas' && Array.isArray(value) ? { expected: value[0], value: value[1] } : { value };
     const fields = Object.entries({ f, key, ...values }).filter(([, each]) => each !== undefined);

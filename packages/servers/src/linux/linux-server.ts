@@ -45,7 +45,7 @@ const OPTIONS = s.object<LinuxServerOptions>(
     port: s.port,
     stagger: DURATION,
     agree: s.anObject('patterns by check name'),
-    raftView: s.callable('a function from a printed line to { term, role, … }'),
+    raftView: s.callable('a function that takes a line of output and returns { term, role, … }'),
     onError: s.anything,
   },
   { required: ['command', 'port'] },

@@ -136,7 +136,7 @@ function findHeldLock({ locks }: DatabaseWatch, sinceMicros: Micros, nowMicros: 
   if (lock === undefined) return undefined;
   const age = formatMicros(nowMicros - lock.sinceMicros);
   const held = `${lock.session.client} has held the advisory lock ${lock.key} for ${age}`;
-  const seen = `${held}. Unlock it on the same connection, or disable this rule if a leader keeps the lock`;
+  const seen = `${held}. Unlock it on the same connection, or disable this rule if the lock is for leader election`;
   return { subject: 'has an advisory lock that is never released', seen };
 }
 

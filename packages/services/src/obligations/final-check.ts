@@ -49,7 +49,7 @@ export function findBlindChecks(
   const seen =
     "In an extra run, barksim erased every node's memory and disk, and the final check still passed. " +
     'Compare what the system returns with what it acknowledged, and await each call. ' +
-    'A failed check is retried, so it must not remove items from the list that it checks. ' +
+    'If the check loops over a list, do not remove items from it: a failed check is retried and would skip them. ' +
     `If the check is meant to pass without data, disable the rule "${rule}"`;
   return [
     { rule, subject: 'the final check passes when all data is lost', expected: 'a check fails', seen, isWarning: true },

@@ -79,7 +79,7 @@ export class SerialTrials implements NamedSeeds {
     if (sending === undefined || sending.mode === 'serial' || sending.examples.length > 2) return plan;
     const { generated, times, span, how } = expected ?? {
       ...NO_NOISE,
-      how: 'the requests are timed as in the failure file',
+      how: 'the requests are sent with the timing saved in the failure file',
     };
     const { examples, reads, ...timing } = sending;
     const subject = { prefix: prefix!, shiftsIds: shiftsIds!, examples, ...(reads && { reads }) };

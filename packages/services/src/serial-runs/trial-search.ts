@@ -129,7 +129,7 @@ export class TrialSearch {
     const masked = report.plan.faults.find((each) => each.kind === 'call-fault');
     if (masked !== undefined && report.affectedCalls.length === 0)
       throw new NoResult(
-        `cannot inject the fault: the resent request does not call ${masked.call} or write anything else`,
+        `cannot inject the fault: when sent again, the request does not call ${masked.call} and writes nothing`,
         report,
       );
     this.#checkEffect([0], RECOVER_MICROS);
@@ -184,7 +184,7 @@ export class TrialSearch {
     if (leftOut.length > 0) throw new NoResult(describeLeftOut(leftOut), run.report);
     if (tables.length === 0)
       throw new NoResult(
-        `resending ${routes} changes nothing in any database, stub or response to a read request`,
+        `resending ${routes} has no visible effect: databases, stubs and responses to read requests stay the same`,
         run.report,
       );
     return run;

@@ -135,7 +135,7 @@ export class StepWatch {
       expected: 'a write stores the data that it sends',
       seen:
         `${writes[0]!.kind} and all other write requests get redirects, and only change ${changed.join(', ')}. ` +
-        'If that is just session or log data, the steps may be missing a login. Otherwise, accept this warning',
+        'If that is just session or log data, the steps may be missing a login. Otherwise, add this to `rules.accept`',
       isWarning: true,
     });
   }

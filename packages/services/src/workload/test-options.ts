@@ -147,7 +147,7 @@ const OPTIONS: s.Entries<WorkloadOptions> = {
   }),
   serialRuns: s.either(
     [s.trueOrFalse, s.object({ ignore: s.listOf(s.nonBlank("a table or a column, such as 'jobs.attempts'")) })],
-    "true, or tables and columns such as { ignore: ['audit_log', 'jobs.attempts'] }",
+    "true, or an object listing tables and columns to ignore, such as { ignore: ['audit_log', 'jobs.attempts'] }",
   ),
 };
 
@@ -211,7 +211,7 @@ export function checkNeedsNoTest(cluster: Cluster): void {
   const group = own.find((each) => readyOf(cluster, each) !== undefined);
   if (group !== undefined)
     throw new ContractError(
-      `${group} has \`ready\`, which has no effect without a \`setup\` or \`workload\`: ` +
+      `${group} sets the \`ready\` option, which has no effect without a \`setup\` or \`workload\`: ` +
         'to make other programs wait for it, set `waitFor` on them',
     );
 }

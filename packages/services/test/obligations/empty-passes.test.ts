@@ -197,7 +197,7 @@ const EMPTY_PASSES: readonly Case[] = [
     'linearizability without operations',
     { checks: [linearizable(keyValue())] },
     'checks/run:linearizable',
-    'no node recorded an operation',
+    'No node recorded an operation',
   ],
   ['progress without operations', { checks: [progress()] }, 'checks/run:clients make progress', 'never ran'],
   [

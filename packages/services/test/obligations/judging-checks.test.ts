@@ -103,7 +103,7 @@ describe('a final check', () => {
 
   it('that consumes its list gets the same warning', SLOW, async () => {
     expect((await fuzz(scenarios.draining)).remarks).toMatchObject([
-      { seen: expect.stringContaining('must not remove items from the list') },
+      { seen: expect.stringContaining('loops over a list, do not remove items from it') },
     ]);
   });
 

@@ -28,7 +28,7 @@ it.each([
     { workload, test: { env: { HOST: 'a', PORT: 80 } } },
   ],
   [
-    '`serialRuns` in defineScenario() is ["log"]; expected true, or tables and columns',
+    '`serialRuns` in defineScenario() is ["log"]; expected true, or an object listing tables and columns',
     { workload, serialRuns: ['log'] },
   ],
   [

@@ -24,7 +24,7 @@ const NO_LOCALE = '< and > to compare strings, and format values without a local
 const NO_GARBAGE = 'ordinary references, because garbage collection timing differs between runs';
 const ONE_THREAD = 'plain objects, because a run is single-threaded';
 const A_MESSAGE = 'node.send() to reach a node that simulates the service';
-const INTEGERS = 'integers and lookup tables, because JavaScript engines round the result differently';
+const INTEGERS = 'integers and lookup tables, because this function rounds differently in different JavaScript engines';
 
 function calls(owner: readonly string[], keys: readonly string[], instead: string): GuardedCall[] {
   return keys.map((key) => ({ owner, key, instead }));

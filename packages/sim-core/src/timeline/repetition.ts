@@ -11,7 +11,7 @@ export class DivergenceError extends Error {
   override readonly name = 'DivergenceError';
 }
 
-const IDENTITY_RULE = 'barksim copies node state to repeat a run, so the same object must not appear in it twice';
+const IDENTITY_RULE = 'barksim copies node state to repeat a run, which can split a shared object into two';
 
 /** Limits the search for an object that appears twice in a node's state, since it scans the state after every event. */
 const MAX_SEARCHED_EVENTS = 10_000;

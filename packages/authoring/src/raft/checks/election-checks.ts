@@ -109,7 +109,7 @@ function checkIds(run: WatchedRun, candidate: number, named: number): void {
   const id = run.kit.ids?.[run.name(named)] ?? run.reader.firstId + named;
   run.reader.refuse(
     `${run.name(candidate)} starts an election with a vote for id ${id}, which barksim maps to ${run.name(named)}. ` +
-      "A candidate votes for itself, so use the `ids` option to declare your implementation's node ids",
+      'A candidate votes for itself, so this mapping must be wrong. Use the `ids` option to declare your node ids',
   );
 }
 

@@ -5,7 +5,7 @@ import { counted, grouped, MILLISECOND, type Scenario } from '@barksim/sim-core'
 import { rate, span } from '../../output/numbers.ts';
 import type { Terminal } from '../../output/terminal.ts';
 
-const CHOSEN_ORDER = 'the search chose the order of events, so timers may fire early and the seed alone may pass';
+const CHOSEN_ORDER = 'the search reorders events and can fire timers early, so the seed alone may not reproduce this';
 
 export function describeSearch(
   { style, width }: Terminal,
@@ -36,7 +36,7 @@ function describeMethod({ undecidedStates, isSymmetric, stopsClocks }: Explorati
   const lines: string[] = [];
   if (undecidedStates === 0) lines.push('the end-of-run checks can still be satisfied from every state');
   else if (undecidedStates !== undefined)
-    lines.push(`the search found no way to satisfy the end-of-run checks from ${counted(undecidedStates, 'state')}`);
+    lines.push(`from ${counted(undecidedStates, 'state')}, the search found no path to passing the end-of-run checks`);
   if (stopsClocks) lines.push('clocks were frozen, so runs in which time passes were not searched');
   if (isSymmetric) lines.push('states that differ only by swapping interchangeable nodes count as one');
   return [...lines, 'states were compared in full, so hash collisions cannot hide a bug'];

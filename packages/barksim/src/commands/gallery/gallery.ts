@@ -41,7 +41,7 @@ export const galleryCommand = defineCommand({
     },
     hunt: {
       type: 'boolean',
-      describe: 'Find the failure from scratch, and report how many seeds and how long it took',
+      describe: 'Find the failure from scratch, and report how many seeds and how much time it took',
     },
     copy: {
       type: 'boolean',
@@ -94,7 +94,7 @@ function showIncident(terminal: Terminal, incident: Incident): Promise<ExitStatu
   const { title, source, scenario, bug } = incident;
   print(
     terminal,
-    `${terminal.style.strong(title)}\nThis models the mechanism, not the real system. Original report:\n${source}\n`,
+    `${terminal.style.strong(title)}\nThis is a model of the bug, not the real system. Original report:\n${source}\n`,
   );
   const exhibit = exhibitOfIncident(incident);
   const command = runLine(terminal, scenario.name, exhibit.seed, { bug });
@@ -110,7 +110,7 @@ async function showDefect(terminal: Terminal, defect: Defect): Promise<ExitStatu
     const exhibit = await exhibitOfDefect(defect);
     return callFromEventLoop(() => show(terminal, exhibit, command, control));
   }
-  print(terminal, 'This is a saved report. To run it, you need a copy of the scenario with its packages.\n');
+  print(terminal, 'This is a saved report. To reproduce the bug, copy the scenario and install its packages.\n');
   print(terminal, describeFailure(savedFailureOf(defect), undefined, terminal));
   print(terminal, `\n${terminal.style.strong('Copy:')} ${command} --copy`);
   return EXIT.pass;

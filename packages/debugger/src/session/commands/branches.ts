@@ -148,7 +148,7 @@ const compare: Command = {
   usage: 'compare <branch> [branch]',
   maxWords: 2,
   group: 'branches',
-  summary: 'show the first event that differs between a branch and the run, or between two branches',
+  summary: 'show the first event that differs between a branch and the current run, or between two branches',
   details: [],
   examples: ['compare drop-357', 'compare drop-357 delay-357'],
   run(context, [left, right]) {

@@ -78,7 +78,8 @@ export function parseDestination(context: CommandContext, word: string | undefin
 }
 
 const SEARCH_DETAILS = [
-  'Name a node to find the events it handles and the faults that target it. A type is a message, timer or fault type.',
+  'Name a node to find the events it handles and the faults that target it.',
+  'A kind is a category of event, such as message, timer or fault. A type is more specific, such as crash.',
   'If you give several filters, an event must match all of them.',
   '`next call` goes to the next request or SQL statement. It takes the same filters as `calls`: `next call job1`.',
 ];
@@ -138,7 +139,7 @@ export function parseCriterion(
     else if (types.includes(word)) field = 'type';
     if (field === undefined) {
       const meant = didYouMean(word, [...nodes, ...kinds, ...types]);
-      throw new CommandError(`unknown node, kind or type '${word}'${meant || '; type help next to list them'}`);
+      throw new CommandError(`unknown node, kind or type '${word}'${meant || '; type `help next` to list them'}`);
     }
     if (criterion[field] !== undefined) {
       throw new CommandError(`'${criterion[field]}' and '${word}': an event has only one ${field}`);

@@ -77,7 +77,7 @@ export const barkfsNewServer = underLoad({
       RUN_MICROS,
       {
         name: BALANCED,
-        expected: 'replica counts differ by at most one, and no replica has moved in the last two seconds',
+        expected: 'replica counts per server differ by at most one, and no replica has moved in the last two seconds',
       },
       (_nodes, { view }) => {
         const replicas = chunkServers.map((server) => [

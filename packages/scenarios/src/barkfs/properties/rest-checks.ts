@@ -83,7 +83,7 @@ function checkBalance(context: ObserverContext): void {
         rackOf(options, other) === rackOf(options, full) && count(full) - count(other) >= options.rebalanceDifference,
     );
     if (empty === undefined) continue;
-    const expected = `replica counts within a rack differ by less than ${options.rebalanceDifference}`;
+    const expected = `the replica counts of servers in a rack differ by less than ${options.rebalanceDifference}`;
     report.violation(
       BALANCED,
       expected,

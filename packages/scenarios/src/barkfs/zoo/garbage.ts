@@ -53,7 +53,7 @@ export const garbageBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'G4',
-    summary: 'a slow commit purges an expired file, even though the file has since been restored and deleted again',
+    summary: 'a delayed purge of an expired file still applies after the file has been restored and deleted again',
     source: 'an earlier version of BarkFS',
     expectedProperties: [METADATA_FOLLOWS_LOG],
     needs: ['a slow commit'],

@@ -48,7 +48,7 @@ export const snapshotBugs: readonly PlantedBarkfsBug[] = [
   }),
   barkfsBug({
     id: 'B35',
-    summary: 'a chunk server deletes a shared chunk after copying it',
+    summary: 'a chunk server deletes the original chunk after a copy-on-write, although another file still uses it',
     source: 'a variant of JuiceFS #6000',
     expectedProperties: [LIVE_CHUNKS_KEPT],
     needs: [],

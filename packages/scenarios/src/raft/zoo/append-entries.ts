@@ -120,7 +120,7 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'R11',
-    summary: 'a follower acknowledges its whole log instead of the entries that match the message',
+    summary: 'a follower acknowledges its whole log instead of only the part known to match the leader',
     source: "CCF #6001 and #6016; Students' Guide to Raft",
     expectedProperties: [
       'raft/durable-ack',

@@ -225,7 +225,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'M24',
-    summary: 'a leader changes the configuration after appending an entry in its term, but before committing it',
+    summary: 'a leader changes the configuration once an entry from its term is appended, rather than committed',
     source: 'a textbook mutation of Ongaro, raft-dev, 10 July 2015',
     expectedProperties: [CONFIGURATION_SAFETY],
     needs: ['membership', 'partition', 'delay'],
@@ -265,7 +265,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'M32',
-    summary: 'a leader leaves a joint configuration without waiting for the operator',
+    summary: 'a leader leaves a joint configuration automatically, although the operator chose to end it manually',
     source: 'a textbook mutation of `auto_leave` in etcd',
     expectedProperties: [CONFIGURATION_SAFETY],
     needs: ['membership'],
@@ -309,7 +309,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'M40',
-    summary: 'a leader does not reply to the operator after committing a change that an earlier leader appended',
+    summary: 'a leader commits a membership change from an earlier term, but never tells the operator who asked for it',
     source: 'a variant of X22 for operators',
     expectedProperties: [CHANGES_TOLD],
     needs: ['membership'],

@@ -59,7 +59,7 @@ export const callFault: FaultDefinition<CallFault> = {
   ],
   problem: ({ action, callees }) =>
     action === 'crash-callee' && callees === undefined
-      ? 'callees is required for crash-callee: list the nodes that may lose power after replying'
+      ? 'the `crash-callee` action requires `callees`: list the nodes that may lose power after replying'
       : undefined,
   impairs({ nodes, action, callees }) {
     if (action === 'crash-callee') return callees!;

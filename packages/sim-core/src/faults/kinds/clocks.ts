@@ -98,7 +98,7 @@ const clockJitter: FaultDefinition<ClockJitterFault> = {
       max: 100_000_000,
       default: DEFAULT_INTERVAL,
       description: 'time between random changes in the error',
-      details: 'at least twice the amplitude for a monotonic clock',
+      details: 'for a monotonic clock, raised to at least twice `amplitudeMicros` so that time never goes backward',
     },
     CLOCK_FIELD,
   ],

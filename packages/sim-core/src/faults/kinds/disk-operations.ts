@@ -19,7 +19,7 @@ function operationFields(operation: 'read' | 'write'): readonly FaultField[] {
       name: 'prefix',
       type: 'text',
       default: '',
-      description: 'only logs, files and `disk.cell()` values whose names start with this prefix',
+      description: 'affect only the logs, files and `disk.cell()` values whose names start with this prefix',
     },
   ];
 }

@@ -284,7 +284,7 @@ export interface LateDeliveryFault extends NodesFault {
 const lateDelivery: FaultDefinition<LateDeliveryFault> = {
   kind: 'late-delivery',
   family: 'links',
-  summary: 'messages are held until the receiver restarts or changes epoch, or until the fault ends',
+  summary: 'messages are held until the receiver restarts or enters a new epoch (such as a term), or the fault ends',
   source: 'old duplicates from an earlier incarnation (RFC 1337); replies from an earlier term (Raft, §5.1)',
   fields: [
     { name: 'nodes', type: 'targets', description: 'affected receivers' },
@@ -294,7 +294,7 @@ const lateDelivery: FaultDefinition<LateDeliveryFault> = {
       type: 'count',
       min: 1,
       default: 1,
-      description: 'number of restarts or epoch changes to wait for',
+      description: 'number of restarts or new epochs (such as Raft terms) to wait for',
     },
   ],
   applyToNode(fault, node) {
