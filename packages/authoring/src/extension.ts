@@ -58,8 +58,8 @@ export interface ScenarioExtension extends Extension, FaultExtension {
   /** Throws ContractError if a run's nodes or checks conflict with the extension's options. */
   check(cluster: Cluster, checks: CheckList): void;
   /**
-   * Parses the part after the colon in a `rules.disable` entry. Returns undefined if the valid names are only known at
-   * runtime.
+   * Parses the subject of a `rules.disable` entry, such as `cache` in `process/no-leak:cache`. Returns undefined if the
+   * valid subjects aren't known before a run.
    */
   readSubject(rule: Rule, subject: string, findGroups: (wanted: string) => readonly string[]): NamedSubject | undefined;
   /** Performs the profiling run, or loads its result from the cache. */
@@ -109,8 +109,10 @@ export function extend(groups: Groups, scenario: ExtendedScenario): ScenarioExte
 }
 
 /**
- * Throws ContractError if this run's nodes provide an extension and the scenario has none, or vice versa. The scenario
- * gets its extension from one seed's nodes, so other seeds could otherwise run services without the built-in rules.
+ * Throws ContractError if this run's nodes provide an extension and the scenario has none, or vice versa.
+ *
+ * The `nodes` option can return different nodes for each seed, but the extension is only looked up once. Without this
+ * check, a service that only appears with some seeds could run without the built-in rules.
  */
 export function checkSuitsExtension(groups: Groups, extension: ScenarioExtension | undefined): void {
   if ((findExtending(groups) === undefined) === (extension === undefined)) return;

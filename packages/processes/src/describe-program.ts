@@ -136,8 +136,8 @@ export function checkRuntime(): void {
 }
 
 /**
- * Returns a function that builds the program's runtime options for a group of nodes. Paths are relative to `base`. Both
- * functions throw ContractError for invalid options.
+ * Returns a function that builds the program's runtime options for a group of nodes. Paths are relative to `base`. An
+ * invalid option throws ContractError, either here or when the returned function is called.
  */
 export function describeProgram(
   file: string | URL,
@@ -204,8 +204,10 @@ export function visibleFilesOf(file: string | URL, options: ProgramOptions, base
 }
 
 /**
- * Runs the build unless it is cached. Throws ContractError if the program is still missing afterward, or if git ignores
- * the program but not `caller`, the scenario file that refers to it.
+ * Runs the build unless it is cached. Throws ContractError if the program is still missing afterward.
+ *
+ * Also throws if the program is a git-ignored file that the build didn't create, because it could be stale here and
+ * missing in CI. This is allowed if git ignores the scenario file, `caller`, too.
  */
 export function prepareProgram(file: string | URL, options: ProgramOptions, base: string, caller = base): void {
   const program = absolutePathOf(file, base);

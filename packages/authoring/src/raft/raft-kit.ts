@@ -160,7 +160,7 @@ function isVotingFollower({ role, members }: RaftView, { id, name }: NodeView): 
   return role !== 'leader' && (voters.includes(id) || voters.includes(name));
 }
 
-/** Returns a role that selects the running node with the highest score. Ties go to the first node. */
+/** Returns a function that picks the running node with the highest score. Ties go to the first node. */
 function findBest(
   kit: KitOptions,
   applies: (view: RaftView, node: NodeView) => boolean,

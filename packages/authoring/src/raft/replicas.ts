@@ -45,8 +45,8 @@ function readLog(
 }
 
 /**
- * Returns the last index that satisfies the condition, or `first - 1`. It uses binary search, because each call may
- * parse a file. That works because a disk that holds an entry also holds the earlier ones (§5.3).
+ * Returns the last index for which `holds` is true, or `first - 1`. It uses binary search, because each call to `holds`
+ * may parse a file. That works because a disk that has an entry also has the earlier ones (§5.3).
  */
 function findLast(first: number, last: number, holds: (index: number) => boolean): number {
   let low = first - 1;

@@ -65,7 +65,10 @@ export function drawOutageChains(random: RandomStream, turn: number, options: Ou
   return outages.flatMap((outage) => toFault(random, outage, options) ?? []);
 }
 
-/** A minority misses some writes. Then the other members crash, and the stale ones ask for votes as they come back. */
+/**
+ * A minority misses some writes, and returns just as the other members crash. It is already asking for votes when they
+ * restart.
+ */
 function returnStaleMembersFirst({ random, minorities, drawMicros }: Drawing, at: Micros): Outage[] {
   const [stale, early, ...late] = minorities;
   const swapMicros = at + drawMicros(...TAKEOVER);

@@ -2,9 +2,9 @@
 import { SeededStreams } from '@barksim/sim-core';
 
 /**
- * A run's fault strategy: random faults (`swarm`), faults on specific calls (`targeted`), one scripted situation
- * (`focus`), and so on. `turn` and `place` are both counters, which let successive runs of a strategy try different
- * cases.
+ * How a run chooses its faults, such as at random (`swarm`), on specific calls (`targeted`) or from one scripted
+ * situation (`focus`). Some strategies work through a list of cases from one seed to the next. Their counter, called
+ * `turn` or `place`, selects this run's case.
  */
 export type RunMix =
   | { readonly sort: 'swarm' | 'triggers' }
@@ -21,7 +21,7 @@ export function mixOf(seed: string, hasFailovers: boolean): RunMix {
   return number % 2n === 0n ? mixAt(number / 2n) : { sort: 'failovers', place: Number((number / 2n) % 2n ** 32n) };
 }
 
-/** Like `mixOf`, for Linux programs. Faults can't target their calls, so even seeds use event-triggered faults. */
+/** Like `mixOf`, for Linux programs. Faults can't target their calls, so half of the seeds use triggers instead. */
 export function mixOfBlackBoxes(seed: string, hasFailovers: boolean): RunMix {
   const number = Number(numberOf(seed) % 2n ** 32n);
   if (number % 2 === 0) return { sort: 'triggers' };
@@ -43,7 +43,7 @@ function mixAt(number: bigint): RunMix {
 
 export interface Turn<Item> {
   readonly item: Item;
-  /** How many times the item has come up before. */
+  /** How many times `item` appears earlier in the repeating sequence that `takeTurn` cycles through. */
   readonly turn: number;
 }
 

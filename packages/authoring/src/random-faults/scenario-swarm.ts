@@ -45,8 +45,8 @@ export function drawScenarioSwarm(
 }
 
 /**
- * Sometimes restricts faults to one group of processes. Restarting the others would wipe out the effects that the
- * failure had on them, such as a hung call.
+ * Sometimes restricts faults to one group of processes. A fault there can leave other processes in a bad state, such as
+ * a hung call, and restarting them too would hide that.
  */
 function drawVictims(streams: RandomStreams, targets: FaultTargets): FaultTargets {
   const { groups, servers, deployed = [] } = targets;

@@ -73,8 +73,8 @@ export type MasterRequest =
       readonly path: string;
       readonly index: number;
       /**
-       * If an append found the chunk before `index` full, this is that chunk's handle, and otherwise 0. If the path now
-       * refers to a different file, the append goes to that file's last chunk.
+       * The handle of chunk `index - 1` if an append found it full, or 0. If the file has another chunk there, it has
+       * been replaced since, so the master ignores `index` and uses the new file's last chunk.
        */
       readonly after: ChunkHandle;
       /** The version at which mutations failed, or 0. A nonzero value requests a lease at a higher version. */

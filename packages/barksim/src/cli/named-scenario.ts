@@ -2,7 +2,8 @@
  * Resolves the scenario or program files given on the command line.
  *
  * A failure file may come from someone else, so it can't choose which code is loaded. Code that isn't covered by the
- * project's configuration must be named on the command line, and the commands that barksim suggests name it again.
+ * project's configuration must be passed on the command line. barksim repeats those arguments in any follow-up commands
+ * that it suggests.
  */
 import fs from 'node:fs';
 import path from 'node:path';

@@ -28,7 +28,7 @@ export function ratioOf({ ours, theirs }: Turn): number {
   return ours.processorSeconds / ours.events / (theirs.processorSeconds / theirs.events);
 }
 
-/** Times both checkouts repeatedly until the result is clear, and returns an odd number of samples. */
+/** Times both checkouts until the result is clear. The number of samples is odd, so one of them is the median. */
 export function takeTurns(
   runOurs: () => Cost,
   runTheirs: () => Cost,

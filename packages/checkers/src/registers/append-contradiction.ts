@@ -2,8 +2,8 @@
  * Looks for two or three operations that contradict each other, on a key that is only appended to and read. This
  * catches most incorrect histories of that kind without a search, but a history that passes can still be incorrect.
  *
- * Since the value only grows, every read must be a prefix of every longer read. The remaining rules apply only to
- * strings that were appended exactly once.
+ * Since the value only grows, every read must be a prefix of every longer read. Reads are also checked for missing,
+ * duplicated and reordered appends, but only for strings that were appended exactly once.
  */
 import { describeWithoutKey as describe } from '../history/describe-operation.ts';
 import { byReturn, isPending, type Operation } from '../history/operation.ts';

@@ -28,7 +28,10 @@ interface Unit extends Pick<SerialUnit, 'previous' | 'reads' | 'writes'> {
   readonly start: number;
 }
 
-/** The most units (one or two per transaction) to check, because time and memory grow quadratically. */
+/**
+ * The size limit for a history, because time and memory grow quadratically. A transaction counts as one unit, or as two
+ * if its reads and writes are ordered separately.
+ */
 export const MAX_UNITS = 4000;
 const HOLDS = { found: 'yes', none: 'no', 'out-of-steps': 'unknown' } as const;
 
@@ -119,8 +122,9 @@ function separateWriters(order: ClosedOrder, units: readonly Unit[], key: string
 }
 
 /**
- * Stops the search from overlapping transactions that write the same key. A transaction's read phase writes a dummy
- * lock for each such key, and its write phase reads them back, so no other writer can come in between.
+ * Ensures that transactions that write the same key don't overlap in the order that the search finds. A transaction's
+ * read phase writes a dummy lock for each such key, and its write phase reads them back, so no other writer can come in
+ * between.
  */
 function withLocks(units: readonly Unit[], { nodes }: AtomicHistory): Unit[] {
   return units.map((unit, index) => {

@@ -57,7 +57,10 @@ export interface LoggedRun {
 }
 
 const NOTHING = { breakpoints: [], logs: [] } as const;
-/** When running backward, how many breakpoint conditions the first replay evaluates. Quadruples with each replay. */
+/**
+ * Running backward requires replaying the run, so breakpoint conditions are evaluated in batches, one per replay. This
+ * is the size of the first batch. Each later one is four times as large as the one before.
+ */
 const FIRST_BATCH = 16;
 
 /** Explains why a step has nowhere to go. */
@@ -242,9 +245,9 @@ export class LineAnswers implements Answers {
   }
 
   /**
-   * Evaluates an expression, at first with side effects forbidden. V8 rejects even harmless ones such as
-   * `response.status`, so we retry without that restriction if side effects can't leak into other replays. The next
-   * request then starts a fresh replay.
+   * Evaluates an expression, first with side effects forbidden. In that mode, V8 also rejects some harmless
+   * expressions, such as `response.status`. So if replays are isolated from each other, we retry with side effects
+   * allowed. The next debugger request then starts a fresh replay, in case the expression changed something.
    */
   #evaluate(pause: Pause, { stop, depth }: FrameId, expression: string): unknown {
     const { file } = depth === 0 ? this.#stopLog.functionOf(stop) : this.#stopLog.stack(stop)[depth]!;

@@ -1,4 +1,7 @@
-/** Builds gists: structured summaries (kind, nodes, quoted text) that let us compare sentences without parsing them. */
+/**
+ * A gist is a structured summary (kind, nodes, quoted text) of a sentence in a failure report. Gists let us compare
+ * sentences without parsing them.
+ */
 import type { CallFaultFact, Gist, TraceLine } from '@barksim/sim-core';
 import type { NodeSentence } from './run-event.ts';
 import type { RunNodes } from './run-nodes.ts';

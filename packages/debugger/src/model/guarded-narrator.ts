@@ -1,4 +1,4 @@
-/** Prevents a bug in a narrator from breaking the story or the HTML viewer. */
+/** Keeps a bug in a narrator, the protocol's code for describing events, from breaking a text or HTML report. */
 import type { Narrator, Sentence } from '@barksim/sim-core';
 import { describeValue } from '../rendering/short-values.ts';
 import { placeOfException } from './event-focus.ts';

@@ -1,6 +1,7 @@
 /**
- * Guards against injection through failure files. Real servers aren't sandboxed, and a program may interpolate a
- * setting into a statement, so every string in the settings must be one that the scenario could have generated.
+ * Guards against injection attacks through failure files. A program might put a string from the file's settings into a
+ * SQL statement, and the real server that runs it isn't sandboxed. So every string in the settings must be one that the
+ * scenario could have generated.
  */
 import { nodeKindOf, ScenarioError, SeededStreams, type Failure, type Plan, type Scenario } from '@barksim/sim-core';
 import { SEEDS as SEEDS_OF_SHRINKER } from '../seed-options.ts';

@@ -38,8 +38,8 @@ const FIRST_SAMPLED_EVENTS = 1_000;
  * Seeds that are multiples of these numbers are rerun to the end in strict mode. A rerun costs as much as sixty normal
  * runs for Raft, but little for Node.js processes.
  *
- * Neither number may be divisible by 3. Consecutive seeds cycle through the ways of choosing faults, so some of those
- * would never be rerun.
+ * Neither number may be divisible by 3. Consecutive seeds rotate through fault strategies in cycles of three (see
+ * `run-mix.ts`), so some strategies would never be rerun.
  */
 const SAMPLE_STEPS = { stateMachines: 5_000n, processes: 61n };
 
@@ -49,9 +49,10 @@ export function hasCostlyRuns(scenario: Scenario): boolean {
 }
 
 /**
- * Whether this is one of the campaign's first few seeds, which are rerun in strict mode. If runs are slow, only the
- * last of those seeds is rerun, so that a failure in an earlier one is reported sooner. All shards give the same
- * answer.
+ * Whether this is one of the campaign's first few seeds, which are rerun in strict mode to detect nondeterminism. Seeds
+ * are counted from the start of the whole campaign, not of the shard.
+ *
+ * If runs are slow, only the last of these seeds is rerun, so that reruns don't delay finding a failure in the others.
  */
 export function isAmongFirst(scenario: Scenario, sequence: SeedSequence, seed: string): boolean {
   const { first, firstOfAll, count = FIRST_SAMPLED } = sequence;
@@ -98,7 +99,7 @@ export function isNamedSeed(seed: string): boolean {
   return /^[a-z]+-\d+$/.test(seed);
 }
 
-/** Returns one shard's share of `groups`. Each group holds seeds that name fixed test cases, such as `trial-3`. */
+/** Returns one shard's share of `groups`. A group is a set of test cases, such as `trial-3`, that run together. */
 export function groupsOfShard<Group>(groups: readonly Group[], { first, firstOfAll, step = 1 }: SeedSequence): Group[] {
   return groups.filter((_, at) => firstOfAll === undefined || at % step === Number(first - firstOfAll));
 }

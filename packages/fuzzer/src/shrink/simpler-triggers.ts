@@ -27,7 +27,10 @@ type Change = (plan: Plan) => Plan | undefined;
 /** Returns the extra seeds to try for a change. */
 type OtherSeeds = () => readonly string[];
 
-/** Repeats the stages as long as the run keeps shrinking. A pass that makes it larger is rolled back. */
+/**
+ * Simplifies triggers and settings, and tries other seeds, until the run stops shrinking. A pass that makes the run
+ * larger is rolled back.
+ */
 export function* shrinkTriggers(start: FailingRun): Generator<StartStage, FailingRun, FailingRun> {
   let best = start;
   for (let hasGained = true; hasGained && best.plan.drawn !== undefined;) {

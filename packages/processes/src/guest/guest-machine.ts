@@ -28,7 +28,7 @@ export interface GuestMachine {
   /** Adds a process, or a worker thread if `mainThread` is given. Doesn't run any code yet. */
   add(options: GuestOptions, mainThread?: Guest): Life;
   choosePid(): number;
-  /** Starts a process's program. Call this inside its `enter`. `prepare` runs first, and can use built-in modules. */
+  /** Starts a process's program. Call it inside `Guest.enter`. `prepare` runs first, and can use built-in modules. */
   runProgram(life: Life, prepare?: (getBuiltin: GetBuiltin) => void): void;
   /** Calls the engine through the node's `Host`. If the call throws, all of the machine's processes are terminated. */
   use<Result>(call: (host: Host) => Result, host?: Host): Result;

@@ -134,7 +134,9 @@ function contextOf(by: ResolvedBy, details: object): Record<string, unknown> {
   return { conditions: ['node', by, 'module-sync', 'node-addons'], importAttributes: {}, ...details };
 }
 
-/** Applies a `load` result to a target. The resulting format is `builtin`, `addon`, `module` or `commonjs`. */
+/**
+ * Adds a `load` hook's source and format to `target`. The format becomes `builtin`, `addon`, `module` or `commonjs`.
+ */
 function withLoaded(target: Target, result: HookResult): Target {
   const format = String(result.format).replace(/-typescript$/, '');
   const given = result.source ?? undefined;

@@ -12,8 +12,8 @@ import { required } from './private-parts.ts';
 export const runTicksAndReactions: () => void = takeMethod('_tickCallback');
 
 /**
- * Emits `uncaughtException` on the real process. Assumes that it also resets Node's stack of async ids, without which
- * Node.js aborts after an error in a tick. No public function does that.
+ * Emits `uncaughtException` on the real process. We rely on this private function to also reset Node's stack of async
+ * ids, which no public function does. Without the reset, Node.js aborts after an error in a tick.
  */
 export const handleFatalError: (error: unknown, isFromPromise: boolean) => boolean = takeMethod('_fatalException');
 

@@ -61,7 +61,7 @@ export class TcpStack {
   readonly #owner: TcpOwner;
   readonly #listeners = new Map<Port, Listener>();
   readonly #connections = new Map<string, TcpConnection>();
-  /** The nodes to which this process had a connection that sat idle for a long time and has since closed. */
+  /** The peers of closed connections that had been idle for a long time at some point. */
   readonly #peersOfClosed = new Set<NodeId>();
   #lastPort: number;
   /** How a fault will break the next connection that sends data, if at all. */

@@ -14,7 +14,10 @@ import { RUN_MICROS, type RaftSettings } from './settings.ts';
 
 type RaftChange = SettingsChange<RaftSettings>;
 
-/** The lower limit for `quietFromMicros`. At 0, no client could be stuck for longer than `progressBoundMicros`. */
+/**
+ * The lower limit for `quietFromMicros`. The progress check runs `progressBoundMicros` after that time, and looks for a
+ * client that has waited longer than `progressBoundMicros`. At 0, it could never find one.
+ */
 const SHORTEST_BUSY_MICROS = 100 * MILLISECOND;
 /** A reduced `progressBoundMicros` that still allows for several of the longest election timeouts. */
 const SHORT_BOUND_MICROS = 2 * SECOND;
@@ -136,9 +139,11 @@ function withoutTask(operator: number, removed: number): RaftChange {
 }
 
 /**
- * Moves the start of the fault-free period (`quietFromMicros`) toward the end of the last fault or membership change,
- * keeping the fraction `share` of the gap. Does nothing if the run failed before that period. The shrinker can't drop
- * or delay messages during it, so an earlier start would only limit its options.
+ * Starts the fault-free period (`quietFromMicros`) earlier, by shortening the gap after the last fault or membership
+ * change. A `share` of 0.5 halves that gap, and 0 removes it.
+ *
+ * Does nothing if the run failed before the fault-free period. The shrinker can't drop or delay messages in that
+ * period, so starting it earlier would only leave the shrinker fewer options.
  */
 function withEarlierQuiet(share: number): RaftChange {
   return (settings, { faults }, failedAtMicros) => {

@@ -50,8 +50,8 @@ export function confineCommand(env: NodeJS.ProcessEnv, confinement: Confinement)
 }
 
 /**
- * Wraps a command in a shell, so that the sandbox library is loaded even if the program is statically linked. Throws
- * ScenarioError if the shell can't find the program.
+ * Wraps a command in a shell. A statically linked program can't preload the sandbox library, so the shell loads it
+ * before starting the program. Throws ScenarioError if the shell can't find the program.
  */
 export function throughShell(command: readonly string[], env: NodeJS.ProcessEnv): string[] {
   const { status } = spawnSync('/bin/sh', ['-c', 'command -v -- "$0"', command[0]!], { cwd: env['PWD'], env });

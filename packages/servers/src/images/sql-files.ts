@@ -53,8 +53,9 @@ export function listSqlAroundCommand(base: string, { migrate, sql }: SqlOptions)
 }
 
 /**
- * Lists the SQL files to run for a path. Returns the directory itself if its SQL must be generated from a Prisma
- * schema: that is, if it has no Prisma migrations, and either has no SQL files or has a multi-file schema.
+ * Lists the SQL files to run for a path, or returns just the path if its SQL must be generated from a Prisma schema.
+ *
+ * Prisma migrations take precedence over the schema. Other SQL files do too, unless the schema spans several files.
  */
 export function listSqlFiles(base: string, name: string): string[] {
   const all = listFiles(base, name).filter((file) => !DOWN_FOLDER.test(path.posix.relative(name, file)));

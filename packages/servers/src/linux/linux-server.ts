@@ -21,8 +21,9 @@ export interface LinuxServerOptions extends LinuxProgramOptions, Pick<ProcessOpt
    */
   readonly stagger?: Duration;
   /**
-   * Patterns to match against the nodes' output, keyed by check name. Lines that capture the same `key` must capture
-   * the same `value`. If the pattern has no `value` group, they must come from the same node.
+   * Patterns to match against the nodes' output, keyed by check name. Each needs a capture group named `key`, and may
+   * have one named `value`. Lines with the same key must have the same value or, without that group, come from the same
+   * node. For example, `/election won: term=(?<key>\d+)/` checks that each term has at most one leader.
    */
   readonly agree?: Readonly<Record<string, RegExp>>;
   /**

@@ -10,8 +10,8 @@ const settings = readSettings<ListenOptions>();
 const connections = new Map<number, Connection>();
 const udpSockets = new Map<number, dgram.Socket>();
 /**
- * The scheduled server wake-up times. We never clear their timers, because barksim assumes that a cleared timer is one
- * of the program's timeouts.
+ * The times at which a timer is set to wake the server. We never clear these timers, because barksim would mistake a
+ * cleared timer for one of the program's own timeouts.
  */
 const ticks = new Set<number>();
 let acceptedCount = 0;

@@ -32,9 +32,11 @@ export function openRepository(base: string): string | undefined {
 }
 
 /**
- * Lists the files and folders that aren't in git. They are `shown` to the program if its command, an argument or an
- * environment variable points into them, and `hidden` from it otherwise. `ignored` lists only what git ignores, without
- * `.git` and empty folders.
+ * Lists the files and folders that aren't in git:
+ *
+ * - `shown`: visible to the program, because its command, an argument or an environment variable points into them
+ * - `hidden`: not visible to the program
+ * - `ignored`: everything that git ignores. Unlike the other two lists, it doesn't add `.git` and empty folders.
  */
 export function listLocalFiles(launch: Launch): { hidden: string[]; shown: string[]; ignored: string[] } {
   const { repository, installation, args, env = {} } = launch;

@@ -256,8 +256,8 @@ class Instance {
   }
 
   /**
-   * Sends a request, and checks that the reply is identical if the previous run made the same requests. Campaigns rely
-   * on this when they run each failing seed, and a sample of the others, twice.
+   * Sends a request. Throws if the previous run sent the same requests but got a different reply. This is how campaigns
+   * detect a nondeterministic server: they run each failing seed, and a sample of the others, twice.
    */
   exchange(request: ServerRequest): ServerReply {
     if (this.entries.length === 0) this.#trace?.begin(request);

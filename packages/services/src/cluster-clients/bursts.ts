@@ -13,7 +13,7 @@ import type { KeyValueClient } from './key-value-client.ts';
 const POLL_MICROS: Micros = 50 * MILLISECOND;
 /** The backoff between repeated bursts of requests while no member accepts a write. It doubles each time. */
 const RETRY = { firstMicros: 200 * MILLISECOND, maxMicros: 800 * MILLISECOND };
-/** The minimum pause between bursts grows by this much per burst, which keeps runs with many faults cheap. */
+/** Each burst of requests adds this much to the minimum pause before the next, to keep runs with many faults cheap. */
 const SLOWDOWN_MICROS: Micros = 15 * MILLISECOND;
 /** How long before a planned fault to send writes, so that they are in flight or just acknowledged when it starts. */
 const LEAD_MICROS: Micros = 20 * MILLISECOND;
@@ -35,7 +35,10 @@ export class Bursts {
   readonly #client: KeyValueClient;
   /** The writes in progress, by member. */
   readonly #writes = new Map<string, Promise<unknown>>();
-  /** The count of fault starts and ends as of the last burst that got a write through. A higher count needs a burst. */
+  /**
+   * How many times faults had started or ended when the last successful write was sent. Once that count rises, another
+   * burst of requests is due.
+   */
   #servedChanges = 0;
 
   constructor(client: KeyValueClient) {

@@ -11,7 +11,10 @@ const SAMPLE_MICROS: Micros = 2 * SECOND;
 const LONGEST_MICROS: Micros = 10 * SECOND;
 /** The minimum timeout to report. Fault lengths are based on it, and shorter faults end before TCP retransmits. */
 const SHORTEST_MICROS: Micros = 200 * MILLISECOND;
-/** How many extra messages, beyond twice the usual rate, indicate an election. Periodic health checks send fewer. */
+/**
+ * An election is detected once the members send this many more messages than they would at twice their usual rate.
+ * Periodic health checks don't cause a spike that large.
+ */
 const SURPLUS_MESSAGES = 20;
 
 /** Returns the sets of servers that talk to each other, or an empty list unless all servers are Linux programs. */

@@ -60,7 +60,7 @@ export async function allowingMissingRows<Result>(
   }
 }
 
-/** Whether `barksim record` is about to write the rows at this absolute path. */
+/** Whether this absolute path is a database fixture file that `barksim record` is about to write. */
 export function isAwaitedRowsFile(file: string): boolean {
   return awaitedRows?.includes(file) === true;
 }

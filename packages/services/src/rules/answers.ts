@@ -43,11 +43,11 @@ export function findUnanswered(watched: WatchedProcess, surroundings: Surroundin
 }
 
 /**
- * Whether the process still owes a response. It may abandon a request once the client disconnects, except in two cases.
+ * Whether the process still owes a response. Once the connection has closed, it only does in two cases:
  *
- * The first is that the request stayed open long after the faults ended. The second is that the process seems hung: the
- * request arrived after the faults, and nothing has been answered since, although clients kept waiting or trying for at
- * least `IDLE`.
+ * - The request had stayed open long after the faults ended.
+ * - The process seems hung. The request arrived after the faults ended, and the process hasn't responded to any request
+ *   since, although clients kept waiting or trying for at least `IDLE`.
  */
 function isStillOwed(
   request: IncomingRequest,

@@ -1,4 +1,4 @@
-/** Interprets the subject in a `RULE:SUBJECT` entry of `rules.disable`, for the service rules. */
+/** Interprets the part after the colon in a `rules.disable` entry, such as `cache` in `process/no-leak:cache`. */
 import type { NamedSubject } from '@barksim/authoring/internal';
 import type { Rule } from '@barksim/sim-core';
 
@@ -20,7 +20,10 @@ interface Declared {
   findGroups(wanted: string): readonly string[];
 }
 
-/** Returns the valid names for the subject in `RULE:SUBJECT`, or undefined if they aren't known before a run. */
+/**
+ * Parses the part after the colon in a `rules.disable` entry, and lists its valid values. Returns undefined if they
+ * aren't known before a run.
+ */
 export function readSubject(rule: Rule, subject: string, { steps, findGroups }: Declared): NamedSubject | undefined {
   const asGroup = (name: string): NamedSubject => ({ sort: 'group', name, known: findGroups(name) });
   if (/^(?:process|database)\//.test(rule)) return asGroup(subject);

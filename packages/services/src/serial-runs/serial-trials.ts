@@ -42,7 +42,9 @@ export class SerialTrials implements NamedSeeds {
   readonly first = 'trial-0';
   readonly #extended: ServiceScenario;
   readonly #serialRuns = new Map<string, ScriptRun>();
-  /** Caches the result of testing several request pairs at once. `result` is undefined if each needs its own runs. */
+  /**
+   * Caches the result of racing several request pairs at once. `result` is undefined if they must be raced separately.
+   */
   #shared: { readonly group: TrialGroup; readonly result: TrialResult | undefined } | undefined;
   #base: Plan | undefined;
   #schedule: TrialSchedule | NoResult | undefined;
@@ -128,7 +130,10 @@ export class SerialTrials implements NamedSeeds {
     return { report, problems: Object.fromEntries(writingRoutes.map((route) => [route, { [message]: 1 }])) };
   }
 
-  /** Sends requests concurrently or with `fault`, and compares with serial runs. Throws NoResult if it can't. */
+  /**
+   * Sends requests concurrently or with `fault`, and compares the outcome with serial runs. Throws NoResult if no
+   * comparison is possible.
+   */
   #search(stage: Stage, schedule: TrialSchedule, subject: Subject, fault?: TrialFault): TrialResult {
     const search = new TrialSearch(stage, subject, schedule.variations[fault ? 'fault' : 'race'], this.#serialRuns);
     const cluster = this.#extended.clusterFor(stage.base);

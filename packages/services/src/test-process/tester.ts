@@ -102,8 +102,8 @@ function optionsOfLife(
 }
 
 /**
- * Warns about files that the module can only read outside the simulation. This isn't an error, because a library may
- * not need the file.
+ * Warns if the scenario file tried to read files that aren't in git, which barksim hides during a run. This isn't an
+ * error, because the read may come from a library that can do without the file.
  */
 function warnOfHiddenFiles({ project, probe }: Guest): void {
   for (const file of project.refusedFiles)

@@ -1,7 +1,7 @@
 /** Matches system call error codes, and undici's codes for a broken or unresponsive connection. */
 const NETWORK_CODE = /^(?:E(?!RR_)|ERR_HTTP2_|UND_ERR_(?:SOCKET|INFO|\w+_TIMEOUT|RES_CONTENT_LENGTH_MISMATCH))/;
 
-/** Whether a fault could have caused this `fetch` error, unlike bad arguments, corrupt gzip or a redirect loop. */
+/** Whether a fault could have caused this `fetch` error. False for bad arguments, corrupt gzip and redirect loops. */
 export function isNetworkError(error: unknown): boolean {
   // These are the default reasons for `AbortSignal.timeout()` and `abort()`. Any other is the caller's own error.
   if (error instanceof DOMException) return error.name === 'TimeoutError' || error.name === 'AbortError';

@@ -100,9 +100,7 @@ export class ClientConnection {
     this.#watched.rules.onGivenUp(this.#record);
   }
 
-  /**
-   * Registers the secrets found in the traffic for masking. Those in a SQL statement are registered before it's sent.
-   */
+  /** Registers secrets found in the traffic, so that reports mask them. For SQL, this happens before it is sent. */
   #noteSecrets(readings: readonly Reading[]): void {
     for (const { events } of readings)
       for (const event of events) if (event.type === 'secret') this.#watched.guest.probe.noteSecret(event.value);

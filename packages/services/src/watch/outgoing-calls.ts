@@ -1,9 +1,12 @@
 /**
  * Tracks which calls on a connection are waiting for a reply, and counts them by outcome.
  *
- * For protocols other than HTTP, calls written together count as one, and any data from the server ends the wait,
- * because the client might never ask for the rest (as with a cursor). In the outcome counts, such a connection is a
- * single request. Until the server sends something, we assume that it needs no reply.
+ * Protocols other than HTTP are tracked less precisely:
+ *
+ * - Calls that are written together count as one.
+ * - Any data from the server counts as the reply, because the client might never ask for the rest (as with a cursor).
+ * - The outcome counts treat the whole connection as one request.
+ * - Until the server first sends something, we assume that the client doesn't expect replies.
  */
 import type { Call as TargetedCall, Micros } from '@barksim/sim-core';
 import type { Call, CallEvent, Protocol, Reading, ShownReply } from '@barksim/wire';
@@ -53,7 +56,7 @@ export class OutgoingCalls {
   #isUsed = false;
   /** Whether the server has sent data on a non-HTTP connection. */
   #isAnswered = false;
-  /** Records the outcome of a request that was counted while its connection was still opening. */
+  /** Records the outcome of the connection attempt that `onConnectUnanswered` counted as a request. */
   #awaitsConnection: Settle | undefined = undefined;
   /** Records the outcome of a non-HTTP connection, which counts as a single request. */
   #settleConnection: Settle | undefined = undefined;

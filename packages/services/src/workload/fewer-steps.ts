@@ -16,9 +16,10 @@ export const STEPS: PlannedWork = {
   sizesOf: (items) => [items.length, clientsOf(items).length],
 
   /**
-   * Removes all steps with the same name together, such as every read. This helps if a fault is only needed because it
-   * blocks those steps, which would otherwise hit the bug first and violate a different property. Once they're gone,
-   * the shrinker can remove that fault too.
+   * Removes all steps with the same name together, such as every read. This can make a fault unnecessary.
+   *
+   * For example, suppose that a partition only matters because it blocks the reads, which would otherwise fail a
+   * different check first. Once all reads are gone, the shrinker can remove the partition too.
    */
   *removeCategories(all) {
     let items = all;

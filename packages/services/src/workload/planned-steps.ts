@@ -13,7 +13,7 @@ export interface Workload {
   readonly stepLimitMicros: Micros;
   /** The steps, in chronological order. */
   readonly steps: readonly PlannedStep[];
-  /** The times when `httpKeyValue` writes to all members, just before each planned fault, in chronological order. */
+  /** When `httpKeyValue` sends a write to every cluster member: just before planned faults, earliest first. */
   readonly bursts?: readonly WorkItem[];
   /** In a run with a long outage, the source locations of timers that fire too late to be affected by it. */
   readonly unreachedTimers?: readonly string[];
@@ -44,7 +44,7 @@ export interface PlannedStep {
   readonly atMicros: Micros;
   /** The seed for the step's `random` argument. */
   readonly seed: number;
-  /** The number of the recorded request to send. Only set during a recording's in-order replay. */
+  /** Which request from a HAR recording to send. Only set when the requests are replayed in their recorded order. */
   readonly request?: number;
 }
 
@@ -55,7 +55,10 @@ export function idOfStep({ number }: PlannedStep): string {
 
 /** Statistics for all invocations of one step. */
 export interface StepActivity {
-  /** Counts of `ok`, `unknown`, `skipped` (`random.pick` got an empty list) and `refused` (a replay failed). */
+  /**
+   * Counts of `ok`, `unknown`, `skipped` (`random.pick` got an empty list) and `refused` (a recorded request didn't
+   * succeed when it was replayed).
+   */
   readonly outcomes?: Counts;
   /** The errors behind the `unknown` outcomes, with ids removed. */
   readonly errors?: Counts;
@@ -87,9 +90,9 @@ declare global {
       readonly finalCheckReads?: number;
       /** Statistics for each workload step, keyed by name. Absent if no step ran. */
       readonly steps?: Readonly<Record<string, StepActivity>>;
-      /** For each route that the setup or a step requests, the number of runs in which the server recognized it. */
+      /** For each route that the setup or a step requests, the number of runs in which it existed (no 404 or 405). */
       readonly routes?: Readonly<Record<string, number>>;
-      /** The groups that have a database. Only set in the run without faults, if `writes/succeed` is on. */
+      /** Maps each group with a database to 1. Only set in the fault-free run, if the `writes/succeed` rule is on. */
       readonly databases?: Readonly<Record<string, number>>;
       /** The `openApi` routes that had no successful request. Only set in the run without faults. */
       readonly unexercised?: Readonly<Record<string, number>>;

@@ -54,16 +54,19 @@ interface Exchange {
   /** Maps a hash of each message and its state change to the position in the chain where it first appeared. */
   readonly steps: Map<number, number>;
   readonly routes: Map<string, Route>;
-  /** Whether a message led to an identical one. That never happens in a finite broadcast with a decreasing TTL. */
+  /**
+   * Whether a message led to an identical one. This tells a loop from a large but finite broadcast, whose messages
+   * differ at each hop because their TTL decreases.
+   */
   hasRecurred: boolean;
   /** Whether any handler in the chain wrote to disk, which could be progress that node states don't show. */
   hasWritten: boolean;
   hops: number;
   events: number;
   lastEventIndex: number;
-  /** When `events` reaches this, the in-flight messages are counted again, provided that the event queue is long. */
+  /** The value of `events` at which to next check whether the chain's messages are multiplying. */
   nextCountEvents: number;
-  /** Number of in-flight messages at the first count. */
+  /** How many of the chain's messages were in flight when it was first checked for multiplying messages. */
   firstInFlight?: number;
 }
 
@@ -140,7 +143,7 @@ export class ExchangeWatch {
     else if (exchange.events >= exchange.nextCountEvents && this.#isCrowded) this.#judgeFlood(exchange);
   }
 
-  /** Whether the message chain is long enough to check for a loop. Chains with many events are checked sooner. */
+  /** Whether the chain has enough hops to check for a loop. Fewer are needed if it has fanned out into many events. */
   #isAtLimit({ hops, firstHops, events }: Exchange): boolean {
     const isCostly = events >= LIMITS.events / this.#eventCost;
     return hops - firstHops >= (isCostly ? COMPARED_EVENTS : LIMITS.hops / this.#eventCost);

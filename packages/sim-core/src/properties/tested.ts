@@ -14,7 +14,7 @@ export interface Tested extends AddedCounts {
   readonly checks: Counts;
   /** For each check, the number of runs that were cut short before it could run. */
   readonly skipped: Counts;
-  /** Number of extra test cases, such as `trial-30`, that were skipped because they only run with a time budget. */
+  /** Number of test cases, such as `trial-30`, that were skipped because the campaign had no time budget set. */
   readonly deferredSeeds?: number;
 }
 

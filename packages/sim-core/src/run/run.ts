@@ -35,7 +35,7 @@ export interface RunOptions {
   readonly focus?: string;
   /** Ends the run as soon as a built-in rule reports the finding whose title is given in the `focus` option. */
   readonly endsAtFocus?: boolean;
-  /** Forces a liveness phase: at the end of the run, some nodes are freed of faults and must make progress. */
+  /** Forces the run to end with a liveness phase, in which faults stop on some nodes, which must then make progress. */
   readonly liveness?: boolean;
   /**
    * Continues past violated internal invariants, and only fails on user-visible harm such as data loss. An exception in

@@ -103,7 +103,10 @@ function endsInOvertime({ totalEvents }: Timeline, { violation, events }: SavedR
   return violation !== undefined && totalEvents > violation.eventIndex && totalEvents < events;
 }
 
-/** If the page ends early, returns a line that says until when the saved run waited for the failing check to pass. */
+/**
+ * A saved run may have continued past a missed deadline to see if the check would pass later. If the HTML report leaves
+ * out some of that time, returns a line that says so.
+ */
 function describeOmission(timeline: Timeline, saved: SavedRun): StoryLine[] {
   if (!endsInOvertime(timeline, saved)) return [];
   const { eventIndex, atMicros } = saved.violation!;

@@ -68,7 +68,7 @@ export function formatCommand({ name, role, collection, body }: MongoCommand, ex
   return `${collection === '' ? '' : `${collection}.`}${method}(${texts.join(', ')})`;
 }
 
-/** Formats a command in abbreviated form, for titles and stories. */
+/** Formats a command in abbreviated form, for failure reports. */
 export function describeCommand(command: MongoCommand): string {
   const text = formatCommand(command, SHORT);
   return text.length <= MAX_TITLE_LENGTH ? text : `${text.slice(0, MAX_TITLE_LENGTH).replace(/ \S*$/, '')} …)`;

@@ -18,7 +18,10 @@ export type TransactionStatus = 'idle' | 'open' | 'failed';
 
 export interface ConversationEvents {
   onLogin?(batch: SqlBatch): void;
-  /** Called when the client negotiates encryption, cancels a statement (both `login`) or prepares one (`PREPARE`). */
+  /**
+   * Called with `PREPARE` when the client prepares a statement, and with `login` when it negotiates encryption or
+   * cancels a statement.
+   */
   onPreparation?(name: 'login' | 'PREPARE', title: string): void;
   onStatement?(statement: SqlStatement, batch: SqlBatch): void;
   /** Called when the server finishes a batch, after the conversation's `status` has been updated. */

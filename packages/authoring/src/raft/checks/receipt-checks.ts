@@ -51,8 +51,9 @@ export function checkVoteGranted(run: WatchedRun, voter: number, candidate: numb
 }
 
 /**
- * Reports a candidate that has a quorum but doesn't become leader. This only applies once it has received its own vote
- * as a message. Without that message, it could still be waiting for its vote to reach the disk.
+ * Reports a candidate that has a quorum but doesn't become leader. This is only checked if the candidate sends its own
+ * vote to itself as a message, and has received it. Otherwise, it could still be waiting for that vote to reach the
+ * disk.
  */
 function countVote(run: WatchedRun, candidate: number, voter: number): void {
   const known = run.memory.nodes[candidate]!;

@@ -54,7 +54,7 @@ export type Errno =
   | 'EAGAIN'
   | 'ESTALE';
 
-/** Makes a change conditional on a path referring to a particular file. The check and the change are atomic. */
+/** Applies a change only if `path` refers to the file `fileId`. The check and the change are atomic. */
 export interface ChangeCondition {
   readonly onlyIf?: { readonly path: string; readonly fileId: FileId };
 }
@@ -146,9 +146,15 @@ export type MasterOperation =
     }
   /** Resumes deleting replicas of unknown chunks after a restore. */
   | { readonly kind: 'purge-orphans'; readonly client: NodeId; readonly once: OnceHeader }
-  /** Removes a deleted file if it has expired by `byWall`. This spares a file that was restored and deleted again. */
+  /**
+   * Removes a deleted file if it has expired by `byWall`. The time is rechecked because the file may have been restored
+   * and deleted again in the meantime, which gives it a later expiry.
+   */
   | { readonly kind: 'expire'; readonly fileId: FileId; readonly byWall: Micros }
-  /** Adds a chunk to the end of a file, or replaces a shared chunk with a private copy. Refused in any other case. */
+  /**
+   * Appends a chunk to a file, or replaces its shared chunk at `index` with a private copy. Refused if `index` is
+   * neither the end of the file nor a shared chunk.
+   */
   | {
       readonly kind: 'add-chunk';
       readonly fileId: FileId;

@@ -51,7 +51,10 @@ export function listDefects(workingDirectory: string): Defect[] {
   });
 }
 
-/** Whether the npm packages needed to reproduce the bug are installed. False until the user has run `--copy`. */
+/**
+ * Whether the npm packages needed to reproduce the bug are installed. Always false for a folder in barksim's bundle,
+ * which the user must first copy with `barksim gallery --copy`.
+ */
 export function isInstalled({ directory, versions }: Defect): boolean {
   if (directory.startsWith(inPackage('bundle'))) return false;
   return Object.entries(versions).every(([name, version]) => {

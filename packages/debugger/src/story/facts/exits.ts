@@ -7,7 +7,7 @@ import { describeProgramEnd } from '../../rendering/trace-lines.ts';
 
 export interface StoryExit extends RunExit {
   readonly type: 'own-exit';
-  /** Whether this is the first of a group of similar exits, and so represents them in the story. */
+  /** Whether this is the first of a group of similar exits, and so represents them in the failure report. */
   readonly isEssential: boolean;
   /** The other nodes that later exited in the same way. */
   readonly others: readonly string[];

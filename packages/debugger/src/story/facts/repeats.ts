@@ -10,7 +10,7 @@ export function patternOf(fact: Fact): string {
   return patterns.get(fact)!;
 }
 
-/** Maps each item to the ordered list of all its occurrences, including itself. */
+/** Maps each call, fault or log line to the ordered list of all its occurrences, including itself. */
 export function groupRepeats(facts: readonly Fact[]): Map<Fact, readonly Fact[]> {
   const groups = new Map<string, Fact[]>(facts.map((fact) => [patternOf(fact), []]));
   for (const fact of facts) groups.get(patternOf(fact))!.push(fact);

@@ -24,7 +24,7 @@ export interface Symptoms {
   readonly difference: Difference | undefined;
 }
 
-/** Returns the calls pending at the violation that reached a server, which then neither replied nor crashed. */
+/** Returns the calls that are still pending at the violation, although their server got them and hasn't crashed. */
 export function findUnanswered({ violation, facts, ending }: Symptoms): CallFact[] {
   const lives = facts.filter(({ kind, at }) => kind === 'life' && at.eventIndex < violation.eventIndex);
   return ending.filter(({ arrival, end, call, isIdle }) => {

@@ -1,6 +1,6 @@
 /**
  * Generates runs in which bits flip in every replica of a chunk. Each block usually stays intact on some replica, but
- * sometimes a block is lost. All other runs leave at least one good replica.
+ * sometimes a block is lost. No other kind of run damages all of a chunk's replicas.
  */
 import { MILLISECOND, SECOND, type Fault, type RandomStream } from '@barksim/authoring';
 import { findFaultDefinition, type Plan } from '@barksim/authoring/protocols';

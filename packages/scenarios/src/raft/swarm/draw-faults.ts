@@ -87,8 +87,9 @@ function onUnorderedDisk(draw: DrawFaults): DrawFaults {
 /**
  * Limits how many servers may have a damaged disk in one run. A node that loses its disk never returns to the cluster.
  *
- * - Usually a minority of the voters can be damaged. If nodes wait for durable snapshots, this is the same minority
- *   whose writes can be reordered.
+ * - Usually, any minority of the voters can be damaged.
+ * - With `awaitsDurableSnapshots`, a fixed minority may also have its disk writes reordered (see `onUnorderedDisk`). No
+ *   other voter can then be damaged, so that a majority stays intact.
  * - If the membership changes, one server can be damaged. If it ends up as the only voter, the progress deadlines don't
  *   apply (see `deadlines.ts`).
  * - If the cluster starts with two voters, no server can be damaged, because the remaining voter couldn't commit.
@@ -109,7 +110,7 @@ function serversOf({ raft }: RaftSettings): number[] {
   return Array.from({ length: raft.clusterSize }, (_, node) => node);
 }
 
-/** Corrupts Raft metadata or a log entry. The latter comes with a crash, because nodes only read the log at boot. */
+/** Corrupts Raft metadata or a log entry. For an entry, also restarts the node, which only reads its log at boot. */
 function drawRotInCellOrLog(drawing: FaultDrawing, drawDefault: Parameters<DrawFaults>[1]): readonly Fault[] {
   const { random, cluster, at, until } = drawing;
   if (random.chance(400_000)) return drawDefault(drawing).map((fault) => ({ ...fault, cellPrefix: 'raft/' }) as Fault);

@@ -148,8 +148,8 @@ export class Admission {
   }
 
   /**
-   * Handles a simulated worker finishing, by making its message or timer the current event. Returns false if the node
-   * is paused or the job was canceled.
+   * Called when a simulated worker finishes a job. Makes the job's message or timer the current event, so that its
+   * handler runs. Returns false if the node is paused or the job was canceled.
    */
   finishWork(node: SimNode): boolean {
     const { queue } = this.#world;

@@ -70,7 +70,7 @@ export class SimNode {
   stalledUntilMicros: Micros = 0;
   /** Events that arrived during a pause. */
   parked: ParkedEvent[] = [];
-  /** When the node last got a timer that had been kept waiting, for example by a pause or a busy worker, or 0. */
+  /** When a timer last fired late on this node, for example because of a pause or a busy worker. 0 if none has. */
   timerReleaseMicros: Micros = 0;
   /** Whether events reach their handlers immediately. If not, `admission.ts` decides which ones must wait. */
   isOpen = true;

@@ -33,7 +33,7 @@ export interface LedgerMutation {
 
 export interface ChunkLedger {
   readonly handle: ChunkHandle;
-  /** Maps each file that has used the chunk to when copy-on-write gave it a new one, or to Infinity if it hasn't. */
+  /** For each file that has used this chunk, the time when it switched to its own copy, or Infinity if it hasn't. */
   files: Map<FileId, Micros>;
   /** The chunk's index within a file. It is the same in all files that share the chunk. */
   index: number;

@@ -1,12 +1,15 @@
-/** Works out how much data loss the injected faults can explain. A master's decision never excuses a loss. */
+/**
+ * Works out how much data loss the injected faults can explain. Only faults count: if a master chose to delete a
+ * replica, for example, that doesn't justify losing its data.
+ */
 import type { BarkfsOptions, ChunkMetadata } from '@barksim/barkfs-nodes/barkfs';
 import type { Fault, FaultKind, NodeId } from '@barksim/authoring';
 import { targetsOf, type WorldView } from '@barksim/authoring/protocols';
 import { hadDiskFault } from '../../../disk-faults.ts';
 
 /**
- * Faults that can cost a server a replica without corrupting its disk. A server gives up on a replica it can't read,
- * and a full disk can force it to delete a file before logging the deletion.
+ * Faults that can make a server lose a replica even though its disk isn't corrupt. A server gives up on a replica it
+ * can't read, and a full disk can force it to delete a file before logging the deletion.
  */
 const LIKE_DAMAGE: readonly FaultKind[] = ['read-errors', 'misdirected-read', 'disk-full'];
 

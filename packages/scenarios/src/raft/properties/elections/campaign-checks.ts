@@ -80,7 +80,7 @@ export class CampaignChecks {
     return this.memory[node]!.timeoutNowTerms.includes(term);
   }
 
-  /** Returns a bit set of the nodes that granted a pre-vote in the latest attempt, whether or not it was delivered. */
+  /** Returns a bit set of the nodes that granted the candidate's latest pre-vote, even if their replies were lost. */
   preVotesOf(candidate: NodeId): number {
     return this.memory[candidate]!.preVotes;
   }

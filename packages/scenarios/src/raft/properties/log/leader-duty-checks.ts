@@ -26,7 +26,10 @@ interface HeartbeatInterval {
   sent: number;
 }
 
-/** Number of initial heartbeat intervals that aren't checked, because some of their messages may be unrecorded. */
+/**
+ * How many heartbeat intervals to skip in each term before checking. Messages are only tracked once faults have
+ * stopped, so the first intervals may appear to be missing some.
+ */
 const INCOMPLETE_INTERVALS = 3;
 
 export class LeaderDutyChecks {
