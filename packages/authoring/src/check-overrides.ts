@@ -1,4 +1,4 @@
-/** Gives protocols the same option validation and error messages as barksim's own functions. */
+/** Lets protocol authors validate their options, with the same error messages as barksim's own functions. */
 import * as s from '@barksim/sim-core/schema';
 
 /** Builds and checks schemas for a protocol's options, as in `schema.checkValue(size, schema.integer(1), 'size')`. */

@@ -140,7 +140,7 @@ export function isCapturingStack(): boolean {
   return format === formatCalls || format === formatProgramCalls || format === listCalls;
 }
 
-/** Drops the simulator frames that led up to the process's current event. */
+/** Removes the outer stack frames, which belong to the simulator code that called into the process. */
 export function callsInProcess(stack: readonly NodeJS.CallSite[]): NodeJS.CallSite[] {
   // A process's code always runs inside `Guest.enter`.
   const entry = stack.findIndex((call) => call.getFunctionName() === 'enter' && ownerOfCall(call) === undefined);
@@ -225,7 +225,7 @@ interface ErrorParts {
   readonly place: SourcePlace | undefined;
 }
 
-/** Returns an error's message. A failed connect's `AggregateError` has none, so its inner messages are joined. */
+/** Returns an error's message. If an `AggregateError` has none, as when connecting fails, joins its inner messages. */
 export function messageOfError(error: Error): string {
   if (error.message !== '' || !(error instanceof AggregateError) || !Array.isArray(error.errors)) return error.message;
   const messages = error.errors.flatMap((each: unknown) => (each instanceof Error ? each.message : []));

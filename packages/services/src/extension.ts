@@ -1,4 +1,4 @@
-/** Plugs the rules, faults and workload for services into a scenario. The engine has no other access to them. */
+/** Adds the rules, faults and workload for testing services to a scenario. The engine only reaches them this way. */
 import type { ExtendedScenario, ProfilingSetup, ScenarioExtension } from '@barksim/authoring/internal';
 import type { PlacedProgram } from '@barksim/authoring/protocols';
 import { ServiceFaults } from './faults/targeting/service-faults.ts';
@@ -22,7 +22,7 @@ import { STEPS } from './workload/fewer-steps.ts';
 import { PLANNED_WORKLOAD } from './workload/planned-steps.ts';
 import { checkNeedsNoTest, checkSuitsTest, readTestDefinition, type TestDefinition } from './workload/test-options.ts';
 
-/** Builds a scenario's service extension. `createTester` returns the program that runs its test functions. */
+/** Adds service rules, faults and workloads to a scenario. `createTester` returns the program that runs the test. */
 export function extendScenario(
   extended: ExtendedScenario,
   createTester: (definition: TestDefinition) => PlacedProgram,

@@ -13,7 +13,7 @@ import type { Roster } from '../program.ts';
 import type { TriggerOptions } from '../random-faults/draw-triggers.ts';
 import type { Situation } from '../random-faults/situations.ts';
 
-/** Everything that a check such as `raftKit` adds to a scenario, apart from its observer. */
+/** Everything that a check such as `raftKit` adds to a scenario, apart from the code that verifies properties. */
 export interface Kit {
   /** The group whose nodes run the protocol. */
   readonly group: string;
@@ -21,13 +21,16 @@ export interface Kit {
   readonly roles: Readonly<Record<string, Role>>;
   /** Returns a node's epoch, such as its Raft term. The group's own `epoch` takes precedence. */
   readonly epoch: (state: unknown) => number | string;
-  /** Creates a narrator. The group's `narrator` takes precedence. `own` is the program's narrator, if any. */
+  /**
+   * Creates the narrator that describes events in reports, unless the node group sets its own `narrator`. `own` is the
+   * narrator that the node's program defines, if any.
+   */
   narrate(servers: readonly NodeId[], own?: Narrator): Narrator;
   /** Returns a node's copy of the replicated log. Used even if the group supplies its own narrator. */
   readonly replica: NonNullable<Narrator['replica']>;
   /** The moments at which a trigger can start a fault, such as a node winning an election. */
   readonly moments: Moments;
-  /** The moments to choose from when drawing random triggers. */
+  /** The protocol events, such as winning an election, that randomly generated faults can be set to start on. */
   readonly triggerMoments: Pick<TriggerOptions, 'moments' | 'progress'>;
   /** Returns how long a node waits before it considers a peer dead. */
   timeoutOf(cluster: Pick<KitCluster, 'timeouts' | 'endMicros'>): Micros;

@@ -59,7 +59,10 @@ function withDrawn(definition: Definition, plan: Plan, drawn: Plan['faults']): P
   return { ...plan, faults: [...plan.faults, ...waiting], faultsEndMicros: until };
 }
 
-/** Returns the profiling run's behavior as a baseline, which is only valid if every run uses the same settings. */
+/**
+ * Returns how the system behaved without faults, for rules to compare other runs with. Empty if the settings can vary
+ * between runs, because the comparison would be invalid.
+ */
 function usualBehavior(definition: Definition): Partial<Plan> {
   if (!definition.faults.isDrawn || (definition.options.settings ?? definition.faultOptions.draw) !== undefined)
     return {};

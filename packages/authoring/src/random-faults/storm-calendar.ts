@@ -24,8 +24,8 @@ const IN_STORM_PPM = 800_000;
 const AT_BOOT_PPM = 200_000;
 const BOOT_MICROS = 50 * MILLISECOND;
 /**
- * Maximum number of fault bursts in a run. This many span about 40 minutes. Without a limit, a days-long run would
- * spread its faults over so many bursts that two would rarely share one.
+ * Maximum number of fault bursts in a run, enough for about 40 minutes. Without a limit, a days-long run would have so
+ * many bursts that two faults would rarely land in the same one.
  */
 const MAX_STORMS = 1_000;
 

@@ -8,7 +8,7 @@ import { encodePath, isWithin } from '../files/paths.ts';
 import { element, textNode } from './xml.ts';
 
 const MAX_LOCKS_PER_CLIENT = 1_000;
-/** The maximum number of shared locks on a path. It is low because a listing repeats them for every entry. */
+/** The maximum number of shared locks on a path. It is low because a directory listing repeats them for each file. */
 const MAX_SHARED_LOCKS = 32;
 const MAX_OWNER_LENGTH = 1_024;
 

@@ -42,7 +42,7 @@ export function describeRun(
   ].join('\n');
 }
 
-/** Describes the requests that a `serialRuns` trial sent. Returns no lines for an ordinary seed. */
+/** Describes the requests sent by a `serialRuns` seed, such as `trial-3`. Returns no lines for an ordinary seed. */
 function describeTrial({ plan }: FinishedRun['report']): string[] {
   if (plan.script === undefined) return [];
   const { mode = 'serial', examples = [], order = [] } = plan.script.sending ?? {};

@@ -27,7 +27,7 @@ export interface Terminal {
   readonly summaryFile: string | undefined;
   /** The command that started this program, for command lines that users can copy. */
   readonly commandName: string;
-  /** The scenario or program files that printed commands must include, because they aren't part of the project. */
+  /** The option that loaded files from outside the project. Commands printed for the user to copy must repeat it. */
   readonly namedScenario?: { readonly option: '--scenario' | '--programs'; readonly words: readonly string[] };
 }
 

@@ -68,7 +68,7 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
   return { ...result, failures };
 }
 
-/** Like `runCampaign`, but doesn't explain the failures. That is much faster to do after shrinking them. */
+/** Like `runCampaign`, but doesn't explain the failures, because explaining is much faster after shrinking. */
 export function runCampaignWithoutStories(options: CampaignOptions): Promise<CampaignResult> {
   return fuzzer.runCampaign(options, describeTrace);
 }

@@ -67,7 +67,7 @@ function search(bug: string): SavedHarm | undefined {
   return undefined;
 }
 
-/** Saves a search result. If nothing was found, keeps the old run if it still ends in a user-visible failure. */
+/** Saves the run found for a bug. If there is none, keeps the previously saved run as long as it still harms users. */
 function save(bug: string, found: SavedHarm | undefined): void {
   const earlier = readHarms()[bug];
   const kept = earlier && hasHarm(run(bug, earlier.seed, { plan: earlier.plan })) ? { ...earlier, events: null } : null;

@@ -12,13 +12,13 @@ export const ANY = -1;
 
 export interface Adjacency {
   /**
-   * For each append, the only state in which it can be legal, or ANY. A read reveals this state if the appended string
-   * is unique.
+   * For each append, the value that the key must have had just before it (encoded by `stateOf`), or ANY. For example,
+   * if `b` is written only once, a read of `ab` shows that it was appended to `a`.
    */
   readonly before: readonly number[];
   /**
-   * For each state, the only string that can be appended next (encoded by `stateOf`), or ANY. A value that contains a
-   * string written only once can't recur, so a read that shows what was appended to it rules out every other append.
+   * For each value of the key, the only string that can be appended to it, or ANY. Both are encoded by `stateOf`. For
+   * example, if `a` is written only once, the key holds `a` only once, so a read of `ab` shows that `b` came next.
    */
   readonly next: readonly number[];
 }
@@ -69,7 +69,10 @@ export function observedAdjacency(
   return { before, next };
 }
 
-/** Counts how often each string is written. Undefined without appends, or if a read's parts would be ambiguous. */
+/**
+ * Counts how often each string is written. Returns undefined if there are no appends, or if a value that was read might
+ * not split into the written strings in just one way.
+ */
 export function countWrites(operations: readonly Operation[]): Map<string, number> | undefined {
   const writes = new Map<string, number>();
   let hasAppends = false;
@@ -87,7 +90,7 @@ export function countWrites(operations: readonly Operation[]): Map<string, numbe
 
 interface Split {
   readonly texts: readonly string[];
-  /** The state after each string was appended. */
+  /** The key's value after each append, encoded as a number by `stateOf`. */
   readonly states: readonly number[];
 }
 

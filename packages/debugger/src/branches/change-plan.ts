@@ -81,7 +81,7 @@ function quietFrom({ scenario, plan, bug }: Timeline): Micros {
 
 type EventChange = Exclude<BranchChange, { readonly action: 'without' | 'crash' | 'reseed' }>;
 
-/** Maps each `branch` action to the plan action that implements it, depending on the kind of event. */
+/** Maps each action of the debugger's `branch` command to its name in a plan, for a message and for a timer. */
 const ACTIONS: Readonly<Record<EventChange['action'], Readonly<Record<string, Intervention['action']>>>> = {
   drop: { message: 'drop', timer: 'never' },
   delay: { message: 'delay', timer: 'delay' },

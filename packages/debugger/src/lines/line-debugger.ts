@@ -3,7 +3,8 @@
  *
  * The cursor holds the position: `cursor.position` is the event and `cursor.stop` is the line within it. Moving the
  * cursor to an event clears the line. From there, stepping forward goes to the event's first line, and stepping back
- * goes to its last. If `cursor.focus` is set, the first request that needs a line moves to the focus line.
+ * goes to its last. If `cursor.focus` is set, the first request that needs a line moves to the line that the failure
+ * report points to.
  *
  * The run executes on a worker thread, which starts on the first request. Requests are handled in order. They reject
  * with `LineError` on bad input, and with `CanceledError` after `cancel`.
@@ -88,7 +89,7 @@ export class LineDebugger {
     return this.#target.lineSource !== undefined;
   }
 
-  /** Whether the debugger is at the report's `look at` event, but has yet to find the source line to show. */
+  /** Whether the debugger is at the event that the failure report points to, but has yet to find its source line. */
   get needsFocusLine(): boolean {
     const { focus, model } = this.#cursor;
     if (focus === undefined || focus.place !== undefined) return false;
@@ -154,7 +155,7 @@ export class LineDebugger {
     return this.#move(() => this.#request('goToStop', index));
   }
 
-  /** Moves to the report's `look at` line, or to the first line of that event's handler if no line is known. */
+  /** Moves to the line that the failure report points to. If it only names an event, moves to its handler's start. */
   goToFocus(): Promise<MoveResult> {
     return this.#move(async () => {
       await this.#enterFocus();

@@ -66,7 +66,7 @@ export interface LineBreakpoint extends BreakpointRequest {
 export interface FrameId {
   /** The index of a statement that executed while this frame was on the JavaScript call stack. */
   readonly stop: number;
-  /** The number of user code frames above this one while that statement executed. */
+  /** The number of user code frames above this one while the statement at index `stop` executed. */
   readonly depth: number;
 }
 
@@ -142,7 +142,7 @@ export interface TracedRead extends ReadSite {
 
 /** The progress of a slow request. */
 export interface LineProgress {
-  /** `indexing` is the first replay, which builds the `StopLog`. During `loading`, both event counts are 0. */
+  /** `indexing` is the first replay, which records every statement. During `loading`, both event counts are 0. */
   readonly phase: 'loading' | 'indexing' | 'replaying';
   readonly event: number;
   readonly lastEvent: number;

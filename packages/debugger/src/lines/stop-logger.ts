@@ -16,7 +16,10 @@ const CALLBACKS = /^(?:PROMISE|Timeout|Immediate|TickObject|Microtask|FSREQCALLB
 /** The source line that scheduled the running code, for example by setting a timer or sending a message. */
 interface Origin {
   readonly stop: number;
-  /** How that line led here. `relay` means through an automatic response to its message, such as a TCP ack. */
+  /**
+   * How the line at `stop` caused the current code to run. `relay` means indirectly: the line sent a message, which got
+   * an automatic response such as a TCP ack.
+   */
   readonly link: 'callback' | 'message' | 'relay' | 'request';
 }
 

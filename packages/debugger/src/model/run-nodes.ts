@@ -26,7 +26,7 @@ export class RunNodes {
   readonly names: readonly string[];
   /** The names of the nodes whose code barksim can't inspect, such as Linux servers. See `NodeKind.isBlackBox`. */
   readonly blackBoxes: readonly string[];
-  /** Whether Linux servers print log lines of the given kind even in a fault-free run. False if that is unknown. */
+  /** Whether real servers log lines with this template (see `kindOfLine`) even without faults. False if unknown. */
   readonly isUsualLine: (kind: string) => boolean;
   /** The first error from each node's narrator. */
   readonly narratorProblems = new Map<string, string>();
@@ -95,7 +95,7 @@ export class RunNodes {
     return listMessages(sent, (line) => this.nameMessage(line));
   }
 
-  /** Whether an event is connection or event loop overhead, such as a TCP handshake. */
+  /** Whether an event is just housekeeping for a connection or the event loop, such as a TCP handshake. */
   isRoutineEvent({ node, data }: TraceLine): boolean {
     return data !== undefined && this.inspectorOf(node).isRoutine?.(data as Typed) === true;
   }
@@ -116,7 +116,7 @@ export function listMessages(sent: readonly TraceLine[], nameMessage: (line: Tra
   return [...receivers].map(([name, nodes]) => `${name} to ${[...nodes].join(', ')}`).join('; ');
 }
 
-/** Returns a function that describes a failed run's messages and timers using each node's inspector. */
+/** Returns a function that describes a failed run's messages and timers, using the node's own `describe` hook. */
 export function payloadDescriberOf(
   scenario: Scenario,
   { plan, options }: Failure,

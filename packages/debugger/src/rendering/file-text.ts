@@ -1,7 +1,7 @@
 /** Formats a process's file paths and directory changes. */
 import type { EntryChange } from '@barksim/sim-core';
 
-/** Makes a path relative to the process's working directory, as it appears in call titles. */
+/** Makes a path relative to the process's working directory, so `/app/jobs.json` becomes `jobs.json`. */
 export function nameOf(path: string): string {
   return path.replace(/^\/app\//, '');
 }

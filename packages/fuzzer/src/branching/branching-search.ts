@@ -34,7 +34,10 @@ export type RunForHarm = (seed: string, options: Pick<RunOptions, 'plan' | 'unti
 const MUTATION_PPMS = [20_000, 50_000, 50_000, 150_000];
 /** Choices for how many mutated plans to generate at once. Only the one with the lowest `difficultyOf` is run. */
 const MUTANT_COUNTS = [1, 3, 8];
-/** Event limit for most newly generated plans. Busier runs take longer without testing any more faults. */
+/**
+ * Event limit for a newly generated plan, since busier runs take longer without testing any more faults. One run in
+ * five is exempt, as are scenarios with liveness deadlines.
+ */
 const DRAWN_EVENTS = 2_500;
 /** A mutated plan runs for this many events past the point where the original plan violated an invariant. */
 const MUTANT_EVENTS = 1_000;
@@ -47,7 +50,7 @@ const HANDOVER_MICROS = 21;
  */
 export const RUNS_WITH_SAME_SEED = 100;
 
-/** A point in an earlier run to branch from, plus that run's faults that the branch may inject again. */
+/** A point in an earlier run to branch from. `repeats` lists faults from that run that may be injected again. */
 interface Attempt extends Lead {
   readonly repeats: readonly Fault[];
 }
@@ -73,7 +76,10 @@ export class BranchingSearch {
   readonly #drawnKinds = new Set<string>();
   #lastDrawn: number;
 
-  /** `first` must have run with `onlyHarm`. Pass a different `name` to get a different search from the same run. */
+  /**
+   * `first` is the run to start from. It must have used `onlyHarm`, so that invariant violations didn't stop it. Pass a
+   * different `name` to get a different search from the same run.
+   */
   constructor(scenario: Scenario, first: RunReport, run: RunForHarm, name = '') {
     this.#scenario = scenario;
     this.#seed = first.seed;
@@ -89,7 +95,7 @@ export class BranchingSearch {
 
   /**
    * Whether there is an invariant violation to branch from. If not, the search can only try new seeds. Always false if
-   * the scenario has no `roundScopeOf`.
+   * the scenario doesn't let the fuzzer add faults to a plan (see `roundScopeOf`).
    */
   get hasLeads(): boolean {
     return !this.#archive.isEmpty;
@@ -220,7 +226,10 @@ export class BranchingSearch {
     return report;
   }
 
-  /** Picks when a branch's new faults start (at or just before the invariant violation), and how many rounds follow. */
+  /**
+   * Picks when a branch's new faults start (at or just before the invariant violation), and how many times they
+   * repartition the cluster.
+   */
   #drawBranch({ atMicros, node }: Lead, scope: RoundScope): Partial<Rounds> {
     const random = this.#random;
     const { nodes, timeoutMicros } = scope;
@@ -319,7 +328,10 @@ function isRepeatable(fault: Fault, { kinds }: RoundScope): boolean {
   return definition.family !== 'clocks' && definition.family !== 'partitions';
 }
 
-/** Returns the faults that start by `fromMicros`, shortened to end there (or at `untilMicros`, with `mayLast`). */
+/**
+ * Drops the faults that start after `fromMicros`, and shortens the rest to end at about that time. If `mayLast` is set,
+ * they can continue until `untilMicros`.
+ */
 function cutFaults(faults: readonly Fault[], { fromMicros, untilMicros }: Rounds, mayLast: boolean): Fault[] {
   return faults.flatMap((fault) => {
     const { family, needsItsEnd = false } = findFaultDefinition(fault.kind) ?? {};

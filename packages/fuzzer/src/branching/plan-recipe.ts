@@ -25,8 +25,8 @@ export interface PlanRecipe extends DrawPurpose {
 }
 
 /**
- * Generates a plan that only checks for user-visible harm. The recipe's `onlyHarm` doesn't change that: it only tells
- * the generator whether it may omit the fault-free period that progress checks need.
+ * Generates a plan whose run only checks for user-visible harm, such as data loss. That holds even if the recipe's
+ * `onlyHarm` is false, which just makes the generator keep the fault-free period that progress checks need.
  */
 export function drawFromRecipe(scenario: Scenario, { seed, mutations, onlyHarm }: PlanRecipe): Plan {
   return withGuards(() => {

@@ -39,7 +39,7 @@ export function checkObligations(tested: Tested): Obligation[] {
   });
 }
 
-/** Requires every value that a check reads from `exposed` to be exposed in at least one run. */
+/** If a check reads `exposed.x`, requires some process to call `expose('x', …)` in at least one run. */
 export function exposedValues(coverage: Counts): Obligation[] {
   return Object.keys(coverage)
     .flatMap((name) => (name.startsWith(UNEXPOSED) ? name.slice(UNEXPOSED.length) : []))

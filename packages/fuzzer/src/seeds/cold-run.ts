@@ -1,4 +1,7 @@
-/** Compares a campaign's first run with a later repeat. This is the only way to catch state left by the first run. */
+/**
+ * Compares a campaign's first run with a later repeat. This is the only way to detect state, such as a module-level
+ * cache, that the first run sets and all later runs share.
+ */
 import type { RunReport, Scenario } from '@barksim/sim-core';
 
 /** Summarizes a campaign's first run: the fault-free run that profiles the scenario, or else the `no-faults` seed. */
@@ -11,7 +14,7 @@ export function coldRunOf({ learning }: Scenario, withoutFaults: RunReport): Col
   return { events, fingerprint, isProfilingRun: learning?.profile !== undefined };
 }
 
-/** Repeats the campaign's first run and describes the mismatch, if any. */
+/** Repeats the campaign's first run. Returns a description of how the two runs differ, or undefined if they don't. */
 export function findColdMismatch(
   { learning }: Scenario,
   cold: ColdRun,

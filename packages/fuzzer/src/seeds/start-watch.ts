@@ -28,7 +28,7 @@ const NAMES = Object.keys(PHASES) as Phase[];
 /** Shared memory that holds a task's current phase. */
 export type SharedPhase = Int32Array;
 
-/** Called by the worker thread. A task never returns to an earlier phase. */
+/** Records that a worker thread's task has reached `phase`. Does nothing if it is already in a later phase. */
 export function reportPhase(shared: SharedPhase, phase: Phase): void {
   Atomics.store(shared, 0, Math.max(Atomics.load(shared, 0), NAMES.indexOf(phase)));
 }

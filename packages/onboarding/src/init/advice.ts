@@ -64,7 +64,7 @@ export function adviseOnOutput({ output, lacksWrites, gaps }: DryRun): string[] 
   return KNOWN_ERRORS.filter(({ pattern }) => pattern.test(output.join('\n'))).map(({ hint }) => hint);
 }
 
-/** Lists what only the user can supply: a build, the stubs' replies, and tables for the recorded rows. */
+/** Lists the user's manual tasks: build the service, fill in stub replies, and create the database tables. */
 function adviseOnDraft(draft: Draft): string[] {
   const todos: string[] = [];
   const needsManualBuild = findManualBuild(draft) !== undefined || (isBuild(draft.start) && draft.build === undefined);

@@ -24,6 +24,8 @@ import { complete, describeSchema, tryService, type Attempt } from './try-servic
 export interface Assessment {
   readonly name: string;
   /**
+   * The result of trying the scenario, which is `tested` unless there is a problem:
+   *
    * - `invalid`: a usage error stops the scenario from running.
    * - `broken`: some other error stops it.
    * - `stopped`: the service does not start.
@@ -118,7 +120,7 @@ async function tryWorkload(
 }
 
 /**
- * Returns the untested items that the generated scenario exempts in `rules.disable`:
+ * Returns the routes and calls to list in the generated `rules.disable`, so that they aren't required to succeed:
  *
  * - Recorded routes that never succeed. If most routes fail, none are exempted, since they probably share a fixable
  *   cause.

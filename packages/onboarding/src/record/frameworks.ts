@@ -11,8 +11,8 @@ const COOKIE = /[^;\s][^;]*/g;
 const ASSETS = ['script', 'style', 'image', 'font', 'manifest'];
 
 /**
- * Drops assets and prefetched pages, unless they set a new cookie. If a dropped response only renewed a cookie, as
- * every Auth.js response does, later requests are rewritten to send the previous value.
+ * Drops requests for static assets and prefetched pages, unless their responses set a new cookie. If a dropped response
+ * only renewed a cookie, as every Auth.js response does, later requests are rewritten to send the previous value.
  */
 export function withoutIncidental(exchanges: readonly Exchange[]): Exchange[] {
   /** Maps each renewed cookie to its previous `name=value`. */

@@ -4,7 +4,10 @@ import { notSimulated } from '../errors/not-simulated.ts';
 
 const { structuredClone: realClone } = globalThis;
 
-/** Like `structuredClone`, but refuses to transfer streams or signals, for which Node.js uses a real message port. */
+/**
+ * Like `structuredClone`, but only transfers ArrayBuffers. Node.js transfers streams and AbortSignals through a real
+ * message port, which the simulation doesn't control.
+ */
 export function cloneInPlace(...args: Parameters<typeof structuredClone>): unknown {
   const transfer = args[1]?.transfer;
   if (Array.isArray(transfer) && transfer.some((each) => typeof each === 'object' && !types.isArrayBuffer(each)))

@@ -73,8 +73,8 @@ type Values = Readonly<Record<string, unknown>>;
  * Hides new `expose()` values from checks during blocking syncs. A simulated process keeps running after `fsyncSync`,
  * so it reaches states that a real process wouldn't be in yet.
  *
- * If an event sends a message, its values become visible no later than that message leaves. Otherwise, a check could
- * see a receiver that is ahead of the sender.
+ * If an event sends a message, the values exposed in that event become visible by the time the message leaves.
+ * Otherwise, a check could see a receiver that is ahead of the sender.
  */
 export class ExposedQueue {
   /** Snapshots of the `expose` values, each with the number of the sync that must finish before checks can see it. */
@@ -113,7 +113,10 @@ export class ExposedQueue {
     this.#waiting.push({ sync: this.#lastBeforeSend ?? this.#lastStarted, values });
   }
 
-  /** Reveals the values whose sync has finished. After an exit, reveals all of them, or none if a sync just failed. */
+  /**
+   * Lets checks see the `expose()` values whose sync has finished. If the process has exited, publishes all waiting
+   * values, or none if a sync just failed.
+   */
   publish(state: { exposed: Values }, hasExited: boolean): void {
     if (hasExited && this.#hasSyncFailed) return;
     const waiting = this.#waiting;

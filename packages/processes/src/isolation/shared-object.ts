@@ -132,7 +132,7 @@ export class SharedObject {
     return getOwnPropertyNames(this.object).length === this.#nameCount && this.isUnchanged();
   }
 
-  /** Checks only the kinds of properties that an assignment can create, which is much faster for the global object. */
+  /** Like `isUnchanged`, but only checks properties that an assignment can create. Much faster for `globalThis`. */
   areVariablesUnchanged(): boolean {
     const { object } = this;
     return (

@@ -50,7 +50,10 @@ import { createVm } from './vm.ts';
 
 const INSIDE_MODULE = 'barksim/inside';
 const SIMULATOR = 'barksim';
-/** Modules that an import doesn't wrap or copy. A program may already have patched them, e.g. through `fs.promises`. */
+/**
+ * Modules that are imported as they are, without a wrapper or copy. A program can patch them before importing them, for
+ * example through `fs.promises`, and the import must return that same object.
+ */
 const COMPLETE_MODULES: ReadonlySet<string> = new Set([INSIDE_MODULE, 'process', 'dns/promises', 'fs/promises']);
 
 export class BuiltinModules {

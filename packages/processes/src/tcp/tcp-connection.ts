@@ -137,7 +137,7 @@ export class TcpConnection {
   #retries = 0;
   #timeoutMicros = FIRST_TIMEOUT;
   #repeatedAcks = 0;
-  /** Segments below this number were in flight when one was lost. Each acknowledgement resends the next one. */
+  /** Segments below this number were in flight when one was lost. We resend one of them each time an ACK arrives. */
   #recoverBelow = 0;
 
   // Receiving.
@@ -391,7 +391,7 @@ export class TcpConnection {
     else if (segment.type === 'data' && !this.#timers.has('ack')) this.#startTimer('ack', ACK_DELAY);
   }
 
-  /** Returns whether a fault keeps the process from reading now. A timer then delivers and acknowledges the data. */
+  /** Returns whether a fault delays the process's reads. If so, a timer delivers and acknowledges the data later. */
   #postponesReading(): boolean {
     if (this.#timers.has('read')) return true;
     const delay = this.#stack.readDelayMicros(this.endpoints.peer);

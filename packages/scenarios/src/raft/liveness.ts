@@ -112,8 +112,8 @@ function findStall(view: WorldView, core: LivenessCore, clusterSize: number, sta
 }
 
 /**
- * Whether a leader that wasn't healed is in contact with another server. A fully isolated leader must step down
- * (dissertation 6.2).
+ * Whether a leader outside `core`, the nodes whose faults have ended, is in contact with another server. A fully
+ * isolated leader must step down (dissertation 6.2).
  */
 function hasConnectedLeaderOutside(view: WorldView, core: LivenessCore, clusterSize: number): boolean {
   for (let node = 0; node < clusterSize; node += 1) {

@@ -8,7 +8,7 @@ import { withWorkspace, type ProjectCopy } from '../confinement/project-copy.ts'
 export interface ServerAction {
   /** The name under which the action is exported. */
   readonly name: string;
-  /** A hash that depends only on the action's file and name. */
+  /** A hash of the server action's file and name. Unlike its Next.js id, it is the same in every build. */
   readonly stableHash: string;
 }
 

@@ -46,7 +46,7 @@ export function listRecordedRoutes(report: RunReport): Obligation[] {
   });
 }
 
-/** Requires a write to succeed if the scenario has a database, replays recorded requests, or sends a write request. */
+/** Requires at least one successful write if the scenario has a database, recorded requests or a write request. */
 export function listWrites(report: RunReport): Obligation[] {
   if (report.tested.databases === undefined) return [];
   return [{ rule: 'writes/succeed', missing: hasWritten(report) ? undefined : describeUnwritten(report) }];

@@ -21,14 +21,14 @@ type RunEnd = Pick<RunReport, 'tested' | 'processes'>;
 /** Validators for `usualRoutes` and `usualLines`, used when a plan is read from a file. */
 export const USUAL_FIELDS = { usualRoutes: recordOf(listOf(text)), usualLines: text };
 
-/** Records which routes work during the profiling run. */
+/** Records which routes work during the initial fault-free run. */
 export class UsualBehavior {
   /** For each group, one map per node. A route is set to true when it first succeeds, and false if it later fails. */
   readonly #routes = new Map<string, Map<string, boolean>[]>();
   /** Redacts credentials in route names. It is applied at the end of the run, when all credentials are known. */
   #mask = (text: string): string => text;
 
-  /** Returns the probe method that records one node's responses. */
+  /** Returns a callback that records, for one node, whether each route responds without errors. */
   watchNode(group: string): Pick<ProfilingProbe, 'watchAnswer'> {
     const routes = new Map<string, boolean>();
     this.#routes.set(group, [...(this.#routes.get(group) ?? []), routes]);

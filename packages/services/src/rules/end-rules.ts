@@ -78,7 +78,7 @@ function namingLoss(plain: EndRule): EndRule {
   };
 }
 
-/** Describes a request that is stuck behind a retry loop, if there is one. */
+/** Describes a request that is unanswered because the server is stuck in a retry loop, if there is one. */
 export function findRetryLoop(view: WorldView): string | undefined {
   const lives = Array.from({ length: view.nodeCount }, (_, id) => livesOf(view, id)).flat();
   for (const watched of lives.map(({ guest }) => watchedOf(guest))) {

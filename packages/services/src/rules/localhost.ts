@@ -9,7 +9,7 @@ import type { WatchedProcess } from '../watch/watched-process.ts';
  */
 const NEARBY_PORTS = 100;
 
-/** Call this when a packet is sent to a closed port on `localhost`. */
+/** Suggests the `localhost` option if a process tried to reach a closed local port that another node listens on. */
 export function adviseLocalhost(watched: WatchedProcess, closed: number): void {
   const { guest, hostName } = watched;
   if (!guest.probe.isUndisturbed()) return;

@@ -39,7 +39,7 @@ const MAX_IDLE_MICROS: Micros = MINUTE;
 export interface ScriptOptions extends Script {
   readonly ignore: readonly string[];
   readonly stubs: readonly NodeId[];
-  /** The serial-run rules that are enabled. */
+  /** The enabled rules that compare this run with runs that send one request at a time. */
   readonly rules: readonly Rule[];
 }
 
@@ -51,7 +51,7 @@ export interface ScriptedTesterOptions extends TesterOptions {
 /** Runs a step, ignoring any error. */
 type CallStep = (step: PlannedStep) => Promise<void>;
 
-/** Thrown if a request can't be captured or the data can't be read, so that there is nothing to compare. */
+/** Thrown if there is nothing to compare, because a step didn't send the expected request or data is unreadable. */
 class ScriptError extends Error {
   readonly problem: ScriptProblem;
 
@@ -205,7 +205,7 @@ export class ScriptPlayer {
     };
   }
 
-  /** Runs the preparatory steps, then captures the requests under test by running the steps that send them. */
+  /** Runs the preparatory steps, then the steps under test, intercepting their requests to send them later. */
   async #prepare({ examples, reads }: Sending): Promise<Record<'requests' | 'reads', WrittenRequest[]>> {
     for (const step of this.#script.prefix) await this.#runStep(step);
     const requests: WrittenRequest[] = [];

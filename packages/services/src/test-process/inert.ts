@@ -3,7 +3,7 @@
 interface InertOptions {
   /** Members that keep a real implementation. */
   readonly members?: Readonly<Record<string, unknown>>;
-  /** Called whenever the object or one of its inert members is called. */
+  /** Runs whenever the no-op object or one of its methods is called, except for the methods in `members`. */
   readonly onCall?: (args: any[]) => void;
 }
 

@@ -7,12 +7,12 @@ import type { Snapshot } from '../serial-runs/snapshots/snapshot.ts';
 import { effectsOf } from '../watch/effects.ts';
 import { watchedOf } from '../watch/watched-process.ts';
 
-/** Strings shorter than this could match by chance. */
+/** Stored strings shorter than this are ignored, because they could appear in a request body by chance. */
 const SHORTEST_VALUE = 3;
 
 export interface StoredData {
   readonly snapshot: Snapshot;
-  /** The number of changes to each file, keyed by `node:path`. */
+  /** The number of changes to each file, keyed by node name and path, as in `shop:/app/access.log`. */
   readonly fileChanges: ReadonlyMap<string, number>;
 }
 

@@ -56,7 +56,7 @@ export class CallHistory {
     return this.#failureTimes.some((each) => Math.abs(each - micros) <= MILLISECOND);
   }
 
-  /** Counts connection attempts to a node since `sinceMicros`. Using another node in its group resets the count. */
+  /** Counts connection attempts to `peer` since `sinceMicros`. Switching to another replica resets the count. */
   countLoneAttempts(peer: NodeId, sinceMicros: Micros): number {
     const last = this.#lastPeers.get(this.#watched.groupOf(peer));
     return last?.peer === peer ? last.attemptTimes.filter((micros) => micros >= sinceMicros).length : 0;

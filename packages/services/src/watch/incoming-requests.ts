@@ -35,7 +35,7 @@ export class IncomingRequest {
   lostWrites = 0;
   /** When the process ended the response, even if the client had already disconnected. */
   endedMicros: Micros | undefined = undefined;
-  /** The source line that wrote part of the response. */
+  /** The source line of the first `write()` to the response, or of the first one after the connection closed. */
   place: string | undefined = undefined;
 
   constructor(served: ServedRequest, isLongLived: boolean, connection: Resource | undefined, nowMicros: Micros) {
@@ -48,7 +48,7 @@ export class IncomingRequest {
   }
 }
 
-/** Converts a `longLived` route such as `GET /watch/*` to a pattern, which ignores the query string. */
+/** Converts a route in the `longLived` option, such as `GET /watch/*`, to a regex that ignores the query string. */
 export function patternOfRoute(route: string): RegExp {
   if (route.includes('/:'))
     throw new ContractError(`invalid route '${route}' in longLived: use * instead of a parameter`);

@@ -14,7 +14,7 @@ export interface TesterOptions extends Pick<Plan, 'settings'>, Omit<Workload, 'p
   readonly mustWrite: readonly string[];
   /** Whether the `reads/fresh` rule is on. */
   readonly expectsFreshReads: boolean;
-  /** Whether to track each step's effects. If so, steps don't overlap. */
+  /** Whether to track which data each workload step changes. If so, steps run one at a time. */
   readonly watchesSteps: boolean;
   /** Whether to look for a forgotten `await` in the final check. */
   readonly watchesAwaits: boolean;
@@ -29,11 +29,11 @@ export interface TesterOptions extends Pick<Plan, 'settings'>, Omit<Workload, 'p
 
 /** How far the test has progressed. The test process exposes this as `progress`. */
 export interface TestProgress extends Pick<Workload, 'unreplayed'> {
-  /** Whether the test is still waiting for a `ready` URL. */
+  /** Whether the test is still waiting for a health check (a node's `ready` URL) to pass. */
   readonly isWaitingForReady?: boolean;
   /** When the setup ended. */
   readonly readyMicros?: Micros;
-  /** When the in-order replay of the recordings finished. */
+  /** When the test finished replaying the recorded requests in their original order. */
   readonly replayedMicros?: Micros;
   /** When the final check started. */
   readonly checkingSinceMicros?: Micros;

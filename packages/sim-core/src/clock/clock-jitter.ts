@@ -64,7 +64,7 @@ export interface ClockJitterSave {
   readonly intervalMicros: Micros;
 }
 
-/** Hashes a bucket to a value between -amplitude and +amplitude, using the MurmurHash3 finalizer. */
+/** Hashes a time interval's index to a value between -amplitude and +amplitude, using the MurmurHash3 finalizer. */
 function valueAt(bucket: number, key: number, amplitude: Micros): Micros {
   let h = key ^ Math.imul(bucket | 0, 0x9e3779b1);
   h = Math.imul(h ^ (h >>> 16), 0x85ebca6b);

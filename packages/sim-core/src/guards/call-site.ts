@@ -16,7 +16,7 @@ function framesOf(stack: string | undefined): string[] {
   return (stack ?? '').split('\n').filter((line) => /^\s+at /.test(line) && !PLATFORM.test(line));
 }
 
-/** Returns the location of the first frame outside the engine's guards and Node.js, such as `server.ts:12`. */
+/** Returns the location of the first stack frame that doesn't match `PLATFORM`, such as `server.ts:12`. */
 export function callSite(stack: string | undefined): string | undefined {
   const frames = framesOf(stack);
   // Prefer frames outside node_modules, because assertion libraries throw from their own files.

@@ -35,7 +35,7 @@ export class InterventionController {
   readonly #occurrences = new Map<string, Occurrences>();
   /** The `on` selectors that have matched a message, timer or operation so far. */
   readonly #matched = new Set<string>();
-  /** The last skipped operation of each client. */
+  /** For each client, the last operation that the plan said to skip. */
   readonly #skipped = new Map<string, OperationId>();
 
   /** Interventions stop applying at `endMicros`. Throws ContractError if any of them is invalid. */

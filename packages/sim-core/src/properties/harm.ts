@@ -31,5 +31,8 @@ export interface BrokenRule {
   readonly atMicros: Micros;
 }
 
-/** If `onlyHarm` lets a run continue past broken invariants, coverage lists the first one as `ignored/<name>`. */
+/**
+ * The prefix of the coverage name `ignored/<name>`, which records the first invariant violation that a run ignored
+ * because of `onlyHarm`.
+ */
 export const IGNORED = 'ignored/';

@@ -39,12 +39,12 @@ const SCALE = 65_536;
 const EXPONENTIAL: readonly number[] = Array.from({ length: STEPS }, (_, i) =>
   Math.round(minusLogOneMinus(i / STEPS) * SCALE),
 );
-/** ln 256, in units of 1/65,536. Values in the top 1/256 of the distribution are this plus an `EXPONENTIAL` entry. */
+/** ln 256, in units of 1/65,536. The top 1/256 of the distribution is the whole distribution shifted by this. */
 const EXPONENTIAL_ROUND = 363_409;
 
 /** Pareto quantiles, (1 - i/256)^(-1/2), in units of 1/65,536. `Math.sqrt` gives the same result everywhere. */
 const PARETO: readonly number[] = Array.from({ length: STEPS }, (_, i) => Math.round(SCALE / Math.sqrt(1 - i / STEPS)));
-/** The square root of 256. Values in the top 1/256 of the distribution are this times a `PARETO` entry. */
+/** The square root of 256. The top 1/256 of the Pareto distribution is the whole distribution scaled by this. */
 const PARETO_ROUND = 16;
 
 /** Returns -ln(1 - x), the sum of x^k / k. */

@@ -17,7 +17,7 @@ import { ContractError } from '../validation/contract-error.ts';
 /** The special seed for a run without random faults. Campaigns run it first. */
 export const NO_FAULTS = 'no-faults';
 
-/** Holds a run's plan, and can create any number of worlds from it. */
+/** Holds a run's plan, and can create any number of fresh simulations (`World` objects) from it. */
 export class WorldSource {
   readonly scenario: Scenario;
   readonly seed: string;
@@ -28,7 +28,7 @@ export class WorldSource {
   readonly #interventions: Plan['interventions'];
   readonly #isPhaseForced: boolean;
   readonly #shortOvertime: RunOptions['shortOvertime'];
-  /** The title of the finding that ends the run. */
+  /** If set, the run stops at the violation with this title. */
   readonly #endsAt: string | undefined;
   readonly #learnedSecrets = new Set<string>();
 
@@ -91,8 +91,8 @@ export class WorldSource {
 }
 
 /**
- * Profiles the scenario if necessary, then draws the plan for a seed. This uses its own random streams, so the world's
- * streams still start from the beginning.
+ * Measures the scenario in a fault-free run if necessary, then generates the plan for a seed. This uses separate random
+ * streams, so it doesn't consume any of the simulation's random numbers.
  */
 export function learnAndDraw(
   scenario: Scenario,

@@ -37,11 +37,12 @@ export interface Plan<Settings = any> extends AddedPlanFields {
    * Rules that start faults in reaction to events. In a report's plan, they are replaced by the faults they started.
    */
   readonly triggers?: readonly Trigger[];
-  /**
-   * Settings for fault rounds, which repeatedly repartition the cluster. A plan can't have both triggers and rounds.
-   */
+  /** Settings for fault rounds, which repeatedly repartition the cluster. Can't be combined with `triggers`. */
   readonly rounds?: Rounds;
-  /** The fault settings from before the run turned its triggers into timed faults. Only used to derive new plans. */
+  /**
+   * The faults as originally generated, before the run replaced `triggers` with the fixed-time faults that they
+   * started. Only used to derive new plans.
+   */
   readonly drawn?: {
     readonly faults: readonly Fault[];
     readonly triggers: readonly Trigger[];
@@ -58,7 +59,7 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   /** The title of the violation to report first if there are several. It doesn't affect the run. */
   readonly focus?: string;
   /**
-   * The senders and message types that loop nonstop even without faults, such as `follower fetch`. The
+   * The messages that are sent nonstop even without faults, by sender and type, such as `follower fetch`. The
    * `run/exchanges-end` rule doesn't report these as endless loops. Absent if they weren't measured.
    */
   readonly busyRoutes?: readonly string[];
@@ -75,13 +76,13 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   readonly watchesFields?: boolean;
   /** Whether to skip the scenario's `checks`. Built-in rules and the programs' own assertions still apply. */
   readonly skipsChecks?: boolean;
-  /** A final phase in which some nodes are freed of faults and must make progress. Most runs don't have one. */
+  /** A final phase in which faults stop on some nodes, which must then make progress. Most runs don't have one. */
   readonly liveness?: LivenessPhase;
   /** Forced outcomes for individual messages, timers and operations, added by the shrinker or by hand. */
   readonly interventions?: readonly Intervention[];
   /** Switches to a different seed partway through the run, to explore what else could have happened. */
   readonly reseed?: Reseed;
-  /** The external requests that a real cluster's nodes received. */
+  /** Requests to replay, which the nodes received from outside while running on real machines. */
   readonly inputs?: readonly NodeInput[];
   /** Events captured from a real cluster. The run replays them exactly, so the seed has no effect. */
   readonly schedule?: Schedule;
@@ -208,7 +209,7 @@ export interface Scenario extends FindingPolicy {
   readonly learning?: Learning;
   /** Generates a plan without running anything. Call `learning.learn` first. */
   draw(streams: RandomStreams, purpose?: DrawPurpose): Plan;
-  /** Like `draw`, but only generates the settings and inputs, so it needs no profiling run. Default: calls `draw`. */
+  /** Like `draw`, but only generates `settings` and `inputs`, so it doesn't need `learning`. Default: calls `draw`. */
   drawSettings?(streams: RandomStreams): Pick<Plan, 'settings' | 'inputs'>;
   /**
    * Generates the plan for the `no-faults` seed, which campaigns run first. It only includes faults that are part of
@@ -220,7 +221,7 @@ export interface Scenario extends FindingPolicy {
    * if it may not add any.
    */
   roundScopeOf?(plan: Plan): RoundScope | undefined;
-  /** Adds a final phase in which some nodes are freed of faults and must make progress. Absent if unsupported. */
+  /** Adds a final phase in which faults stop on some nodes, which must then make progress. Absent if unsupported. */
   readonly withLiveness?: ((plan: Plan, streams: RandomStreams) => Plan) | undefined;
   /**
    * Ways to simplify a plan, most aggressive first, such as using one client, three servers or no message loss. The
@@ -269,7 +270,7 @@ export interface Learning {
   profile: Profile | undefined;
   /** Computes `profile` if it is needed and missing. `hasFaults` says whether the upcoming run has random faults. */
   learn(hasFaults?: boolean): void;
-  /** Repeats the profiling run without updating `profile`. */
+  /** Measures the scenario again in a new fault-free run, without updating `profile`. */
   runProfiling(): Profile;
 }
 
@@ -314,7 +315,7 @@ export interface NamedSeeds {
   readonly first: string;
   /** Returns all the seeds, in the order in which they run. */
   list(scenario: Scenario, run: RunPlan): NamedGroup[];
-  /** Runs the test case that `seed` names and returns its report. Returns undefined if it isn't one of these seeds. */
+  /** Runs the test case for a seed such as `trial-3`. Returns undefined if the seed doesn't name a test case. */
   search(scenario: Scenario, seed: string, run?: RunPlan): RunReport | undefined;
   /** Recomputes the expected results that are embedded in a saved plan, using the current code. */
   renew(scenario: Scenario, plan: Plan): Plan;
@@ -325,12 +326,12 @@ export interface NamedGroup {
   readonly seeds: readonly string[];
   /**
    * Whether these seeds run before a campaign's ordinary numbered seeds, after them, or not at all (`deferred`). A
-   * campaign with a time budget ignores this and runs all named seeds first, then numbered ones until time runs out.
+   * campaign with a time budget ignores this and runs all such groups first, then numbered ones until time runs out.
    */
   readonly turn: 'before' | 'after' | 'deferred';
 }
 
-/** Runs a plan under the campaign's time limit. The `NamedSeeds` methods use it for the runs that they need. */
+/** Runs a plan under the campaign's time limit. The campaign passes this to the `NamedSeeds` methods. */
 export type RunPlan = (scenario: Scenario, plan: Plan) => RunReport;
 
 /** Functions that list what a campaign must test in order to pass. They may omit anything already tested. */
@@ -378,5 +379,5 @@ export interface WorkItem {
   readonly atMicros: Micros;
 }
 
-/** A generator that yields simpler lists, and is told after each one whether the run still fails. */
+/** Yields simpler lists of workload steps for the shrinker, and is told after each one whether the run still fails. */
 export type SimplerItems<Item> = Generator<readonly Item[], void, boolean>;

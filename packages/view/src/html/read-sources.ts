@@ -19,7 +19,7 @@ const MAX_BYTES = 200_000;
 /** Matches `file:line` in console output or a violation message, if the path is inside the working directory. */
 const PLACE_IN_TEXT = /(?<![^\s(])((?:[\w@-][\w@.-]*\/)*[\w@-][\w@.-]*\.[cm]?[jt]sx?):(\d+)/g;
 
-/** Returns the source locations from calls, console output, the story and the violation, sorted by event. */
+/** Returns the source locations of calls and console output, and those that the report mentions, sorted by event. */
 export function listPlaces({ activity, events, violation }: RunOverview): EventPlace[] {
   const inText = (eventIndex: number, text: string): EventPlace[] =>
     [...text.matchAll(PLACE_IN_TEXT)].map(([, file, line]) => ({ eventIndex, file: file!, line: Number(line) }));
@@ -43,8 +43,8 @@ export function listPlaces({ activity, events, violation }: RunOverview): EventP
 }
 
 /**
- * Returns the files that the report tells the user to look at. Drops paths outside the working directory (except for
- * built-in nodes), because failure files are untrusted.
+ * Returns the files that the report tells the user to look at. Failure files are untrusted, so this drops paths outside
+ * the working directory, except for the source of barksim's built-in protocols.
  */
 export function filesOfFocus(story: Story | undefined): string[] {
   const files = [story?.focus, story?.rival].flatMap((focus) => focus?.place?.file ?? []);
@@ -53,7 +53,7 @@ export function filesOfFocus(story: Story | undefined): string[] {
 
 /**
  * Reads source files and applies `mask` to hide credentials. Skips files that are missing or too large, and files that
- * belong to neither the user's project nor a built-in node.
+ * belong to neither the user's project nor barksim's built-in protocols.
  */
 export function readSources(files: readonly string[], mask: (text: string) => string): SourceFile[] {
   return [...new Set(files)].sort().flatMap((file) => {

@@ -30,7 +30,7 @@ export function operationOf(body: string, action: string | undefined): string | 
   return action === undefined ? graphQlOperation(body) : `action ${action}`;
 }
 
-/** Whether a route may modify data. Also accepts a call kind, which includes the host. */
+/** Whether a route may modify data. It can be given with or without the host: `POST shop/orders` or `POST /orders`. */
 export function isWriteRoute(route: string): boolean {
   const [method = '', , operation] = route.split(' ');
   return isWrite(method, operation);

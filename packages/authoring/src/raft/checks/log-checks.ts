@@ -17,8 +17,8 @@ import type { WatchedRun } from './watched-run.ts';
 export const NO_LOG: readonly unknown[] = [];
 
 /**
- * Whether the log still contains all the recorded entries. A truncated log can grow back to the same length, so this
- * also compares the last entry.
+ * Whether the log still contains all the entries seen at the previous check. A truncated log can grow back to the same
+ * length, so this also compares the last entry.
  */
 export function continuesLog(known: KnownNode, log: readonly unknown[], firstIndex: number): boolean {
   const { length } = known.terms;
@@ -34,7 +34,10 @@ interface Before {
   readonly keepsLead: boolean;
 }
 
-/** Checks and records a changed log. Record the node's term and role first. Returns whether the log was truncated. */
+/**
+ * Checks and records a changed log, and returns whether it was truncated. The caller must already have recorded the
+ * node's term and role.
+ */
 export function followLog(run: WatchedRun, node: number, view: RaftView, before: Before): boolean {
   const known = run.memory.nodes[node]!;
   const { log = NO_LOG, firstIndex: first = 1 } = view;

@@ -1,7 +1,7 @@
 /**
- * Draws runs that test the clients of replicated servers. These alternate with the runs from `drawFailovers`.
+ * Generates runs that test the clients of replicated servers. These alternate with the runs from `drawFailovers`.
  *
- * | sort | finds clients that |
+ * | type of run | finds clients that |
  * |---|---|
  * | `lost-member` | wait for a member to return, and do not move to another one |
  * | `seed-outage` | give up, or forget the cluster, while the one member that they know is unreachable |

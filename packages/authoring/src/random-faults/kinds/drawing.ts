@@ -26,16 +26,19 @@ export interface SwarmCluster {
   readonly trustsMonotonicClocks: boolean;
   /** The kind of each node, by id. Default: state machines. */
   readonly nodeKinds?: readonly NodeKind[];
-  /** Program versions for `restart-as`. Required if that kind is drawn. */
+  /** The program versions that a `restart-as` fault can switch a node to. Required if that fault is enabled. */
   readonly versions?: readonly string[];
-  /** The groups that `deploy` replaces, with their other versions. Default: the servers, as one group. */
+  /**
+   * The node groups that a `deploy` fault can redeploy, each with the program versions that it can switch to. Default:
+   * all servers, as one group.
+   */
   readonly deployed?: readonly { readonly nodes: readonly NodeId[]; readonly versions: readonly string[] }[];
   /**
-   * The nodes that open connections, for `idle-drop`. `staysIdle` says whether all of the node's connections to `peers`
-   * sit idle for minutes in a fault-free run. Default: idle connections from the first server to all servers.
+   * The connections that an `idle-drop` fault can drop, from `node` to `peers`. `staysIdle` says whether they all sit
+   * idle for minutes in a fault-free run. Default: idle connections from the first server to all servers.
    */
   readonly paths?: readonly { readonly node: NodeId; readonly peers: readonly NodeId[]; readonly staysIdle: boolean }[];
-  /** The nodes that `clock-correction` and `stalls` may target. Default: the servers. */
+  /** The nodes that `clock-correction` and `stalls` faults may target. Default: the servers. */
   readonly dateReaders?: readonly NodeId[];
   /**
    * Calendar boundaries, such as midnight. A `start-date` fault starts the run shortly before one of them. Default:

@@ -78,7 +78,7 @@ export const PARTITIONS: Generators = {
   },
 };
 
-/** Draws the options common to all partitions. Gradual healing takes up the second half of the window. */
+/** Picks the options common to all partitions. Some partitions heal link by link, starting halfway to `until`. */
 function drawPartitionWindow({ random, at, until }: FaultDrawing) {
   const hold = random.chance(150_000) ? { hold: true } : {};
   if (!random.chance(200_000)) return { at, until, ...hold };

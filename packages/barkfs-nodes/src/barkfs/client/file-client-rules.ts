@@ -11,7 +11,10 @@ import type { ActiveOperation, CachedChunk, PlannedPiece } from './file-client-s
 export interface FileClientRules {
   /** Whether a cached location is recent enough to use. */
   cacheIsFresh(cached: CachedChunk, now: Micros, options: BarkfsOptions): boolean;
-  /** Whether an operation may use a location. Strict mode rejects locations requested before the operation began. */
+  /**
+   * Whether an operation may use a cached chunk location. In strict mode, the client must not have requested the
+   * location before the operation began.
+   */
   mayUseLocation(cached: CachedChunk, operation: ActiveOperation, options: BarkfsOptions): boolean;
   /** Splits an operation into one piece per chunk (GFS §3.1). */
   planPieces(operation: ClientOperation, options: BarkfsOptions): PlannedPiece[];

@@ -25,7 +25,7 @@ export interface KeyValueClientOptions {
   readonly transferPpm: number;
   /** Number of attempts before the client gives up on an operation, or 0 to retry forever. */
   readonly giveUpAfterTries: number;
-  /** Whether the client opens sessions explicitly. Set this if the servers have a `sessionLimit` (dissertation 6.3). */
+  /** Whether the client opens sessions explicitly. Needed if servers have a `sessionLimit` (Raft dissertation 6.3). */
   readonly opensSessions: boolean;
   /**
    * Whether the client immediately tries the next server when one doesn't know who the leader is. This helps when most

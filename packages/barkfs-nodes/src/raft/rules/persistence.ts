@@ -34,9 +34,9 @@ export function repairIndexFor(firstUnreadable: number, lastComplete: number): n
 }
 
 /**
- * Whether a node in repair mode has recovered all committed entries. That is the case once it commits an entry that is
- * at least as up to date as the last one it lost (§5.4.1), because a later term's leader has every previously committed
- * entry.
+ * Whether a node that lost log entries has recovered all the committed ones. It has once its commit index reaches an
+ * entry at least as up to date as the last one it lost (§5.4.1), because a later term's leader has every previously
+ * committed entry.
  */
 export function isRepaired(state: RaftState): boolean {
   const term = termAt(state, state.commitIndex);

@@ -51,7 +51,10 @@ export function pageFileOf(file: string): string {
   return file.replace(/(\.small)?(\.json)?$/, '.html');
 }
 
-/** Renders several failure files as one HTML report. Pass the shrunk one first, as `recording` applies to it. */
+/**
+ * Renders several failure files as one HTML report. Pass the shrunk one first. `recording`, if given, is the
+ * precomputed page data for that first file.
+ */
 export function renderFailurePage(
   terminal: Terminal,
   found: PageScenario,
@@ -118,7 +121,7 @@ function savedRunOf({ lastEvents: _lastEvents, ...saved }: SavedRun & Partial<Fa
   return { ...saved, plan: withoutServerRecordings(saved.plan) };
 }
 
-/** Records which lines the handlers ran. Errors only cause a warning, because the page is useful without them. */
+/** Records which lines the handlers ran. An error only causes a warning, because the page works without this data. */
 function traceCode(terminal: Terminal, found: PageScenario, failure: Failure): Promise<HandlerTrace[]> {
   const target = {
     ...targetOfFailure(found.scenario, failure),

@@ -1,6 +1,6 @@
 /**
- * Packs a user's scenario file and its imports into one script for the page's simulator (see `packed-modules.ts`). No
- * bundler is needed, because the compiler that loads scenario files can also rewrite imports.
+ * Packs a user's scenario file and its imports into one script, so that the HTML report can run it in the browser (see
+ * `packed-modules.ts`). No bundler is needed, because the compiler that loads scenario files can also rewrite imports.
  */
 import fs from 'node:fs';
 import { isBuiltin } from 'node:module';

@@ -19,7 +19,7 @@ import { runCampaign } from '../../runs/runs.ts';
 
 export interface Exhibit {
   readonly broken: Scenario;
-  /** The bug to plant in `broken`. */
+  /** The known bug to turn on when running the `broken` scenario. */
   readonly planted: { readonly bug?: string };
   readonly control: Scenario;
   readonly seed: string;
@@ -69,7 +69,7 @@ export function check(exhibit: Exhibit): ExhibitResult {
   return withControl(exhibit, failure, `${nameExhibit(exhibit)} violates "${property}"`);
 }
 
-/** Searches for the failure from seed 0, ignoring the saved run. */
+/** Tries seeds in order, starting at 0, until one fails. Ignores the saved run. */
 export async function hunt(exhibit: Exhibit): Promise<ExhibitResult> {
   const { broken: scenario, planted: run } = exhibit;
   const { failures, seedsRun, wallMillis } = await runCampaign({

@@ -25,7 +25,7 @@ import { describeViolation, showPosition } from './show-position.ts';
 
 const ROWS_SHOWN = 60;
 const CHANGES_SHOWN = 60;
-/** Width of the columns before a payload. */
+/** The width reserved for the table columns that come before a message's or timer's payload. */
 const OTHER_COLUMNS_WIDTH = 46;
 
 const where: Command = {

@@ -153,7 +153,7 @@ function storesAt(eventIndex: number, moves: readonly Move[]): Move[] {
   return onePerNode([...earlier.reverse(), ...stores]).slice(0, MAX_COPIES);
 }
 
-/** Returns the losses after which the node never stored the value again, newest first. */
+/** Returns the steps in which a node lost the value and never stored it again, newest first. */
 function lastLossesIn(moves: readonly Move[]): Move[] {
   return onePerNode(moves.toReversed()).filter(isLoss);
 }
@@ -256,7 +256,7 @@ function findCounterparts(steps: Steps, confirmation: StepFact, { node, at }: St
   });
 }
 
-/** Returns the last step in which a node overwrote a write with a value that the node had held before. */
+/** Returns the last step in which a node replaced a value that a client wrote with one that it had held earlier. */
 function findRevival(moves: readonly Move[], written: readonly unknown[]): Move[] {
   const firsts = new Set(onePerNode(moves));
   const again = moves.filter((move) => move.action === 'stores' && !firsts.has(move));
@@ -273,8 +273,8 @@ function withOverwrite(loss: Move, written: readonly unknown[]): Move {
  * Follows a value through messages, for nodes whose state doesn't show it. Returns its first arrival at each such node,
  * and the first message on each link that carried it but was lost.
  *
- * Reports only show what a Linux server sends, so an arrival there is represented by the sender's event. The server's
- * next restart is included too.
+ * For a real server, such as PostgreSQL, reports only show outgoing messages, so the sender's event stands in for the
+ * arrival. The server's next restart is included too.
  */
 function findRoute(steps: Steps, value: unknown, moves: readonly Move[]): Trail[] {
   const { blackBoxes } = steps.model.nodes;

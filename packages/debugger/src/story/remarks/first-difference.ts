@@ -20,7 +20,7 @@ type Normalize = (text: string | undefined) => string | undefined;
 
 export interface Difference {
   readonly atMicros: Micros;
-  /** The call or the result in the run without faults. */
+  /** What the fault-free run had instead: the reply that it got, or the request that the failing run never sent. */
   readonly text: string;
   /** The call whose result differs. Undefined if the difference is a missing call. */
   readonly fact?: CallFact;
@@ -30,7 +30,10 @@ export interface Difference {
   readonly mentions?: readonly SourcePlace[];
 }
 
-/** Reruns a seed without faults and returns its calls, or undefined if that needs a server that isn't installed. */
+/**
+ * Reruns a seed without faults and returns the requests, queries and file operations that its processes made. Returns
+ * undefined if the rerun needs a server that isn't installed.
+ */
 export function findHealthyCalls(timeline: Timeline, untilMicros: Micros): readonly RunCall[] | undefined {
   const { interventions: _interventions, ...plan } = timeline.plan;
   // Skip runs that test a pair of concurrent requests. Those can overlap even without a fault, so they are compared
@@ -46,7 +49,10 @@ export function findHealthyCalls(timeline: Timeline, untilMicros: Micros): reado
   }
 }
 
-/** Pairs up calls by caller and title, and returns the first mismatch. Timestamps and random ids are ignored. */
+/**
+ * Matches each request in the fault-free run with its counterpart in the failing run, and returns the first one that is
+ * missing or has a different result. Timestamps and random ids are ignored.
+ */
 export function findFirstDifference(
   facts: readonly Fact[],
   healthy: readonly RunCall[],
@@ -99,7 +105,7 @@ function compare(
   };
 }
 
-/** Describes the first call that only the fault-free run makes and whose title contains one of `values`. */
+/** Describes the first request that is sent only in the fault-free run and mentions one of `values`, such as an id. */
 export function describeOmission(
   facts: readonly Fact[],
   healthy: readonly RunCall[],

@@ -23,7 +23,7 @@ import {
 import type { ObserverContext } from './observer-context.ts';
 
 export interface NamespaceHistory {
-  /** The master's entries at the last check. */
+  /** The files and directories in the master's namespace at the last check. */
   entries: VisibleEntries;
   /** Operations since the last check, plus earlier unanswered changes that may still take effect. */
   operations: NamespaceOperation[];
@@ -82,8 +82,8 @@ export function checkNamespace(context: ObserverContext): void {
 }
 
 /**
- * Checks that the remaining operations are linearizable. This is only needed if the periodic checks stopped because the
- * metadata diverged.
+ * Checks that the remaining operations are linearizable. This is only needed if the periodic checks stopped because a
+ * master's metadata no longer matched the expected metadata.
  */
 export function checkFinalNamespace(context: ObserverContext): void {
   const { state, view } = context;

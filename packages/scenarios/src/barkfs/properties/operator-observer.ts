@@ -34,7 +34,7 @@ const VERIFICATION_BOUND_MICROS = 2 * SECOND;
 
 interface OperatorObserverState {
   endedSeen: number;
-  /** The report that each client is waiting for. */
+  /** Each client's pending request for a report from the master, such as the list of damaged files. */
   reports: Map<NodeId, WatchedReport>;
   /** The latest `verify` operation on each chunk server. */
   verifications: Map<NodeId, WatchedVerification>;

@@ -55,7 +55,7 @@ function withBusyLeases(random: RandomStream, settings: BarkfsSettings): BarkfsS
   };
 }
 
-/** Takes out each successive primary for longer than its lease. */
+/** Isolates or stops each successive primary for longer than its lease. */
 function drawPrimaryFaults(random: RandomStream, { masters, leaseMicros }: BarkfsOptions): Fault[] {
   const leaseMillis = leaseMicros / MILLISECOND;
   const times = {

@@ -9,7 +9,7 @@ function sends(type: BarkfsMessage['type']): string {
   return `sends:${type}`;
 }
 
-/** The messages whose sending can trigger a fault. Each one marks a step in a chunk's life cycle. */
+/** Sending one of these messages can trigger a fault. Each one marks a step in a chunk's life cycle. */
 const MOMENTS: Pick<TriggerOptions, 'moments' | 'progress'> = {
   moments: [
     { when: sends('register'), does: 'asks', weight: 3 },
@@ -27,7 +27,7 @@ const MOMENTS: Pick<TriggerOptions, 'moments' | 'progress'> = {
   progress: [sends('mutation-reply'), sends('chunk-found')],
 };
 
-/** Adds event-triggered faults to a plan. Half of the runs drop their timed faults, which often interfere. */
+/** Adds event-triggered faults to a plan. Half of the runs drop the timed faults, which often interfere with them. */
 export function withTriggers(random: RandomStream, { settings, faults }: Plan<BarkfsSettings>): Plan<BarkfsSettings> {
   const { masters, chunkServers, serverTimeoutMicros } = clusterOptions(settings);
   const timeoutMicros = serverTimeoutMicros >> 1;

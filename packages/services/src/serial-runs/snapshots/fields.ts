@@ -31,7 +31,7 @@ export function listRows(snapshot: Snapshot, ignore: readonly string[] = []): Ta
     .flatMap(([table, rows]) => rows.map((row) => ({ table, row: mapFields({ table, row }, keep) })));
 }
 
-/** Converts an `ignore` entry to a pattern for table and field names. The node prefix is optional. */
+/** Converts an `ignore` entry to a pattern. The node name is optional, so `users.id` matches `db.users.id`. */
 export function patternOfIgnore(entry: string): RegExp {
   const parts = entry.split('*').map((part) => part.replaceAll(/[^\w ]/g, String.raw`\$&`));
   return new RegExp(`^(?:[^.]+\\.)?${parts.join('.*')}(?:\\.|$)`);

@@ -107,7 +107,10 @@ function crashHere(node: SimNode, world: World): void {
   refreshHost(node, world);
 }
 
-/** `rewrite` is left out, because counting it would move the crashes in existing runs. */
+/**
+ * The disk methods that count as writes for a `crash-at` fault. `rewrite` is left out, because counting it would change
+ * where existing seeds crash.
+ */
 const WRITES: ReadonlySet<PropertyKey> = new Set([
   'append',
   'truncateFrom',

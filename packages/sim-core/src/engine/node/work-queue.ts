@@ -23,7 +23,7 @@ export interface ParkedEvent {
   readonly code: number;
   readonly ticket: number;
   readonly payload: unknown;
-  /** See `EventQueue.origin`. Default: the event that releases this one. */
+  /** The event that began this chain of messages. Defaults to `EventQueue.origin` when this event is requeued. */
   readonly origin?: number;
 }
 

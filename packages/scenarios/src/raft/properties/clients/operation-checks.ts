@@ -40,7 +40,7 @@ interface OperationMemory {
   highestCompleted: number;
   /** The value of `highestCompleted` when each client's current operation started, indexed by client number. */
   floors: number[];
-  /** The highest applied index when each client's current operation started. */
+  /** For each client, the highest log index that any node had applied when its current operation started. */
   committed: number[];
   /** The event in which each client's current operation started. */
   startedAtEvent: number[];
@@ -212,7 +212,7 @@ export class OperationChecks {
     removeWritesBefore(store.writes, this.#lowestFloor());
   }
 
-  /** Searches for a linearization of the recent operations. Older ones are represented by the values they left. */
+  /** Searches for a linearization of the recent operations. One synthetic write per key stands in for older ones. */
   #search(): void {
     const memory = this.memory;
     const operations: NumberedOperation[] = [];

@@ -222,7 +222,7 @@ function isSameRead(one: Read, other: Read): boolean {
   return one.client === other.client && one.session === other.session && one.sequence === other.sequence;
 }
 
-/** Returns a bit set of the nodes that the leader knows confirmed its leadership in `round` or later. */
+/** Returns a bit set of the nodes from which the leader has received a confirmation for `round` or a later round. */
 function confirmedBy({ answeredRounds }: RaftState, round: number): number {
   let set = 0;
   for (let voter = 0; voter < answeredRounds.length; voter += 1) if (answeredRounds[voter]! >= round) set |= 1 << voter;
