@@ -14,7 +14,7 @@ import type { Groups } from './groups.ts';
 import { PROBED_MEMBERS } from './node-view.ts';
 import { forRun, type PerRun } from './per-run.ts';
 
-/** The number of seeds to try before concluding that a name doesn't exist. */
+/** Names can depend on random settings, so a name only counts as unknown if none of this many seeds declares it. */
 const SEEDS = 200;
 
 export class DeclaredNames {

@@ -115,7 +115,7 @@ interface NamedTimer extends Typed {
   readonly data?: unknown;
 }
 
-/** Compiles a handler table to a low-level `NodeProgram`. `messageTypes` must cover the whole cluster. */
+/** Compiles a handler table to a low-level `NodeProgram`. `messageTypes` must list every type used in the cluster. */
 export function compileProgram(
   table: Program<any, any>,
   group: string,

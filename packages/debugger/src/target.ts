@@ -24,7 +24,7 @@ export interface DebugTarget {
   readonly untilMicros?: Micros;
   /** The violation in the failure file. The session prints a warning if the run's violation is different. */
   readonly savedViolation?: ReportedViolation;
-  /** The failure's story, if it was freshly built. Don't pass one from a failure file, since it may be out of date. */
+  /** The events that explain the violation, if just computed. Don't pass a failure file's copy, which may be stale. */
   readonly story?: Story | undefined;
   /** The source files modified since the failure was saved, which the session warns about. */
   readonly changedSources?: readonly string[];

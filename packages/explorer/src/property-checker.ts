@@ -103,7 +103,10 @@ export class PropertyChecker {
     );
   }
 
-  /** Checks a state. If it passes, its symmetric equivalents must pass too, because the search skips them. */
+  /**
+   * Checks a state. The search skips states that only differ by swapping interchangeable nodes, so this checks those
+   * too, and throws if the state passes but one of them fails.
+   */
   #checkWithImages(
     state: Int32Array,
     check: (nodes?: readonly NodeId[]) => StepViolation | undefined,

@@ -1,4 +1,4 @@
-/** Parses env files in every way that common loaders do, so that a secret is redacted whichever loader read it. */
+/** Parses env files. Loaders disagree on the syntax, so we try each one's rules to find every secret to redact. */
 import { parseEnv } from 'node:util';
 import { parse } from 'dotenv';
 

@@ -16,7 +16,7 @@ export interface EndRule {
   readonly rule: Rule;
   /** Whether the rule applies to this run. Default: true. */
   applies?(run: RuleFacts): boolean;
-  /** Returns the problems to report if they persist. Called for nodes of every kind, even if they are down. */
+  /** Returns the node's current problems. Each is only reported if it persists. Called for every node, up or down. */
   suspect(group: string, node: NodeId, view: WorldView, run: RuleFacts): readonly Suspicion[];
 }
 

@@ -250,7 +250,7 @@ export class RaftObserver implements Observer {
     checkRestart(this.#run, node);
   }
 
-  /** The `electionTimeout` option, falling back to the time of the first election, or Infinity before that. */
+  /** The `electionTimeout` option. If unset, it's estimated from the first election's time (Infinity until then). */
   get electionMicros(): Micros {
     const { kit, memory } = this.#run;
     return kit.electionMicros ?? Math.max(memory.firstElectionMicros ?? Infinity, PAPER_ELECTION_MICROS);
@@ -321,7 +321,10 @@ export class RaftObserver implements Observer {
   }
 }
 
-/** Whether the property can be checked for processes, where only a reply proves that a request was handled. */
+/**
+ * Whether the property can be checked if the Raft nodes are processes rather than state machines. We can't see when a
+ * process handles a request, so we have to infer that from its reply.
+ */
 function isShownByProcesses(name: RaftProperty, { seesRequests }: Memory): boolean {
   if (name === 'raft/later-term-adopted' || name === 'raft/grants-vote') return seesRequests;
   return name !== 'raft/waits-for-leader';

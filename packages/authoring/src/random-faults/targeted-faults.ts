@@ -116,7 +116,10 @@ export class CallTargeter {
     this.#acknowledged = options.stops.includes('crash') ? this.#findAcknowledged(calls) : [];
   }
 
-  /** Finds writes whose callee uses a disk or forwards writes. Commits come first, because they promise durability. */
+  /**
+   * Finds write requests to nodes that use a disk or send write requests of their own. Commits come first, because they
+   * promise durability.
+   */
   #findAcknowledged(calls: readonly ProfiledCall[]): ProfiledCall[] {
     const { diskUsers } = this.#options.profile;
     const writes = calls.filter(({ onlyReads }) => !onlyReads);
@@ -131,7 +134,7 @@ export class CallTargeter {
       .sort((left, right) => rank(left) - rank(right));
   }
 
-  /** Picks a run's faults on specific calls, if there are any. `targetedRun` counts only runs with such faults. */
+  /** Picks the calls to disrupt in a run. `targetedRun` is its index among the runs that target specific calls. */
   drawRun(random: RandomStream, targetedRun: bigint): CallFault[] {
     if (this.#targets.length === 0) return [];
     return [...this.#drawTurn(random, targetedRun), ...this.#drawCalleeCrashes(random, targetedRun)];

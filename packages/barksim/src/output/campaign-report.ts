@@ -51,7 +51,7 @@ export interface CampaignReport {
   readonly uncovered: readonly string[];
   /** The entries of `rules.disable`. */
   readonly waivers: readonly DisabledRule[];
-  /** Titles in `rules.accept` that didn't occur in any seed. */
+  /** The entries of `rules.accept` that didn't match any problem that the campaign found. */
   readonly unseen: readonly string[];
   /** Undefined without `--coverage`. */
   readonly codeCoverage: CodeCoverageReport | undefined;

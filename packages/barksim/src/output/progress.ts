@@ -19,7 +19,7 @@ const REPEAT_AFTER_MILLIS = { bar: 1_000, lines: 30_000 };
 /** Number of runs before an estimate is shown, because the first runs are much slower than the rest. */
 const WARM_UP_RUNS = 20;
 
-/** A campaign's limits. Progress is measured against whichever is closer. */
+/** A campaign's seed and time limits. The progress bar follows the one that is closer to being reached. */
 interface ProgressGoal {
   readonly seeds: number | undefined;
   readonly timeBudgetMillis: number | undefined;
@@ -55,7 +55,7 @@ export function createProgress(terminal: Terminal, goal: ProgressGoal): Progress
   return display(terminal, { done: first }, (progress) => stageOfCampaign(progress, goal));
 }
 
-/** Describes a campaign's progress. Time left is estimated separately for `serialRuns` trials and for seeds. */
+/** Describes a campaign's progress. Time left is estimated separately for `serialRuns` test cases and for seeds. */
 function stageOfCampaign(progress: CampaignProgress, goal: ProgressGoal): Stage {
   const { seeds, timeBudgetMillis = Infinity, mayEndEarly = false } = goal;
   const { stage, stageMillis, namedRun, namedCount, seedsRun, failures, wallMillis } = progress;
@@ -72,7 +72,7 @@ function stageOfCampaign(progress: CampaignProgress, goal: ProgressGoal): Stage 
   };
 }
 
-/** Calls `work`, which executes a run one or more times. Shows progress only if that takes a while. */
+/** Calls `work`, which runs the same simulation one or more times. Shows progress only if that takes a while. */
 export function withRunProgress<Result>(
   terminal: Terminal,
   done: string,

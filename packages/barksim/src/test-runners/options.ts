@@ -98,7 +98,7 @@ const DEFAULT_SEEDS = 100;
 
 export interface SeedChoice {
   readonly seeds: SeedSequence;
-  /** The `serialRuns` trials to run, such as `trial-3`. By default, the campaign chooses them. */
+  /** The names of the `serialRuns` test cases to run, such as `trial-3`. By default, the campaign chooses them. */
   readonly namedSeeds?: readonly string[];
   /** Wall-clock time after which no new seeds start. The first seed always runs. */
   readonly timeMillis: number;

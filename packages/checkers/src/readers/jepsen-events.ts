@@ -44,7 +44,7 @@ function readJsonLine(text: string, line: number): unknown {
   throw new MalformedHistory(line, `${quote(text)} is not JSON`, 'one JSON object per line, or one array of them');
 }
 
-/** Pairs each element with its line number. Falls back to line 1 unless each element starts on a new line. */
+/** Pairs each element of a JSON array with its line number. If any elements share a line, they all get line 1. */
 function withLines(values: readonly unknown[], text: string): JsonLine[] {
   const starts: number[] = [];
   for (const [index, line] of text.split('\n').entries()) if (/^\s*\[?\s*\{/.test(line)) starts.push(index + 1);

@@ -20,7 +20,10 @@ export type BranchChange =
   /** Draws all random numbers after the event from a different seed. */
   | { readonly action: 'reseed'; readonly event: number; readonly seed: string };
 
-/** Returns the fault name that reports use for a change to one message or timer. Undefined if it only reorders. */
+/**
+ * Returns the fault name that reports use for a change to one message or timer, such as `drop`. Returns undefined for
+ * `at` and `never`, which only control the order of events.
+ */
 export function faultKindOf({ action }: Intervention): string | undefined {
   if (action === 'at' || action === 'never') return undefined;
   return action === 'skip' ? 'drop' : action;

@@ -65,7 +65,7 @@ function describeVerdict(before: ReportedViolation | undefined, after: ReportedV
 /** How many events to search, once the runs diverge, for a notable event to mention in the branch's summary. */
 const MAX_EVENTS = 500;
 
-/** Returns the most important sentence that describes the branch but not the original run. The earliest wins ties. */
+/** Describes the most important event that happens in the branch but not in the original. The earliest wins ties. */
 function findTurningPoint(timeline: Timeline, branch: Timeline, firstDifference: number): string | undefined {
   const narrate = (run: Timeline): readonly NodeSentence[] => {
     const last = Math.min(run.totalEvents, firstDifference + MAX_EVENTS);

@@ -1,6 +1,6 @@
 /** Implements the hooks that barksim inserts into user code, and tracks which user function is running. */
 
-/** One call to a user function. The `StopListener` maintains `stretch`, `firstStretch` and `lastStop`. */
+/** One call to a user function. Its last three fields are updated by the `StopListener`, not by the tracker. */
 export interface TrackedCall {
   readonly file: string;
   readonly functionName: string;

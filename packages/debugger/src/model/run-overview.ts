@@ -1,4 +1,4 @@
-/** Builds a plain JSON overview of a whole run: its events, node phases and faults. */
+/** Builds a plain JSON overview of a whole run: its events, its faults and each node's status over time. */
 import {
   EVENT_KINDS,
   findFaultDefinition,
@@ -34,7 +34,7 @@ export interface RunOverview {
   readonly nodeNames: readonly string[];
   /**
    * The nodes to show in a large cluster, most relevant first: the nodes in the event that likely contains the bug,
-   * then the nodes involved in the violation, and then any others in the story.
+   * then the nodes involved in the violation, and then any others in the events that led to it.
    */
   readonly storyNodes: readonly string[];
   /** Consecutive events. The first one is the start of the run, unless the run is very long. */
@@ -57,7 +57,7 @@ export interface RunOverview {
 }
 
 export interface OverviewEvent extends RunEvent {
-  /** The story's lines about this event. Missing if the event isn't in the story. */
+  /** What the failure report says about this event. Missing if the report doesn't mention it. */
   readonly story?: readonly EventSentence[];
 }
 
@@ -76,7 +76,7 @@ export interface HoldingsChange {
 }
 
 export interface NodePhase {
-  /** Index of the event that starts this phase. It lasts until the node's next phase. */
+  /** Index of the event at which the node took on this status. The status lasts until the node's next `NodePhase`. */
   readonly since: number;
   /** The node's status. `leader` and `candidate` only appear if the scenario's `Narrator` reports roles. */
   readonly kind: 'up' | 'down' | 'paused' | 'leader' | 'candidate';
@@ -110,7 +110,8 @@ const MIN_TURNING_POINTS = 5;
  * state fields to show.
  *
  * `getStory` returns the events that explain the violation. Without them, the overview highlights major events, log
- * output and faults. It is a callback so that it can reuse the recording made here for a run without checkpoints.
+ * output and faults. If the run has no checkpoints, this function first replays and records it. `getStory` is called
+ * afterward, so that it can reuse that recording.
  */
 export function buildOverview(
   model: RunModel,

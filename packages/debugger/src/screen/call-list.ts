@@ -33,7 +33,7 @@ export class CallList {
     this.#row = Math.max(0, Math.min(this.#row + rows, this.count - 1));
   }
 
-  /** Selects the request that led to the selected call, or the first call made while handling it. */
+  /** Moves the selection to the request that caused this call (`parent`), or to the first call it caused (`child`). */
   follow(direction: 'parent' | 'child'): void {
     const { id, parent } = this.selected;
     const row = this.#activity.calls.findIndex((call) =>

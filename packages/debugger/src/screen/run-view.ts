@@ -31,7 +31,7 @@ export interface ScreenSize {
 /** An action that the view's caller must perform. */
 export type ViewRequest = 'quit' | 'other-run';
 
-/** The events on the screen: either the story's events or all events. */
+/** The events on the screen: either all of them, or only those that explain the violation. */
 interface EventRows {
   readonly count: number;
   at(row: number): RunEvent;
@@ -84,7 +84,7 @@ export class RunView {
   readonly #prompt: CommandPrompt;
   readonly #description: string;
   readonly #all: EventRows;
-  /** The rows for the failure's story. Undefined if the run has no violation. */
+  /** The rows for the events that explain the violation. Undefined if the run has no violation. */
   readonly #story: EventRows | undefined;
   readonly #storyNodes: readonly string[] = [];
   /** Explains why the view opened at this position. Cleared after the first move. */

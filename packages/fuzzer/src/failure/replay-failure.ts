@@ -39,7 +39,7 @@ export interface Replay {
   readonly report: RunReport;
   /** The failure that the replay produced, if any. */
   readonly failure: Failure | undefined;
-  /** Whether the fingerprint matches the saved one. If it doesn't, the code or the file has changed. */
+  /** Whether the hash of the run's events matches the saved one. If it doesn't, the code or the file has changed. */
   readonly isSameRun: boolean;
   /** Whether the run had to be restarted without its server recordings because it no longer matches them. */
   readonly hasDroppedRecordings: boolean;
@@ -48,8 +48,8 @@ export interface Replay {
 }
 
 /**
- * Replays a saved failure. If it has server recordings or no longer matches its fingerprint, it runs twice to check
- * that it is deterministic. `tracing` applies to only one of the runs.
+ * Replays a saved failure. If it contains recorded server replies, or if its events differ from the saved run's, it
+ * runs twice to check that it is deterministic. `tracing` applies to only one of the runs.
  */
 export function replayFailure(
   scenario: Scenario,
@@ -85,8 +85,8 @@ function replayAndCompare(scenario: Scenario, failure: Failure, tracing: RunOpti
 
 /**
  * Runs the failure and records the events just before its violation. After a check misses its deadline, the run keeps
- * going to see whether the system recovers. That can be most of the run, so it is executed only once, without tracing.
- * Reuses the `earlier` report if possible.
+ * going to see whether the system recovers. Tracing that long wait would be slow, so we do the full run without tracing
+ * (or reuse `earlier`), and then trace a second run that stops at the violation.
  */
 function runWithLastEvents(scenario: Scenario, failure: Failure, tracing: RunOptions, earlier?: RunReport): RunReport {
   const run = (more: RunOptions): RunReport => runSeed(scenario, failure.seed, { ...replayOptions(failure), ...more });
@@ -114,8 +114,8 @@ export function withUsableRecordings(scenario: Scenario, failure: Failure): Fail
 }
 
 /**
- * Drops outdated server recordings. A plan with a `sharedSeed` embeds the results of other runs, so it is regenerated
- * if the replay no longer matches the saved failure.
+ * Drops recorded server replies if they are outdated. Also regenerates a `serialRuns` plan if the replay no longer
+ * matches the saved failure, because such a plan contains expected results that were computed with the old code.
  */
 function makeUsable(scenario: Scenario, failure: Failure): ReturnType<typeof tryRecordings> {
   const tried = tryRecordings(scenario, failure);
@@ -127,7 +127,7 @@ function makeUsable(scenario: Scenario, failure: Failure): ReturnType<typeof try
   return { usable: { ...failure, plan, options: { ...failure.options, untilMicros: usualEndMicros(scenario, plan) } } };
 }
 
-/** Replays the failure from its server recordings. Returns the report if they still match, and drops them if not. */
+/** Replays the failure with its recorded server replies. Returns the report if they still match, or else drops them. */
 function tryRecordings(scenario: Scenario, failure: Failure): { usable: Failure; earlier?: RunReport } {
   if (failure.plan.serverRecordings === undefined) return { usable: failure };
   try {

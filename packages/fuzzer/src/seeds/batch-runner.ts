@@ -26,7 +26,10 @@ export interface WorkerPool {
 /** How long running batches are given to finish after an interruption. */
 const GRACE_MILLIS = 1_000;
 
-/** Runs `runner.concurrency` batch loops. Returns false if they are still running one second after `signal` aborts. */
+/**
+ * Makes `runner.concurrency` concurrent calls to `runLane` and waits for them all. Returns false if any are still
+ * running one second after `signal` aborts.
+ */
 export async function runLanes(
   runner: BatchRunner,
   runLane: (lane: number) => Promise<void>,

@@ -51,12 +51,15 @@ export interface Outcome {
 
 export class CandidateRunner {
   runs = 0;
-  /** The cost of all candidates, in events. */
+  /** How much of the shrinker's event budget has been used so far. */
   events = 0;
   readonly #scenario: Scenario;
   readonly #failure: Failure;
   readonly #strategy: Strategy;
-  /** Increasing limits on how long to wait after a missed deadline. The first is in use. Empty means no limit. */
+  /**
+   * Limits on how long a run waits after a missed deadline, shortest first. Runs use the first entry, and `waitLonger`
+   * removes it. Once the list is empty, runs wait the full time.
+   */
   readonly #overtimeCapsMicros: Micros[];
   /** The rejected candidates, as JSON. */
   readonly #rejected = new Set<string>();
@@ -111,8 +114,8 @@ export class CandidateRunner {
   }
 
   /**
-   * Whether the run mutates an object that an earlier strict run froze, such as a module-level constant. If so, smaller
-   * runs would fail in this thread but pass in a replay.
+   * Whether the run only throws because strict mode froze a shared object, such as a module-level constant, during an
+   * earlier run. If so, a shrunk run could fail in this thread but pass when it is replayed in a new process.
    */
   dependsOnEarlierRuns({ seed, plan, events }: FailingRun): boolean {
     if (!this.#failure.options.strict || this.#failure.violation.property !== NO_EXCEPTION) return false;
@@ -280,7 +283,10 @@ function withOvertimeCap(scenario: Scenario, violation: ReportedViolation, maxMi
   };
 }
 
-/** If missing this deadline causes `violation`, caps its grace period and makes the violation end the run. */
+/**
+ * Caps the deadline's grace period at `maxMicros`, and makes the run stop as soon as `violation` is reported. Deadlines
+ * that are unrelated to `violation` are returned unchanged.
+ */
 function withLimit(deadline: Deadline, violation: ReportedViolation, maxMicros: Micros): Deadline {
   const { property, gracePeriod, asFinding } = deadline;
   if (gracePeriod === undefined || ![property, asFinding?.rule].includes(violation.property)) return deadline;
@@ -298,7 +304,7 @@ function withLimit(deadline: Deadline, violation: ReportedViolation, maxMicros: 
   return { ...limited, asFinding: { ...asFinding, describe } };
 }
 
-/** Makes the end-of-run checks report the finding `title` within `maxMicros`, and stop the run when they do. */
+/** Makes the end-of-run checks wait at most `maxMicros` to report the problem with this title, then stop the run. */
 function withDueTime(endRules: EndRules, title: string, maxMicros: Micros): EndRules {
   const shorten = (found: Suspicion): Suspicion => ({
     ...found,

@@ -8,7 +8,7 @@ const SEEDS_WITHOUT_SCHEDULE = 200;
 const SEEDS_PER_CHANGE = 3;
 const SHORTEST_PAUSE_MICROS = 50 * MILLISECOND;
 
-/** Drops the recorded schedule, and looks for a seed that reproduces the failure from the inputs and faults alone. */
+/** Drops the recorded order of events, and looks for a seed that fails with just the same inputs and faults. */
 export function* dropSchedule(start: FailingRun): Stage {
   const { schedule, ...plan } = start.plan;
   if (schedule === undefined) return start;

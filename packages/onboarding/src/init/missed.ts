@@ -47,7 +47,10 @@ export function describeOmittedVariables(dryRun: DryRun, directory: string, scen
   return omitted ? [`Your code uses ${omitted}. Add any that the service needs to the scenario's \`env\`.`] : [];
 }
 
-/** Finds variable names in the output. This covers validators that copy `process.env`, whose reads we can't track. */
+/**
+ * Finds environment variable names in the service's output. Some validation libraries read from a copy of
+ * `process.env`, which we can't track, but their error messages name the missing variables.
+ */
 function listNamedVariables({ output, report }: DryRun, directory: string, known: readonly string[]): string[] {
   const wordsIn = (texts: readonly string[]): Set<string> => new Set(texts.join('\n').match(/\b[A-Z][A-Z\d_]+\b/g));
   const printed = report === undefined ? output.flatMap((text) => text.match(QUOTED_LINE) ?? []) : output;

@@ -96,7 +96,7 @@ function migrationOf(text: string, service: Package, base: string): Required<Pic
   return { migrate: { command: joinCommands(owner, commands), ...(cwd !== '' && { cwd }) }, commands };
 }
 
-/** Returns the migrations, seeds or schema folder that contains a file, or the file itself if there isn't one. */
+/** If the file is inside a folder such as `migrations`, `seeds` or `schema`, returns that folder, or else the file. */
 function schemaFolderOf(file: string): string {
   return file.replace(/(?<=(?:^|\/)(?:migrations?|seeds?|seeders|drizzle|schema))\/.*/, '');
 }

@@ -84,7 +84,10 @@ export async function recordSession(options: SessionOptions, interruption: Abort
   }
 }
 
-/** Lists the requests that changed data. If the service has a database, other files are ignored: they may be logs. */
+/**
+ * Lists the requests that changed data. If the service has a database, only database writes count, because any files
+ * that it writes may just be logs.
+ */
 async function listChanging(exchanges: Exchange[], servers: TemporaryServer[], copy: ProjectCopy) {
   const changeMillis = await Promise.all(servers.flatMap((server) => server.listChangeMillis?.() ?? []));
   const hasDatabase = changeMillis.length > 0 || [...stampFiles(copy.directory).keys()].some(isSqliteFile);

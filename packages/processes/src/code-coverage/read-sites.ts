@@ -3,7 +3,7 @@ import type { AnyNode } from 'acorn';
 
 export interface ReadSite {
   readonly node: AnyNode;
-  /** The expression's source code or, for a condition or return value, its keyword. */
+  /** The expression's source code. Conditions and return values use a keyword instead, such as `if` or `return`. */
   readonly label: string;
   readonly isCondition: boolean;
 }

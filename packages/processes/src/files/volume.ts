@@ -239,7 +239,8 @@ export class Volume {
   }
 
   /**
-   * Returns a path's inode number for writing, after copying it to the simulated disk if it is a writable project file.
+   * Returns a path's inode number. If it is a writable project file, it is first copied to the simulated disk, so that
+   * writes never touch the real file.
    */
   own(syscall: string, name: string, followsLast = true): number {
     const table = this.#table(syscall, name);

@@ -68,7 +68,10 @@ class NativeObjects {
     return unpack(packed, { reference: (each) => this.#standIns.get(each.id) ?? this.#createStandIn(each) });
   }
 
-  /** Creates the proxy for a reference. `instance` is the object created by `new`, possibly from a subclass. */
+  /**
+   * Creates a proxy for an object or function on the helper thread. For a constructor call, `instance` is the object
+   * that `new` created, possibly from a subclass.
+   */
   #createStandIn({ id, name, prototype, properties = [] }: PackedReference, instance?: object): object {
     const standIn: any = instance ?? (name === undefined ? {} : this.#createFunction(id, name));
     this.#standIns.set(id, standIn);

@@ -59,8 +59,8 @@ function withFocus(focus: NonNullable<SwarmSettings['focus']>, { settings, fault
 }
 
 /**
- * Returns the check that ends the faults on a majority of servers and expects that majority to make progress. It's off
- * if the run borrows another scenario's plan, or if membership changes could alter the quorum.
+ * Returns the liveness check, which heals a majority of the servers in some runs and expects them to make progress.
+ * It's off if the run uses another scenario's settings and faults, or if membership changes could alter the quorum.
  */
 function phaseOf(settings: SwarmSettings): Check {
   const mayHavePhase = settings.focus === undefined && settings.operators.length === 0;

@@ -1,4 +1,7 @@
-/** Decides which project files a build or migration can see. The project copy and the cache key both use this. */
+/**
+ * Decides which project files a build or migration can see. These files are copied to the directory that it runs in,
+ * and hashed for its cache key.
+ */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -50,7 +53,7 @@ export function hiddenFrom({ cwd, base, inputs = [] }: Sources): (file: string) 
   return (file) => (isOwnFile(file) && !isNamed(file)) || visibility.hides(file);
 }
 
-/** Explains which files a failed build or migration couldn't see. `option` is the user-facing name of its `inputs`. */
+/** Explains which files a failed build or migration couldn't see. `option` names the setting that would expose them. */
 export function describeHidden(sources: Sources, option: string): string {
   const isHidden = hiddenFrom(sources);
   // Build outputs and settings files are usually in a package's root folder.

@@ -1,4 +1,4 @@
-/** The entry point for building a MariaDB or MySQL image. */
+/** The entry point for building the data directory that a MariaDB or MySQL server starts each run with. */
 import { buildImage } from '../images/migration.ts';
 import type { LiveServer } from '../live/live-server.ts';
 import { followMigration } from '../sessions/sql/follow-migration.ts';

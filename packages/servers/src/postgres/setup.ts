@@ -1,4 +1,4 @@
-/** Builds a PostgreSQL image by running `initdb`, then the user's migration and SQL files. */
+/** Builds PostgreSQL's initial data directory by running `initdb`, then the user's migration and SQL files. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { encodeLogin, encodeMessage } from '@barksim/wire/postgres';

@@ -49,7 +49,7 @@ export interface Reply {
   readonly text: string;
 }
 
-/** One attempt at an operation. Each attempt uses a new value, because an earlier one may still take effect. */
+/** One attempt at an operation. Each gets a new value, because an attempt that seemed to fail may yet take effect. */
 export type Try = (member: string, value: string) => Promise<Reply>;
 
 /** Matches the values that this client writes, such as `id3x1` for step 3, attempt 1, in a body of any format. */
@@ -57,7 +57,7 @@ const VALUES = /id\d+x\d+/g;
 /** The step id for writes outside the workload. Real step ids start at 1. */
 const OWN_ID = 'id0';
 const START = { pauseMicros: 500 * MILLISECOND, limitMicros: 60 * SECOND };
-/** How long a client pauses if it can't find a leader, so that it doesn't use up its steps during an election. */
+/** How long a client pauses if it can't find a leader, so that it doesn't waste its whole workload on one election. */
 const BACKOFF_MICROS: Micros = 100 * MILLISECOND;
 const SHOWN_BODY_LENGTH = 100;
 
@@ -162,7 +162,7 @@ export class ClusterClient {
     if (!hasSuccess(replies)) throw new Error(`no member accepts a write: ${describeReplies(replies)}`);
   }
 
-  /** Returns a new value for a write outside of a step. */
+  /** Returns a unique value for a write that isn't part of the workload, such as one made during setup. */
   nextValue(): string {
     this.#ownCount += 1;
     return `${OWN_ID}x${this.#ownCount}`;

@@ -13,7 +13,7 @@ type Ports = Workload['ports'];
 const START_MICROS: Micros = 10 * SECOND;
 const LONG_START_MICROS: Micros = 2 * MINUTE;
 const POLL_MICROS: Micros = 10 * MILLISECOND;
-/** If the latest port opened at time t, startup is assumed to be over at 2t plus this margin. */
+/** Startup is assumed to be over at time 2t plus this margin, where t is the last time that a port was opened. */
 const SETTLE_MICROS: Micros = 100 * MILLISECOND;
 
 /** Advances a run while watching for open ports. */
@@ -31,8 +31,8 @@ export class PortWatch {
   }
 
   /**
-   * The open ports. A group's name maps to the ports that all its nodes listen on. A node's name maps to its open ports
-   * that other nodes can reach through `localhost`.
+   * The open ports. A group's name maps to the ports that all its nodes listen on. A node's name maps to the open ports
+   * that the scenario's `localhost` option forwards to that node.
    */
   get current(): Ports {
     const { processes } = this.#run;

@@ -1,7 +1,7 @@
 /**
- * The part of `process/retries-subside` that reports a process that keeps a client waiting while it retries a call for
- * a minute without backing off. Background retries and long waits with few retries aren't reported, because they may be
- * intentional.
+ * Reports a process if it keeps a client waiting for a minute while retrying a call without backoff. This is part of
+ * the `process/retries-subside` rule. Background retries and long waits with few retries aren't reported, because they
+ * may be intentional.
  */
 import { formatMicros, MINUTE, SECOND, type Micros } from '@barksim/sim-core';
 import { aboutRequest } from '@barksim/wire';

@@ -27,9 +27,9 @@ export interface WrittenRequest extends Position {
 }
 
 export class RequestGate {
-  /** The complete requests that steps have written, oldest first. */
+  /** The HTTP requests that the workload has finished writing to its sockets, oldest first. */
   readonly written: WrittenRequest[] = [];
-  /** Called when a step starts writing a request. */
+  /** Called when the workload starts writing an HTTP request to a socket. */
   onBegin: ((http: HttpState) => void) | undefined;
   readonly #guest: Guest;
   readonly #readers = new WeakMap<TcpConnection, MessageReader>();
@@ -58,7 +58,10 @@ export class RequestGate {
     this.#isClosed = true;
   }
 
-  /** Captures the next step's request number `index` with this HTTP method. Holds it back, along with later ones. */
+  /**
+   * Captures one request from the next workload step. For example, `{ method: 'POST', index: 1 }` captures its second
+   * POST. That request and all later ones are held back.
+   */
   catch({ method, index }: Position): Promise<WrittenRequest> {
     this.open();
     return new Promise((resolve) => (this.#wanted = { method, index, resolve }));

@@ -1,4 +1,4 @@
-/** Performs one of the runs behind `serialRuns`, and records the resulting data, responses and outgoing calls. */
+/** Runs one simulation for the `serialRuns` option, and records the resulting data, responses and outgoing calls. */
 import { forward } from '@barksim/authoring/internal';
 import {
   MILLISECOND,
@@ -58,7 +58,7 @@ export interface TargetedCall extends SeenCall {
 /** A call fault without a start or end time. It becomes active when the request under test is sent. */
 export type TrialCallFault = Omit<CallFault, 'at' | 'until'>;
 
-/** The fault that a trial injects: either a call fault, or a power loss right after the first response. */
+/** The fault in a `serialRuns` test case: a disrupted call, or a power loss right after the first response. */
 export type TrialFault = TrialCallFault | Pick<Extract<Fault, { kind: 'crash' }>, 'kind' | 'nodes'>;
 
 export interface ScriptRun extends ScriptResult {
@@ -67,15 +67,15 @@ export interface ScriptRun extends ScriptResult {
 }
 
 /**
- * The database fields whose values vary between runs. Fault trials have their own list, because a restart can
- * regenerate random seed data that stays the same in races.
+ * The database fields whose values vary between runs, listed separately for race tests and fault tests. Randomly
+ * generated initial data only varies in fault tests, where a restart can regenerate it.
  */
 export type Variations = Readonly<Record<'race' | 'fault', Variation>>;
 
 /** Thrown when a `serialRuns` test case produces no data to compare. The message says why. */
 export class NoResult extends Error {
   readonly report: RunReport;
-  /** The request that a step was expected to send but didn't, if that is the reason. */
+  /** If the error is that a workload step didn't send an expected request, this is that request. */
   readonly unsent: Example | undefined;
 
   constructor(reason: string, report: RunReport, unsent?: Example) {
@@ -94,7 +94,7 @@ export function orNoResult<Result>(work: () => Result): Result | NoResult {
   }
 }
 
-/** Builds the plan that executes a `Script`. The fault's timing comes from `earlier`, a matching serial run. */
+/** Builds the plan that executes a `Script`. The fault is timed using `earlier`, a fault-free run of its requests. */
 export function planOf(
   { base, startDateMillis }: Stage,
   script: Script,
@@ -154,7 +154,8 @@ export function runScript({ scenario, services, run }: Stage, plan: Plan): Scrip
 
 /**
  * Finds generated and timestamp fields by repeating a run with a different seed, date and ids, and comparing the data.
- * Finds none if different requests succeed (because a token expired, say), since all their data would differ.
+ * Returns no fields if a request succeeds in only one of the two runs (because a token expired, say), since everything
+ * that it wrote would look generated.
  */
 export function findVariations(run: ScriptRun, runVariant: () => ScriptRun): Variations {
   const successesOf = ({ surveyed, replies }: ScriptRun): string =>

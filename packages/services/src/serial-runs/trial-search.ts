@@ -49,7 +49,10 @@ interface Attempt {
   readonly finding: RuleFinding | undefined;
 }
 
-/** Looks for an interleaving or fault that breaks the given requests. Throws NoResult if nothing can be compared. */
+/**
+ * Looks for an interleaving or fault that makes the given requests misbehave. Throws NoResult if they can't be tested,
+ * for example because they change no data.
+ */
 export class TrialSearch {
   /** The generated and timestamp fields found so far, whose values may differ between runs. */
   variation: Variation;
@@ -57,7 +60,7 @@ export class TrialSearch {
   readonly #subject: Subject;
   readonly #cache: Map<string, ScriptRun>;
 
-  /** `cache` lets trials share their serial runs. */
+  /** `cache` holds the baseline runs, which send one request at a time, so that other searches can reuse them. */
   constructor(stage: Stage, subject: Subject, variation: Variation, cache = new Map<string, ScriptRun>()) {
     this.#stage = stage;
     this.#subject = subject;
@@ -291,7 +294,7 @@ export class TrialSearch {
   }
 }
 
-/** Returns a schedule's description, with the call named as in the reported `plan`, where credentials are redacted. */
+/** Describes a schedule. A call's name may contain credentials, so this uses the redacted name from `plan`. */
 function describeMasked({ how, fault }: Schedule, plan: Plan): string {
   if (fault?.kind !== 'call-fault' || fault.call === undefined) return how;
   const masked = plan.faults.find((each) => each.kind === 'call-fault');
@@ -306,8 +309,8 @@ function describeFault(fault: TrialFault, calls: ScriptRun['calls']): string {
 }
 
 /**
- * Returns the request sequences whose results count as correct when run one request at a time. A request hit by a fault
- * may have no effect, so in that case the empty sequence is included.
+ * Returns the orders in which to send the requests, one at a time, to find out which results are acceptable. If a fault
+ * is injected, the request may have no effect, so sending nothing at all is included too.
  */
 function ordersToRun({ mode }: Schedule, { replies }: ScriptRun): number[][] {
   const orders = ordersFor(replies);

@@ -32,9 +32,9 @@ export class Replay {
   readonly #players = new Map<Recording, Player>();
   /** Environment variables found so far, keyed by origin and name. Cached because their process may go down. */
   readonly #variables = new Map<string, string>();
-  /** The numbers of the requests that failed when replayed in recorded order, keyed by step and then by reason. */
+  /** The HAR entry numbers of requests that failed when replayed in recorded order, by step name and then reason. */
   readonly #problems: Reasons = new Map();
-  /** Like `#problems`, for requests that got the recorded response, where that was an error or just a redirect. */
+  /** Like `#problems`, but for requests that replayed correctly and whose recorded reply is an error or redirect. */
   readonly #refusals: Reasons = new Map();
   /** The steps in which at least one request succeeded when replayed in recorded order. */
   readonly #succeeded = new Set<string>();

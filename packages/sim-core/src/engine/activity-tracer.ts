@@ -6,7 +6,10 @@ import type { Tracer } from '../trace/tracer.ts';
 import type { CrashLoss } from './node/node-life.ts';
 import type { SimNode } from './node/sim-node.ts';
 
-/** Maximum number of characters recorded per file. Longer files are truncated in the middle. */
+/**
+ * Maximum number of characters recorded per file, depending on whether the crash changed the file or kept it intact.
+ * Longer files are truncated in the middle.
+ */
 const MAX_FILE_LENGTH = { changed: 64_000, kept: 8_000 };
 const MAX_FILES = 100;
 

@@ -28,8 +28,9 @@ export function listenToHeartbeat(listen: (heartbeat: Heartbeat) => void): () =>
 }
 
 /**
- * A callback that can stop a run by throwing. It is called between events, when using the real clock or doing I/O may
- * throw. Return true to be called less often, or false to be called again after the next event.
+ * A callback that can stop a run by throwing. It is called between events, but still inside the simulation, so attempts
+ * to read the real clock or do I/O may throw. Return true to be called less often, or false to be called again after
+ * the next event.
  */
 export type RunLimit = (position: () => Heartbeat) => boolean;
 

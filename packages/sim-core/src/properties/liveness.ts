@@ -41,7 +41,10 @@ export interface LivenessDemand {
   readonly property: string;
   /** Description of the condition that must hold. */
   readonly expected: string;
-  /** Whether some seeds should have a liveness phase. If so, a campaign without any can't pass. Default: false. */
+  /**
+   * Whether some runs should end by healing a group of nodes and checking this property. If so, a campaign can't pass
+   * unless at least one run did. Default: false.
+   */
   readonly isDrawn?: boolean;
   /** Chooses nodes that can make progress on their own, such as the clients and a quorum with all acknowledged data. */
   chooseCore(view: WorldView, random: RandomStream): LivenessCore;
@@ -51,7 +54,7 @@ export interface LivenessDemand {
   readonly check: ((view: WorldView, core: LivenessCore, begun: any) => string | undefined) | null;
 }
 
-/** The parts of `World` that the phase uses. */
+/** The parts of `World` that the `Liveness` class uses. */
 interface WorldParts {
   readonly nodes: { readonly length: number };
   readonly queue: EventQueue;

@@ -24,7 +24,7 @@ export interface TraceLine {
   readonly to?: string;
   /** The message type, timer type, fault kind, property name or operation outcome. */
   readonly type?: string;
-  /** The message, timer, fault, operation or text. */
+  /** The line's payload. Depending on `kind`, it is a message, a timer, a fault, an operation or a string. */
   readonly data?: unknown;
   /** Structured data for an `exit`, `lost-writes` or `note` line. Absent for notes from state machines. */
   readonly fact?: TraceFact;

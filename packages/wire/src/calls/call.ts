@@ -38,7 +38,7 @@ export interface HttpState {
   readonly status: number | undefined;
   /** Classifies the response once its headers arrive. With `keepsBodies`, errors in the complete body count too. */
   readonly outcome: ReplyOutcome | undefined;
-  /** The response's `Location` header if present, otherwise its body (with `keepsBodies`), otherwise empty. */
+  /** The response's `Location` header. If there is none, this is the body, or '' if `keepsBodies` is off. */
   readonly gist: string;
   /** Whether the response has a `Content-Length`. */
   readonly hasLength: boolean;

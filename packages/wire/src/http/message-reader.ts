@@ -6,7 +6,7 @@ export interface MessageEvents {
   /** Called with the head received so far when a chunk ends partway through it. */
   onPartialHead?(text: string): void;
   onBody(bytes: string): void;
-  /** Called with body bytes that are delimited by the connection closing, and with all bytes after `stop`. */
+  /** Receives a body that has no declared length and ends when the connection closes, and any bytes after `stop`. */
   onRest?(bytes: string): void;
   onComplete(): void;
 }

@@ -41,7 +41,7 @@ const MAX_PACKET_BYTES = 1 << 30;
 /** The id of `utf8mb4_general_ci`, which both MySQL and MariaDB support. */
 const UTF8 = 45;
 
-/** Matches a server's first packet, which holds either the protocol and server versions or an error. */
+/** Matches a server's first packet: an error, or a greeting that starts with the protocol and server versions. */
 const GREETING = /^[^]\0\0\0(?:\n\d+\.\d+\.|\xff[^]{2}[ -~]{8})/;
 const LOGIN = /^[^]{2}\0\x01[^]{9}\0{19}/;
 /** Matches a 20- or 32-byte password hash, either after the user name or in reply to an authentication switch. */

@@ -74,7 +74,7 @@ function describeRejection(step: Step): void {
   step.say(2, `${rejects ? 'rejects' : 'receives'} ${describeAppendEntries(step)} from ${from}${reason}`);
 }
 
-/** Describes the acks that cover more entries than the node's earlier ones. */
+/** Describes each AppendEntries reply in which the node acknowledges a higher index than before in the same term. */
 function describeAck(step: Step): void {
   const { node, memory } = step.event;
   for (const { to, term, success, matchIndex } of step.sent('append-reply')) {

@@ -66,19 +66,19 @@ const MAX_DELAY_MICROS: Micros = 900 * MILLISECOND;
 export const RESTART_MICROS: Micros = 50 * MILLISECOND;
 /** A slew rate that makes a one-second timer look early by more than a millisecond, the resolution of `Date`. */
 const SLEW_PPM = 3_000;
-/** The `stalls` fault lasts for `least`, plus up to `most` more so that the program's long timers fire during it. */
+/** The `stalls` fault's base duration (`least`), and the maximum time added so that long timers can fire (`most`). */
 const STALLS_MICROS = { least: 30 * SECOND, most: 5 * MINUTE };
 
 export interface FocusOptions extends RunTargets, Pick<SwarmCluster, 'trustsMonotonicClocks'> {
   readonly dependencies: readonly Dependency[];
   readonly definitions: readonly DrawableKind[];
-  /** Whether the scenario draws this kind of fault. */
+  /** Whether the scenario's random faults may include this kind. */
   readonly draws: (kind: FaultKind) => boolean;
   /** Whether the scenario lets a wall clock lose time gradually. */
   readonly slewsClocks: boolean;
 }
 
-/** The situation to set up, and how many earlier runs had it. That count selects which service to disrupt. */
+/** The situation to set up, and how many earlier runs set up the same one. The count picks the service to disrupt. */
 type FocusedRun = Turn<Focus>;
 
 type DrawFocus = (random: RandomStream, options: FocusOptions, run: FocusedRun) => Fault[];
@@ -175,7 +175,10 @@ function drawDeadConnections(random: RandomStream, options: FocusOptions): Fault
   });
 }
 
-/** Makes clients disconnect during up to half of the uploads. The others are a baseline for the server's cleanup. */
+/**
+ * Makes clients disconnect during up to half of the uploads. The rest are left alone, so that the server's cleanup
+ * after an aborted upload can be compared with its normal behavior.
+ */
 function drawAbortedUploads(random: RandomStream, options: FocusOptions): CallFault[] {
   const { profile, groups, servers, draws, endMicros } = options;
   if (!draws('call-fault')) return [];
@@ -199,8 +202,8 @@ function drawAbortedUploads(random: RandomStream, options: FocusOptions): CallFa
 
 /**
  * Sets all servers' clocks back together, as a shared time server would, because a correct system may rely on clocks
- * that roughly agree. Stored deadlines then take longer to expire, so the jump is capped at what the run can afford to
- * wait.
+ * that roughly agree. Stored deadlines then expire later, so the jump is capped to keep the extra wait cheap to
+ * simulate.
  */
 function drawClocksBack(random: RandomStream, options: FocusOptions): Fault[] {
   const { servers, dateReaders = [], longTimers, endMicros } = options;

@@ -31,8 +31,8 @@ export interface LeadingState {
   /** Each dead server's replicas, kept until it registers again. They may hold the only intact copy of a block. */
   absentReplicas: Map<NodeId, Map<ChunkHandle, KnownReplica>>;
   /**
-   * The servers, live or dead, for which this leader has a complete list of replicas. A registration may have been
-   * delayed, so it doesn't count until a heartbeat confirms it.
+   * The servers, live or dead, for which this leader has a complete list of replicas. A delayed registration may carry
+   * an outdated list, so a server is only added once it has also sent a heartbeat.
    */
   fullyReported: Set<NodeId>;
   /** Per-chunk state, created on demand. A removed chunk keeps its entry until its replicas are deleted. */
@@ -142,8 +142,8 @@ export interface VersionRound {
   readonly purpose: 'lease' | 'fence';
   readonly servers: readonly NodeId[];
   /**
-   * Set if some block of the chunk has no intact copy left. The chunk can't be fully repaired, so its new version is
-   * accepted as final even if all its replicas are corrupt.
+   * Set if some block of the chunk has no intact copy left, so a full repair is impossible. The new version then
+   * becomes the chunk's `settledVersion` even if all replicas are corrupt, which lets clients read the other blocks.
    */
   readonly settlesRemains: boolean;
   adopted: NodeId[];
@@ -165,7 +165,10 @@ export interface ActiveClone {
   readonly startedAt: Micros;
 }
 
-/** A writer that is waiting for a primary, or a reader that is waiting for writes to the chunk to be blocked. */
+/**
+ * A client that is waiting for a chunk's location. A writer needs a primary. A reader needs either a primary or a new
+ * version that blocks writes, which makes it safe to read from any replica.
+ */
 export interface WaitingClient {
   readonly client: NodeId;
   readonly request: number;

@@ -27,7 +27,10 @@ export interface SplitSnapshot {
 
 type Lists = Record<string, readonly unknown[]>;
 
-/** Splits a snapshot into pieces. Returns undefined if `maxItems` is 0 or no list exceeds it. */
+/**
+ * Splits the state machine's arrays named in `lists` into pieces of at most `maxItems` items. Returns undefined if
+ * `maxItems` is 0 or no array is longer than that.
+ */
 export function splitSnapshot(
   snapshot: Snapshot,
   lists: readonly string[],

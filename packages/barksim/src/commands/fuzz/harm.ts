@@ -7,8 +7,8 @@ import { explainFailure, type ExplainOptions } from './explain-failure.ts';
 
 /**
  * Searches for a run in which a broken internal invariant leads to user-visible harm, such as data loss, then saves and
- * shrinks it. Returns undefined if the campaign already found harm, or broke no such invariant. `explained` holds the
- * campaign's failures after shrinking.
+ * shrinks it. Returns undefined if one of the campaign's failures is already user-visible, or if none of them could
+ * lead to one that is. `explained` holds the campaign's failures after shrinking.
  */
 export async function findHarm(
   result: CampaignResult,

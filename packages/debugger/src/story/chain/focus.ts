@@ -111,7 +111,10 @@ export function findFocus(
   return candidates[0];
 }
 
-/** Returns a `Mark` if `fact` is a Linux server's exit, data loss or reply. We can't attribute anything else to it. */
+/**
+ * Returns a `Mark` if `fact` is a Linux server's exit, data loss or reply. We can't see inside such a server, so these
+ * are the only things that we can blame on it.
+ */
 function markInBlackBox(fact: Fact): Mark[] {
   if (isLife(fact)) return [markOf(fact)];
   if (!isCall(fact) || fact.arrival === undefined || isFailedOrHit(fact)) return [];

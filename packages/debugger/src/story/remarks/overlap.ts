@@ -65,8 +65,8 @@ function listTurns(calls: readonly CallFact[], requests: readonly CallFact[], ca
 }
 
 /**
- * Picks up to three calls to show: the first of the same kind as `held` (the call that was delayed to provoke the
- * race), the read before that one, and the last write.
+ * Picks up to three calls to show. `held` is the call that was delayed to provoke the race. We show the first call that
+ * has the same `kind` as `held`, the read that precedes it, and the last write.
  */
 function chooseCalls(calls: readonly CallFact[], held: CallFact | undefined): CallFact[] {
   const competing = calls.find(({ call }) => call.kind === held?.call.kind);

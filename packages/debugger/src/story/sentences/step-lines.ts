@@ -10,7 +10,7 @@ import type { OrderedLine } from './call-lines.ts';
 
 type StepSentence = EventSentence & { readonly importance?: number };
 
-/** Returns a handler call's story lines. `trails` says which of its values and messages matter to the violation. */
+/** Describes a handler call for the report. `trails` says which of its values and messages matter to the violation. */
 export function stepLines(step: StepFact, trails: readonly Trail[], steps: Steps): OrderedLine[] {
   const { at, node, alike } = step;
   const repeats = alike.filter((other) => other.node === node && other.event.header.from === step.event.header.from);

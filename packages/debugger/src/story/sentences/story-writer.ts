@@ -28,7 +28,10 @@ import { callLines, type OrderedLine } from './call-lines.ts';
 import { faultSentence, lifeSentence } from './outage-lines.ts';
 
 const NOTE_WIDTH = 240;
-/** A call shorter than this stays on one line, unless a fault or activity on its target interrupts it. */
+/**
+ * A call that takes longer than this is split over several lines if any other listed event happens during it. Shorter
+ * calls are only split by events that could affect their result, such as faults.
+ */
 const BRIEF_MICROS = 20 * MILLISECOND;
 
 export class StoryWriter {
@@ -52,8 +55,8 @@ export class StoryWriter {
   }
 
   /**
-   * Marks `fact` with `>`. A call spans several events, so if it starts or arrives at `eventIndex`, it is listed at
-   * that event, which is the one that the report tells the user to look at.
+   * Marks `fact` with `>`. The report tells the user to look at event `eventIndex`, so if `fact` is a call that starts
+   * or arrives at that event, its line is moved there.
    */
   mark(fact: Fact, eventIndex: number): void {
     const { start, arrival } = callOf(fact) ?? {};
@@ -166,7 +169,10 @@ export class StoryWriter {
     return 'pattern' in fact && repeats.length > 0 ? [`similar lines: ${repeats.join(', and ')}`] : repeats;
   }
 
-  /** Describes a statement. Long rows are cut down to the columns that the check reads or that a shown update sets. */
+  /**
+   * Describes a SQL statement. For long rows, it only includes the columns that are read by the failed check or changed
+   * by a statement in `shown`.
+   */
   #describeStatement(fact: StatementFact, shown: readonly Fact[]): EventSentence {
     const { node, step, sentAs } = fact;
     const { transaction: number } = step.session;
@@ -190,7 +196,7 @@ export class StoryWriter {
   }
 }
 
-/** Returns the request that a call or statement belongs to, if several are in progress on the same node. */
+/** Returns the request that caused a call or statement, but only if the node is handling several requests at once. */
 function findParent(fact: Fact, shown: readonly Fact[]): Fact[] {
   const made = callOf(fact);
   // Statements in a transaction are already grouped by the transaction's name.

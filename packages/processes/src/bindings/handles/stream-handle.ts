@@ -88,8 +88,8 @@ export abstract class StreamHandle extends BaseHandle {
   }
 
   /**
-   * Node.js 20 and 22 pass a request, and check the shared state to see whether the write is pending. Node.js 24 passes
-   * null, and expects a request back if the write is pending.
+   * Node.js 20 and 22 pass a write request object as `given`, and read `streamBaseState` to see whether the write is
+   * pending. Node.js 24 passes null, and expects such an object to be returned if the write is pending.
    */
   #write(given: PendingRequest | null, bytes: Buffer): unknown {
     const request = given ?? ({ writeStatus: null } as unknown as PendingRequest);

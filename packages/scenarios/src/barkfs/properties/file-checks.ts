@@ -23,7 +23,7 @@ import {
   SNAPSHOT_ISOLATION,
 } from './property-names.ts';
 
-/** Maps each visible path to the file it referred to before a change. */
+/** The file id at each path before a namespace change. Excludes the hidden paths of deleted files. */
 export type FilesByPath = ReadonlyMap<string, FileId>;
 
 /** Checks file contents after a successful namespace change, and records any file that it deleted. */

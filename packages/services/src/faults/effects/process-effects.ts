@@ -20,7 +20,7 @@ export class ProcessEffects {
   readonly #guest: Guest;
   /** For each `dead-connection` fault, the number of socket reads and writes on this node while it was active. */
   readonly #transfers: Map<Fault, number>;
-  /** For each call site, how many times a `stalls` fault has had the chance to pause it as it read the clock. */
+  /** For each call site, the number of clock reads so far at which a `stalls` fault could have paused the process. */
   readonly #dateReadings = new Map<string, number>();
 
   constructor(guest: Guest) {

@@ -29,7 +29,10 @@ interface Server {
 
 const FAVORITE_PPM = 700_000;
 const CALM_PPM = 300_000;
-/** The last round lasts for this many client replies, so servers that missed writes have time to overwrite them. */
+/**
+ * The number of client replies that the last fault round waits for. If the new majority is missing earlier writes, this
+ * gives it time to commit conflicting ones and so expose the loss.
+ */
 const LAST_REPLIES = 6;
 
 export class RoundController {
@@ -55,7 +58,7 @@ export class RoundController {
   #isCalm = false;
   #endedOperations = 0;
   #brokenRules = 0;
-  /** The probability that a message sent in the current event ends the round. */
+  /** The probability of moving on to the next round of faults because of a message sent in the current event. */
   #sentPpm = 0;
 
   constructor(world: World, rounds: Rounds, spec: WorldSpec, kinds: FaultEffects) {
@@ -111,7 +114,7 @@ export class RoundController {
     this.#brokenRules = findings.brokenRules.length;
   }
 
-  /** Returns the server that the next fault round targets, or undefined if the current one continues. */
+  /** Returns the server to target in the next round of faults, or undefined if it isn't time for a new round yet. */
   #findStarter(node: NodeId): NodeId | undefined {
     const { nodes, nowMicros, findings, view } = this.#world;
     const { firstNode } = this.#rounds;
@@ -163,7 +166,7 @@ export class RoundController {
     this.#awaitNextRound();
   }
 
-  /** Delays messages from all other nodes to the servers by a fraction of a timeout. */
+  /** Delays messages from clients to servers by a fraction of the protocol's timeout. */
   #slowClientsDown(): void {
     const from = this.#world.nodes.map(({ id }) => id).filter((node) => !this.#servers.has(node));
     const extraMicros = Math.floor(this.#style.requestDelay * this.#rounds.timeoutMicros);
@@ -179,7 +182,7 @@ export class RoundController {
     this.#dueMicros = this.#changedAtMicros + this.#drawMicros(0.6 * timeouts, 1.4 * timeouts);
   }
 
-  /** Returns all servers except `it`, starting with the one that most recently sent `it` a message. */
+  /** Returns the other servers, ordered by when the given server last heard from them, most recent first. */
   #partnersOf(it: NodeId): NodeId[] {
     const { heardAt } = this.#servers.get(it)!;
     const others = shuffled(this.#random, this.#rounds.nodes).filter((node) => node !== it);
@@ -250,7 +253,10 @@ export class RoundController {
     return this.#startIfAllowed(fault, this.#endMicros - extraMicros - nowMicros);
   }
 
-  /** Injects a scenario fault again. Returns its index so that it can be ended early, unless it damages a disk. */
+  /**
+   * Repeats one of the scenario's own faults, starting now. Returns its index in the fault list so that the caller can
+   * end it early, or undefined for disk damage, which isn't ended early.
+   */
   #repeat({ at, until = Infinity, ...fault }: AnyFault): number | undefined {
     const effect = this.#kinds.get(fault.kind)!;
     const position = this.#start(fault, until - at);

@@ -49,10 +49,13 @@ export interface TriggerOf<F> {
 /** A trigger with a fault of any kind. */
 export type AnyTrigger = TriggerOf<Pick<AnyFault, 'kind'>>;
 
-/** The roles that are only available to a trigger's fault. */
+/** Placeholders that a trigger's fault can use instead of node ids. See `TriggerOf.fault` for their meanings. */
 export const TRIGGER_ROLES = ['it', 'peer', 'others'] as const;
 
-/** Name prefix under which `tested.checks` counts each required trigger's firings, to detect ones that never fire. */
+/**
+ * The prefix of the `tested.checks` keys that count how often each non-optional trigger fired. The counts reveal
+ * triggers that never fire.
+ */
 export const TRIGGER_CHECK = 'trigger on ';
 
 const TRIGGER = s.fields(

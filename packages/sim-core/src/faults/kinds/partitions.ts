@@ -33,7 +33,7 @@ const PARTITION_FIELDS: readonly FaultField[] = [
   },
 ];
 
-/** Returns whether messages from one node to another are cut off. The fault's roles are already resolved. */
+/** Whether messages from `from` to `to` are cut off. Targets such as `leader` are already resolved to node ids. */
 type Separates<F> = (fault: F, from: NodeId, to: NodeId) => boolean;
 
 type Groups = readonly (readonly Target[])[];
@@ -247,7 +247,7 @@ export interface BridgePartitionFault extends PartitionWindow {
   readonly groups: readonly (readonly Target[])[];
 }
 
-/** The role that lets other faults target the bridge node during the partition. A scenario can override it. */
+/** The name by which other faults can target the bridge node during the partition. A scenario can redefine it. */
 export const BRIDGE_ROLE = 'bridge';
 
 const bridgePartition = definePartition<BridgePartitionFault>({
