@@ -22,7 +22,7 @@ import type { Cluster, Programs } from './groups.ts';
 import { checkBuggyPrograms } from './known-bugs.ts';
 import { forRun } from './per-run.ts';
 
-/** Throws ContractError if a name is unknown. `plan` holds one seed's settings and `faults.draw` result. */
+/** Throws ContractError if a name is unknown. `plan` holds one seed's settings and its faults from `faults.draw`. */
 export function bindNames(definition: Definition, plan: Plan): void {
   const cluster = definition.clusterFor(plan);
   bindGroups(definition, plan, cluster);
@@ -32,7 +32,10 @@ export function bindNames(definition: Definition, plan: Plan): void {
   bindWaivers(definition, plan);
 }
 
-/** Checks group names. If the nodes don't depend on the settings, this can run before any faults are drawn. */
+/**
+ * Checks that the node groups named in the options exist. This doesn't need the plan's faults, so it can run before
+ * they are generated, provided that every seed has the same nodes.
+ */
 export function bindGroups(definition: Definition, { settings }: Pick<Plan, 'settings'>, cluster: Cluster): void {
   const { declared, faultOptions, options } = definition;
   const { bugs = {}, explore: { nodes = {}, relevant = {}, symmetric = [] } = {} } = options;

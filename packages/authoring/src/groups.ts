@@ -32,10 +32,10 @@ import type { FaultTargets } from './random-faults/fault-targets.ts';
 export interface PlacedProgram {
   /** The kind of node that the program runs as. */
   readonly nodeKind: NodeKind;
-  /** The program's message types. Nodes defined with `program()` may also send them. */
+  /** The program's message types. They are added to the types that the cluster's `program()` nodes may send. */
   readonly messageTypes: readonly string[];
   createProgram(group: string, cluster: Roster, rules: RunRules): AnyProgram;
-  /** Checks that the program adds to a scenario, such as database queries. Kits and `liveness` aren't allowed. */
+  /** Extra checks for the scenario, such as database queries. `liveness` and kits such as `raftKit` aren't allowed. */
   readonly checks?: readonly Check[];
   readonly endRules?: readonly EndRule[];
   /** Whether the program is a test stub. Faults only affect a stub's connections. */

@@ -22,7 +22,10 @@ const GRACE_PERIOD_MICROS: Micros = MINUTE;
  * connection still fails.
  */
 export const LONG_GRACE_PERIOD_MICROS: Micros = 6 * MINUTE;
-/** The minimum time and event count before we give up on a busy system. This outlasts typical one-minute leases. */
+/**
+ * A system that keeps producing events without recovering can be declared stuck early, but only after both this much
+ * time and this many events. Two minutes is long enough for typical one-minute leases to expire.
+ */
 const BUSY_GRACE_PERIOD = { micros: 2 * MINUTE, events: 10_000 };
 
 interface RecoveringRun {
@@ -52,7 +55,10 @@ export function gracePeriodOf(
   };
 }
 
-/** Returns how far faults set clocks back, rounded down to minutes. Stored deadlines expire that much later. */
+/**
+ * Returns the total of the faults' backward clock corrections, rounded down to minutes. A deadline that a program
+ * stored before them expires that much later.
+ */
 function setbackOf(faults: readonly Fault[]): Micros {
   let micros = 0;
   for (const fault of faults) if (fault.kind === 'clock-correction') micros += Math.max(0, -fault.stepMicros);

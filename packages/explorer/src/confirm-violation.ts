@@ -18,7 +18,7 @@ const STEP_MICROS: Micros = 10 * MILLISECOND;
 const CRASH_MICROS: Micros = MILLISECOND;
 /** How many seeds to try. Programs may use random numbers, so not every seed reproduces the counterexample. */
 const MAX_SEEDS = 20_000;
-/** How many seeds to try for a liveness violation. It's lower because each run lasts the scenario's full duration. */
+/** Like `MAX_SEEDS`, for a liveness violation. It's lower because each run lasts the scenario's full duration. */
 const MAX_STUCK_SEEDS = 300;
 
 /** Tries to reproduce the search's counterexample in the regular simulator. Returns undefined if no seed does. */

@@ -70,7 +70,10 @@ export interface NodeEvent {
 /** Called once for each combination of node state and event, after the handler has run. */
 type OnHandled = (handled: NodeEvent, outcomes: readonly StepOutcome[]) => void;
 
-/** Handlers that read a clock are rerun at this time to see if it matters. It isn't round, in case they use `%`. */
+/**
+ * A handler that reads a clock is run again with the clock set to this value, to see if its behavior changes. The value
+ * isn't a round number, in case the handler computes something like `now % 1000`.
+ */
 const LATER_MICROS: Micros = 100_003 * SECOND + 7_919;
 /** Maximum number of combinations of random choices in one handler. */
 const MAX_COMBINATIONS = 4_096;

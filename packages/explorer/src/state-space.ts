@@ -44,8 +44,8 @@ export class StateSpace {
   readonly #messagesAt: number;
   readonly #isFifo: boolean;
   /**
-   * Whether to postpone delivering a message for as long as its receiver would ignore it. This is disabled when
-   * checking liveness on lossless links, where it could hide a deadlock.
+   * Whether a message stays in flight, undelivered, for as long as its receiver would ignore it. False for FIFO links.
+   * Also false when checking liveness on lossless links, where a message left in flight could hide a deadlock.
    */
   readonly #keepsIgnored: boolean;
   /** Caches pairs of a node state and a message it ignores. This pays off because most in-flight messages are stale. */

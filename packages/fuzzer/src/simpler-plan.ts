@@ -24,8 +24,8 @@ export function applyChange(
 }
 
 /**
- * Updates a plan's node ids after the node list has changed. If a group such as `n1`, `n2`, `n3` has shrunk, nodes that
- * faults target are kept in preference to the others. Faults on the dropped nodes are removed.
+ * Updates a plan's node ids after the node list has changed. If a group such as `n1`, `n2`, `n3` has shrunk, it drops
+ * the nodes without faults first. Any faults on the dropped nodes are removed.
  */
 export function renumberNodes(plan: Plan, before: readonly string[], after: readonly string[]): Plan {
   if (before.join() === after.join()) return plan;

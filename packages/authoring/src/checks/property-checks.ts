@@ -90,7 +90,7 @@ function observe(property: Property, view: WorldView, report: Reporter, { cluste
     else report.violation(name, expected, finding.seen, nodesOf(finding), finding);
   }
 
-  /** Returns the nodes involved in a finding. Defaults to the nodes mentioned in its description. */
+  /** Returns the nodes involved in a failed check. Defaults to the nodes named in its message. */
   function nodesOf({ seen, nodes: given }: Finding): readonly NodeId[] {
     if (given !== undefined) return given;
     const words = new Set(seen.split(/[^\w-]+/));

@@ -12,12 +12,18 @@ type Limits = Pick<RoundScope, 'nodes' | 'kinds' | 'timeoutMicros'>;
 
 /** How many seeds are sampled to find out which fault kinds a custom `draw` returns. */
 const SAMPLE_SEEDS = 30;
-/** A custom `faults.draw` gives us no measured timeout, so we assume that faults span this many timeouts. */
+/**
+ * Fault rounds are timed relative to the system's timeout, which isn't measured if the scenario has a custom
+ * `faults.draw`. We then estimate it as the length of the fault period divided by this.
+ */
 const ASSUMED_TIMEOUTS = 20;
 
 const samples = new WeakMap<Definition, readonly DrawnRun<unknown>[]>();
 
-/** Returns the nodes, fault kinds and time range that fault rounds may use, or undefined if any of them is empty. */
+/**
+ * Returns the nodes, fault kinds and time range available for fault rounds (a series of shifting partitions), or
+ * undefined if any of the three is empty.
+ */
 export function roundScopeOf(definition: Definition, plan: Plan): RoundScope | undefined {
   const fromMicros = definition.driver?.startMicros ?? 0;
   const untilMicros = definition.faultsEndOf(plan) ?? definition.durationMicros;

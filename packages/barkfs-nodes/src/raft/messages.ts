@@ -12,7 +12,7 @@ export interface LogEntry {
   readonly term: number;
   /**
    * The client's node id, or else `NOBODY` for a no-op (§8), `CONFIGURATION` for a configuration (dissertation 4.1), or
-   * `SERVICE` for a command from the service's leader program.
+   * `SERVICE` for a command from application code that runs on the leader (a `LeaderProgram`).
    */
   readonly client: NodeId;
   /**

@@ -3,7 +3,7 @@ import { unknownName, UsageError } from '@barksim/project';
 import { didYouMean } from '@barksim/sim-core';
 import { nameOfCommand, type ListedCommand } from './command.ts';
 
-/** Advice for options that belong to another command. The option with the closest spelling means something else. */
+/** Advice for options that belong to another command. It replaces the "did you mean" hint, which would mislead. */
 const OPTION_HINTS: Readonly<Record<string, string>> = {
   'run --seeds': '; to run several seeds, use `barksim fuzz --seeds`',
   'fuzz --seed': '; use --seeds for a count or a range, or `barksim run --seed` for one seed',

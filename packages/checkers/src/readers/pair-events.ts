@@ -6,7 +6,7 @@ import type { HistoryEvent, ReadHistory, ParsedOperation } from './history-event
 
 type Draft = { -readonly [Name in keyof ParsedOperation]: ParsedOperation[Name] };
 
-/** Events get even logical timestamps, which leaves room to insert calls that weren't recorded. */
+/** Logical timestamps advance by two per event, which leaves room to insert calls that weren't recorded. */
 const POSITIONS_PER_LINE = 2;
 
 export function pairEvents(events: Iterable<HistoryEvent>): ReadHistory {

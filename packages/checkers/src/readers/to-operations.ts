@@ -17,7 +17,7 @@ export interface ConversionRules {
 }
 
 const READS = ['read', 'get'];
-/** Operations that return a value. Others return at most a boolean. */
+/** Operations whose recorded result is passed to the checker unchanged. */
 const RETURNING = [...READS, 'dequeue', 'pop', 'contains'];
 
 type Draft = { -readonly [Name in keyof Operation]: Operation[Name] };

@@ -19,7 +19,7 @@ function baseGraph({ nodes, sessions }: AtomicHistory): OrderGraph {
   return graph;
 }
 
-/** If a transaction reads a key several times, it must read the versions in order. */
+/** Finds a cycle that violates read committed: a transaction's reads of a key must see its versions in order. */
 export function readCommittedCycle(history: AtomicHistory): OrderEdge[] | undefined {
   const graph = baseGraph(history);
   for (const [reader, { reads }] of history.nodes.entries()) {
@@ -35,8 +35,8 @@ export function readCommittedCycle(history: AtomicHistory): OrderEdge[] | undefi
 }
 
 /**
- * A transaction that sees one write of another transaction must see all of its writes. The same applies to earlier
- * transactions in its session.
+ * Finds a cycle that violates read atomic: a transaction that sees one write of another transaction must see all of its
+ * writes. It must also see the writes of earlier transactions in its own session.
  */
 export function readAtomicCycle(history: AtomicHistory): OrderEdge[] | undefined {
   const { nodes, sessions } = history;
@@ -60,7 +60,10 @@ export function readAtomicCycle(history: AtomicHistory): OrderEdge[] | undefined
   return graph.findCycle();
 }
 
-/** A transaction must see every transaction that precedes it through a chain of session and reads-from edges. */
+/**
+ * Finds a cycle that violates causal consistency: a transaction must see every transaction that precedes it through a
+ * chain of session and reads-from edges.
+ */
 export function causalCycle(history: AtomicHistory): OrderEdge[] | undefined {
   const { nodes, sessions } = history;
   const base = baseGraph(history).findCycle();
@@ -88,7 +91,10 @@ export function causalCycle(history: AtomicHistory): OrderEdge[] | undefined {
   return graph.findCycle();
 }
 
-/** For each node, finds the last position in each session that happened before it, or -1. Requires an acyclic graph. */
+/**
+ * Returns each transaction's vector clock: for every session, the position of the last transaction in its causal past
+ * (including itself), or -1. Requires an acyclic graph.
+ */
 function vectorClocks({ nodes, sessions }: AtomicHistory): Int32Array[] {
   const clocks: Int32Array[] = [];
   clocks[INITIAL] = new Int32Array(sessions.length).fill(-1);

@@ -8,7 +8,7 @@ export interface TransactionStep {
   readonly key: unknown;
   /** The value written, appended or read. For a read, null means the initial value and undefined means unknown. */
   readonly value: unknown;
-  /** The value that a read really returned, if it predates the history and `value` was therefore set to null. */
+  /** If a read returned the key's initial value, `value` is replaced with null and this holds the actual result. */
   readonly original?: unknown;
 }
 

@@ -73,7 +73,7 @@ export class RunFields {
   readonly #groups: Groups;
   readonly #storyNodes: readonly string[];
 
-  /** Picks the fields to show, based on how they change in the narrated events. Returns undefined if there are none. */
+  /** Picks the fields to show, based on how they change in `narration.events`. Returns undefined if there are none. */
   static of(
     model: RunModel,
     narration: Narration,
@@ -135,7 +135,7 @@ export class RunFields {
 
   /**
    * Picks the nodes that get a table row. If there are too many, it takes the last event's node and sender first, and
-   * then the nodes that appear in the story.
+   * then the nodes in the report's "What happened" section.
    */
   #chooseNodes({ events }: RunPart): string[] {
     const names = this.#model.nodes.names.filter((name) => this.#groups.has(groupOf(name)));

@@ -106,7 +106,10 @@ export class StateTexts {
     return [...shown, ...(shown.length < texts.length ? ['…'] : [])].join(', ');
   }
 
-  /** Returns the differences worth showing. Omits timer ids, and fields that only track time unless in `followed`. */
+  /**
+   * Returns the differences worth showing. Always omits timer ids. Also omits fields that only track time, unless they
+   * are listed in `followed`.
+   */
   shownDifferences(change: NodeChange, followed: readonly StatePath[] = []): ValueDifference[] {
     return differencesOf(change)
       .filter(({ path }) => isWorthShowing(String(path.at(-1))))

@@ -14,8 +14,8 @@ import { findHealthyCalls } from './remarks/first-difference.ts';
 import { describeHealing, describeInterventions } from './sentences/describe-faults.ts';
 
 /**
- * How many events a story covers in a cluster of Linux servers. Heartbeats alone would use up `MAX_EVENTS` in 30 s,
- * leaving earlier faults out of the story.
+ * How many events to consider when explaining a failure in a cluster of Linux servers. Heartbeats alone would use up
+ * `MAX_EVENTS` in 30 s, leaving earlier faults out of the report.
  */
 const MAX_EVENTS_OF_CLUSTER = 20 * MAX_EVENTS;
 
@@ -124,7 +124,10 @@ export function buildStory(model: RunModel, options: StoryOptions = {}): BuiltSt
   return { story, narration, chosenEvents: () => narration.describeEvents(all).filter(({ isMinor }) => !isMinor) };
 }
 
-/** Returns how many events the story looks back, aiming to include the last fault and the violation's `evidence`. */
+/**
+ * Returns how many events before the violation to consider when explaining it. Tries to reach back to the last fault
+ * and to the violation's `evidence` event.
+ */
 function countCoveredEvents({ violation, nodes, timeline }: RunModel): number {
   const { eventIndex, atMicros, evidence = eventIndex } = violation!;
   if (nodes.blackBoxes.length > 0) return MAX_EVENTS_OF_CLUSTER;
@@ -157,7 +160,7 @@ function gatherFacts(steps: Steps, isShrunk: boolean): FailedRun {
   };
 }
 
-/** Whether a fact is worth showing. Datagrams, log output and client operations may only repeat what `steps` says. */
+/** Whether a fact is worth showing. Datagrams and log lines aren't if `steps` already describes the same activity. */
 function addsInformation(fact: Fact, steps: Steps): boolean {
   if (callOf(fact)?.isDatagram) return !steps.showsState(fact.node);
   if (fact.kind !== 'note' && fact.kind !== 'output') return true;

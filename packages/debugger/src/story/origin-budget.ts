@@ -1,7 +1,7 @@
 /**
- * Limits how many stack traces a story captures. Finding a call's source line requires a stack trace for every promise,
- * which in a large program costs more than the run itself. So we draft the story first, and then capture stack traces
- * only near the draft's events.
+ * Limits how many stack traces are captured for a story (a report's "What happened" section). Finding a call's source
+ * line requires a stack trace for every promise, which in a large program costs more than the run itself. So we draft
+ * the story first, and then capture stack traces only near the draft's events.
  */
 import type { Failure, Scenario, Timeline, TraceLine } from '@barksim/sim-core';
 import { ACTIVITY_KINDS, groupByEvent } from '@barksim/sim-core/internal';
@@ -55,8 +55,8 @@ export function modelForStory(scenario: Scenario, failure: StoryFailure): RunMod
 }
 
 /**
- * Flags the events that need stack traces. It drafts the report's story without them, then flags the events near each
- * call that the draft mentions, and near the last call on each lost connection.
+ * Flags the events that need stack traces. Drafts the report's "What happened" section without any, then flags the
+ * events near each call that the draft mentions, and near the last call on each lost connection.
  */
 function findEventsNearDraft(
   { scenario, plan, bug, totalEvents, endMicros }: Timeline,

@@ -2,9 +2,9 @@
  * Runs a scenario with many seeds, with tracing off. A failing seed is rerun to record its last events, and a sample of
  * seeds runs twice in strict mode. Both detect nondeterminism, and `verify` adds more thorough checks.
  *
- * The `no-faults` seed runs first, and counts toward the totals only if it ends the campaign. That happens if it stops
- * at a violation or shows that the scenario tests nothing. The numbered seeds come next, with named seeds before and
- * after them (see `NamedGroup`).
+ * A fault-free run (the `no-faults` seed) comes first, and counts toward the totals only if it ends the campaign. That
+ * happens if it stops at a violation or shows that the scenario tests nothing. The numbered seeds come next. Named
+ * seeds, which stand for fixed test cases such as `trial-3`, run before and after them (see `NamedGroup`).
  *
  * Batches are accumulated in seed order, so the result doesn't depend on the number or speed of the workers. A time
  * budget or an interruption only affects which seeds run.

@@ -18,7 +18,7 @@ const MIN_SHARE = 1 / 50;
 const MIN_BLOCKED_MILLIS = 1_000;
 /** If time limit checks are closer together than this, the engine checks less often. */
 const QUICK_MILLIS = 2;
-/** How long a CPU time reading is cached. A run's first reading may be older, by `STALE_SHARE` of its time limit. */
+/** How long a CPU time reading is cached. A run's first reading adds `STALE_SHARE` of the time limit to this. */
 const FRESH_MILLIS = 10;
 const STALE_SHARE = 1 / 200;
 

@@ -10,7 +10,10 @@ import { changePlan, firstFailing, type FailingRun, type Stage, type StageContex
 const SEEDS_PER_FAULT = 3;
 /** Number of plans to draw, which is enough to cover nearly all of a scenario's call faults. */
 const DRAWN_PLANS = 48;
-/** Maximum number of single faults to try. A call can fail in about a dozen ways, so this covers two kinds of calls. */
+/**
+ * Maximum number of faults that `replaceFaultsByOne` tries. A call can fail in about a dozen ways, so this covers two
+ * kinds of calls.
+ */
 const MAX_TARGETED_FAULTS = 24;
 
 /** Removes one fault at a time and tries other seeds, which may produce the same timing by chance. */

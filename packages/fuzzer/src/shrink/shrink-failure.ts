@@ -24,8 +24,8 @@ export interface ShrinkOptions {
    */
   readonly maxEvents?: number;
   /**
-   * CPU time limit for the whole search. The report says if it was reached. The default is 2 minutes for processes and
-   * 10 minutes otherwise, and scales up with `maxEvents`.
+   * CPU time limit for the whole search. The report says if it was reached. The default is 2 minutes for scenarios that
+   * run processes and 10 minutes for others. It grows in proportion if you raise `maxEvents`.
    */
   readonly limitMillis?: number;
   /** CPU time limit for each run. Default: one minute. */
@@ -213,8 +213,9 @@ function* shrinkInSteps(
   let unconfirmed: RoundResult[] = [];
 
   /**
-   * Shrinking gives the system less time to recover, which can cause false failures. This reruns the unconfirmed
-   * results with the full time, newest first, and keeps the first that still fails. Returns false if any passed.
+   * Rules out false failures, which can occur because runs get less time to recover during shrinking. Reruns the shrunk
+   * runs in `unconfirmed` with the full recovery time, newest first, and keeps the first that still fails. Returns
+   * false if the newest one no longer fails.
    */
   function confirmLatest(): boolean {
     const results = unconfirmed.toReversed();

@@ -23,7 +23,8 @@ type OpenExchange = Omit<Exchange, 'response'> & { response?: Exchange['response
 
 /**
  * Reads the recorded requests and separates those sent to the service from those sent to mocks. The service is the
- * server on `servicePort`. If that port received no requests, it is every server that no other server called.
+ * server on `servicePort`. If that port received no requests, servers that another server called count as mocks, and
+ * the rest count as the service.
  */
 export function readTraffic(eventsFile: string, servicePort: number | undefined): Traffic {
   const { all, callers } = joinEvents(readEvents(eventsFile));

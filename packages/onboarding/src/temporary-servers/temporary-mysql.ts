@@ -14,7 +14,10 @@ import type { Fixtures, IsDirect } from './fixtures.ts';
 import { CREATE_LOG, exportFixtures, listTables, readWrites, watchTables } from './mysql-fixtures.ts';
 import { runLive, startLive, type TemporaryServer } from './temporary-server.ts';
 
-/** These detect when to update the write-logging triggers. They are loose, since a false positive only costs time. */
+/**
+ * The triggers that log writes must be updated between a schema change and the next write. These two patterns match
+ * such statements loosely, since a false positive only costs time.
+ */
 const MAY_CHANGE_SCHEMA = /\b(?:create|alter|rename)\s/i;
 const MAY_START_WRITING = /\b(?:insert|replace|(?<!on\s)update|load|call|execute|begin|start|lock|autocommit)\b/i;
 

@@ -68,5 +68,5 @@ function prepareStackTrace(error: Error, calls: NodeJS.CallSite[]): unknown {
   return mapFiles(String(formatLikeNode(error, [])) + frames, (file) => guest.project.toInside(file));
 }
 
-/** Replaces these members of `Error` during a run. */
+/** The values that replace `Error.stackTraceLimit` and `Error.prepareStackTrace` during a run. */
 export const STACK_TRACES = { stackTraceLimit: STACK_TRACE_LIMIT, prepareStackTrace };

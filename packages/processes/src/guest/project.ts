@@ -100,7 +100,7 @@ export class Project {
     return databases.map((name) => this.toInside(path.join(root, name)));
   }
 
-  /** The files that the process has looked for, but wasn't shown because they aren't in git. */
+  /** The files that the process tried to access, but that are hidden from it because they aren't in git. */
   get refusedFiles(): string[] {
     return [...this.#reported];
   }

@@ -18,7 +18,7 @@ interface Call {
   /** Performs the call. It's retried while another connection holds a lock. */
   work(): unknown;
   onEnd(error: unknown, result?: unknown): void;
-  /** Whether the call only runs once no others are queued, even ones added later. `close` works this way. */
+  /** Whether the call waits for all other queued calls, even those added after it. `close` works this way. */
   readonly isLast?: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Simpler settings to try when shrinking a failing `barkfs/swarm` run. None makes a correct BarkFS fail a check. */
+/** Simpler settings to try when shrinking a failing `barkfs/swarm` run. They never cause false failures. */
 import { MILLISECOND, type Micros } from '@barksim/authoring';
 import {
   lastFaultEndMicros,
@@ -82,8 +82,8 @@ function withThreeServers(settings: BarkfsSettings, { faults }: Plan): BarkfsSet
 
 /**
  * Shortens the run by starting its fault-free period (`quietFromMicros`) as soon as the last fault ends. Does nothing
- * if the run failed before that period. The shrinker can't drop or delay messages during it, so an earlier start would
- * only limit its options.
+ * if the run failed before that period. In that case, an earlier start would only hinder the shrinker, which can't drop
+ * or delay messages during the period.
  */
 function withEarlierQuiet(
   settings: BarkfsSettings,

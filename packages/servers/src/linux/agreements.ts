@@ -11,10 +11,13 @@ interface Claim {
 
 export class Agreements {
   readonly #patterns: readonly (readonly [name: string, pattern: RegExp])[];
-  /** The output lines that later lines must agree with. Keyed by run, then by node group, check name and `key`. */
+  /**
+   * The first output line that captured each `key`. Later lines with that key must capture the same `value` or, if
+   * there is none, come from the same node. Keyed by run, then by node group, check name and `key`.
+   */
   readonly #claims = new WeakMap<object, Map<string, Claim>>();
 
-  /** Throws ContractError unless each pattern has a capture group named `key`, and no other named one but `value`. */
+  /** Throws ContractError unless each pattern's named capture groups are `key` and, optionally, `value`. */
   constructor(patterns: Readonly<Record<string, RegExp>>) {
     this.#patterns = Object.entries(patterns).map(([name, pattern]) => [name, readPattern(name, pattern)]);
   }

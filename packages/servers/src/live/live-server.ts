@@ -30,7 +30,10 @@ export interface Tap {
  */
 export type LiveClock = 'wall' | 'virtual';
 
-/** The random seed for each clock mode. With a single seed, tests would get the same random ids as the migration. */
+/**
+ * The server's random seed for migrations (`virtual`) and for `barksim record` (`wall`). They differ so that the server
+ * doesn't generate the same random ids in both.
+ */
 const SEEDS: Readonly<Record<LiveClock, number>> = { virtual: 0, wall: 1 };
 /** The longest timer delay to use, because Node.js timers overflow after 24 days. */
 const MAX_DELAY_MICROS = 3_600 * SECOND;

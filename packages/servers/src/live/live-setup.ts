@@ -21,7 +21,7 @@ export interface LiveRedisSetup {
   prepare(): PreparedServer;
 }
 
-/** Removes the skipped files from an option's paths, which are relative to `base`. */
+/** Returns `files` (relative to `base`) without those listed in `skippedFiles` (absolute paths). */
 export function withoutSkipped(
   files: string | readonly string[] | undefined,
   base: string,

@@ -1,4 +1,4 @@
-/** Builds a MongoDB image: creates the replica set and the user, then runs the migration and inserts documents. */
+/** Builds MongoDB's initial data: creates the replica set and user, then runs the migration and inserts documents. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { ScenarioError } from '@barksim/sim-core';

@@ -1,4 +1,4 @@
-/** Terminates TLS in front of PostgreSQL so that barksim can read statements. Also used inside simulations. */
+/** Terminates TLS in front of PostgreSQL so that barksim can read the statements from real and simulated clients. */
 import type net from 'node:net';
 import type { SecureContext } from 'node:tls';
 

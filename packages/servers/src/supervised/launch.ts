@@ -15,7 +15,7 @@ export const NO_PORT = 0;
 /** The connection number that represents stdin and stdout. */
 export const STANDARD_STREAMS: number = 2 ** 30 - 1;
 
-/** How to launch a server. It runs in `/data`, which contains the files from its image. */
+/** How to launch a server. It runs in `/data`, which starts out with the server's prebuilt data files. */
 export interface Launch {
   readonly installation: Installation;
   readonly args: readonly string[];
@@ -53,13 +53,13 @@ export interface ServerSetup {
   /** A hash of the options and files that affect the server's behavior. The server doesn't have to be installed. */
   readonly digest: string;
   /**
-   * A hash of the files that the migration command can read. It is undefined if the server isn't installed, so that
-   * changing those files doesn't prevent replaying the replies recorded in a failure file.
+   * A hash of the files that the migration command can read. Undefined if the server isn't installed. The replies saved
+   * in a failure file are then the only way to replay it, so a change to those files must not invalidate them.
    */
   readonly sources?: string | undefined;
-  /** The project folder. If a file that the program read from it changes, replies saved for replay become invalid. */
+  /** The project folder. Editing a file that the server read from there invalidates the server's recorded replies. */
   readonly project?: string;
-  /** Finds the executable and builds the image, unless it is cached. Throws ScenarioError on failure. */
+  /** Finds the executable and builds the initial data directory, unless cached. Throws ScenarioError on failure. */
   prepare(): PreparedServer;
   /** Returns a node's own arguments, variables and files. They must not depend on which server build is installed. */
   forNode?(place: ServerPlace): NodeLaunch;

@@ -1,6 +1,7 @@
 /**
- * Messages between a real server's simulated process and its relay. The process numbers accepted sockets up from 1, and
- * the relay numbers outbound sockets down from -1. Bytes are stored as Latin-1 strings.
+ * Messages between the simulated process that owns a real server's simulated sockets, and the relay (`relay.ts`) that
+ * passes their bytes to the server. The process numbers accepted sockets up from 1, and the relay numbers outbound
+ * sockets down from -1. Bytes are stored as Latin-1 strings.
  */
 import type { Micros } from '@barksim/sim-core';
 

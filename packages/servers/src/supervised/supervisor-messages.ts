@@ -62,7 +62,10 @@ export interface ServerRequest extends ServerClock {
   readonly operation: (typeof OPERATIONS)[number];
   /** Only for `kill`: afterward, resets the data directory to the contents that every run starts with. */
   readonly restoresImage?: true;
-  /** The connection number, starting at 0 on each boot. A `signal` request without one targets the main process. */
+  /**
+   * The connection number, starting at 0 on each boot. A `signal` request goes to the process that serves this
+   * connection, or to the main process if this is omitted.
+   */
   readonly connection?: number | undefined;
   /** The seed for `boot` or `lose-power`, the signal number, or the port for `datagram`. */
   readonly argument?: number | undefined;
@@ -105,7 +108,7 @@ export interface ServerReply {
   wakeMicros: Micros | null;
   /** Set if the server started a disk sync while handling the request. */
   hasSynced?: true;
-  /** Set if the input was for a socket that the server had already closed. */
+  /** Set if the request carried input for a socket that the server had already closed. */
   resets?: true;
   /** The TCP ports that the server started listening on. */
   listens?: number[];

@@ -26,8 +26,8 @@ export function watchJoining(guest: Guest): (sender: NodeId) => void {
 }
 
 /**
- * Returns the node groups that are expected to form a cluster, each with its possible peer groups. These are the group
- * that `httpKeyValue` calls and, if all servers are Linux programs, every server group.
+ * Returns the node groups that are expected to form a cluster, each with its possible peer groups. A group qualifies if
+ * `httpKeyValue` calls it. If all servers are Linux programs, every server group qualifies.
  */
 export function findClusterGroups(cluster: Cluster, calledGroup: string | undefined): [string, string[]][] {
   const servers = cluster.serversByGroup(undefined).flat();

@@ -1,6 +1,6 @@
 /**
- * Keeps a `serialRuns` campaign from passing until it has tested every route that writes data and run every test case
- * (trial), except those that only run with a time budget.
+ * With the `serialRuns` option, a campaign only passes once it has tested every route that writes data and run every
+ * test case (trial). Trials that only run when the campaign has a time budget aren't required.
  */
 import type { Counts, Obligation, Obligations, Tested } from '@barksim/sim-core';
 import type { SerialRunCounts } from '../serial-runs/script.ts';

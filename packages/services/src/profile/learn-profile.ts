@@ -34,9 +34,15 @@ import { UsualBehavior, type UsualFields } from './usual-behavior.ts';
 export interface ServiceProfile extends ActivityProfile {
   /** The workload's timing. Absent if the scenario has no `setup`, `workload` or `finalCheck`. */
   readonly pace?: Pace;
-  /** Timers that fire after a typical run ends. Absent without test functions, since runs then can't be extended. */
+  /**
+   * Timers that would fire after a typical run has ended. Absent if the scenario has no `setup`, `workload` or
+   * `finalCheck`, because its runs then can't be extended to reach them.
+   */
   readonly longTimers?: LongTimers;
-  /** The measured election timeout of a cluster of Linux programs. If set, `timeouts` and `timers` hold only this. */
+  /**
+   * The measured election timeout of a cluster of Linux programs. If set, it is also the only entry in `timeouts` and
+   * in `timers`.
+   */
   readonly electionMicros?: Micros;
   readonly usual: UsualFields;
   /** Patterns for the infrequent lines in the Linux programs' logs, such as `* election won: term=*`. */

@@ -10,7 +10,10 @@ export type LiveValues = ReadonlyMap<number, ReadonlyMap<string, string>>;
 export interface Changes {
   /** Replacements for values that the client made up, such as a new user name. */
   readonly fresh?: ReadonlyMap<string, string>;
-  /** Whether to keep a recorded value if its match with an earlier response may be a coincidence. */
+  /**
+   * A request value that also appeared in an earlier response is normally replaced with this run's value. If this is
+   * set, it is left as recorded when that match may be a coincidence.
+   */
   readonly ignoresDoubtful?: boolean;
 }
 

@@ -64,7 +64,10 @@ export class CutResponses {
     });
   }
 
-  /** Whether the response contains a complete upstream body, which can look truncated if its data is repetitive. */
+  /**
+   * Whether the response contains the last complete upstream body of this kind. With repetitive data, a complete body
+   * can end with the same bytes as a truncated one.
+   */
   #carriesWhole(sent: BodyOutline, kind: string): boolean {
     const whole = this.#complete.get(kind);
     return whole !== undefined && carries(sent, whole);
@@ -72,8 +75,8 @@ export class CutResponses {
 }
 
 /**
- * Whether `sent` is the truncated body, or embeds it as its last value. Complete data from a retry or a cache would
- * continue past the cut.
+ * Whether the response body `sent` equals the truncated body `cut`, or contains it as its last JSON or HTML value. If
+ * more data follows, the process may have gotten the full body from a retry or a cache.
  */
 function carries(sent: BodyOutline, cut: BodyOutline): boolean {
   if (sent.bytes === cut.bytes) return cut.bytes > 1 && sent.tail === cut.tail;

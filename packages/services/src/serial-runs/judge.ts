@@ -39,7 +39,10 @@ export function isRefusal({ status }: Reply): boolean {
   return status >= 400 && status < 500;
 }
 
-/** Compares an outcome with each serial run that is consistent with its replies, closest match first. */
+/**
+ * Compares an outcome's data with each serial run (one request at a time, without faults) whose request order is
+ * consistent with the outcome's replies. The closest match comes first.
+ */
 export function compareWithSerial({ replies, state }: Outcome, all: readonly Outcome[], noise: Noise): Comparison[] {
   return ordersFor(replies)
     .flatMap((order) => findOrder(all, order) ?? [])

@@ -48,7 +48,7 @@ const MIN_TRIES = 20;
 const TRY_LIMIT_MICROS: Micros = MINUTE;
 const SETUP_LIMIT_MICROS: Micros = 10 * MINUTE;
 const FAILOVER_LIMIT_MICROS: Micros = 2 * MINUTE;
-/** The longest pause before failed steps run again. `process/recovers` needs a request every 30 s. */
+/** The longest pause before failed steps run again. The `process/recovers` rule ignores errors older than 30 s. */
 const MAX_REPEAT_MICROS: Micros = 10 * SECOND;
 
 type Steps = NonNullable<TestFunctions['workload']>;
@@ -153,7 +153,10 @@ export class TestRun {
     if (this.#options.repeatsFailedSteps) await this.#repeat(workload);
   }
 
-  /** Creates the runner for `serialRuns`. It intercepts requests, which makes steps throw, so errors are ignored. */
+  /**
+   * Creates the runner for `serialRuns`. Errors from steps are ignored, because the runner intercepts their requests in
+   * order to send them itself, which makes the steps throw.
+   */
   #createPlayer(workload: Steps): ScriptPlayer | undefined {
     const { script } = this.#options;
     if (script === undefined) return undefined;

@@ -27,7 +27,7 @@ export interface ServiceStatus extends ProcessStatus {
   readonly brokenRoutes: Readonly<Record<string, ErrorsInARow>>;
   /** Whether the process is a Linux program, which is exempt from the `process/finishes` rule. */
   readonly isSupervised?: boolean;
-  /** A real server's main port, if it has never listened on it, even across restarts. */
+  /** A real server's main port. Only set if the server hasn't listened on that port at any point in the run. */
   readonly missingPort?: number | undefined;
 }
 

@@ -16,13 +16,13 @@ import type { WorldSpec } from './world-spec.ts';
 import type { World } from './world.ts';
 
 const MIN_PAUSE_MICROS: Micros = 500 * MILLISECOND;
-/** Checks back off: the pause between them is the time waited so far, divided by this. */
+/** The pause before a failing check is retried is the time waited so far, divided by this. */
 const PAUSE_DIVISOR = 8;
 /** A recovery counts as slow if it takes longer than this. */
 const SLOW_MICROS: Micros = SECOND;
 /**
- * If a failing check's message changes within this time, the violation is dated from that change. Later changes are
- * ignored, because they are usually just timestamps.
+ * If a failing check's message changes this soon after recovery starts, the violation is reported at the time of that
+ * change. Later changes are ignored, because usually only a timestamp in the message differs.
  */
 const SETTLING_MICROS: Micros = 10 * SECOND;
 /** The longest wait for recovery when rerunning a known failure. It is enough to show whether a process reconnects. */
@@ -31,8 +31,8 @@ const SHORT_WAIT_MICROS: Micros = 60 * SECOND;
 /** How many events a run may spend waiting after a missed deadline: fewer with Node.js processes, which are slower. */
 export const MAX_WAITING_WORK = { inRealms: 300_000, otherwise: 10_000_000 };
 /**
- * Converts `extraWork` (slow work such as loading modules) to an equivalent number of timer events. Those are the unit
- * of cost here, because a waiting run does little else.
+ * How many timer events cost as much as one unit of `extraWork` (slow work such as loading modules). Cost is measured
+ * in timer events here, because a run that is waiting for recovery does little but fire timers.
  */
 const TIMERS_PER_EVENT = 3;
 
@@ -296,6 +296,6 @@ function pauseAfter(waitedMicros: Micros): Micros {
 export interface ShortOvertime {
   /** The violation from the original run. It is reused if the same check first fails at the same event. */
   readonly violation: ReportedViolation;
-  /** How many events to wait after the missed deadline (a minute at most). The run then ends at the next check. */
+  /** The run ends at the first check after this many events, or one minute, have passed since the missed deadline. */
   readonly laterEvents: number;
 }

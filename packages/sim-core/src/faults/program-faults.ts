@@ -13,7 +13,7 @@ export interface ProgramFaultKind<F = any> extends Pick<FaultDefinition<F>, Desc
   readonly onShutdown?: (state: any) => void;
 }
 
-/** Completes a fault kind's definition with the hooks that forward its faults to programs. */
+/** Adds the engine hooks that tell a node's program about a fault of this kind, so that the program can apply it. */
 export function withEffect(kind: ProgramFaultKind): FaultDefinition {
   const { onShutdown } = kind;
   if (onShutdown !== undefined)

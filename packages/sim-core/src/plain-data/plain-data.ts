@@ -147,7 +147,10 @@ const EXPECTED = 'expected plain data (objects, arrays, Map, Set, strings, numbe
 const EXPECTED_JSON =
   'expected data that a failure file can store (objects, arrays, strings, finite numbers, booleans, null)';
 
-/** Returns the relative path to the first problem, and its description. Leaves that path's objects in `parents`. */
+/**
+ * Describes the first part of `value` that isn't plain data, starting with its path. If there is one, `parents` ends up
+ * holding the objects along that path.
+ */
 function findProblem(value: unknown, limits: PlainDataLimits, parents: object[]): string | undefined {
   const expected = limits.isJson === true ? EXPECTED_JSON : EXPECTED;
   if (typeof value !== 'object' || value === null) {

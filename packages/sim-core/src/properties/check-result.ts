@@ -13,8 +13,9 @@ type Locate = () => string | undefined;
 const LANGUAGE_ERRORS = [TypeError, RangeError, ReferenceError, SyntaxError];
 
 /**
- * Runs a check and describes the violation, if any. An error thrown by the check counts as a violation. With `isHarm`,
- * errors such as TypeError are thrown as UnreadableStateError instead, since a crashed check doesn't prove data loss.
+ * Runs a check and describes the violation, if any. An error thrown by the check counts as a violation. Set `isHarm` if
+ * the check looks for user-visible harm, such as data loss. Errors such as TypeError are then rethrown as
+ * UnreadableStateError, because a crash in the check doesn't prove any harm.
  */
 export function runCheck(name: string, check: () => unknown, locate: Locate, isHarm = false): string | undefined {
   let result: unknown;

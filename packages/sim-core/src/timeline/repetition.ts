@@ -13,7 +13,10 @@ export class DivergenceError extends Error {
 
 const IDENTITY_RULE = 'barksim copies node state to repeat a run, which can split a shared object into two';
 
-/** Limits the search for an object that appears twice in a node's state, since it scans the state after every event. */
+/**
+ * When a replay diverges, we look for a likely cause: a mutated object that appears twice in a node's state. This
+ * limits how many events are searched, because the state is scanned after each one.
+ */
 const MAX_SEARCHED_EVENTS = 10_000;
 
 interface FirstExecution {

@@ -78,7 +78,10 @@ export interface TimelineEvent {
 /** How many events `headers` and `findPrevious` execute per batch. */
 const CHUNK_SIZE = 2_000;
 
-/** Runs the plan once to give its event-triggered faults fixed times, which checkpoints and plan edits need. */
+/**
+ * Runs the plan once to replace its event-triggered faults with faults at fixed times. Restoring a checkpoint and
+ * editing the plan both require fixed times.
+ */
 function withTimedFaults(source: WorldSource, { listener: _listener, ...options }: TimelineOptions): WorldSource {
   const { scenario, seed, plan: given } = source;
   if ((given.triggers ?? given.rounds) === undefined) return source;
@@ -93,9 +96,9 @@ export class Timeline {
   readonly scenario: Scenario;
   readonly seed: string;
   readonly bug: string | undefined;
-  /** The plan as it appears in a report, with roles resolved and server recordings removed. */
+  /** The plan as reports show it: targets such as `leader` are resolved to nodes, and `serverRecordings` is omitted. */
   readonly plan: Plan;
-  /** The server recordings from the original plan. */
+  /** The real servers' saved replies, which are replayed instead of running the servers. `plan` omits them. */
   readonly serverRecordings: Plan['serverRecordings'];
   readonly untilMicros: Micros;
   /** Index of the last event. */
@@ -230,8 +233,8 @@ export class Timeline {
   }
 
   /**
-   * Whether the run has checkpoints. If not, seeking backward reruns it from the start. To save such reruns, each
-   * event's `cause` is then recorded along with the event.
+   * Whether the run has checkpoints. Without them, seeking backward means rerunning from the start, so each event's
+   * `cause` is recorded along with the event rather than looked up later.
    */
   get hasCheckpoints(): boolean {
     return this.#checkpoints !== undefined;

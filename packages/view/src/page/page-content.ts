@@ -17,7 +17,7 @@ export interface ShownRun {
   readonly saved: SavedRun;
   /** The command that reproduces the run. */
   readonly command: string;
-  /** The source files that the story, the handlers or the precomputed run refer to. */
+  /** The source files referred to by the failure's explanation, `handlers` or `precomputed`. */
   readonly sources: readonly SourceFile[];
   /** The code that ran in the events listed under "What happened" in the report. */
   readonly handlers?: readonly HandlerTrace[];
@@ -52,5 +52,5 @@ export interface SourceFile {
 /** The ids of the elements that hold the page's gzipped, base64-encoded data. */
 export const CONTENT_ID = 'content';
 export const SIMULATOR_ID = 'simulator';
-/** The id of the root element, which shows the story as static HTML until the run is ready. */
+/** The id of the root element. Until the run has loaded, it shows the failure's explanation as static HTML. */
 export const APP_ID = 'app';

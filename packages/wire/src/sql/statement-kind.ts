@@ -16,7 +16,10 @@ const BUILT_IN_NAMES = 'set_config|unnest|exists|coalesce|cast|extract|round|cou
 const BUILT_IN = new RegExp(String.raw`^(?:(?:${BUILT_IN_PREFIXES})_\w+|${BUILT_IN_NAMES})$`, 'i');
 const SYNONYMS: Readonly<Record<string, string>> = { WITH: 'SELECT', START: 'BEGIN', END: 'COMMIT', ABORT: 'ROLLBACK' };
 
-/** Matches the start of a SQL statement. `SELECT` counts as SQL, since Redis's `SELECT` is useless as a query. */
+/**
+ * Matches the start of a SQL statement, as opposed to a Redis command. Both have `SELECT`, but it counts as SQL,
+ * because in Redis it only switches databases.
+ */
 const SQL_START =
   /^(?:\(|--|\/\*|(?:select|with|table|values|explain|describe|show|begin|insert|update|delete)\b|set\b.*;)/i;
 

@@ -7,9 +7,12 @@ import { NO_TERM, show } from '../view-reader.ts';
 import type { RaftView } from '../views.ts';
 import type { WatchedRun } from './watched-run.ts';
 
-/** Remembered log entries that the nodes have since compacted are discarded once every this many commits. */
+/** How often, in commits, the checker discards its copies of log entries that the nodes have compacted. */
 const COMMITS_PER_CLEANUP = 256;
-/** Entries aren't kept for a node whose log ends more than this many entries before another node's log starts. */
+/**
+ * When discarding its copies of old entries, the checker ignores nodes that are far behind: those whose log ends more
+ * than this many entries before another node's log starts.
+ */
 const FAR_BEHIND = 1_000;
 
 /**

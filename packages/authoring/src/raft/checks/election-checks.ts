@@ -57,7 +57,7 @@ function checkTransition(run: WatchedRun, node: number, { term, role }: RaftView
 
 /**
  * Checks that a follower doesn't start an election too soon after hearing from its leader, unless a message prompted
- * it. A quarter of the election timeout is enough, to allow for coarse timer ticks.
+ * it. To allow for coarse timer ticks, it only has to wait a quarter of the election timeout.
  */
 function checkSilence(run: WatchedRun, node: number): void {
   const { heardAtMicros } = run.memory.nodes[node]!;

@@ -28,8 +28,8 @@ export function checkRestart(run: WatchedRun, node: number): void {
 }
 
 /**
- * Reports a node that restarts with a non-integer term. Its term was valid before, so the bug is in the node rather
- * than in the `view` option. Call this before validating that option's result.
+ * Reports a node that restarts with a non-integer term. Its term was valid before, so the bug is in the node, not in
+ * the user's `view` function that reads the node's state. Call this before validating that function's result.
  */
 export function hasUnreadableTerm(run: WatchedRun, node: number, { term }: RaftView): boolean {
   if (Number.isInteger(term) || run.memory.nodes[node]!.term === 0) return false;
@@ -37,7 +37,10 @@ export function hasUnreadableTerm(run: WatchedRun, node: number, { term }: RaftV
   return true;
 }
 
-/** Checks that a node only reports data loss after a disk fault. Otherwise `hasLostData` could excuse any bug. */
+/**
+ * Checks that a node only sets `hasLostData` after a disk fault. The flag relaxes other checks, so it could otherwise
+ * hide bugs.
+ */
 export function checkLoss(run: WatchedRun, node: number): void {
   forgive(run, node);
   if (run.hadDiskFault(node)) return;

@@ -20,7 +20,7 @@ export interface ChunkServerRules {
   leaseExpiry(since: Micros, options: BarkfsOptions): Micros;
   /**
    * Whether the server holds the lease for this version, which lets it decide the order of mutations. This is checked
-   * immediately before each mutation, so the server can't be paused between the check and the mutation.
+   * in the same handler that applies the mutation, so a pause between events can't separate the two.
    */
   holdsLease(replica: Replica, version: number, now: Micros): boolean;
   /** Whether to request an extension for a lease that is in use (GFS §3.1). */

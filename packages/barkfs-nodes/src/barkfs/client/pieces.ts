@@ -24,7 +24,10 @@ export function addReadData(active: ActiveOperation, data: Payload, isLastChunk:
   nextPiece(active);
 }
 
-/** Whether the path now refers to a different file than when the operation began. Saves the id on the first chunk. */
+/**
+ * Whether the path now refers to a different file than when the operation began. While the operation is at position 0,
+ * this also stores the file's id for later calls to compare with.
+ */
 export function isOtherFile(active: ActiveOperation, fileId: FileId): boolean {
   if (active.position === 0) active.fileId = active.file?.fileId ?? fileId;
   return active.fileId !== fileId;

@@ -18,7 +18,7 @@ import { newCoordination, type ChunkCoordination, type KnownReplica, type Master
 
 /**
  * Records a replica's state as of `sentAt` on the server's clock. Returns false if the master has a newer report. A
- * replica of an unknown chunk is garbage, because handles are never reused.
+ * replica of an unknown chunk is recorded so that it can be deleted, which is safe because handles are never reused.
  */
 export function recordReplica(
   rules: MasterRules,

@@ -45,7 +45,7 @@ export interface ChunkMetadata {
   origin: ChunkOrigin | null;
 }
 
-/** A copy's initial data: up to `copiedBytes` bytes from its source, padded with zeros to `minLength`. */
+/** A copied chunk's initial data: up to `copiedBytes` bytes from `source`, padded with zeros to `minLength`. */
 export interface ChunkOrigin {
   /** The chunk to copy from, or 0 if the copy is all zeros. */
   readonly source: ChunkHandle;

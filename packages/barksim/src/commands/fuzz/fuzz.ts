@@ -357,8 +357,8 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport)
 }
 
 /**
- * Shrinks the first failure of each distinct problem, up to `maxShrunk` of them, and adds its story. Problems that
- * already have a saved failure aren't shrunk again, so repeating the campaign shrinks the ones that were left over.
+ * Shrinks the first failure of each distinct problem, up to `maxShrunk` of them, and adds the events that explain it.
+ * Problems that already have a saved failure aren't shrunk again, so repeating the campaign shrinks the rest.
  */
 async function explainFirstFailures(
   { result, saved, files }: Pick<CampaignReport, 'result' | 'saved' | 'files'>,

@@ -169,7 +169,7 @@ export class Steps {
     return last === undefined ? [] : [{ facts: [last], origin: last.at.eventIndex, distance: 1 / 2 }];
   }
 
-  /** Replaces each event on a client with the server event that sent the reply. Other events are kept. */
+  /** Replaces each client event with the event that sent the message it handled. Other nodes' events are kept. */
   answersTo(steps: readonly StepFact[]): StepFact[] {
     return steps.flatMap((step) => {
       const message = this.narration.fates.arrivingIn(step.at.eventIndex);
@@ -185,7 +185,7 @@ export class Steps {
     return [...lasts.values()];
   }
 
-  /** Returns the step that sent the message, set the timer, or requested the sync. */
+  /** Returns the handler call that caused this one by sending its message, setting its timer or requesting its sync. */
   #triggersOf({ event: { index, cause, accesses } }: StepFact): Trail[] {
     const message = this.narration.fates.arrivingIn(index);
     if (message !== undefined)
@@ -239,8 +239,8 @@ export class Steps {
   }
 
   /**
-   * With `--only-harm`, a run continues after it breaks a protocol invariant. For the first invariant to break, returns
-   * the last event before the violation that broke it.
+   * With `--only-harm`, a run continues after a protocol invariant breaks, so the first invariant to break may do so
+   * repeatedly. Returns the last event in which it did, looking only at events before the reported violation.
    */
   lastRuleBreak(): StepFact[] {
     const { timeline, violation } = this.model;
@@ -256,7 +256,7 @@ export class Steps {
     });
   }
 
-  /** Returns the messages that a step sent but that never arrived, except routine ones such as heartbeats. */
+  /** Returns the messages from a handler call that never arrived, except routine ones such as heartbeats. */
   lossesOf({ at, node }: StepFact): SentMessage[] {
     const sent = this.narration.fates.sentBy(at.eventIndex);
     return sent.filter(

@@ -1,6 +1,6 @@
 /**
- * Describes how a failed call's retries ended. The report would otherwise omit them, because a missed deadline is
- * backdated to the first failure.
+ * Describes how a failed call's retries ended. The report would otherwise omit them, because its events stop at the
+ * point where the check first failed, and the retries come later.
  */
 import { formatMicros, readLogRecord, type ReportedViolation } from '@barksim/sim-core';
 import type { EventMoment, RunActivity } from '../../model/run-activity.ts';

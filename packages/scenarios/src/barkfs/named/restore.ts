@@ -192,7 +192,7 @@ function drawFaults(random: RandomStream): Fault[] {
 const restoredMetadata = (view: WorldView) =>
   newestMetadata(view, makeBarkfsOptions({ ...TOPOLOGY, masters: NEW_MASTERS }));
 
-/** Describes the problem unless the latest `drain` operation ended with `ending` and exactly `servers` are draining. */
+/** Checks that the last `drain` ended with `ending` and that exactly `servers` are draining. Describes any mismatch. */
 function findWrongDrain(view: WorldView, ending: 'ok' | 'EBUSY', servers: readonly NodeId[]): string | undefined {
   const { outcome, result } = view.history.operations.findLast(({ operation }) => operation.f === 'drain')!;
   const draining = [...restoredMetadata(view).draining];

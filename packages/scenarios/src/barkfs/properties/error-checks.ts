@@ -48,7 +48,7 @@ export function checkError(context: ObserverContext, record: OperationRecord): v
   if (context.state.appliedData.has(data)) reportEffect(context, data);
 }
 
-/** Called when a primary applies a write. Checks that it isn't a delayed request from an operation that has failed. */
+/** Checks that the data that a primary just wrote doesn't come from an operation already reported as failed. */
 export function checkNotFailed(context: ObserverContext, data: Bytes): void {
   context.state.appliedData.add(data);
   if (context.state.failedData.has(data)) reportEffect(context, data);

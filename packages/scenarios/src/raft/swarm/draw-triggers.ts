@@ -28,7 +28,7 @@ export function withRevealingClients(random: RandomStream, settings: RaftSetting
   return random.chance(700_000) ? withoutOverwrites(light) : light;
 }
 
-/** Reduces the cluster size and load. The run gets cheaper but still has many faults, since elections trigger most. */
+/** Reduces the cluster size and load. The cheaper run still has many faults, as most are triggered by elections. */
 function withLessWork(random: RandomStream, { raft, client, clientCount, ...settings }: RaftSettings): RaftSettings {
   return {
     ...settings,

@@ -102,7 +102,7 @@ function findSource({ main: { guest } }: Machine): DataSource | undefined {
   return Reflect.get(guest.process, Symbol.for('barksim.data')) ?? stubCalls.get(guest.machine);
 }
 
-/** Returns every node except the caller's. The machine is undefined if the node is down. */
+/** Returns every other node's name and simulated machine. The machine is undefined if the node is down. */
 export function listMachines({
   options,
   probe,

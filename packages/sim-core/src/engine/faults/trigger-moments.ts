@@ -5,8 +5,8 @@ import type { Moments, MomentWatcher } from '../../contract/node-kind.ts';
 export const SENDS = 'sends:';
 
 /**
- * Compares a state field before and after an event. A truthy result meets the trigger condition, so `changes` returns
- * the new value as a string, in case it is false or undefined.
+ * Functions that compare a state field before and after an event. A truthy result meets the trigger condition.
+ * `changes` returns the new value as a string, so that a change to false or undefined also counts.
  */
 const COMPARISONS: Readonly<Record<string, (before: unknown, after: unknown) => unknown>> = {
   changes: (before, after) => !Object.is(before, after) && String(after),

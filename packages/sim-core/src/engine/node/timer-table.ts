@@ -63,7 +63,7 @@ export class TimerTable {
     return token !== 0 && this.slots[slot]?.token === token ? slot : -1;
   }
 
-  /** Invalidates a slot's queue entry and returns the ticket for a new one. */
+  /** Invalidates a slot's event queue entry, and returns the ticket (serial number) that its next entry must carry. */
   newTicket(slot: number): number {
     return (this.slots[slot]!.ticket = this.#nextTicket++);
   }

@@ -1,7 +1,7 @@
 /**
- * A sequential model of the namespace for the linearizability checker. It covers visible entries and `Errno` errors.
- * Because deleted files expire according to the master's clock, operations on hidden paths are only checked for their
- * effect on visible paths.
+ * A sequential model of the namespace for the linearizability checker. It covers `Errno` errors and visible entries,
+ * meaning those outside `/.deleted`. Files in that directory expire according to the master's clock, so operations on
+ * them are only checked for their effect on visible entries.
  */
 import {
   HIDDEN_DIRECTORY,
