@@ -130,7 +130,7 @@ export class SpecBuilder {
     return callOptions(this.#definition.locate, () => checkers.map(({ observe }) => observe?.(view, checking, run)));
   }
 
-  /** Returns the node specs. They are cached across runs that have drawn faults and the scenario's own start date. */
+  /** Returns the node specs. They are cached, except in the fault-free run and runs that change the start date. */
   #nodesOf(cluster: Cluster, bug: string | undefined, replaced: Programs, rules: RunRules): readonly NodeSpec[] {
     const isUsual = rules.hasDrawnFaults && rules.startDateMillis === this.#definition.startDateMillis;
     if (!isUsual) return cluster.specify(replaced, rules);

@@ -36,7 +36,10 @@ export function checkExplorable(
     refuse('the search ignores `faults.draw`; add `explore: {}` to the scenario to explore it without those faults');
 }
 
-/** Returns the reduced cluster and the bounds for exploring a run with the given settings. */
+/**
+ * Returns the limits for an exhaustive search. By default, it uses at most 3 nodes per server group and 2 per client
+ * group.
+ */
 export function exploreScope(
   { nodes, within, relevant, symmetric = [], stopClocks = false, ...bounds }: ExploreOptions<string, any>,
   settings: unknown,

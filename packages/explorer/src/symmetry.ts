@@ -69,7 +69,10 @@ export class Symmetry {
       .sort((left, right) => left.to - right.to);
   }
 
-  /** Records that two outcomes correspond. Returns false if a state or message is already paired with another. */
+  /**
+   * Records that swapping the nodes turns the state and messages in `outcome` into those in `image`. Returns false if
+   * that contradicts an earlier pairing.
+   */
   #match({ nodes, states, messages }: Permutation, outcome: StepOutcome, image: StepOutcome): boolean {
     const images = this.#byReceiver(image).map(({ number }) => number);
     return (

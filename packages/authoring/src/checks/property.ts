@@ -55,11 +55,14 @@ export interface Property {
 export interface RunRules {
   /** Whether a built-in rule is enabled. A rule can be disabled for just one `subject`, such as a group name. */
   readonly isOn: (rule: Rule, subject?: string) => boolean;
-  /** False for the `no-faults` seed, unless its plan contains faults anyway. */
+  /** Whether the run may have faults. Only false for the `no-faults` seed, and only if its plan lists no faults. */
   readonly hasDrawnFaults: boolean;
   /** The `startDate` option, in milliseconds since 1970. */
   readonly startDateMillis?: number | undefined;
-  /** The group that a protocol check such as `raftKit` covers, if any. Retries between its nodes are normal. */
+  /**
+   * The node group that a protocol check such as `raftKit` covers, if any. Its nodes retry their requests to each
+   * other, so it isn't a violation if a shutdown cuts one off.
+   */
   readonly kitGroup?: string | undefined;
   /** The `localhost` option. It may mention nodes that don't exist in this run. */
   readonly localhost?: Readonly<Record<number, string>> | undefined;

@@ -2,7 +2,7 @@
 import type { Micros, NodeId, NodeSpec, Plan, RandomStream } from '@barksim/sim-core';
 import type { ClientRun } from './client-program.ts';
 
-/** Probability of randomizing the clients' read ratio and burst length if all faults start at preset times. */
+/** Probability that a run with no event-triggered faults randomizes its clients' read ratio and burst length. */
 const MIX_PPM = 250_000;
 
 /**

@@ -202,7 +202,7 @@ function drawLateRequests(drawing: Drawing): Fault[] {
   ];
 }
 
-/** A follower restarts while its acks are being lost, so the leader resends entries and snapshots it already has. */
+/** A follower restarts while its acks are being lost, so it is sent entries and snapshots that it already has. */
 function drawUnheardFollower(drawing: Drawing): Fault[] {
   const { random, servers, timeoutMicros } = drawing;
   const nodes = [random.pick(servers)];

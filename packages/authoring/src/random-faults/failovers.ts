@@ -7,7 +7,7 @@
 import { SECOND, shuffled, type Fault, type Micros, type NodeId, type RandomStream } from '@barksim/sim-core';
 import type { FaultTargets } from './fault-targets.ts';
 
-/** Partitions are listed twice because they come in two forms: clients either can or can't reach the member. */
+/** The faults that force a failover. `partition` appears twice, since it may or may not cut off clients too. */
 export const FAILOVER_KINDS = ['partition', 'partition', 'crash', 'pause'] as const;
 
 type FailoverKind = (typeof FAILOVER_KINDS)[number];

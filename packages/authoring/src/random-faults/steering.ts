@@ -38,11 +38,11 @@ export interface KnownProtocol extends TriggerOptions {
   readonly situations: readonly Situation<undefined>[];
 }
 
-/** Hints for timing faults in programs whose protocol barksim doesn't know, learned by watching them from outside. */
+/** Hints for when to inject faults if barksim doesn't know a program's protocol and can only watch its I/O. */
 export interface BlackBoxes extends Pick<TriggerOptions, 'moments' | 'progress'> {
   /** Less common events that can trigger a fault. Each run uses only a few of them. */
   readonly rareMoments: readonly TriggerMoment[];
-  /** Candidates for the election timeout. */
+  /** Estimates of the program's election timeout. */
   readonly timeouts: readonly Micros[];
   /** The minimum fault-free time before a trigger may crash or kill a node. */
   readonly minUptimeMicros: Micros;

@@ -15,7 +15,7 @@ interface Usage {
 export class RequestLimits {
   readonly #usage = new Map<string, Usage>();
   readonly #copies = new Turns();
-  /** For each token, the time at which its past directory copies stop counting against its rate limit. */
+  /** For each token, when the cooldown from its recursive directory copies ends. See `copyTree`. */
   readonly #copiesPaidAtMillis = new Map<string, number>();
 
   /** Admits a request, or throws HttpError if its token is over a limit. Returns a function to call when it ends. */

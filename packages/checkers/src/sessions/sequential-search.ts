@@ -79,7 +79,7 @@ class SequentialSearch {
     return 'none';
   }
 
-  /** Takes every read-only operation that is currently legal. Returns their clients, for backtracking. */
+  /** Appends all currently legal read-only operations to the order. Returns their clients, for backtracking. */
   #takeObservers(): number[] {
     const progress = this.#progress;
     const taken: number[] = [];

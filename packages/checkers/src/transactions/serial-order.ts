@@ -107,7 +107,10 @@ export class SerialSearch {
     return 'found';
   }
 
-  /** Lists the transactions that real time and session order allow next. The list also identifies the search state. */
+  /**
+   * Lists the transactions that can go next without violating real-time order or session order. The list also
+   * identifies the search state.
+   */
   #listCandidates(): number[] {
     const earliestReturn = this.#units[this.#next[INITIAL]!]!.returnedOrder;
     const lastBlocked = this.#heads.findLastIndex((head) => this.#units[head]!.invokedOrder > earliestReturn);

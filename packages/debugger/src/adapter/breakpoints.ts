@@ -13,7 +13,7 @@ export interface Stop {
 export class Breakpoints {
   /** Whether to stop at the violation. */
   stopsAtViolation = true;
-  /** The events whose line in the `RunDocument` has a breakpoint. */
+  /** The indexes of the events that have a breakpoint in the editor's event list (`RunDocument`). */
   events: readonly number[] = [];
   criteria: readonly EventCriterion[] = [];
   places: readonly StatePlace[] = [];

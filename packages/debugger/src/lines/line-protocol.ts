@@ -16,7 +16,7 @@ import type {
   StepKind,
 } from './line-types.ts';
 
-/** The debugger's position in the run. If `stop` is undefined, it is at the end of the event. */
+/** The debugger's position. `stop` is the index of an executed statement, or undefined at the end of the event. */
 export interface Position {
   readonly event: number;
   readonly stop: number | undefined;

@@ -35,13 +35,13 @@ interface Context {
 const MAX_DEPTH = 6;
 const NO_NODE = -1;
 /**
- * A field with any name counts as a node id if it is always set to the id of the current message's sender. This takes
- * at least `senders` different senders, and the chance of a coincidence must be at most 1 in `odds`.
+ * A field with any name counts as a node id if it is always set to the id of the current message's sender. There must
+ * be at least `senders` different senders, and the chance of a coincidence must be at most 1 in `odds`.
  */
 const BEYOND_CHANCE = { senders: 3, odds: 500 };
 /**
- * A scalar field normally counts as a node id only if it has one of these names, because in a short run the term often
- * equals the leader's id.
+ * A scalar field normally counts as a node id only if it has one of these names. Values alone can mislead: in a short
+ * run, a Raft term often happens to equal the leader's id.
  */
 const NODE_WORD =
   /(leader|primary|backup|candidate|client|owner|holder|author|writer|peer|node|sender|source|target|votedFor)(Id)?$/i;

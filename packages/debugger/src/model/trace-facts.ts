@@ -37,7 +37,7 @@ function subjectsOf<Type extends KnownFact['type']>(
 
 /**
  * Whether a violation is about a request, query or similar call. Operations in the client history don't count, because
- * they name no route, table or other place to look for the data.
+ * they have no route or table name that could be used to find related calls.
  */
 export function hasSubject({ about = [] }: ReportedViolation): boolean {
   return about.some(({ type }) => type !== 'operation');

@@ -8,7 +8,7 @@ import type { ArchivePolicy } from './lead-archive.ts';
 export type RunKind = 'branch' | 'restart' | 'draw' | 'mutant';
 
 export interface Stage extends ArchivePolicy {
-  /** The fraction of all events to spend on each kind of run. */
+  /** How the search divides its budget, measured in simulated events, among the kinds of run. */
   readonly shares: Partial<Record<RunKind, number>>;
   /**
    * How long before the violation a new run may diverge from the original, in multiples of `RoundScope.timeoutMicros`.
@@ -18,7 +18,10 @@ export interface Stage extends ArchivePolicy {
   readonly timeoutsPerRound: number;
   /** Time for the cluster to recover after the added faults end, in multiples of `RoundScope.timeoutMicros`. */
   readonly quietTimeouts: number;
-  /** Limits on a run's new events, one picked at random. Most are low, because data loss tends to show up early. */
+  /**
+   * How many events a run may simulate after it diverges from the original. One entry is picked at random. Most are
+   * low, because data loss tends to show up early.
+   */
   readonly branchEvents: readonly number[];
 }
 

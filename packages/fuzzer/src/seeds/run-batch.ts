@@ -53,7 +53,7 @@ export interface BatchTask {
   readonly profile?: Profile | undefined;
   /** If set, a sample of seeds runs twice in strict mode. These extra runs are excluded from the totals. */
   readonly sample?: {
-    /** The seeds in this batch that are sampled because they are among the campaign's first (see `isAmongFirst`). */
+    /** The seeds in this batch to run twice because they come early in the campaign (see `isAmongFirst`). */
     readonly first: readonly string[];
     /** A summary of the campaign's first run. The batch repeats that run and compares, to detect leftover state. */
     readonly coldRun?: ColdRun | undefined;
@@ -112,7 +112,7 @@ export interface BatchResult extends RunTotals {
 export type RunInBatch = (scenario: Scenario, seed: string, options: RunOptions, position: number) => RunReport;
 
 interface ThreadOptions {
-  /** Applies the time limit to work that does not go through `run`. */
+  /** Applies a seed's time limit to other work, such as the profiling run. */
   readonly limit?: <Result>(position: number, work: () => Result) => Result;
   /** Whether to do the profiling run along with the fault-free seed, so that other threads can reuse its results. */
   readonly sharesProfile?: boolean;

@@ -57,7 +57,7 @@ export type Stage = Generator<Candidate, FailingRun, FailingRun | undefined>;
 /** The inputs that every stage receives along with the smallest run so far. */
 export interface StageContext {
   readonly scenario: Scenario;
-  /** Access to the planned workload, if the scenario's extension provides one. */
+  /** Reads and edits the workload steps in a plan. Undefined if the scenario has no such steps. */
   readonly work: PlannedWork | undefined;
   /** The run that the shrinker started with. */
   readonly found: FailingRun;

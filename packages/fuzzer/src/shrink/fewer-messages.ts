@@ -48,7 +48,10 @@ export function* dropMessages(start: FailingRun, { scenario, found, trace }: Sta
   return smallest;
 }
 
-/** Undoes forced message drops and other interventions in ever smaller batches, unless the run gets much longer. */
+/**
+ * Removes a plan's interventions, such as forced message drops, in ever smaller batches. A removal is kept if the run
+ * still fails and doesn't get much longer.
+ */
 export function* restoreMessages(start: FailingRun): Stage {
   let smallest = start;
   for (let size = Math.ceil((start.plan.interventions?.length ?? 0) / 2); size >= 1; size >>= 1) {

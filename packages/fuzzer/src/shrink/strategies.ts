@@ -174,7 +174,10 @@ function isSimpler(plan: Plan, other: Plan, work: PlannedWork | undefined): bool
   return (differences.find((difference) => difference !== 0) ?? 0) < 0;
 }
 
-/** Returns a plan's size metrics in priority order: faults, work, then the nodes and calls that the faults hit. */
+/**
+ * Returns a plan's size metrics, most important first: the number of faults, the size of the workload, and the number
+ * of nodes and calls that the faults target.
+ */
 function sizesOf(plan: Plan, work: PlannedWork | undefined): number[] {
   const affected = plan.faults.map(
     (fault) => targetsOf(fault).length + (fault.kind === 'call-fault' ? (fault.count ?? 1) : 0),

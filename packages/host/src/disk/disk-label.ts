@@ -42,7 +42,7 @@ function labelOf({ cluster, name, layout }: DiskOwner): Record<string, unknown> 
   return { format: FORMAT_VERSION, cluster: cluster.id ?? null, node: name, layout: layout ?? {} };
 }
 
-/** Throws SetupError if `label.json` doesn't match `owner`, or if data exists without it. False means a blank disk. */
+/** Returns true if `label.json` matches `owner`, or false if the disk is blank. Otherwise, throws SetupError. */
 function checkLabel(owner: DiskOwner): boolean {
   const { cluster, name, directory, layout = {} } = owner;
   const refuse = (reason: string): never => {

@@ -37,8 +37,8 @@ export class CredentialMask {
   /** Maps each credential to its placeholder. */
   readonly #standIns = new Map<string, string>();
   /**
-   * The environment variables that already have a placeholder named after them. If another file gives one a different
-   * value, that value gets a numbered placeholder instead.
+   * The environment variables that already have a placeholder named after them. If a variable has a second value, as
+   * when two `.env` files set it, that value gets a numbered placeholder.
    */
   readonly #named = new Set<string>();
   readonly #signedTokens = new Set<string>();

@@ -62,7 +62,10 @@ function hasDate(headers: unknown): boolean {
 const isChunk = (chunk: unknown): chunk is string | Uint8Array =>
   typeof chunk === 'string' || chunk instanceof Uint8Array;
 
-/** Each response's listener. This can't be a private field, since programs call response methods on other objects. */
+/**
+ * Each response's listener. A private field would throw if a program called a response method with a `this` that our
+ * class didn't construct.
+ */
 const responseListeners = new WeakMap<object, ResponseListener>();
 const requestListeners = new WeakMap<object, ClientRequestListener>();
 

@@ -34,13 +34,16 @@ export class BusyLoops {
     this.#promises = 0;
   }
 
-  /** Counts a scheduled callback. Throws if that exceeds the limit and the listener terminates the process. */
+  /** Counts a scheduled callback. Throws ProcessEnded if the process is terminated for scheduling too many. */
   countTurn(kind: 'immediates' | 'microtasks' | 'ticks'): void {
     this.#turns += 1;
     if (this.#turns > MAX_TURNS && this.#isStopped(kind, MAX_TURNS)) throw new ProcessEnded();
   }
 
-  /** Counts a new promise. Over the limit, it aborts promise callbacks, as throwing wouldn't end an `await` loop. */
+  /**
+   * Counts a new promise. If the process is terminated for creating too many, this aborts its promise callbacks,
+   * because throwing an error wouldn't end an `await` loop.
+   */
   countPromise(): void {
     this.#promises += 1;
     if (this.#promises <= MAX_PROMISES || this.#guest.isDead || !this.#isStopped('promises', MAX_PROMISES)) return;

@@ -69,7 +69,7 @@ export class GuestClock {
     return this.#toWall(this.monotonicMicros());
   }
 
-  /** Like `wallMicros`, for the program's own reads, such as `Date.now()`. A fault may stall it between two reads. */
+  /** Like `wallMicros`, but for calls such as `Date.now()`. A fault may stall the process between two such calls. */
   dateMicros(): number {
     const isAgain = this.#dateReadInMicros === this.eventMicros;
     this.#dateReadInMicros = this.eventMicros;

@@ -23,7 +23,10 @@ const UNNAMED = {
   AsyncGeneratorFunction: async function* () {},
 };
 
-/** Matches class names like `Readable` and `URL`. We avoid other getters, since some (`fs.F_OK`) warn when read. */
+/**
+ * Matches class names like `Readable` and `URL`. Also used to decide which getters are safe to read, since some others,
+ * such as `fs.F_OK`, print a warning.
+ */
 const CLASS_NAME = /^(?:[A-Z]+[a-z]|URL$|JSON$)/;
 
 const isObject = (value: unknown): value is object =>
@@ -76,7 +79,7 @@ export class SharedObjects {
 
   /**
    * Returns the objects that this code might change, because it assigns to one of their members or passes them around.
-   * Only assignments count in dependencies, since some of them pass around every built-in class.
+   * For code in `node_modules`, only assignments count, since some packages pass around every built-in class.
    */
   findNamedIn(source: string, file: string): SharedObject[] {
     const isInPackage = /[\\/]node_modules[\\/]/.test(file) || file.startsWith(BARKSIM_DIRECTORY);
@@ -133,7 +136,10 @@ export class SharedObjects {
     }
   }
 
-  /** Whether to track a property's value. Skips class instances (except string arrays), which hold Node's state. */
+  /**
+   * Whether to track a property's value. Class instances are skipped, because Node.js keeps its own changing state in
+   * them. Arrays of strings are tracked.
+   */
   #isListed(key: string, value: object): boolean {
     if (key === 'constants') return this.#isThorough;
     if (typeof value === 'function') return this.#isThorough || isClass(value) || Object.keys(value).length > 0;

@@ -12,7 +12,9 @@ import { toHostPath } from './paths.ts';
 
 /** Unsets the variables that git passes to hooks, which are only valid in the hook's own directory. */
 const WITHOUT_HOOK_VARIABLES = { GIT_DIR: undefined, GIT_WORK_TREE: undefined, GIT_INDEX_FILE: undefined };
-/** Makes `git ls-files` list ignored files. Unlike a list of all files, it stays valid as `barksim init` adds files. */
+/**
+ * Makes `git ls-files` list only ignored files. A cached list of all files would go stale when `barksim init` adds one.
+ */
 const ONLY_IGNORED = ['--others', '--ignored', '--directory'];
 
 const listings = projectMap<string, ReadonlySet<string> | undefined>();

@@ -27,7 +27,7 @@ export class KeepAlive {
     this.#unansweredProbes = 0;
   }
 
-  /** Returns the time until the next probe is due, unless a segment arrives. */
+  /** Returns the time until the next keepalive probe, assuming that the peer stays silent. */
   delayMicros(nowMicros: Micros): Micros {
     return Math.max(0, this.#heardMicros + this.settings!.idleMicros - nowMicros);
   }

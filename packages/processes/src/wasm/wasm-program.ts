@@ -42,7 +42,10 @@ export const WASM_NODE: NodeKind<WasmState> = {
 export function createWasmProgram(group: WasmGroup): NodeProgram<WasmState, Typed, WasmTimer, unknown> {
   const { module, messageTypes, options, names, peers, epochMicros } = group;
 
-  /** Runs the module, then performs the actions it requested. They can throw, which WebAssembly couldn't handle. */
+  /**
+   * Passes an event to the module. The actions that it requests are performed after it returns, because they may throw
+   * exceptions that WebAssembly code can't handle.
+   */
   function handle(state: WasmState, event: GuestEvent, host: Host): void {
     for (const effect of guests.get(state)!.step(event, host)) apply(effect, state, host, group);
   }

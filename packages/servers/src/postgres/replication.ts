@@ -29,8 +29,8 @@ const PROMOTION_DELAY: Micros = 5 * SECOND;
 const LOG_POSITION = "select greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0'";
 
 /**
- * Makes the first node the primary. Only that node uses `synchronous_standby_names`, because a promoted standby may
- * have no standbys of its own.
+ * Makes the first node the primary. Only that node uses `synchronous_standby_names`. A promoted standby may have no
+ * standbys of its own, so the setting could block its commits forever.
  */
 export function describeReplicatedPostgres(options: PostgresOptions, base: string): ServerSetup {
   const awaited = options.settings?.['synchronous_standby_names'] ?? '';
@@ -62,7 +62,10 @@ function conninfoOf(primary: string, port: number): string {
   return `host=${primary} port=${port} user=postgres sslmode=disable gssencmode=disable`;
 }
 
-/** Only the primary may be lost permanently. Losing a standby would strand its clients or block commits. */
+/**
+ * Faults may permanently remove only the primary. A standby's clients have no other server to switch to, and
+ * synchronous commits could wait for the standby forever.
+ */
 export const REPLICATED_POSTGRES: ReplicatedProgram = {
   listReplaceable: (group, { roster }) => (roster.groups[group]!.length > 1 ? [roster.groups[group]![0]!] : []),
 };
@@ -94,7 +97,7 @@ export class ReplicatedPostgresProtocol extends SqlProtocol {
     return this.#host.place.index > 0 && !this.watch.isPromoted;
   }
 
-  /** How late the server's timers may fire. An idle standby would otherwise wake up ten times a second. */
+  /** How late the server's timers may fire. Delaying them keeps an idle standby from waking up ten times a second. */
   get timerSlackMicros(): Micros {
     return this.#isStandby && !this.watch.isServing ? ROLE_INTERVAL : 0;
   }

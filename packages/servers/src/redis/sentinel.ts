@@ -85,7 +85,7 @@ export function redisSentinel(target: string, options: SentinelOptions = {}): No
   return Object.assign(server, describeReplacements(watched, options));
 }
 
-/** Lets faults permanently remove the primary or a Sentinel, but not a replica, whose clients can't fail over. */
+/** Lets faults permanently remove the primary or a Sentinel. Replicas are spared, as their clients can't fail over. */
 function describeReplacements(target: Target, { settings }: SentinelOptions): ReplicatedProgram {
   const { quorum = 1, 'down-after-milliseconds': downMillis = 0 } = settings ?? {};
   return {

@@ -66,7 +66,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   /** The scheduled boot time, while a delayed start is pending. */
   #bootMicros: Micros | undefined = undefined;
   #outboundCount = 0;
-  /** The deadline for a server that listens on 127.0.0.1 to open its main port to other nodes too. */
+  /** If the server only listens on 127.0.0.1, the time by which it must make its main port reachable by other nodes. */
   #loopbackEndMicros: Micros = Infinity;
   #isReady = false;
   /** Whether `shiftIds` is running. Disk syncs are instant meanwhile, so that it ends before the workload starts. */

@@ -35,7 +35,10 @@ export class DatabaseWatch<Session extends ClientSession = ClientSession, Query 
   #transactionCount = 0;
   /** Set if a transaction has ended since the last checks. */
   #describeLastEnd: (() => TransactionEnd) | undefined = undefined;
-  /** The last transaction whose check query got no reply. If a retry finds a violation, it is cited as the cause. */
+  /**
+   * Describes the last transaction that went unchecked because the database didn't answer a check's query. If the
+   * retried query finds a violation, the report blames this transaction.
+   */
   #describeUncheckedEnd: (() => TransactionEnd) | undefined = undefined;
   #nextCheckMicros: Micros = 0;
 

@@ -9,7 +9,10 @@ type Replies = ReadonlyMap<string, Reply>;
 
 /** Maximum concurrent reads per member in the final check. More could time out in a slow leader's queue. */
 const BATCH_SIZE = 2;
-/** The final check reads this many keys (the newest and the oldest) before it dismisses a member as a follower. */
+/**
+ * If a member can't serve a key, the final check stops reading from it, since it may be a follower that refuses all
+ * reads. It first tries at least this many keys (the newest and the oldest).
+ */
 const FOLLOWER_REFUSALS = 2;
 
 export class KeyValueClient {

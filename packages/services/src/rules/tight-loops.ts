@@ -30,7 +30,7 @@ export class TightLoops {
     this.#watched = watched;
   }
 
-  /** Call this when a timer fires. */
+  /** Records that a timer fired, so that the next retry doesn't count as immediate. Ignores very short timers. */
   noteTimer(delayMicros: Micros): void {
     if (delayMicros >= SHORTEST_DELAY) this.#lastWakeUpMicros = this.#watched.clock.eventMicros;
   }

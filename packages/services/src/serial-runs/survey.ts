@@ -40,7 +40,7 @@ export interface Candidate extends Effect {
 export class Survey {
   readonly candidates: readonly Candidate[];
   readonly variations: Variations;
-  /** The keys and foreign keys whose values vary from run to run, such as random ids. */
+  /** The fields whose generated values also appear in another field, such as a random id and its foreign keys. */
   readonly references: readonly string[];
   readonly unusedIgnores: readonly string[];
   readonly shiftsIds: boolean;
@@ -131,7 +131,8 @@ export class Survey {
   }
 
   /**
-   * Returns the steps that prepare the given requests: any writes before `until`, and steps that supply tokens or ids.
+   * Returns the steps to run as setup for the given requests: the writes that come before `until`, and the steps that
+   * supply tokens or ids.
    */
   prefixOf(examples: readonly Example[], until: Example): PlannedStep[] {
     const writing = this.#steps.filter(
@@ -177,8 +178,8 @@ function effectOfRequest(surveyed: SurveyedRequest, noise: Noise, restless: read
 }
 
 /**
- * Calls `play`, which repeats the `plain` run with database ids in a different range. Returns that run, or undefined if
- * fewer requests work in it, for example because the steps hard-code ids.
+ * Calls `play`, which repeats the `plain` run with database ids in a different range. Returns the new run, or undefined
+ * if fewer of its requests succeed or change data, for example because the steps hard-code ids.
  */
 function unlessWorse(play: () => ScriptRun, plain: ScriptRun, ignore: readonly string[]): ScriptRun | undefined {
   const progressOf = ({ surveyed }: ScriptRun): number =>

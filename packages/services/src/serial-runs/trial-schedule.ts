@@ -22,11 +22,13 @@ export interface PlannedTrial {
 
 export interface TrialGroup {
   readonly trials: readonly PlannedTrial[];
-  /** The requests for racing all of the group's pairs in one run: A, B and C for the pairs (A, B) and (A, C). */
+  /** All requests in the group's pairs, so that one run can race every pair: A, B and C for (A, B) and (A, C). */
   readonly shared?: Subject;
 }
 
-/** The trials to run. A nonempty schedule is safe to cache: it is plain JSON without request or row values. */
+/**
+ * The trials to run. Unless `report` is set, this is plain JSON with no request or row values, so it's safe to cache.
+ */
 export interface TrialSchedule extends Pick<Survey, 'variations' | 'references' | 'unusedIgnores'> {
   /** The trials in the order that they run: all races first, then the fault trials. */
   readonly groups: readonly TrialGroup[];

@@ -47,7 +47,10 @@ export class StepWatch {
   readonly #recorded: ReadonlySet<string>;
   readonly #turns: Turn[] = [];
   #current: Turn | undefined = undefined;
-  /** The latest request, and a snapshot of stored data from before it. Only set while a route isn't known to work. */
+  /**
+   * The latest request, and a snapshot of stored data from before it. Only set if its route, or any route that has
+   * redirected, has yet to succeed.
+   */
   #unproven: { readonly request: Call; readonly dataBefore: StoredData } | undefined = undefined;
   /** The tables and files changed by requests that got a redirect, keyed by route. */
   readonly #redirectChanges = new Map<string, string[]>();
@@ -83,7 +86,7 @@ export class StepWatch {
     return this.#current?.requests.some(({ kind }) => this.#stores(kind)) === true;
   }
 
-  /** Returns the steps that aren't working yet, but might if they are retried. */
+  /** Returns the steps to retry, because one of their routes has never succeeded or last got a temporary error. */
   listUnproven(): string[] {
     this.#settleRequest();
     return this.#options.mustSucceed.filter((step) => this.#failingOf(step).length + this.#stalledOf(step).length > 0);
@@ -217,15 +220,15 @@ export class StepWatch {
     return this.#turns.some(({ requests }) => requests.some((each) => each.kind === route && this.#isSuccess(each)));
   }
 
-  /** Returns the routes that this step requested and on which no step has had a successful request. */
+  /** Returns the routes used by this step that have never succeeded, in this step or any other. */
   #failingOf(step: string): string[] {
     if (this.#recorded.has(step)) return [];
     return [...new Set(this.#requestsOf(step).map(({ kind }) => kind))].filter((route) => !this.#works(route));
   }
 
   /**
-   * Returns the step's routes whose latest response was a temporary error, such as a 429 or 5xx. A 5xx is tolerated in
-   * a recorded step, because a recorded write can fail when it's repeated.
+   * Returns the step's routes whose latest response was a temporary error, such as a 429 or 5xx. A 5xx doesn't count
+   * for steps from `barksim record`, because a recorded write can fail just from being repeated.
    */
   #stalledOf(step: string): string[] {
     if (!this.#options.canRecover) return [];

@@ -74,7 +74,7 @@ export class WatchedProcess {
   isExitExpected = false;
   /** The longest timer delay so far, ignoring any that exceed the default time allowed for recovery from faults. */
   longestTimerMicros = 0;
-  /** Called before each write to an outgoing connection. If it holds back a call, it returns that call. */
+  /** A hook that runs before each write to an outgoing connection. Returns the call that it withheld, if any. */
   onWrite: ((connection: TcpConnection, bytes: string, readings: readonly Reading[]) => Call | undefined) | undefined =
     undefined;
   /** Called for each HTTP request on connections opened after this is set. Bodies are kept in memory for it to read. */

@@ -79,7 +79,7 @@ export type Attempt = <Result>(call: () => Result) => Promise<Awaited<Result>>;
 export interface TestContext<Settings = any> {
   /** The value produced by the scenario's `settings` option. */
   readonly settings: Settings;
-  /** Wraps a call made with any client other than `fetch`, as in `attempt(() => redis.get(id))`. */
+  /** Wraps a call that a fault may break, as in `attempt(() => redis.get(id))`. `fetch` doesn't need it. */
   readonly attempt: Attempt;
 }
 

@@ -97,7 +97,7 @@ export class FindingLog {
     return { eventIndex: eventCount, atMicros: nowMicros };
   }
 
-  /** The run's fingerprint at each violation, by event index, where `markEvent` saved one. */
+  /** The fingerprints that `markEvent` saved, keyed by event index. Only includes events with a violation. */
   get fingerprints(): Record<number, string> {
     const indexes = this.violations.map(({ eventIndex }) => eventIndex);
     return Object.fromEntries([...this.#fingerprints].filter(([index]) => indexes.includes(index)));
@@ -139,7 +139,7 @@ export class FindingLog {
     if (endsRun === 'immediately' || title === this.#options.endsAt) world.firstViolation ??= violation;
   }
 
-  /** Whether to record the finding. If only user-visible harm is checked, it is ignored unless it ends the run. */
+  /** Whether to record the finding. With `onlyHarm`, only findings that can end the run are recorded. */
   #counts({ endsRun }: RuleFinding): boolean {
     return this.#onlyHarm === undefined || endsRun !== undefined;
   }

@@ -51,7 +51,7 @@ export interface Suspicion extends RuleFinding {
   readonly node: NodeId;
   /** The virtual time at which the problem is reported, if it hasn't cleared by then. */
   readonly dueMicros: Micros;
-  /** An earlier rule's finding that would explain this one. If that finding fails the run, this one is omitted. */
+  /** Another rule's finding that would explain this one. If that finding fails the run, this one is omitted. */
   readonly cause?: Pick<RuleFinding, 'rule' | 'subject'> | undefined;
 }
 

@@ -21,8 +21,8 @@ export interface Cause {
   /** The event's trace line, without its data. Undefined for the start of the run. */
   readonly header: TraceLine | undefined;
   /**
-   * A selector for the message or timer, such as `n1>n2 vote #3`, for use in `plan.interventions`. Undefined if it
-   * can't be targeted, or without the `countsOccurrences` option.
+   * A selector for the message or timer, such as `n1>n2 vote #3`, for use in `plan.interventions`. Undefined if
+   * interventions can't target it, or if the `countsOccurrences` option is off.
    */
   readonly on?: string | undefined;
 }
@@ -51,7 +51,7 @@ interface ListenedWorld {
 export class CauseFinder {
   readonly #world: ListenedWorld;
   readonly #sends = new WeakMap<object, Sent[]>();
-  /** The event that set each timer, by node and slot. */
+  /** The event that set each timer, keyed by node name and the timer's index in that node's timer table. */
   readonly #timers = new Map<string, Origin>();
   /** Maps each timer passed to `whenDurable` to the index of the event that passed it. */
   readonly #notifications = new WeakMap<object, number>();
@@ -71,7 +71,7 @@ export class CauseFinder {
     for (const node of world.nodes) this.#listenTo(node);
   }
 
-  /** Call this with every line of the trace, in order. */
+  /** Records an event or a sent message for later lookups. Call this with every line of the trace, in order. */
   add(line: TraceLine): void {
     if (EVENT_KINDS.has(line.kind)) {
       const { data: _data, ...header } = line;

@@ -25,7 +25,7 @@ type MaskValue = (name: string, text: string) => string;
 
 let maskValue: MaskValue = (_name, text) => text;
 
-/** Sets the mask for the values that messages quote. The engine itself doesn't know what a credential looks like. */
+/** Sets the function that redacts values in error messages, since the engine can't recognize credentials itself. */
 export function maskValuesWith(mask: MaskValue): void {
   maskValue = mask;
 }

@@ -8,7 +8,10 @@ export interface CallStart extends Omit<ShownRequest, 'partialReply'> {
   readonly id: string;
   /** A display name, such as `http` or `file`. Code should branch on the other fields instead. */
   readonly protocol: string;
-  /** The reply to expect: `status` for HTTP, `each` (the default) for any other, or `unknown` if there may be none. */
+  /**
+   * Whether calls get a reply: always (`each`, the default), always and with an HTTP status (`status`), or not
+   * necessarily (`unknown`).
+   */
   readonly replies?: Replies;
   /** Whether the target is a SQL database. */
   readonly isSql?: boolean;

@@ -23,7 +23,9 @@ const MIN_PRIVATE_LENGTH = 8;
 
 /** Well-known default values. Masking them everywhere would garble reports. */
 const COMMON = /^(test|secret|password|admin|root|user|guest|example|postgres|mysql|mariadb|redis)$/;
-/** Matches a word such as `development`, which is private only if the variable name suggests a secret. */
+/**
+ * Matches an ordinary word such as `development`. When a secret is split into parts, such words aren't masked alone.
+ */
 const SHORT_WORD = /^[a-z]{1,11}$/;
 /** Matches a local address, with any scheme and path, or a plain file path. */
 const LOCAL =

@@ -2,7 +2,9 @@
 import { MINUTE, SECOND, type Micros } from '@barksim/sim-core';
 import type { LongTimers } from '../fault-targets.ts';
 
-/** Long enough for most clients to run out of retries. We can't measure that, since fault-free runs don't retry. */
+/**
+ * An outage long enough for most clients to run out of retries. It's a guess, since fault-free runs show no retries.
+ */
 const OUTAGE_MICROS: Micros = 2 * MINUTE;
 /** An outage starts this long before a timer is due, because the due time varies from seed to seed. */
 const LEAD_MICROS: Micros = 15 * SECOND;

@@ -143,7 +143,10 @@ function enqueue(queue: WaitingClient[], waiting: WaitingClient): void {
   if (!isKnown) queue.push(waiting);
 }
 
-/** Replies to the clients that can now be served, and starts raising the chunk's version for the rest. */
+/**
+ * Replies to the clients that can now be served. If any are still waiting, starts raising the chunk's version, which
+ * grants a lease for writers or blocks writes for readers.
+ */
 export function serveWaitingClients(
   rules: MasterRules,
   master: MasterNode,
@@ -263,8 +266,8 @@ export function onLeaseHeld(
 }
 
 /**
- * Logs a new chunk before any chunk server is told about it. Otherwise, the master could mistake its replicas for
- * garbage and delete them.
+ * Adds a new chunk to the Raft log before any chunk server is told about it. Otherwise, the master could mistake the
+ * chunk's replicas for garbage and delete them.
  */
 function addChunk({ leading, options }: MasterNode, path: string, waiting: WaitingClient, host: MasterHost): void {
   const { fileId, index } = waiting;

@@ -12,8 +12,8 @@ import { emptiestServer, loadOf, serverLoads } from './placement.ts';
 import { startFence } from './version-rounds.ts';
 
 /**
- * The search for chunks to clone gives up after this many that can't be cloned yet, so that each finished clone doesn't
- * cost a full scan. The master's periodic scan has no such limit.
+ * When a clone finishes, the master looks for the next chunk to clone. To avoid a full scan each time, it gives up
+ * after skipping this many chunks that aren't ready. Its periodic scan has no such limit.
  */
 const MAX_SKIPPED_CHUNKS = 200;
 

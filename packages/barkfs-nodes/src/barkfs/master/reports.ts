@@ -31,7 +31,10 @@ export interface Reports {
   readonly backup: MetadataBackup;
 }
 
-/** Sends the next piece of a report. Starts a new report if this leader doesn't have the requested one. */
+/**
+ * Sends the next piece of a report that an operator requested, such as the list of damaged files. If this leader
+ * doesn't have that report, generates a new one and sends it from the start.
+ */
 export function onAskReport(
   rules: MasterRules,
   master: MasterNode,

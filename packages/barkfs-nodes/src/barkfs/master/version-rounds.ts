@@ -45,9 +45,11 @@ export function roundCandidates(
 
 /**
  * Raises the version without granting a lease, which blocks all writes to the chunk. This works even if the primary
- * doesn't reply, because every write needs all the secondaries. Does nothing if the chunk is busy or has no replicas.
- * If `reason` is `clients`, it normally also does nothing until re-replication has produced enough good replicas (see
- * `fenceSettles`).
+ * doesn't reply, because every write needs all the secondaries.
+ *
+ * Does nothing if the chunk has no replicas, or if a clone or version change is in progress. When called for waiting
+ * readers (`reason` is `clients`), it also requires enough good replicas (see `fenceSettles`), unless a block is
+ * already lost on all of them.
  *
  * Corrupt replicas are included as long as the chunk has too few good ones. This keeps them from going stale, in case
  * they turn out to hold the only intact copy of a block.
@@ -184,8 +186,8 @@ export function onVersionAdopted(
 }
 
 /**
- * Queues the proposed version to become current. If the replicas must hold identical data but don't, starts over with a
- * subset that does.
+ * Queues the proposed version to become current. If the replicas must be identical but aren't, it instead restarts the
+ * version change with only replicas that match each other.
  */
 function completeRound(
   rules: MasterRules,
@@ -226,8 +228,8 @@ function countGood(coordination: ChunkCoordination, servers: readonly NodeId[]):
 }
 
 /**
- * Groups the replicas by digest and returns the group with the most good replicas, breaking ties by intact blocks. Any
- * group would be safe, because replicas differ only in writes that were never acknowledged.
+ * Groups the replicas by content hash and returns the group with the most uncorrupted replicas. In a tie, the group
+ * with the most intact blocks wins. Any group would be safe, because replicas differ only in unacknowledged writes.
  */
 function bestEqualGroup(coordination: ChunkCoordination, { adopted, digests }: VersionRound): NodeId[] {
   const groups = digests.map((digest) => adopted.filter((_, position) => digests[position] === digest));

@@ -14,7 +14,10 @@ import type { OperatorOptions, OperatorTask } from './operator-options.ts';
 
 const NEXT_TASK_CELL = 'operator/next-task';
 
-/** An invalid index, used to query the leader, which refuses the request and returns the active configuration. */
+/**
+ * A deliberately invalid configuration index. The leader rejects a request that carries it, and the rejection tells the
+ * operator the current configuration.
+ */
 const UNKNOWN_BASIS = -1;
 
 export type OperatorTimer = { readonly type: 'begin-task' } | { readonly type: 'ask' };

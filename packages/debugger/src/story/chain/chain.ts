@@ -15,7 +15,7 @@ const RESOLUTION = 12;
  * - `gap`: for every 4-fold increase in the number of events between it and `Position.origin`.
  */
 const FACTOR = { count: 16, gap: 4 };
-/** A cause within this many events of `Position.origin` gets only a small `gap` penalty. */
+/** A cause ranks lower the further it is from `Position.origin`. Within this many events, the penalty is small. */
 const MIN_GAP = 50;
 /** The ranking penalty for a fault that was active during an event but isn't known to have affected it. */
 const OVERLAP_DISTANCE = 3;
@@ -30,7 +30,7 @@ interface Position {
 /** Records how the backward search reached a cause, and how far that cause is from the violation. */
 interface Visit {
   readonly distance: number;
-  /** The lists of causes in which the search found this one, nearest to the violation first. */
+  /** Each `Trail` (the possible causes of one effect) that led here, nearest to the violation first. */
   readonly trails: Trail[];
 }
 
@@ -132,8 +132,8 @@ export class Chain {
 }
 
 /**
- * Whether repeats of `fact` can be treated as polling. Faults can't. Neither can a Linux server's log lines, because
- * they are compared without their numbers and so may not be true repeats.
+ * Whether repeats of `fact` can be treated as polling. False for faults and the calls they hit. Also false for a Linux
+ * server's log lines, which may only look like repeats because the comparison ignores their numbers.
  */
 function mayBePolling(fact: Fact): boolean {
   return fact.kind !== 'fault' && !('pattern' in fact) && callOf(fact)?.fault === undefined;

@@ -138,9 +138,12 @@ export type Series = readonly Fact[];
  */
 export interface Trail {
   readonly facts: Series;
-  /** Added to the effect's distance to get that of `facts[0]`. Default: 1, or 0 if the effect is the violation. */
+  /**
+   * How much further `facts[0]` is from the violation than the effect that it explains. Default: 1, or 0 if it explains
+   * the violation itself.
+   */
   readonly distance?: number;
-  /** When looking for these facts' own causes, prefer events near this index. Default: the effect's `origin`. */
+  /** The search for what caused `facts` favors events near this event index. By default, it keeps its current index. */
   readonly origin?: number;
   /** Whether `facts[0]` belongs in the story even if it's routine. */
   readonly isEssential?: boolean;
@@ -176,7 +179,10 @@ export interface FactsOfRun {
 
 /** Number of events before the violation that a story covers. Replaying them takes less than a second. */
 export const MAX_EVENTS = 10_000;
-/** Above this many stack traces (about a second's work), we only capture those near the violation's likely causes. */
+/**
+ * How many stack traces can be captured in about a second. If a run needs more, we only capture those near the
+ * violation's likely causes.
+ */
 export const FREE_ORIGINS = 20_000;
 
 type Traced = Pick<TimelineEvent, 'index' | 'atMicros' | 'header' | 'lines'>;
@@ -383,7 +389,10 @@ export function placeOf(call: RunCall): string {
   return textAt('', ownPlaceOf(call));
 }
 
-/** Links each statement that a database reported to the first client call in its batch. */
+/**
+ * Links each statement that a database reported to the client call that sent it. Statements that were sent together all
+ * link to the first of their calls.
+ */
 function linkStatements(facts: readonly Fact[]): Fact[] {
   const sent = new Map<string, RunCall>();
   return facts.map((fact) => {
@@ -397,7 +406,9 @@ function linkStatements(facts: readonly Fact[]): Fact[] {
   });
 }
 
-/** Returns the time to show in the story. For a call, that's when it arrived, or when it was sent if it was slow. */
+/**
+ * Returns the time to show in the report. A call uses its arrival time if it arrived quickly, or else its send time.
+ */
 export function momentOf({ at, arrival }: FactBase & Partial<Pick<CallFact, 'arrival'>>): Moment {
   return arrival !== undefined && arrival.atMicros - at.atMicros < SLOW_MICROS ? arrival : at;
 }

@@ -6,7 +6,10 @@ import { notSimulated } from '../../errors/not-simulated.ts';
 import { drawBytes } from '../../globals/randomness.ts';
 import { encode, encodeInteger, OCTET_STRING, partAt, partsOf, SEQUENCE } from './der.ts';
 
-/** Converts a key, silencing Node.js 26's warning about non-extractable keys, which the program didn't cause. */
+/**
+ * Converts a `CryptoKey` to a `KeyObject`. Silences Node.js 26's warning about non-extractable keys, because the
+ * program didn't ask for the conversion.
+ */
 export function keyObjectOf(key: webcrypto.CryptoKey): KeyObject {
   const { emitWarning } = process;
   process.emitWarning = () => {};

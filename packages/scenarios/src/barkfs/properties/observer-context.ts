@@ -47,7 +47,7 @@ export interface WatchedServer {
   clonedBytes: number;
   /** Chunks whose new version the server has adopted but not yet acknowledged. */
   owedAcks: Set<ChunkHandle>;
-  /** The version of each chunk that the server has written as primary since its last heartbeat. */
+  /** The chunks that the server has written to as primary since its last heartbeat, each mapped to its version. */
   written: Map<ChunkHandle, number>;
   /** When the server last started scrubbing each replica. */
   scrubbedAt: Map<ChunkHandle, Micros>;
@@ -164,8 +164,8 @@ export function chunkOf(context: ObserverContext, handle: ChunkHandle): ChunkMet
 }
 
 /**
- * Returns the record of a chunk's mutations. For a copy-on-write chunk with no replicas yet, it is rebuilt from the
- * source chunk's on each call, to include late acks.
+ * Returns the record of a chunk's mutations. If a copy-on-write chunk has no replicas yet, each call makes a fresh copy
+ * of the source chunk's record, so that mutations acknowledged since the last call are included.
  */
 export function ledgerOf(context: ObserverContext, handle: ChunkHandle): ChunkLedger {
   let ledger = context.state.ledgers.get(handle);

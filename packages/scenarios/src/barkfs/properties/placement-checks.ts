@@ -74,7 +74,10 @@ export function checkCloneOrder(
   );
 }
 
-/** Checks a finished clone against the bandwidth limit, allowing for an unthrottled first piece and a fast clock. */
+/**
+ * Checks that a finished clone stayed within the bandwidth limit. The first `copyBytes` are exempt, because they are
+ * sent without a delay. The check also allows for the server's clock running fast.
+ */
 export function checkCloneBandwidth(context: ObserverContext, target: NodeId, { handle, version }: ChunkVersion): void {
   const { view, options, report, state } = context;
   const orderedAt = state.cloneOrders.get(`${target}:${handle}@${version}`);

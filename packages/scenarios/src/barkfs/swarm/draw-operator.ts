@@ -1,4 +1,7 @@
-/** Adds an operator to `barkfs/swarm` runs, to replace masters, add and drain servers, purge, verify and back up. */
+/**
+ * Adds a simulated operator to `barkfs/swarm` runs. It replaces masters, adds and drains chunk servers, purges deleted
+ * files, verifies data and takes backups.
+ */
 import { MILLISECOND, SECOND, type Fault, type Micros, type NodeId, type RandomStream } from '@barksim/authoring';
 import { shuffled } from '@barksim/authoring/protocols';
 import { REPLICA_FILE_PREFIX } from '@barksim/barkfs-nodes/barkfs';
@@ -22,7 +25,7 @@ export const OPERATOR_COVERAGE: readonly string[] = [
   'raft/removed-leader-steps-down',
 ];
 
-/** Adds up to two spare masters, and the operator as the last client. */
+/** Adds an operator to the end of the client list, and gives the cluster up to two spare masters. */
 export function withOperator(random: RandomStream, settings: BarkfsSettings): BarkfsSettings {
   const spareCount = random.int(0, 2);
   const voterCount = settings.masterCount;
@@ -51,8 +54,8 @@ function drawStart(random: RandomStream): Micros {
 }
 
 /**
- * Picks a master for each spare to replace. The second spare may be assigned to replace the first, which fails if the
- * first hasn't joined yet.
+ * Decides which master each spare master will replace. The second spare may be told to replace the first spare. That
+ * task fails if the first spare hasn't joined yet.
  */
 function drawReplacements(random: RandomStream, masters: readonly NodeId[], voterCount: number): OperatorTask[] {
   const voters = masters.slice(0, voterCount);

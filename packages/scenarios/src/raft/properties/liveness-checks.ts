@@ -8,7 +8,10 @@ import type { Reporter, WorldView } from '@barksim/authoring/protocols';
 import { BOUNDED_GROWTH, JOINT_LEFT, NO_LIVELOCK, RECONFIGURATION_COMPLETES, STABLE_LEADER } from './property-names.ts';
 import type { ExtensionOptions } from './extension-observer.ts';
 
-/** This many consecutive rejections or snapshots count as a livelock if they span half of `catchUpMicros`. */
+/**
+ * A follower is considered livelocked once it has rejected this many AppendEntries in a row, or been sent this many
+ * snapshots, over at least half of `catchUpMicros`.
+ */
 const LIVELOCK_REPETITIONS = 20;
 
 /** Extra entries allowed over the log length limit, since leaders also append no-op and configuration entries. */
@@ -20,7 +23,10 @@ interface Repetition {
 }
 
 interface LivenessMemory {
-  /** Each node's rejections and the snapshots sent to it, counted since it last accepted entries or a snapshot. */
+  /**
+   * For each node, how many AppendEntries it has rejected and how many snapshots it has been sent. Both counts reset
+   * when it accepts entries or a snapshot.
+   */
   rejections: Repetition[];
   snapshots: Repetition[];
   /** The term of the leader that is expected to stay in power, or -1. */

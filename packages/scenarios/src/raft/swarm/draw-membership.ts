@@ -118,8 +118,8 @@ function drawChangedNodeFaults(random: RandomStream, task: OperatorTask): Fault[
 }
 
 /**
- * Partitions the leader from the other servers, either alone, with the follower that has the longest log, or with a
- * random group. Clients and operators can still reach both sides.
+ * Splits the servers in two. The leader's side has just the leader, the leader and the follower with the longest log,
+ * or the leader and some random servers. Clients and operators can still reach both sides.
  */
 function drawLeaderPartition(random: RandomStream, task: OperatorTask, clusterSize: number): Fault {
   const servers = Array.from({ length: clusterSize }, (_, node) => node);

@@ -68,14 +68,14 @@ export class ConnectionTracer implements Delivery {
     if (this.#hasCalls) this.#note({ id: this.#id, type: 'process-end', side });
   }
 
-  /** Call this for each write, with its length. */
+  /** Traces the call events parsed from one socket write of `length` bytes. Call this for every write. */
   onSent(readings: readonly Reading[], length: number): void {
     this.#newest = [];
     this.trace(readings);
     this.#sentBytes += length;
   }
 
-  /** Call this for each read, with its length. */
+  /** Traces the call events parsed from one socket read of `length` bytes. Call this for every read. */
   onReceived(readings: readonly Reading[], length: number): void {
     this.trace(readings);
     this.#receivedBytes += length;

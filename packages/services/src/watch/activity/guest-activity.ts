@@ -160,7 +160,7 @@ export class GuestActivity {
     return call;
   }
 
-  /** Call this before the program gets the reply. */
+  /** Records that a call got its reply in this event. Call this before the program sees the reply. */
   noteAnswered(call: TracedCall): void {
     this.#answered.push(call);
   }
@@ -174,8 +174,8 @@ export class GuestActivity {
   }
 
   /**
-   * Works out which source line made each call. A call that started in this event gets the line that is still awaiting
-   * it. A call that was answered, and has no line yet, gets the line that its reply resumed.
+   * Works out which source line made each call. A call that started in this event is attributed to the line that is
+   * awaiting it. Failing that, it is attributed to the line that resumes when its reply arrives.
    */
   endEvent(): void {
     for (const { call, origin } of this.#candidates) if (origin.pendingPromises > 0) call.setOrigin(origin);
@@ -190,7 +190,10 @@ export class GuestActivity {
     endEventOfOrigins();
   }
 
-  /** Records how far each request handler got. Prefers a line that is awaiting a promise, then the deepest stack. */
+  /**
+   * Records the source line that each request handler has reached. If a handler ran several lines in this event, picks
+   * one that is awaiting a promise, and breaks ties by taking the deepest call stack.
+   */
   #recordHandlers(): void {
     const waits = ({ pendingPromises }: Origin): number => Number(pendingPromises > 0);
     const ranked = this.#handling.toSorted((a, b) => waits(a) - waits(b) || a.calls.length - b.calls.length);
@@ -205,7 +208,7 @@ export class GuestActivity {
     return isOnStack === true ? placeOfCall(origin!.calls[0]!) : undefined;
   }
 
-  /** Call this right after the process has set the timer. */
+  /** Records which source line set a timer. Call this right after the process sets it. */
   noteTimer(timer: Timeout): void {
     const calls = currentCalls();
     this.timerPlaces.set(timer, this.locateCaller(calls));
@@ -252,7 +255,7 @@ export class GuestActivity {
     return at < 0 ? undefined : this.#announcements.splice(at, 1)[0]!.call;
   }
 
-  /** Call this before the program gets a request. */
+  /** Attributes the code that runs next to an incoming request. Call this before the program sees the request. */
   noteRequest(request: IncomingRequest): void {
     const connection = request.connection?.connection?.endpoints.id;
     const id = this.deliveries.get(connection ?? -1)?.takeRequest(request.name);

@@ -47,7 +47,7 @@ export interface Origin {
 export interface OpenStep {
   /** The step's name and id, such as `pay (id7)`. */
   readonly title: string;
-  /** The source lines that the step has run and whose promises may still be pending, oldest first. */
+  /** The source lines at which the step may still be awaiting a promise, oldest first. */
   origins: readonly Origin[];
 }
 
@@ -121,7 +121,10 @@ export function currentContext(calls: readonly NodeJS.CallSite[] = currentCalls(
   return { ...inherited, isOnStack: false, isCertain: inherited.isCertain === true && !hasPackage && !hasStream };
 }
 
-/** Returns the stack frames in user code, except `new Promise` calls whose executor is already included. */
+/**
+ * Returns the stack frames in user code. For `new Promise(callback)`, keeps the frame inside the callback and drops the
+ * frame that called the constructor.
+ */
 function usersCalls(calls: readonly NodeJS.CallSite[]): NodeJS.CallSite[] {
   const isUserCode = (at: number): boolean => at >= 0 && ownerOf(calls[at]!) === 'user';
   return calls.filter(
@@ -179,8 +182,9 @@ export function enterTimer(timer: Timeout, calls: readonly NodeJS.CallSite[]): v
 }
 
 /**
- * Returns the request or timer that an async context is working for. This expires after one event, or when the request
- * finishes, because the context may later handle unrelated work, such as messages on a pooled connection.
+ * Returns the request or timer that started an async context. Returns undefined once the context's event is over and
+ * its request, if any, has finished. By then, the context may be handling unrelated work, such as messages on a pooled
+ * connection.
  */
 function runningTrigger({ trigger, event = eventCount }: Context, activity: GuestActivity): Trigger | undefined {
   const isRunning =
@@ -200,8 +204,9 @@ export function creatorOf(promise: Promise<unknown>): NodeJS.CallSite | undefine
 }
 
 /**
- * Drops the frame of the async function that is creating its own promise. A lazy query returned by that function starts
- * in the promise's context, so it should be attributed to the caller, not to the function's first line.
+ * Drops an async function's own frame from the stack captured when its promise is created. If the function returns a
+ * lazy query (one that only runs when awaited), that query starts in the promise's context. Dropping the frame
+ * attributes the query to the function's caller, rather than to the function's first line.
  */
 function withoutEntry(calls: readonly NodeJS.CallSite[]): readonly NodeJS.CallSite[] {
   const creator = calls.findLastIndex((call) => isOfPromiseHooks(call.getFileName() ?? '')) + 1;

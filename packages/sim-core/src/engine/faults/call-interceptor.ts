@@ -166,7 +166,10 @@ export class CallInterceptor {
     this.#world.faults.faults[target.position] = resolved;
   }
 
-  /** Releases any calls that `hold` faults delayed to race with this one. Returns whether there were any. */
+  /**
+   * Releases the calls that `hold` faults were delaying until a call of this kind started, so that they race with it.
+   * Returns whether there were any.
+   */
   #releaseCompeting(caller: SimNode, call: Call): boolean {
     const waiting = this.#effects.filter(
       // A state machine that sends the same message to its next peer does not compete with itself.
@@ -345,8 +348,8 @@ export interface CallFault extends FaultWindow {
   /** Restricts the fault to calls to these nodes. Required for `crash-callee`. */
   readonly callees?: readonly Target[];
   /**
-   * Waits until the plan's previous fault hits a call. With `new-call`, this fault then only matches the first call of
-   * each kind.
+   * Keeps this fault inactive until the previous fault in the plan has hit a call. After that, `any-call` matches calls
+   * as usual, and `new-call` only matches a kind of call that the nodes haven't made since this fault's start time.
    */
   readonly follows?: 'any-call' | 'new-call';
 }

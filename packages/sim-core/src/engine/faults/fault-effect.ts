@@ -47,7 +47,10 @@ export interface FaultEffect<F = any> {
    * means never. Default: the fault ends at `until`.
    */
   healingInstants?(fault: F, world: World): readonly Micros[];
-  /** Returns the links in use that heal now. Required with `healingInstants`, and called at each of those times. */
+  /**
+   * Returns the links to heal at the current time, skipping any that have never been used. Required with
+   * `healingInstants`, and called at each of those times.
+   */
   healingLinks?(fault: F, world: World): readonly Link[];
   applyToDisk?(fault: F, disk: SimDisk, node: SimNode, world: World): void;
   applyToClock?(fault: F, clock: SimClock, node: SimNode, world: World): void;

@@ -155,8 +155,9 @@ export class ReadChecks {
   }
 
   /**
-   * Checks that a quorum confirmed the leader before it served a read. A reply to a `ReadRound` also confirms all
-   * earlier ones, so this only looks at the oldest one that is recent enough for the read.
+   * Checks that a quorum confirmed the leader before it served a read. The leader asks for confirmation in numbered
+   * rounds (`ReadRound`), and a reply to one round also counts for all earlier rounds. So it's enough to check the
+   * first round that started after the read did, or within the lease period.
    */
   #checkConfirmed(leader: NodeId, client: NodeId, state: RaftState): void {
     const voters = voterSetsOf(state.configuration);
