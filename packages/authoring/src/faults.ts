@@ -184,7 +184,10 @@ export class FaultPlan implements AllowedFaults {
     }
   }
 
-  /** Throws ContractError if a fault targets a node that doesn't support it, or if no server supports a listed kind. */
+  /**
+   * Throws ContractError if a fault targets a node that doesn't support it, or if `faults.kinds` lists a kind that no
+   * server supports.
+   */
   checkSupport(cluster: Cluster, faults: readonly Fault[]): void {
     if (cluster.nodeKinds.every(({ unsupportedFaults }) => unsupportedFaults === undefined)) return;
     const { names } = cluster.roster;

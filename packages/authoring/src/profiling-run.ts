@@ -25,13 +25,16 @@ export const PROFILING_SEED = 'timeouts';
 const DEFAULT_TIMEOUT: Micros = 100 * MILLISECOND;
 /** A timeout is attributed to a call if it is set within this time before or after the call. */
 const NEAR_MICROS: Micros = 10 * MILLISECOND;
-/** If this many messages each cause the next even without faults, we assume that the loop is intentional. */
+/**
+ * If a fault-free run has a chain of this many messages, each caused by the one before, we assume that the nodes
+ * exchange messages nonstop by design.
+ */
 const BUSY_HOPS = 100;
 
 /** All the timers that share a call site or a timer type. */
 interface TimerUse {
   readonly delays: Micros[];
-  /** Whether the program ever reset or canceled such a timer, which suggests a timeout rather than a periodic timer. */
+  /** Whether the program ever reset or canceled one of these timers, which suggests that they are timeouts. */
   isTimeout: boolean;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Decides whether the end-of-run properties can still be satisfied from a given state, with no further faults and
- * unlimited timers and operations. The search is depth-first, because one successful run is enough.
+ * Decides whether the end-of-run properties can still be satisfied from a given state, assuming that no more faults
+ * occur and that there is no limit on timers or operations. The search is depth-first, because one successful run is
+ * enough.
  */
 import type { NodeStates } from './node-states.ts';
 import type { PropertyChecker } from './property-checker.ts';

@@ -8,7 +8,7 @@ export interface Terminal {
   readonly commandName: string;
   /** Whether a person can answer `ask` and `confirm`. */
   readonly canAsk: boolean;
-  /** The standard streams to give a recorded command. */
+  /** The stdin, stdout and stderr for the command that `barksim record` runs. */
   readonly stdio: StdioOptions;
   /** Prints to standard output. */
   print(text: string): void;

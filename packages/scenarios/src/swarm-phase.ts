@@ -5,7 +5,7 @@ export const PHASE_PPM = 150_000;
 
 /**
  * Returns a `rules.disable` value that lets a campaign pass even if `property` was never checked. Only some runs have
- * the liveness phase that checks it, so a short campaign may have none. Longer campaigns still report that, by listing
+ * the liveness phase that checks it, so a short campaign may have none. If a longer campaign has none, it still lists
  * `liveness/phase` as missing coverage.
  */
 export function phaseMayLack(property: string): readonly `checks/run:${string}`[] {

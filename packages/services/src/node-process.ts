@@ -185,7 +185,7 @@ function readReady(ready: ProcessOptions['ready']): NodeProcess['ready'] {
   return { port: Number(port || 80), path: pathname + search };
 }
 
-/** Returns a process that fronts a `Device`: code that runs outside the simulated process, such as a real server. */
+/** Returns a simulated process that acts as a proxy for something outside it (a `Device`), such as a real server. */
 export function deviceProcess(
   file: URL,
   given: Pick<ProcessOptions, 'env' | 'onError'>,

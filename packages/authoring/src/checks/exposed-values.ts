@@ -12,7 +12,10 @@ type Groups = Readonly<Record<string, NodeView | readonly NodeView[]>>;
 
 export class ExposedValues {
   readonly #cluster: CheckedCluster;
-  /** Whether reading a field that never appears in `state.exposed` is an error. False if a fault could be why. */
+  /**
+   * Whether reading a field that never appears in `state.exposed` is an error. False if a fault could have kept the
+   * process from exposing it.
+   */
   readonly #isStrict: boolean;
   readonly #locate: () => string | undefined;
   /** The `state.exposed` fields that checks have read, by run and node group. True if any read found a value. */

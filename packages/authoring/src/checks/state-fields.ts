@@ -17,7 +17,7 @@ interface GroupFields {
   readonly known: Set<string>;
 }
 
-/** Wraps one world's checks to record which fields their conditions read. */
+/** Wraps a run's checks to record which fields the user's condition functions read. */
 export function watchFields(checkers: readonly Checker[], groupOf: GroupOf): Checker[] {
   const fields = new StateFields(groupOf);
   const watch = ({ observe, deadline, ...checker }: Checker): Checker => ({
@@ -31,14 +31,14 @@ export function watchFields(checkers: readonly Checker[], groupOf: GroupOf): Che
 class StateFields {
   readonly #groupOf: GroupOf;
   readonly #groups = new Map<string, GroupFields>();
-  /** Nonexistent members that conditions read from the node itself, rather than from its state. */
+  /** Nonexistent fields that checks read on the node itself rather than on its state, such as `node.up`. */
   readonly #readOfNodes = new Set<string>();
 
   constructor(groupOf: GroupOf) {
     this.#groupOf = groupOf;
   }
 
-  /** Returns a copy of `run` that makes properties record their reads. */
+  /** Returns a copy of `run` that wraps each property's `check` function to record the fields that it reads. */
   watch(run: CheckedRun): CheckedRun {
     return { ...run, watch: (property) => ({ ...property, check: this.#watchCheck(property.check, run.cluster) }) };
   }

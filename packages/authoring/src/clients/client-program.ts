@@ -107,7 +107,10 @@ const DEFAULT_TIMEOUT: Micros = 50 * MILLISECOND;
 const DEFAULT_ATTEMPTS = 10;
 /** Probability that a client takes a long pause (up to a second), in parts per million. */
 const PAUSE_PPM = 20_000;
-/** The usual maximum delay between operations. The delay between bursts is scaled by the mean burst length. */
+/**
+ * The usual maximum delay between operations. If a client sends operations in bursts, the maximum delay between bursts
+ * is this value times the mean number of operations per burst.
+ */
 const THINK_MILLIS = 20;
 
 const readyMadeStarts = new WeakSet<object>();

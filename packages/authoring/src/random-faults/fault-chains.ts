@@ -18,7 +18,10 @@ export interface ChainOptions {
   readonly definitions?: readonly DrawableKind[];
   /** The kinds enabled in this run. */
   readonly kinds: ReadonlySet<DrawableKind>;
-  /** Draws a fault using the scenario's overrides, targeting nodes by id rather than by role. */
+  /**
+   * Generates a fault, using the scenario's own generator for this kind if it has one. Targets are node ids rather than
+   * roles such as `leader`.
+   */
   draw(random: RandomStream, definition: DrawableKind, at: Micros): readonly Fault[];
 }
 

@@ -15,13 +15,16 @@ export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'
   readonly areBlackBoxes?: boolean;
   /** The user's Node.js processes that talk to each other. Undefined if the scenario has only state machines. */
   readonly peers?: readonly NodeId[];
-  /** Whether `dateChanges` covers a time zone other than UTC. */
+  /** Whether any program uses a time zone other than UTC. */
   readonly usesLocalTime?: boolean;
-  /** The run's duration. Fault lengths are based on the programs' timeouts, which are first capped at this value. */
+  /**
+   * The run's duration. Fault lengths are derived from the programs' timeouts, with none counting as longer than the
+   * run itself.
+   */
   readonly durationMicros: Micros;
   /** The groups that the user's programs connect to. */
   readonly dependencies?: readonly Dependency[];
-  /** The scenario groups that the nodes in `replicated` belong to. */
+  /** The nodes in `replicated`, grouped by their entry in the scenario's `nodes` option. */
   readonly memberGroups?: readonly MemberGroup[];
   readonly longTimers?: LongTimers | undefined;
   /** The group that runs the scenario's workload. */
@@ -51,7 +54,7 @@ export interface MemberGroup {
 export interface LongTimers {
   /** When each timer first fires, in ascending order. Only includes timers that a run can afford to wait for. */
   readonly dueMicros: readonly Micros[];
-  /** The source locations that set timers too long to wait for, such as `src/jobs.ts:7`. */
+  /** The source locations, such as `src/jobs.ts:7`, of timers that would fire too late for a run to wait for them. */
   readonly unreached: readonly string[];
   /**
    * The most virtual time that a run may spend waiting for a timer. Shorter for busy systems, which simulate slowly.

@@ -14,7 +14,8 @@ export interface FollowedLeader {
 }
 
 /**
- * Starts tracking a service's leader, assuming that it's the first node. Use this if you send without `startCall`.
+ * Starts tracking a service's leader, assuming that it's the first node. You only need this if you send requests
+ * yourself instead of using `startCall`.
  *
  * @example
  * import { followFirst } from 'barksim/protocols';

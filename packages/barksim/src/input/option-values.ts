@@ -43,7 +43,7 @@ export function asPath(typed: string): string {
   return typed || expected('a path');
 }
 
-/** Rejects strings that look as if they had a special meaning, but would run as one ordinary seed. */
+/** Parses a seed. Any string could be one, so this rejects likely mistakes, such as `1..100` or `nofaults`. */
 export function asSeed(typed: string): string {
   if (/^\d+\.\.\d+$/.test(typed)) expected(`one seed; for a range, use \`barksim fuzz --seeds ${typed}\``);
   if (typed !== NO_FAULTS && /^no[-_ ]?faults?$/i.test(typed)) expected(`${NO_FAULTS}, which turns off random faults`);

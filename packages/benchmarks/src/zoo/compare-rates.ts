@@ -1,4 +1,4 @@
-/** Checks whether the known bugs take more seeds to find than they did when their seeds were saved. */
+/** Checks whether finding the known bugs now takes more seeds than it did in the saved results. */
 import { KNOWN_BUGS_FILE, readJson, type FailingSeeds } from '../saved-results.ts';
 
 /** The highest acceptable ratio of seeds needed now to seeds needed before, as a geometric mean. */

@@ -277,7 +277,10 @@ export class DebuggedRun {
     return reason === 'breakpoint' ? { reason, hitBreakpointIds: breakpoints } : { reason: 'step' };
   }
 
-  /** Moves to the initial position. The `exception` reason makes the editor show the violation below the line. */
+  /**
+   * Moves to where the debug session starts. If the run failed, we report the stop as an `exception`, which makes the
+   * editor show the violation below the source line.
+   */
   async #open(): Promise<Arrival> {
     const cursor = this.#cursor;
     const { violation } = cursor.timeline;

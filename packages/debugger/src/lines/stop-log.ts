@@ -163,7 +163,7 @@ export class StopLog {
     return this.callers.at(this.stretches.at(stop));
   }
 
-  /** Returns the statement that called, scheduled or sent a message to the function containing `stop`. */
+  /** Returns the statement that caused the function containing `stop` to run, through a call, callback or message. */
   #originOf(stop: number): { readonly stop: number; readonly link: NonNullable<LineFrame['link']> } | undefined {
     if (this.#callerOf(stop) >= 0) return { stop: this.#callerOf(stop), link: 'call' };
     const first = this.firstStretches.at(this.stretches.at(stop));
@@ -194,7 +194,7 @@ export class StopLog {
     return last;
   }
 
-  /** Whether stepping over or out finds no more lines in this function or its callers. */
+  /** Whether a "step over" or "step out" from `stop` would go past the end of this function and all its callers. */
   leavesCallers(stop: number, kind: 'over' | 'out'): boolean {
     return this.#nextOfCallers(kind === 'over' ? stop : this.#lastOfCall(stop)) < 0;
   }
@@ -208,7 +208,10 @@ export class StopLog {
     return next < this.length ? next : -1;
   }
 
-  /** Returns the next statement in this function, or else in the nearest one that called or awaits it. -1 if none. */
+  /**
+   * Returns this function's next statement. If it has none, returns the next statement of its nearest caller that has
+   * one, including callers that are awaiting it. Returns -1 if there is no such caller.
+   */
   #nextOfCallers(stop: number): number {
     for (let at: number | undefined = stop; at !== undefined;) {
       let next = this.next.at(at);

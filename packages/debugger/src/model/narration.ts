@@ -18,12 +18,12 @@ export class Narration {
   readonly ending: Ending;
   /** The sentences about all events, in order. */
   readonly sentences: readonly NodeSentence[];
-  /** The nodes that record operations. */
+  /** The client nodes, which are those that record operations in the run's history. */
   readonly clients: ReadonlySet<string | undefined>;
   readonly fates = new MessageFates();
   readonly #byEvent: ReadonlyMap<number, readonly NodeSentence[]>;
   readonly #nodes: RunNodes;
-  /** For each node, describes its `note()` calls and client operations, which needs no knowledge of the protocol. */
+  /** Each node's protocol-independent narrator, which describes its `note()` calls and client operations. */
   readonly #plain: ReadonlyMap<string, PlainNarrator>;
   readonly #calls: ReadonlyMap<number, readonly CallSentence[]>;
   /** The latest state of each node. */
@@ -33,8 +33,8 @@ export class Narration {
   /** The nodes that get generic descriptions of their handlers and state, because the scenario has no narrator. */
   readonly #unnarrated: ReadonlySet<string>;
   /**
-   * The values that each process last exposed, kept across restarts so that reports can show which ones it lost. Omits
-   * processes whose state is already described by `Narrator.replica`.
+   * The values that each process last published with `expose()`, kept across restarts so that reports can show which
+   * ones it lost. Omits processes whose state is already described by `Narrator.replica`.
    */
   readonly #exposed = new Map<string, object>();
   #fields: StateFields | undefined = undefined;

@@ -16,7 +16,7 @@ import { describeOperand, describeOperation } from '../rendering/short-texts.ts'
 import { factOf, firstLineOf, sessionFactOf, type OperationStep } from './trace-facts.ts';
 
 export interface PlainSentence extends SentenceWithGist {
-  /** Whether the sentence comes from one of the scenario's narrators. Always false for a node's boot. */
+  /** Whether the sentence comes from a `Narrator` that the scenario supplies. Always false for a node's boot. */
   readonly isNarrated?: boolean;
   readonly isFault?: boolean;
   /** Whether the sentence quotes program output, or text added to the trace with `probe.note`. */

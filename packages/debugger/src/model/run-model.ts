@@ -49,7 +49,7 @@ interface Link {
   readonly origin: number | undefined;
   readonly isRoutine: boolean;
   readonly node: string | undefined;
-  /** Whether the node logged the problem that the violation reports. */
+  /** Whether this event logged the same error as the violation, as when a final check attempt fails. */
   readonly notesProblem: boolean;
 }
 
@@ -107,7 +107,7 @@ export class RunModel {
   #recording: Recording | undefined = undefined;
   /** Cached batches of events, keyed by their first index. */
   readonly #chunks = new Map<number, readonly TracedEvent[]>();
-  /** Indexed by event. */
+  /** Each event's link to the event that caused it, by event index. */
   readonly #chain: Link[] = [];
   #activity: RunActivity | undefined = undefined;
   readonly #wantsOrigin: ActivityListener['wantsOrigin'];
@@ -125,8 +125,8 @@ export class RunModel {
 
   /**
    * Replays the run once and returns its events starting at `first`, calling `watch` after each event. The result is
-   * cached, so `activity` needs no further replay. Nor do `findReasonsFrom` and `narrate`, if their range is cached and
-   * ends at the violation or the last event.
+   * cached, so `activity` needs no further replay. `findReasonsFrom` and `narrate` also use the cache, if the events
+   * they need are in it and end at the violation or the last event.
    */
   record(first: number, watch: (world: World) => void): readonly TimelineEvent[] {
     const { timeline, violation } = this;
@@ -145,9 +145,10 @@ export class RunModel {
   }
 
   /**
-   * Returns a model that ends where `timelineOfFailure` would, using the events cached by `record` instead of a new
-   * replay. Returns undefined if they might not cover that range, or if finding the source lines of its calls takes
-   * more than `maxOrigins` stack traces.
+   * Returns a model of the run up to its failure (see `timelineOfFailure`), reusing the events that `record` cached.
+   *
+   * Returns undefined if a new replay is needed instead: either the cache might not cover those events, or locating
+   * their calls in the source takes more than `maxOrigins` stack traces.
    */
   recordedFailure(maxOrigins: number): RunModel | undefined {
     if (this.#recording === undefined) return undefined;
@@ -257,7 +258,7 @@ export class RunModel {
     };
   }
 
-  /** Whether an event is the deadline that reports a failed final check. Such an event has no direct cause. */
+  /** Whether this event is when the time for `finalCheck` to pass ran out. No other event directly causes it. */
   #isFailedCheck(index: number): boolean {
     const { property, eventIndex } = this.violation ?? {};
     return property === 'finalCheck' && eventIndex === index && this.timeline.eventAt(index).header.kind === 'deadline';

@@ -4,7 +4,7 @@ import type { StatePath } from '@barksim/sim-core/internal';
 export interface ValueOptions {
   /** The target length. It can be exceeded, because small records and `key` and `value` fields are always kept. */
   readonly width?: number | undefined;
-  /** Where the value is in its state or message. */
+  /** The path to the value within the node state or message that contains it. */
   readonly path?: StatePath;
   readonly ids?: Record<'nameOfValue' | 'nameOfKey', (path: StatePath, id: unknown) => string | undefined>;
   /** The text that precedes the value. A long nested object that already appears there is shortened to `{…}`. */

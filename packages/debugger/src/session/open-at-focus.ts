@@ -1,4 +1,4 @@
-/** Positions the debugger at the location on the report's `look at` line. All front ends use this. */
+/** Opens the debugger at the bug's likely location, which reports print after `look at`. All front ends use this. */
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import { nameFocus } from '../report/story-text.ts';
 import { storyModelOf } from '../story/origin-budget.ts';

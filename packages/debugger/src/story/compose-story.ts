@@ -1,4 +1,7 @@
-/** Composes a story for any kind of node, by walking back from the violation and describing what led to it. */
+/**
+ * Builds a failure report's "What happened" section (the story) by tracing causes back from the violation. Works for
+ * every kind of node.
+ */
 import { formatMicros, type Story } from '@barksim/sim-core';
 import type { RunCall } from '../model/run-activity.ts';
 import type { EventSentence, PlacedSentence } from '../model/run-event.ts';
@@ -32,8 +35,8 @@ import { StoryWriter } from './sentences/story-writer.ts';
 /** Stop adding causes once the story has this many lines. A handler call counts as one, however long its text is. */
 const MAX_LINES = 19;
 /**
- * A shrunk run's story includes all its faults if there are at most `shown`. Only the first `counted` faults count
- * toward `MAX_LINES`.
+ * If a shrunk run has no more than `MAX_FAULTS.shown` faults, its report shows them all. At most `MAX_FAULTS.counted`
+ * of them count toward `MAX_LINES`.
  */
 const MAX_FAULTS = { counted: 4, shown: 8 };
 const MAX_NOTES = 12;
@@ -136,8 +139,8 @@ function findNeededFaults({ facts, isShrunk }: FailedRun, losses: readonly Loss[
 }
 
 /**
- * Returns the faults, plus the output and notes that follow the first one, if they all fit in a few lines. They may
- * reveal a cause that we missed when tracing back from the violation.
+ * Returns the faults, plus the program output and `note()` calls after the first fault, if they all fit in a few lines.
+ * They may reveal a cause that we missed when tracing back from the violation.
  */
 function findFewNotes({ facts, steps, blackBoxes }: Causes): Fact[] {
   const faults = facts.filter(isFault);
@@ -159,8 +162,8 @@ function missingCallLines(difference: Difference | undefined, facts: readonly Fa
 }
 
 /**
- * Points out a value that the violation mentions and that is missing from a reply. Skips a value that doesn't appear in
- * any call, because the reply might contain it in an encoded form.
+ * Returns a remark such as "the reply does not contain id24", for a value mentioned in the violation. Only considers
+ * values that appear literally in some call, because any other value might be in the reply in an encoded form.
  */
 function describeMissingValue(fact: CallFact, { values, facts }: Causes): EventSentence | undefined {
   const body = (fact.end && fact.call.end!.reply?.body) ?? '';

@@ -17,12 +17,15 @@ import type { PlanRecipe } from './plan-recipe.ts';
 
 /** The details that a branch inherits from the run it branches from. */
 export interface Origin {
-  /** The settings for the run's latest rounds (faults that force another majority to take over), if it had any. */
+  /** The run's latest settings for injecting a series of partitions and node faults (see `Rounds`), if it had any. */
   readonly rounds: Rounds | undefined;
-  /** Faults from the original plan that runs derived from it may inject again. */
+  /** The original plan's faults that a branch may inject again. */
   readonly ownFaults: readonly Fault[];
   readonly serverCount: number;
-  /** Shared by all runs derived from one plan. The higher `tries` gets, the less often the search picks them. */
+  /**
+   * Shared by all runs derived from one plan. `tries` counts how often the search has branched from any of them. The
+   * higher it gets, the less often they are picked.
+   */
   readonly family: { readonly recipe: PlanRecipe; tries: number };
 }
 
@@ -43,7 +46,7 @@ interface RuleLeads {
 
 export interface ArchivePolicy {
   readonly leadsPerRule: number;
-  /** Limits how many of an invariant's stored violations may come from variants of the same plan. */
+  /** For each invariant, the most violations that the archive keeps from runs derived from the same original plan. */
   readonly leadsPerFamily: number;
   /** Estimates the cost of replaying a run up to this violation and exploring from there. Lower costs are preferred. */
   readonly costOf: (lead: Lead) => number;

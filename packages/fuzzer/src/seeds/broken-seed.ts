@@ -14,7 +14,7 @@ export interface BrokenSeed {
   readonly isEndless?: true;
   /** The run exceeded its time limit, so it neither passed nor failed. */
   readonly isTimedOut?: true;
-  /** Reproducing the error may require a strict run. */
+  /** The error may only reproduce with the extra checks that `--strict` turns on. */
   readonly needsStrict?: true;
   /** The error is in the user's code: the scenario is invalid or throws, or a program misuses the host API. */
   readonly isUsageError?: true;

@@ -47,7 +47,10 @@ export class FileStore {
   /** The paths covered by the next sync and by the one in progress. Either set can include the directory itself. */
   #changed = new Set<string>();
   #syncing = new Set<string>();
-  /** The bytes that `prefetch` just loaded. While its timer is being handled, reads use these instead of the disk. */
+  /**
+   * The bytes that `prefetch` just loaded. While the program handles the notification that they are ready, reads use
+   * them instead of the disk.
+   */
   #prefetched: Prefetched | undefined;
 
   constructor(directory: string, owner: FileStoreOwner) {

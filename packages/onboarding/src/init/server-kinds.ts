@@ -26,7 +26,7 @@ export interface DatabaseKind extends ServerKind {
   readonly login: { readonly user?: string; readonly database: string };
   /** Whether the server rejects a wrong password. */
   readonly checksPassword: boolean;
-  /** The server option that loads data files. `sql` also implies that tables must exist before the first write. */
+  /** The server option that loads data files. If it is `sql`, the database also needs its tables created up front. */
   readonly rowsOption: 'sql' | 'documents';
   /** The default schema, for servers that distinguish schemas from databases. */
   readonly schema?: string;

@@ -53,8 +53,8 @@ export interface StopOptions {
   readonly stopsAtTopLevel: boolean;
   /**
    * Whether to call `StopTracker.read` with each condition and value that a line evaluates. This has two drawbacks:
-   * V8's inspector may not see unused variables, and error messages that quote code, such as
-   * `list.add is not a function`, change.
+   * V8's inspector may not see unused variables, and the inserted calls alter error messages that quote code, such as
+   * `list.add is not a function`.
    */
   readonly tracksReads?: boolean;
   readonly compiledNamesOf?: (file: string) => CompiledNames;
@@ -127,7 +127,10 @@ class StopWriter {
     return applyWraps(this.#code, [...reads, ...this.#wraps]);
   }
 
-  /** Instruments reads and conditions. `files` maps each instrumented function body to its source file. */
+  /**
+   * Wraps each condition, and each expression that reads a value, in a `StopTracker.read` call. `files` maps each
+   * instrumented function body to its source file.
+   */
   #wrapReads(files: ReadonlyMap<AnyNode, string | undefined>): Wrap[] {
     const sites = [...this.#parents.keys()].flatMap((parent) => findReadSites(parent, this.#code));
     return sites.flatMap(({ node, ...site }, id) => {
@@ -255,7 +258,10 @@ class StopWriter {
     this.#wrap(range, `;${enter}try{`, `${stop}}finally{${leave}}`);
   }
 
-  /** Returns a function's first and last source lines. Uses its statements too, as its ends may not be mapped. */
+  /**
+   * Returns a function's first and last source lines. The source map may have no entry for the function's start or end,
+   * so the lines of its statements count too.
+   */
   #linesOf(body: Body, stops: readonly Place[]): [first: number, last: number] {
     const ends = [this.#placeOf(body as AnyNode, 'start'), this.#placeOf(body as AnyNode, 'end')];
     const lines = [...ends, ...stops].flatMap((place) => (place?.file === stops[0]!.file ? place.line + 1 : []));

@@ -30,7 +30,7 @@ export function setExposingGuest(guest: Guest | null): void {
   exposing = guest;
 }
 
-/** Whether an `expose` callback is running. */
+/** Whether barksim is calling a function that a program passed to `expose()` to let checks read its state. */
 export function isExposing(): boolean {
   return exposing !== null;
 }
@@ -40,7 +40,7 @@ export function findCurrentGlobals(): GuestGlobals | undefined {
   return (current ?? exposing)?.globals;
 }
 
-/** Whether a program's code is running, either as the current process or in an `expose` callback. */
+/** Whether a program's code is running, including any function that it passed to `expose()` for checks to call. */
 export function isProgramRunning(): boolean {
   return (current ?? exposing) !== null;
 }

@@ -31,7 +31,7 @@ interface Bracket {
   readonly token: string;
   readonly start: number;
   readonly semicolons: number[];
-  /** The offsets of the `do` loops in this bracket whose `while` hasn't been seen yet. */
+  /** The offsets of the `do` loops directly inside this pair of brackets whose `while` hasn't been seen yet. */
   readonly openLoops: number[];
 }
 

@@ -47,7 +47,7 @@ export interface CompiledModule {
   readonly instantiate: (importDynamically: unknown, functionConstructor: unknown) => ModuleFunction;
   /** The built-in objects that the module's code might patch. */
   readonly named: readonly SharedObject[];
-  /** The property names that the module passes to `always` from `barksim/inside`. */
+  /** The names of the checks that the module makes by calling `always` from `barksim/inside`. */
   readonly checks: readonly string[];
   readonly usesImportMeta: boolean;
   /** The number of static imports that the module awaits. */

@@ -19,8 +19,10 @@ export function unwatchPromises(): void {
 }
 
 /**
- * Calls `onReaction` with a reaction's promise when the reaction starts, and with no argument when it ends. Returns a
- * function that stops watching. Assumes that V8 creates such a promise as the last step of each `await`.
+ * Watches promise reactions: `then` callbacks, and code that resumes after an `await`. Calls `onReaction` with the
+ * reaction's promise when one starts, and with no argument when it ends. Returns a function that stops watching.
+ *
+ * Assumes that V8 creates the reaction's promise as the last step of each `await`.
  */
 export function watchReactions(onReaction: (promise?: Promise<unknown>) => void): Function {
   return promiseHooks.createHook({ before: onReaction, after: () => onReaction() });

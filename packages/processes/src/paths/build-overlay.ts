@@ -21,7 +21,7 @@ export interface BuildOutputs {
    * treated as deleted.
    */
   readonly outputs: readonly string[];
-  /** The SQLite databases in the outputs. */
+  /** The SQLite database files that the build created. */
   readonly databases: readonly string[];
 }
 

@@ -59,7 +59,7 @@ const REPORTS: readonly (readonly [Scenario, title: string, source: string])[] =
   [etcd2025, 'A delayed heartbeat reply lets etcd serve a stale read', 'https://github.com/etcd-io/etcd/issues/20418'],
 ];
 
-/** Keeps a failure report's timeline short by showing only `probe.note()` output and the sentences from `own`. */
+/** Wraps a scenario's `own` narrator to keep reports short. Only its sentences and `probe.note()` output are shown. */
 function briefNarrator(own: Narrator = {}): Narrator {
   return {
     isRoutine: () => true,

@@ -1,6 +1,6 @@
 /**
- * Finds the files that a command changes in its project copy. This module runs inside the command's own processes. It
- * never opens a file, because closing it would release that process's SQLite locks.
+ * Finds the files that a command changes in the temporary copy of the project where it runs. This module runs inside
+ * the command's own processes. It never opens a file, because closing it would release that process's SQLite locks.
  */
 import fs from 'node:fs';
 

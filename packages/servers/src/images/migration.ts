@@ -51,7 +51,7 @@ export interface MigrationStep {
   readonly env?: Readonly<Record<string, string>> | undefined;
   /** Data to write to stdin. Default: none. */
   readonly input?: string | Uint8Array;
-  /** The project files that the command may read. Only set for the user's command, which runs in a copy of them. */
+  /** The project files to copy to the temporary folder where the command runs. Only set for the user's own command. */
   readonly sources?: Sources;
   /** Once the command prints this string, it is killed and counts as successful. */
   readonly stopAfter?: string | undefined;

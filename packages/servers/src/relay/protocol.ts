@@ -25,8 +25,8 @@ export interface Protocol extends Partial<DataSource> {
    */
   readonly waitsForClient?: boolean | undefined;
   /**
-   * Starts the first boot this much earlier (up to a minute), so that the server is ready when its clients start. The
-   * server can't reach other nodes during this time.
+   * Makes the server's first boot begin this long before its node starts (up to a minute), so that it is ready when its
+   * clients start. The server can't reach other nodes during this time.
    */
   readonly headStartMicros?: Micros | undefined;
   /**

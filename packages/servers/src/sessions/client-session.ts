@@ -27,7 +27,7 @@ export interface Transaction {
   readonly overlapping: SqlSession[];
 }
 
-/** Describes how a transaction ended, in case it causes a violation. */
+/** Describes how a transaction ended. Reports show this if a check fails as a result. */
 export interface TransactionEnd {
   /** For example, `transaction 7 from app1 commits`. */
   readonly text: string;

@@ -148,8 +148,8 @@ export class SupervisedServer {
   }
 
   /**
-   * Points out hidden files that a failed program may have needed but never tried to open. Python, for example, finds
-   * modules by listing folders.
+   * After a program fails, lists the git-ignored files that barksim hid in folders that the program listed. It may have
+   * needed one without ever trying to open it. Python, for example, finds modules by listing folders.
    */
   #explainExit(code: number): void {
     if (code === 0 || isSignalCode(code)) return;
@@ -159,7 +159,10 @@ export class SupervisedServer {
     announcePreparation(`${this.#name} runs with the PATH ${SERVER_ENVIRONMENT.PATH}, not your shell's (${remedy})`);
   }
 
-  /** Lists the temporary files that a restart will wipe. Skips the first boot, when they are from an earlier run. */
+  /**
+   * Lists the temporary files that a restart will wipe. Returns undefined on the first boot, because any such files are
+   * then left over from an earlier run.
+   */
   #findLostFiles(): LostFiles | undefined {
     if (this.#givenFiles !== undefined) return findLostFiles(this.directory, this.#givenFiles);
     this.#givenFiles = listDataFiles(this.directory);

@@ -24,7 +24,10 @@ import { describePorts, type ServiceStatus } from '../watch/service-status.ts';
 import { TEST_NODE } from '../workload/planned-steps.ts';
 import { SERVICE_RULES } from '../rules/rule-names.ts';
 
-/** Request outcomes that show that the server is working. */
+/**
+ * Request outcomes that show that the server is working. `connections` means that it replied in a protocol without
+ * status codes, or accepted an HTTP upgrade.
+ */
 const SUCCESSES = ['2xx', '3xx', 'connections'];
 /** When a run is repeated to see what would happen later, its duration and event count are multiplied by this. */
 const LONGER = 6;
@@ -79,7 +82,7 @@ export function findExitCodes(report: RunReport): Obligation[] {
 
 /**
  * Finds servers that never open their declared port. Such a server might work on another port, but barksim would treat
- * it as still booting. Fsyncs take no time during boot, which could hide durability bugs.
+ * it as still booting for the whole run. That could hide durability bugs, because fsyncs are instant during boot.
  */
 export function findMissingPorts(report: RunReport): Obligation[] {
   return nodesOf(report).flatMap(({ name, group }): Obligation[] => {
@@ -237,7 +240,7 @@ function explainFailedRequests(report: RunReport, group: string, target: string)
   return statuses ?? describePorts(report, server);
 }
 
-/** Describes the first route that a step requested on this host, and the status codes it returned. */
+/** Describes the first route that the workload requested on this host, and the status codes it returned. */
 function describeStatuses({ tested }: RunReport, host: string): string | undefined {
   const routes = Object.values(tested.steps ?? {}).flatMap(({ responses = {} }) => Object.entries(responses));
   const [route, statuses] = routes.find(([name]) => name.split(/[ /]/)[1] === host) ?? [];

@@ -1,4 +1,4 @@
-/** Forwards a process's events to the rules, the call faults and the tracers. */
+/** Forwards a process's events to the code that checks built-in rules, injects faults into calls and writes traces. */
 import {
   currentStack,
   locateCall,

@@ -9,7 +9,10 @@ import { slotsOf, type Slot } from './slots.ts';
 export interface Link {
   /** The HAR entry number of the earlier request that the value came from. */
   readonly from: number;
-  /** Where the value appeared in entry `from`, such as `body.user.id`, or `chosen.VALUE` if the client made it up. */
+  /**
+   * Where the value appeared in the earlier request or its response, such as `body.user.id`. For a value that the
+   * client made up, this is `chosen.` followed by the value.
+   */
   readonly place: string;
   /**
    * Set if the value may not really come from the earlier request, even though the two are equal. This applies to a
@@ -64,7 +67,7 @@ class Linker {
   readonly #sources = new Map<string, Source[]>();
   /** Every value sent so far. A response that contains one of these is only echoing it. */
   readonly #sent = new Set<string>();
-  /** The `keyOf` keys of path segments that are known to be literals rather than parameters. */
+  /** The URL path segments known to be literals (like `orders`) rather than parameters, stored as `keyOf(slot)`. */
   readonly #fixed = new Set<string>();
 
   add(exchange: Exchange): LinkedExchange {
@@ -136,7 +139,10 @@ function canIdentify(place: string, value: string): boolean {
   );
 }
 
-/** Returns `author` for `body.authorId` and `body.author.id`, and `order` for `body.id` of `POST /orders`. */
+/**
+ * Guesses what kind of thing an id refers to: `author` for `body.authorId` and `body.author.id`, and `order` for
+ * `body.id` of `POST /orders`.
+ */
 function subjectOf(place: string, route: string): string {
   const names = place
     .replaceAll(/\.\d+\b/g, '')

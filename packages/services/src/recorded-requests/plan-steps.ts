@@ -1,4 +1,4 @@
-/** Plans the steps that come from recordings. */
+/** Plans the workload steps that replay recorded HTTP requests. */
 import { SECOND, type Micros } from '@barksim/sim-core';
 import { mayBeSuccess } from '@barksim/wire';
 import type { PlannedStep, Workload } from '../workload/planned-steps.ts';

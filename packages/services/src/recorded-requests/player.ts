@@ -52,7 +52,7 @@ export class Player {
   readonly #recording: Recording;
   /** The tokens and ids received in this run. All steps share them, so they use the same rows and rarely log in. */
   #live: Values = new Map();
-  /** For each route, which kinds of values had to be regenerated the last time that a request succeeded. */
+  /** The variant of each route's request that last succeeded, such as the one with a newly generated account name. */
   readonly #variants = new Map<string, Variant>();
   readonly #sent = new Set<LinkedExchange>();
 
@@ -70,9 +70,9 @@ export class Player {
   }
 
   /**
-   * Sends any missing prerequisites, and then the request itself. If that fails, it tries once more with all
-   * prerequisites, because a logout, delete or crash may have invalidated the known values. Returns the last response,
-   * or undefined if a prerequisite failed.
+   * Sends any prerequisite requests (such as a login) whose results we don't have yet, and then the request itself. If
+   * that fails, it tries once more with all prerequisites, because a logout, delete or crash may have invalidated the
+   * known values. Returns the last response, or undefined if a prerequisite failed.
    */
   async playAlone(target: LinkedExchange, client: Client, mayOverlap: boolean): Promise<HttpReply | undefined> {
     const { prerequisites } = this.#recording;

@@ -23,8 +23,8 @@ export function explainLoss(view: WorldView): string | undefined {
 }
 
 /**
- * Adapts a deadline to a run in which a cluster member is permanently down. The failure message names that member, and
- * the grace period ends early if a process keeps retrying it.
+ * Adapts a check that must pass by a deadline to a run in which a cluster member is permanently down. The failure
+ * message names that member. If a process keeps retrying it, the check gets less extra time after the deadline.
  */
 export function withoutLostMember(deadline: Deadline): Deadline {
   const { check, gracePeriod } = deadline;

@@ -12,13 +12,16 @@ import {
 import type { Example } from './script.ts';
 import type { Candidate, Survey } from './survey.ts';
 
-/** How many of a request's calls of the same kind get a fault. Further calls usually come from a loop. */
+/** If a request repeats the same kind of call, only this many get a fault. The rest usually come from a loop. */
 const MAX_OCCURRENCE = 2;
 /** To provoke a race, a request is paused at each of its first N and last N writes, where N is this number. */
 const HOLDS_PER_END = 3;
 /** The maximum number of request pairs to race in one run. If that run looks wrong, each pair is rerun alone. */
 const MAX_SHARING = 4;
-/** How many fault trials a campaign runs if it has no time budget. Each takes seconds for a real application. */
+/**
+ * How many combinations of a request and a fault a campaign tries if it has no time budget. Each takes seconds for a
+ * real application.
+ */
 export const SAMPLED_FAULTS = 8;
 
 export interface Trial {
@@ -57,8 +60,8 @@ function mayShare(survey: Survey, { examples }: Trial, { examples: others }: Tri
 }
 
 /**
- * Groups fault trials by request. A campaign may only run the first `SAMPLED_FAULTS`, so those are the best-ranked
- * trials, with ties broken to cover as many requests as possible.
+ * Groups fault trials by request. A campaign might stop after `SAMPLED_FAULTS` trials, so the best-ranked ones come
+ * first, with ties broken to cover as many requests as possible.
  */
 export function groupFaults(faults: readonly Trial[]): Trial[][] {
   const sample = groupByRequest(faults)
@@ -120,9 +123,11 @@ function relate(one: Candidate, other: Candidate): { pattern: unknown; rank: num
 }
 
 /**
- * Returns the calls at which to pause a request. Delaying a write also blocks later calls on the same connection, which
- * the two requests might share, as with Redis. So for a write outside a transaction, the reply to the preceding read is
- * a pause point too. A request without writes is paused at its last read.
+ * Returns the calls at which to pause a request, so that a racing request can overtake it. These are mainly its writes,
+ * or its last read if it has no writes.
+ *
+ * If the two requests share a connection, as is common with Redis, delaying a write blocks both of them. So for a write
+ * outside a transaction, we also try delaying the reply to the read before it.
  */
 export function chooseHolds(calls: readonly TargetedCall[]): (readonly [TargetedCall, 'delay' | 'delay-reply'])[] {
   // Only pause once per email, because the other request can't see how far the SMTP exchange has progressed.
@@ -158,7 +163,10 @@ export function chooseFaults({ candidates }: Survey): Trial[] {
   return [...faults.values()];
 }
 
-/** For a service without a database, returns trials that cut the power right after each file-writing route responds. */
+/**
+ * For a service without a database, returns a test case for each route that writes files. It cuts the power right after
+ * the route responds.
+ */
 export function choosePowerLosses({ candidates, usesReads }: Survey): Trial[] {
   const losses = new Map<string, Trial>();
   for (const { example, calls } of candidates.filter(({ writes }) => writes && usesReads))
@@ -171,8 +179,8 @@ export function choosePowerLosses({ candidates, usesReads }: Survey): Trial[] {
 }
 
 /**
- * Whether a write is in the middle of a multi-call operation, such as sending an email or committing to a file. A fault
- * there usually has the same effect as one at the first call.
+ * Whether a write is in the middle of a multi-call operation, such as an SMTP exchange or a series of file writes. A
+ * fault there usually has the same effect as one at the first call.
  */
 function isWithinDialog(writes: readonly TargetedCall[], at: number): boolean {
   const [before, own, after] = [writes[at - 1], writes[at], writes[at + 1]].map((call) => {

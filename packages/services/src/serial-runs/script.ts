@@ -18,14 +18,14 @@ export const CONFIRM_MICROS: Micros = 64 * SECOND;
 /** The placeholder node name under which response bodies are stored, so that they can be compared like tables. */
 export const BODIES = 'reply';
 
-/** Identifies one request sent by a step. */
+/** Identifies one request sent by a workload step. */
 export interface Example {
   readonly step: PlannedStep;
   readonly method: string;
   /** How many requests with this method the step sends before this one. */
   readonly index: number;
   readonly route: string;
-  /** The error status, if the request changes data despite failing, like a failed login that is counted. */
+  /** The error status, if the request fails but still changes data, like a bad login that increments a counter. */
   readonly writingStatus?: number;
 }
 
@@ -37,7 +37,7 @@ export interface Script {
   readonly prefix: readonly PlannedStep[];
   /** The requests under test. If absent, the run just records how each step in `prefix` changes the data. */
   readonly sending?: Sending;
-  /** The serial outcomes to compare with. If absent, the run doesn't check its outcome. */
+  /** The results of sending the same requests one at a time, to compare with. If absent, nothing is compared. */
   readonly expected?: Expectation;
   /** The original run's `serialRuns` statistics, stored so that a replay reports the same numbers. */
   readonly counts?: SerialRunCounts;
@@ -48,8 +48,8 @@ export interface Sending {
   readonly mode: 'serial' | 'race' | 'fault';
   readonly examples: readonly Example[];
   /**
-   * The order in which to send the requests, as indexes into `examples`. If there are more than two, request 0 is one
-   * side of the race and the rest are the other. The rest are sent one at a time, or all at once if `leadMicros` is 0.
+   * The order in which to send the requests, as indexes into `examples`. If there are more than two, request 0 races
+   * against all the others, which are sent one at a time, or all at once if `leadMicros` is 0.
    */
   readonly order: readonly number[];
   /** The second request starts after this time, and the state is read after twice this time. */
@@ -79,7 +79,7 @@ export interface Outcome {
   readonly replies: readonly Reply[];
   readonly state: Snapshot;
   readonly beforeRetry?: Snapshot;
-  /** The successful response bodies, stored under the pseudo-node `BODIES`. */
+  /** The successful response bodies, stored as if they were the data of a node named by the `BODIES` constant. */
   readonly bodies?: Snapshot;
 }
 
@@ -97,7 +97,10 @@ export interface Expectation extends Omit<Noise, 'ignore'> {
   readonly serial: readonly Outcome[];
   /** The routes that were originally requested, used to detect on replay that the workload has changed. */
   readonly routes?: readonly string[];
-  /** Text for the report: the interleaving or fault or, if `serial` is empty, why there is nothing to compare with. */
+  /**
+   * Report text that says how the requests were interleaved, or which fault was injected. If `serial` is empty, it says
+   * why instead.
+   */
   readonly how: string;
 }
 
@@ -109,11 +112,11 @@ export interface SurveyedRequest extends Pick<Example, 'step' | 'method' | 'inde
   readonly status: number;
   readonly isAccepted: boolean;
   readonly atMicros: Micros;
-  /** The data when the request started. */
+  /** The service's stored data when the request started. */
   readonly before: Snapshot;
-  /** The data when the step's next request started, or `settled` if there wasn't one. */
+  /** The stored data when the workload step's next request started. Same as `settled` if this was its last request. */
   readonly after: Snapshot;
-  /** The data after the step and its background work finished. */
+  /** The stored data after the workload step and its background work finished. */
   readonly settled: Snapshot;
 }
 
@@ -127,7 +130,7 @@ export interface ScriptProblem {
 /** The responses, data snapshots and timings collected during one of the runs behind `serialRuns`. */
 export interface ScriptResult extends Outcome {
   readonly surveyed: readonly SurveyedRequest[];
-  /** When the first request under test was sent. `firstMicros` is its duration. */
+  /** When the first request in `Script.sending` was sent. `firstMicros` is how long it took. */
   readonly startMicros: Micros;
   readonly firstMicros: Micros;
   /** When the first request under test finished, or undefined if it never did. */
@@ -154,7 +157,10 @@ export interface ScriptProbe extends RuntimeProbe {
  * adding up all numbers, so a value that mustn't be added up is stored as an object key instead.
  */
 export interface SerialRunCounts {
-  /** Planned trials by kind. The number is a key so that it isn't summed: `{ pairs: { 12: 1 } }` means 12 pairs. */
+  /**
+   * How many trials of each kind are planned: `{ pairs: { 12: 1 } }` means 12 pairs. The count is stored as an object
+   * key, because values are added up when results from different seeds are merged.
+   */
   readonly planned?: Readonly<Record<string, Counts>>;
   readonly tried?: number;
   /** How many races (`pairs`) and injected faults (`faults`) got as far as comparing data. */
@@ -167,7 +173,7 @@ export interface SerialRunCounts {
   readonly unusedIgnores?: Counts;
   /** For each route that couldn't be tested, the reasons why. */
   readonly problems?: Readonly<Record<string, Counts>>;
-  /** The reason why there are no trials. */
+  /** Why `serialRuns` couldn't try any races or faults. Each key is a reason. */
   readonly withoutTrials?: Counts;
 }
 
@@ -178,7 +184,7 @@ declare global {
       readonly script?: Script;
     }
     interface Counts {
-      /** Statistics from the `serialRuns` option. Only set for its trials. */
+      /** Statistics from the `serialRuns` option. Only set for the runs that it starts to try a race or fault. */
       readonly serialRuns?: SerialRunCounts;
     }
   }

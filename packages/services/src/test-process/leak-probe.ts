@@ -1,6 +1,7 @@
 /**
- * Reruns steps after the final check if a failed request left a resource open. A pool or singleton will reuse or close
- * the resource, whereas code that leaked it will open another. `rules/left-by-failures.ts` evaluates the result.
+ * Reruns workload steps after the final check if a failed request left a resource open. A pool or singleton will reuse
+ * or close the resource, whereas code that leaked it will open another. `rules/left-by-failures.ts` evaluates the
+ * result.
  */
 import { asHarness, type Guest } from '@barksim/processes';
 import { SECOND, type Micros } from '@barksim/sim-core';
@@ -12,8 +13,8 @@ import { watchedOf, type WatchedProcess } from '../watch/watched-process.ts';
 import { sleep } from '../watch/waiting.ts';
 
 /**
- * How often to recheck a possible leak. The first check falls after the run's planned end, so it only happens if a
- * suspected leak keeps the run going.
+ * How often to recheck a possible leak. Even the first wait lasts past the run's planned end, so the recheck only
+ * happens if the run is extended because of a suspected leak.
  */
 const LOOK_MICROS: Micros = 5 * SECOND;
 /** The pg, Sequelize and Knex pools close an idle connection within this time. */

@@ -1,4 +1,4 @@
-/** The `random` argument of a step. */
+/** The seeded `random` object that each workload function receives. */
 import { SeededStreams, type RandomStream } from '@barksim/sim-core';
 import type { PlannedStep } from '../workload/planned-steps.ts';
 

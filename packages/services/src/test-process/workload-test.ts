@@ -56,7 +56,7 @@ interface Waits {
 const USUAL_WAITS: Waits = { tailMicros: 2 * SECOND };
 /** Shorter idle periods for clusters of Linux programs, whose heartbeats make idle time expensive to simulate. */
 const CLUSTER_WAITS: Waits = { tailMicros: 200 * MILLISECOND, calmPauseMicros: 100 * MILLISECOND };
-/** How long faults last if there are no steps, in which case the nodes generate their own work. */
+/** How long faults are injected if the scenario has no workload, so that all activity comes from the nodes. */
 const WITHOUT_STEPS_MICROS: Micros = 6 * SECOND;
 /** The minimum time that a run continues after the faults, because a node can still fail while catching up. */
 const QUIET_MICROS: Micros = 4 * SECOND;
@@ -66,7 +66,7 @@ const MIN_STEP_LIMIT_MICROS: Micros = 10 * SECOND;
 /** Durations measured in the profiling run are multiplied by this, because other seeds can be slower. */
 const MARGIN = 2;
 
-/** A workload's ports and timing, as measured in the profiling run. */
+/** The ports that the workload waits for and how long its steps take, as measured in an initial fault-free run. */
 interface Timing
   extends
     Pick<Workload, 'ports' | 'stepLimitMicros' | 'unreplayed'>,

@@ -18,7 +18,10 @@ export const IDLE: Micros = SECOND;
 /** `socket` is an outgoing connection, and `accepted socket` is an incoming one. */
 export type ResourceKind = 'file' | 'socket' | 'accepted socket' | 'interval';
 
-/** A call site and the files, sockets or intervals that it opened. Connections are also split by server. */
+/**
+ * A call site and the files, sockets or intervals that it opened. A line that connects to several servers has one
+ * `Site` per server.
+ */
 export class Site {
   readonly kind: ResourceKind;
   /** The server's node id and port, such as `2:5432`. Empty except for outgoing connections. */
@@ -48,8 +51,8 @@ export class Site {
   }
 
   /**
-   * Call this before relying on which resources share this site. If the run has been skipping stack traces, it can't
-   * tell call sites apart, so it's repeated with stack traces enabled.
+   * Call this before assuming that this site's resources were all opened by the same line. If the run has been skipping
+   * stack traces, it can't tell call sites apart, so it's repeated with stack traces enabled.
    */
   requireStack(): void {
     this.#shortcuts.need(this.kind === 'accepted socket' ? 'socket-stack' : `${this.kind}-stack`);

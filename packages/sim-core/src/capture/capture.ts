@@ -36,8 +36,9 @@ export type EventCause =
 export type CallKind = 'send' | 'timer' | 'reset' | 'random' | 'free-space' | 'write';
 
 /**
- * A handler's call to the host. `value` is the message's hash for a send, the prior disk position for a write, and
- * otherwise the return value. For a send or a timer, `effect` identifies the event that it later causes.
+ * A handler's call to the host. `value` is the message's hash for a send, the disk's write counter (`diskPosition`)
+ * just before a write, and otherwise the return value. For a send or a timer, `effect` identifies the event that it
+ * later causes.
  */
 export type HostCall<Effect> = readonly [kind: CallKind, subject: string, value: number, effect?: Effect];
 

@@ -23,16 +23,22 @@ export type NewConnections = 'accepted' | 'refused' | 'closed';
 export type Shortcut = 'copy-on-receipt' | 'file-stack' | 'socket-stack' | 'interval-stack';
 
 export interface Shortcuts {
-  /** Returns whether the caller may skip this work. */
+  /** Returns whether the caller may skip this optional work, such as capturing a stack trace, to save time. */
   maySkip(shortcut: Shortcut): boolean;
-  /** Call this before reading the result of skippable work. If the work was skipped, the run is repeated. */
+  /** Call this before using the result of optional work. If it was skipped, the run is repeated without skipping it. */
   need(shortcut: Shortcut): void;
 }
 
-/** The probe that the simulator passes to programs. Runtimes use its extra methods to report on hosted code. */
+/**
+ * The simulator's full `host.probe` object. Code that hosts the user's program, such as the Node.js runtime, uses the
+ * extra methods to report what that program does.
+ */
 export interface RuntimeProbe extends Probe {
   readonly shortcuts: Shortcuts;
-  /** Like `Probe.always`. `about` identifies the things that `seen` mentions, so that reports needn't parse it. */
+  /**
+   * Like `Probe.always`. `about` lists the requests, sessions and so on that the `seen` message mentions, so that
+   * reports needn't parse the message.
+   */
   always(condition: boolean, name: string, expected: string, seen: string, about?: readonly TraceFact[]): void;
   /** Declares that the program contains this check. A campaign can't pass unless the check runs. */
   declareCheck(name: string): void;
@@ -42,7 +48,7 @@ export interface RuntimeProbe extends Probe {
   report(finding: RuleFinding): void;
   /** Marks the run as inconclusive, because `property` could not be checked. */
   giveUp(property: string, reason: string): void;
-  /** Adds to the counters that the scenario's extension reports in `Tested`. */
+  /** Adds to the statistics on what the run tested (`Tested`), for counters defined by a package such as `services`. */
   count(counts: AddedCounts): void;
   /** Counts a request to a node or a nonexistent host. Call the returned function with the request's outcome. */
   countRequest(target: NodeId | string): (outcome: string) => void;
@@ -55,15 +61,18 @@ export interface RuntimeProbe extends Probe {
   watchTimer?(site: string, delay: Micros): () => void;
   /** Returns the trace for the program's calls and output, or undefined if they are not being recorded. */
   activityTrace(): ActivityTrace | undefined;
-  /** Counts one externally visible action by the process. */
+  /** Records that the process did something observable, such as sending data. Used to detect idle processes. */
   countAction(): void;
-  /** Adds slow work, such as loading a module, to the run's cost. `events` is the equivalent number of events. */
+  /**
+   * Adds slow work, such as loading a module, to the estimate of how long the run takes to simulate. `events` is the
+   * number of events that would take about as long.
+   */
   countWork(events: number): void;
   /** Keeps the node busy for `delay` on its own clock. Its other events wait, as they do during a pause. */
   stall(delay: Micros): void;
-  /** Whether all of the node's writes are durable, even if the program has not been notified yet. */
+  /** Whether all of the node's writes are durable, even if the program hasn't yet been told that its sync finished. */
   isDiskClean(): boolean;
-  /** Returns a node's name service entry, which changes during deploys. */
+  /** Returns how often deploys have changed a node's IP address, and whether DNS lists the node for its group. */
   lookUp(node: NodeId): { readonly addressChanges: number; readonly isInRotation: boolean };
   /** Returns the state of a node, or undefined if it is down. Only for reports and snapshots. */
   stateOf(node: NodeId): unknown;
@@ -71,7 +80,10 @@ export interface RuntimeProbe extends Probe {
   lastStateOf(node: NodeId): unknown;
   /** Returns true until a fault starts or a program fails. Always false if `plan.interventions` isn't empty. */
   isUndisturbed(): boolean;
-  /** Declares that the program's next exit is part of a normal start, so `isUndisturbed` stays true. */
+  /**
+   * Marks the program's next exit as normal, as when a server quits because its peers aren't up yet. `isUndisturbed`
+   * then stays true.
+   */
   expectExit(): void;
   /** Returns a counter that increases whenever a fault starts or ends on any node. */
   countFaultChanges(): number;
@@ -80,11 +92,14 @@ export interface RuntimeProbe extends Probe {
   /** Returns the node's active faults that the program must simulate itself. Extensions define these faults. */
   programFaults(): readonly AnyFault[];
   /**
-   * Returns the recording of the replies sent by this node's real server, such as PostgreSQL. On first use, calls
-   * `create` with the recording from the failure file, if any, and an object that identifies the run.
+   * Returns the recording of the replies from this node's real server, such as PostgreSQL. The first call builds it
+   * with `create`, where `saved` is the failure file's recording, if any, and `run` identifies the current run.
    */
   openServerRecording<T extends ServerRecording>(create: (saved: string | undefined, run: object) => T): T;
-  /** Attaches files outside the simulation to this node's disk, replacing any that were attached before. */
+  /**
+   * Subjects real files, such as a database server's data, to this node's simulated disk faults. Replaces any files
+   * that were attached before.
+   */
   attachFiles(files: ExternalFiles): ExternalSyncs;
   /** Masks any secrets among these environment variables in all reports. Returns the masking function. */
   maskSecrets(variables: Readonly<Record<string, string | undefined>>): <T>(value: T) => T;

@@ -14,7 +14,10 @@ export interface ServerRecording {
   listOutputs(): Iterable<string>;
 }
 
-/** Thrown when a replay has to switch to the installed server, but that server's replies don't match the recording. */
+/**
+ * Thrown when a replay needs a reply that wasn't recorded and falls back to the locally installed server, but that
+ * server's replies don't match the recording.
+ */
 export class StaleRecordingError extends OutsideError {
   override readonly name = 'StaleRecordingError';
   /** Omits the stack frames, because the calling code is not at fault. */

@@ -1,7 +1,10 @@
 import { payloadText } from '../values/payload.ts';
 
 const EMPTY = new Uint8Array(0);
-/** V8 allocates typed arrays up to this size quickly. Larger ones are slow, so we allocate at least `MIN_CAPACITY`. */
+/**
+ * V8 allocates typed arrays up to this size quickly. Larger ones are slow to allocate, so they get at least
+ * `MIN_CAPACITY` bytes to avoid frequent reallocation.
+ */
 const MAX_TINY_BYTES = 64;
 const MIN_CAPACITY = 1024;
 

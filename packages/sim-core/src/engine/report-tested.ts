@@ -4,7 +4,7 @@ import { increase, type NodeActivity, type Tested } from '../properties/tested.t
 import type { SimNode } from './node/sim-node.ts';
 import type { World } from './world.ts';
 
-/** The placeholder check name for an observer that doesn't count its own checks. */
+/** If a scenario's `observer` has no `countChecks` method, all its checks are reported under this one name. */
 const OBSERVER = 'all properties of the observer';
 
 /** Summarizes what a run tested. `isCutShort` is true if the run was told to end early. */

@@ -85,9 +85,15 @@ export interface WorldSpec {
   readonly onlyHarm?: { readonly clients: readonly NodeId[] };
   readonly deadlines?: readonly Deadline[];
   readonly endRules?: EndRules;
-  /** What the healed nodes must achieve if the run ends by healing only some. Required if `plan.liveness` is set. */
+  /**
+   * Some runs end by healing a subset of the nodes while the rest stay faulty. This is the progress that the healed
+   * nodes must then make. Required if `plan.liveness` is set.
+   */
   readonly liveness?: LivenessDemand;
-  /** The start of the final fault-free period, or null if there isn't one. Interventions stop applying at this time. */
+  /**
+   * The start of the final fault-free period, or null if there isn't one. Planned changes to individual messages and
+   * timers (`plan.interventions`) also stop applying at this time.
+   */
   readonly quietFromMicros?: Micros | null;
 }
 

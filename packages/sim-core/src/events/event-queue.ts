@@ -66,7 +66,10 @@ export class EventQueue {
     this.hops = 0;
   }
 
-  /** Calls `add` with `origin` temporarily replaced, so that delayed messages stay in their original chain. */
+  /**
+   * Calls `add` with `origin` temporarily replaced, so that a delayed message that it requeues is still attributed to
+   * the event that originally led to it.
+   */
   resumeExchange(origin: number, add: () => void): void {
     const current = this.origin;
     this.origin = origin;

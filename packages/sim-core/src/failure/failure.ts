@@ -27,7 +27,10 @@ export interface Failure {
   readonly options: FailureOptions;
   /** Node names, indexed by the node ids that faults refer to. */
   readonly nodeNames: readonly string[];
-  /** The run's settings, faults and forced message or timer outcomes. Roles such as `leader` are resolved to nodes. */
+  /**
+   * The run's settings, its faults, and any changes to individual messages or timers, such as dropping one. Fault
+   * targets such as `leader` are resolved to nodes.
+   */
   readonly plan: Plan;
   /** The nodes whose recorded server replies contain a credential. Unlike reports, recordings aren't redacted. */
   readonly recordingsWithCredentials?: readonly string[];
@@ -57,7 +60,7 @@ export interface Failure {
   readonly lastEvents: readonly TraceLine[];
   /** The events that explain the violation. Finding them is slow, so a campaign does it for one seed per finding. */
   readonly story?: Story;
-  /** If nodes made no progress after faults ended, the undelivered messages, unfired timers and loops behind it. */
+  /** Likely reasons why nodes made no progress after the faults: undelivered messages, unfired timers and loops. */
   readonly starvation?: Starvation;
 }
 

@@ -25,22 +25,25 @@ export function isRuleOn(disabled: readonly DisabledRule[] | undefined, rule: Ru
   return disabled?.some((entry) => entry === rule || entry === `${rule}:${subject}`) !== true;
 }
 
-/** Coverage prefix for a role that a fault resolved to a node, as in `role/leader`. */
+/** Prefix for coverage counters such as `role/leader`: a fault targeted this role, and some node had it. */
 export const PLAYED_ROLE = 'role/';
-/** Coverage prefix for a role that no node had when a fault targeted it. */
+/** Prefix for coverage counters such as `unplayed-role/leader`: a fault targeted this role, but no node had it. */
 export const UNPLAYED_ROLE = 'unplayed-role/';
-/** Coverage prefix for calls to `expose`, as in `exposed/orders`. */
+/** Prefix for coverage counters such as `exposed/orders`: a program passed this name to `expose()`. */
 export const EXPOSED = 'exposed/';
-/** Coverage prefix for a value that a check tried to read but the run never exposed, as in `unexposed/orders`. */
+/** Prefix for coverage counters such as `unexposed/orders`: a check read a name never passed to `expose()`. */
 export const UNEXPOSED = 'unexposed/';
-/** Coverage prefix for a field that a condition read but no state ever had. See `Plan.watchesFields`. */
+/** Prefix for coverage counters that name a field that a check read but no node ever had. See `Plan.watchesFields`. */
 export const MISSING_FIELD = 'missing-field/';
-/** Coverage prefix for calls that a process wasn't allowed to make, as in `refused/WebSocket`. */
+/** Prefix for coverage counters such as `refused/WebSocket`: a process used an API that barksim doesn't allow. */
 export const REFUSED = 'refused/';
-/** Coverage prefix for a timer that fires too late for any outage to hit, as in `unreached-timer/src/jobs.ts:7`. */
+/**
+ * Prefix for coverage counters such as `unreached-timer/src/jobs.ts:7`: the timer set on this line fires too late for
+ * any outage to hit it.
+ */
 export const UNREACHED_TIMER = 'unreached-timer/';
 
-/** Coverage prefix for an uncaught error that the scenario allows. The rest of the name describes the error. */
+/** Prefix for coverage counters that describe an uncaught error that the scenario allows. */
 export const ALLOWED_ERROR = 'allowed-error/';
-/** Coverage prefix for a check that passed only after its deadline, as in `recovered/12s/<name of the check>`. */
+/** Prefix for coverage counters such as `recovered/12s/<check name>`: the check passed, but after its deadline. */
 export const RECOVERED = 'recovered/';

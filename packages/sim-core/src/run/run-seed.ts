@@ -70,8 +70,8 @@ interface EndedRun {
 }
 
 /**
- * For each scenario, the optional work that turned out to be needed (see `shortcuts.ts`). Keyed by name, because the
- * shrinker runs modified copies of a scenario.
+ * For each scenario, the normally skipped work, such as capturing stack traces, that turned out to be needed (see
+ * `shortcuts.ts`). Keyed by name, because the shrinker runs modified copies of a scenario.
  */
 const ruledOutShortcuts = new Map<string, Set<Shortcut>>();
 
@@ -296,8 +296,8 @@ function faultCoverage({ faults, fired }: FaultController, coverage: ReadonlyMap
 }
 
 /**
- * Returns the server recordings to save with a failure, or none if any contains a `.env` secret. Redacting a recording
- * or omitting only some would break the replay.
+ * Returns the real servers' recorded replies, to save with a failure. If one recording contains a `.env` secret, all
+ * are withheld, because redacting it or omitting only some would break the replay.
  */
 function reportRecordings(
   world: World,
@@ -316,8 +316,10 @@ function reportRecordings(
 }
 
 /**
- * Returns the nodes whose server recordings contain credentials. If there are none and `plan.sharedSeed` is set, also
- * searches the plan, which then embeds results from other runs. A match there is attributed to the violation's nodes.
+ * Returns the nodes whose recorded server replies contain credentials.
+ *
+ * A plan with a `sharedSeed` embeds results from other runs, so it can contain credentials too. If only the plan does,
+ * returns the nodes involved in the violation.
  */
 function findCredentials({ serverRecordings, secrets, findings, nodes }: World, plan: Plan): string[] {
   const found = serverRecordings.findCredentials(secrets.mask);

@@ -1,6 +1,6 @@
 /**
- * Checkpoints: the complete state of a world, as plain data. A checkpoint can be loaded any number of times, into new
- * worlds of the same run.
+ * A checkpoint is the simulation's complete state, as plain data. It can be loaded any number of times, each time into
+ * a new `World` built from the same scenario, seed and plan.
  */
 import type { ExchangeState } from '../engine/exchanges.ts';
 import type { FaultSave } from '../engine/faults/fault-controller.ts';
@@ -63,7 +63,7 @@ export function saveWorld(world: World): Checkpoint {
   });
 }
 
-/** Loads a checkpoint into a fresh world for the same run. Call this before any node boots. */
+/** Loads a checkpoint into a new `World` with the same scenario, seed and plan. Call this before any node boots. */
 export function loadWorld(world: World, checkpoint: Checkpoint): void {
   const saved = clone(world.observer === null ? { ...checkpoint, observer: undefined } : checkpoint);
   world.eventCount = saved.eventCount;

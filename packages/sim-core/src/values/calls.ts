@@ -79,7 +79,7 @@ export function stopsCaller(action: CallAction): action is 'pause' | 'kill' | 'c
   return action === 'pause' || action === 'kill' || action === 'crash';
 }
 
-/** A fault's effect on one call. The caller's runtime is responsible for applying it. */
+/** A fault's effect on one call. The engine only chooses it, and the code that simulates the call must apply it. */
 export interface Interference {
   readonly action: CallAction;
   /** How long the call is delayed. For the `hold` action, this is an upper limit. */
@@ -89,8 +89,8 @@ export interface Interference {
   /** Describes what happens to the caller, such as `is killed right after write orders.json`. */
   describe(): string;
   /**
-   * A `hold` fault delays this call until a competing call starts. This registers a callback for that moment, which is
-   * told how much longer to wait.
+   * A `hold` fault delays this call until a competing call starts. At that point, `release` is called with how much
+   * longer to wait.
    */
   onCompetitor(release: (delay: Micros) => void): void;
   /**

@@ -19,7 +19,7 @@ export interface Choice {
   readonly level: Level;
   /** If not empty, only events that contain these words are shown. */
   readonly query: string;
-  /** Indexes of additional events whose calls, output or files match the query. */
+  /** Indexes of events whose calls, output or files match the query. They are shown even if their own text doesn't. */
   readonly found?: ReadonlySet<number>;
   /** Positions of hidden events that the user has revealed. They are shown regardless of `level` and `query`. */
   readonly opened: ReadonlySet<number>;

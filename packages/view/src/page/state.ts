@@ -66,7 +66,7 @@ export class PageState {
       ...(rival ? [{ ...rival, kind: 'rival', title: 'The other read' } as const] : []),
     ];
   });
-  /** Whether the page focuses on calls rather than protocol messages. */
+  /** Whether the page is laid out for a service's requests and queries, rather than for a protocol such as Raft. */
   readonly isAboutCalls = computed(() => this.isService.value && !this.hasLogs.value);
   readonly #found = computed(() => eventsOf(this.service.found.value));
   readonly isShown = computed(() =>

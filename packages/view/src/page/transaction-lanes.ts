@@ -6,7 +6,7 @@ export interface TransactionLane {
   readonly name: string;
   /** The short name for the lane header, such as `T7`. */
   readonly label: string;
-  /** The transaction's story events, in order. If `waits` is set, the transaction is blocked until the next step. */
+  /** The transaction's events that the report shows, in order. `waits` means that it is blocked until the next one. */
   readonly steps: readonly { readonly position: number; readonly waits: boolean }[];
 }
 

@@ -8,7 +8,7 @@ import type { WatchedRun } from './watched-run.ts';
 
 const MAX_FILES = 6;
 
-/** The `disk` function that each property relies on. */
+/** For each property that inspects disks, the callback in `raftKit`'s `disk` option that it uses. */
 const DISK_READERS: Partial<Record<RaftProperty, 'hardState' | 'termAt'>> = {
   'raft/durable-term': 'hardState',
   'raft/durable-vote': 'hardState',
@@ -49,7 +49,7 @@ function describeMissingOwnVote(run: WatchedRun): string | undefined {
   return `${name} is a candidate, but its \`votedFor\` is not ${ids[name]}, which \`ids\` gives as its own id`;
 }
 
-/** Returns a hint if a process boots with an empty state, which it may have exposed before reading its storage. */
+/** Returns a hint if a process's Raft state is empty right after boot. It may just not have read its storage yet. */
 function describeEmptyRestart(run: WatchedRun): string | undefined {
   const { nodes } = run.memory;
   const node = nodes.findIndex(({ firstViewInEvent }) => firstViewInEvent === run.world.eventCount);

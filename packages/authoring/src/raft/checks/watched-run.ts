@@ -42,12 +42,12 @@ export interface Memory {
   /** The highest term in any message so far. */
   sentTerm: number;
   /**
-   * Whether `raftKit`'s `message` callback has identified any message as a vote (or, for `seesAcks`, an ack). It may
-   * not support them, so until it has, we don't check that a quorum sent them.
+   * Whether `raftKit`'s `message` callback has identified any message as a vote. The user's callback might not
+   * recognize votes, so we only check that a quorum voted once this is true. `seesAcks` is the same for acks.
    */
   seesVotes: boolean;
   seesAcks: boolean;
-  /** Whether any reply between processes has been matched to its request. */
+  /** Whether we have been able to pair any Raft reply sent by a process with the request that it answers. */
   seesRequests: boolean;
   /**
    * The highest term in which we may have missed something, such as an election started by a handler that crashed
@@ -70,7 +70,10 @@ function damagesDisk(fault: AnyFault): boolean {
   return findFaultDefinition(fault.kind)?.damagesDurable?.(fault) === true;
 }
 
-/** Whether the node could mistake this fault for disk damage. Metadata-only reordering can't leave a gap in a log. */
+/**
+ * Whether the node could mistake this fault for disk damage. Reordered writes count because they can leave a gap in the
+ * log, unless only file system metadata is reordered.
+ */
 function isLikeDamage(fault: AnyFault): boolean {
   return LIKE_DAMAGE.includes(fault.kind) && !('survivors' in fault && fault.survivors === 'metadata');
 }

@@ -11,7 +11,10 @@ export class Step {
   readonly after: RaftView;
   /** The names of the group's nodes, in order. */
   readonly servers: readonly string[];
-  /** The Raft message handled in this event. Undefined if the node runs a process, which may read it much later. */
+  /**
+   * The Raft message handled in this event. Only set for state machines, because a process may read a message from its
+   * socket long after it arrives.
+   */
   readonly received: RaftMessageView | undefined;
   /** The name of the node that sent `received`. */
   readonly from: string;

@@ -77,7 +77,7 @@ export type FileChange = {
   readonly file: string;
 } & (
   | { readonly offset: number; readonly data: Payload }
-  /** Removes the file. Unless `deletes` is 0, also removes that chunk's checkpointed metadata. */
+  /** Removes the file, and the checkpointed metadata of the chunk with handle `deletes` (none if it is 0). */
   | { readonly deletes: ChunkHandle }
 );
 
@@ -151,7 +151,7 @@ export interface CloneInProgress {
   isComplete: boolean;
   readonly handle: ChunkHandle;
   version: number;
-  /** The servers to copy from. Empty if the server is copying its own replica of a shared chunk. */
+  /** The servers to copy from. Empty for a local copy-on-write of a chunk that files share after a snapshot. */
   readonly sources: readonly NodeId[];
   /** The index in `sources`, modulo its length, of the server to ask for more data. */
   sourceCursor: number;

@@ -142,7 +142,10 @@ export type EndedOperation = FileOutcome & {
   readonly id: number;
 };
 
-/** Ends an operation in the history and removes it from `ids`, which maps the library's ids to the history's. */
+/**
+ * Records an operation's outcome in the history, and removes it from `ids`, which maps `FileClient` operation ids to
+ * history ids.
+ */
 export function recordOutcome(ended: EndedOperation, ids: Map<number, OperationId>, history: Host['history']): void {
   const id = ids.get(ended.id)!;
   ids.delete(ended.id);

@@ -90,8 +90,8 @@ export function isReplyToThisTerm(state: RaftState, term: number): boolean {
 }
 
 /**
- * Whether a durability notification belongs to the leader's current term. Entries written in earlier terms may have
- * been truncated since.
+ * Whether a leader may count its own just-synced entries toward a quorum. It may only if it wrote them in its current
+ * term, because entries written in earlier terms may have been truncated since.
  */
 export function countsOwnDurability(state: RaftState, durable: LogDurable): boolean {
   return state.role === 'leader' && durable.term === state.currentTerm;

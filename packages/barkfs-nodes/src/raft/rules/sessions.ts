@@ -51,7 +51,10 @@ export function mayExecute(isOpen: boolean): boolean {
   return isOpen;
 }
 
-/** Returns the log time and the open sessions for a snapshot. Undefined if sessions never expire. */
+/**
+ * Returns the session expiry state for a snapshot: the open sessions and the highest entry timestamp so far. Undefined
+ * if sessions never expire.
+ */
 export function expiryForSnapshot(state: RaftState): SessionExpiry | undefined {
   return state.options.sessionLimit === 0 ? undefined : copyExpiry(state.expiry);
 }

@@ -5,7 +5,7 @@ import { listIn } from '../../model/message-fates.ts';
 const MAX_LINES = 3;
 /** Minimum number of unanswered messages worth reporting. */
 const MIN_MESSAGES = 3;
-/** Silence is reported only if it lasts for more than this fraction of the time that the story covers. */
+/** A node is only reported as silent if the silence lasts for more than this fraction of the report's time span. */
 const MIN_SHARE = 0.25;
 
 /** Describes silent nodes and unanswered messages. `nodes` are the running nodes involved in the violation. */
@@ -43,7 +43,7 @@ export function describeSilence(
   ].slice(0, MAX_LINES);
 }
 
-/** Returns a line for each receiver, at the first message that it leaves unanswered. */
+/** Returns one report line per node that stopped replying, timestamped with the first message it didn't answer. */
 function describeUnanswered(unanswered: readonly TraceLine[]): StoryLine[] {
   return [...new Set(unanswered.map(({ node }) => node))].map((receiver) => {
     const received = unanswered.filter(({ node }) => node === receiver);

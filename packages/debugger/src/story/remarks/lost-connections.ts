@@ -90,7 +90,10 @@ function findLosses(
   });
 }
 
-/** Returns when a connection broke, or undefined if the client closed it or a running server closed it while idle. */
+/**
+ * Returns when a connection broke. Returns undefined if it was closed normally: by the client, or by a server that had
+ * answered the last call and kept running.
+ */
 function breakOf({ end, processEnds }: RunConnection, lastCall: RunCall): EventMoment | undefined {
   if (end?.cause === undefined) return undefined;
   const isServerGone = (processEnds?.server?.eventIndex ?? Infinity) <= end.eventIndex;

@@ -23,7 +23,7 @@ export interface CallContext {
   /** The source lines that the text in `remarks` refers to. */
   readonly mentions: readonly SourcePlace[];
   readonly endMicros: Micros;
-  /** Whether the story shows something between two moments, so that they need separate lines. */
+  /** Whether the report shows another event between these times. If so, the call is split across several lines. */
   isInterrupted(from: Moment, to: Moment): boolean;
 }
 

@@ -58,7 +58,10 @@ export function checkAcknowledgedMutation(
   if (copies < promisedCopies(context.options, chunk)) checkDurability(context, ledger.handle);
 }
 
-/** Checks that raising the version on `servers` leaves the data on at least as many disks as a write requires. */
+/**
+ * Raising a chunk's version on `servers` makes all its other replicas stale. Checks that this still leaves as many
+ * replicas as a write requires.
+ */
 export function checkFenceKeepsReplicas(
   context: ObserverContext,
   chunk: ChunkMetadata,
@@ -184,9 +187,10 @@ function findUnusableByte(ledger: ChunkLedger, current: readonly ReplicaWithData
 }
 
 /**
- * Whether disk faults destroyed every replica, which replication can't protect against. If fewer than `minReplicas`
- * servers adopted the current version, damage to `minReplicas` replicas also counts, because the remaining older
- * replicas may have been deleted after they were cloned.
+ * Whether disk faults destroyed every replica, which replication can't protect against.
+ *
+ * If fewer than `minReplicas` servers have adopted the current version, it's enough that `minReplicas` replicas were
+ * damaged. The other, older replicas may have been legitimately deleted after they were cloned.
  */
 function isLostToFaults(context: ObserverContext, { members, damaged }: ChunkLedger, chunk: ChunkMetadata): boolean {
   if (requiredCopies(context.view, context.options, chunk) > 0) return false;
@@ -213,7 +217,10 @@ export function recordDamage(context: ObserverContext, server: NodeId, handle: C
   }
 }
 
-/** Records any disk damage that a replica suffered between acknowledging a version and the version becoming current. */
+/**
+ * Records any disk damage that a replica suffered after its server acknowledged a new chunk version, but before the
+ * master made that version the current one.
+ */
 export function recordDamageSinceAdoption(context: ObserverContext, server: NodeId, handle: ChunkHandle): void {
   const isReplacedDisk = context.view.bootCountOf(server) > 1 && serverStateOf(context, server).diskWasEmpty;
   if (isReplacedDisk && readDurableReplica(context.view, server, handle) === undefined) {

@@ -49,7 +49,7 @@ export function checkHistory(context: ObserverContext): void {
   state.fileNames = dropExpiredNames(state.fileNames, options, view.nowMicros);
 }
 
-/** Checks that a read used an unexpired chunk location, and a replica at least as new as that location's version. */
+/** Checks that a read didn't use an expired location cache entry, or a replica older than the cached chunk version. */
 function checkRead(context: ObserverContext, record: OperationRecord, result: ReadResult): void {
   for (const piece of result.pieces) {
     if (piece.servedVersion < piece.cachedVersion) {

@@ -73,7 +73,10 @@ export function checkReadContents(context: ObserverContext, record: OperationRec
   checkLength(context, record, result);
 }
 
-/** Treats a mutation as acknowledged once a read returns a byte that only that mutation (or a retry) wrote. */
+/**
+ * With strict consistency, data that has been read must not disappear. So if a byte in `data` can only have come from
+ * one mutation (or its retries), we treat that mutation as acknowledged from now on.
+ */
 function recordSeen(context: ObserverContext, ledger: ChunkLedger, data: Bytes, offset: number): void {
   if (ledger.acknowledgedData.startsWith(data, offset)) return;
   for (let i = 0; i < data.length; i += 1) {

@@ -133,7 +133,7 @@ export const LEADER_HEARD_BY_ALL = 'raft/L5-leader-heard-by-all';
 export const LEADER_MAKES_ITSELF_KNOWN = 'raft/L5-leader-makes-itself-known';
 /** With CheckQuorum, a node that has just heard from a leader votes only in a leadership transfer (chapter 4.2.3). */
 export const VOTERS_STICK = 'raft/L5-voters-stick-to-leader';
-/** A node grants a pre-vote only if it could still grant the vote (chapter 9.6). */
+/** A node grants a pre-vote only if it hasn't moved past that term or voted for another node in it (chapter 9.6). */
 export const PRE_VOTE_POSSIBLE = 'raft/L5-pre-vote-possible';
 /** A pre-vote request doesn't change the receiver's term, vote or role (chapter 9.6). */
 export const PRE_VOTES_CHANGE_NOTHING = 'raft/L5-pre-votes-change-nothing';

@@ -173,9 +173,10 @@ export class FaultController {
   }
 
   /**
-   * Returns whether a fault fired and had an effect. Except for call faults, effects are counted per kind, so
-   * overlapping faults of one kind share them. An effect that occurs after a fault ends still counts toward it until
-   * the next fault of that kind starts.
+   * Returns whether a fault fired and had an effect, such as dropping a message.
+   *
+   * This is only exact for call faults. For the others, there is one effect counter per fault kind. A fault counts as
+   * effective if that counter grew between its start and the first fault of the same kind that starts after it ends.
    */
   outcomeOf(position: number): FaultOutcome {
     if (!this.fired.includes(position)) return 'unfired';

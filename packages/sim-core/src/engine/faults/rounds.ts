@@ -28,7 +28,7 @@ export interface RoundScope {
 
 /** Configures a run's fault rounds, each of which is a new partition plus optional node faults. Plain JSON. */
 export interface Rounds extends RoundScope {
-  /** The seed that picks the run's mix of faults, and the events that start each new round (see `RoundStyle`). */
+  /** The seed for the run's `RoundStyle`, which decides the mix of faults and what triggers each new round. */
   readonly style: number;
   /** Combined with the run's seed to determine the choices in each round. Default: 0. */
   readonly variant?: number;
@@ -75,7 +75,10 @@ export interface RoundStyle {
   readonly unsyncedPpm: number;
   /** Extra latency for client requests, as a fraction of `timeoutMicros`. It cuts traffic, which makes runs cheaper. */
   readonly requestDelay: number;
-  /** Whether this run concentrates its faults on this message type or event. Many bugs need repeated hits there. */
+  /**
+   * Whether the run favors the named message type or event as a trigger for new rounds. Many bugs only appear if faults
+   * hit the same step of a protocol repeatedly.
+   */
   isFavorite(name: string): boolean;
 }
 

@@ -7,7 +7,7 @@ import { NOTIFICATION } from './awaiting-sync-queue.ts';
 import type { SimNode } from './sim-node.ts';
 import type { World } from '../world.ts';
 
-/** The RELEASE event code for a failed sync. */
+/** The `code` passed to `resumeAfterSync` if the sync failed. */
 const FAILED = 1;
 
 /** Handles the end of a sync. If the node is paused or busy, the program is notified later (`resumeAfterSync`). */

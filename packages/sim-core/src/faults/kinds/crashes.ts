@@ -132,7 +132,7 @@ export interface CrashAtFault extends NodesFault, WithLoss {
   readonly point: CrashPoint;
   /** Restricts the crash to one handler. Default: any handler. */
   readonly handling?: string;
-  /** How many times the node must reach the point before it crashes. Default: 1. */
+  /** The node crashes the Nth time that it reaches `point`. Default: 1. */
   readonly occurrence?: number;
 }
 

@@ -33,8 +33,8 @@ function mayIgnore({ transfer }: RequestVote, { node, state, view }: RaftEvent):
 const NO_REPLY_DUE = -1;
 
 /**
- * Checks that a node replies to AppendEntries from a stale leader. When nodes ignore candidates, this reply is the only
- * way for a node with a higher term to rejoin the cluster.
+ * Checks that a node replies to AppendEntries from a stale leader. If nodes ignore vote requests while they have a
+ * leader, this reply is the only way for a node with a higher term to rejoin the cluster.
  *
  * The check starts once faults have stopped, and allows time for the reply to wait for a sync.
  */
@@ -44,7 +44,7 @@ export class StaleLeaderChecks {
   readonly #view: WorldView;
   readonly #report: Reporter;
   readonly #boundMicros: Micros;
-  /** The event in which a node last replied to AppendEntries, and the receivers (a bit set). */
+  /** The last event in which a node replied to AppendEntries. `#repliedTo` is a bit set of the nodes it replied to. */
   #repliedAtEvent = -1;
   #repliedTo = 0;
 
