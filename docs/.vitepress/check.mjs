@@ -149,11 +149,11 @@ async function checkDemo(page, file) {
 
 const executablePath = findBrowser();
 assert.ok(executablePath, 'Chromium is missing. Run `npm run install-test-tools`, or set CHROMIUM to its path.');
-const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'], timeout: 0 });
+const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'] });
 try {
   const page = await browser.newPage({ viewport: PHONE });
-  // This only stops a hung check. `.ci/run` runs it at low priority, alongside the tests.
-  page.setDefaultTimeout(600_000);
+  // A busy machine may need more than the default of 30 s.
+  page.setDefaultTimeout(120_000);
   await serveSite(page);
   await checkAllPages(page);
   await checkDiagrams(page);
