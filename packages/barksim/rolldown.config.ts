@@ -322,7 +322,8 @@ const styles: Plugin = {
     const source = sheets.map((sheet) => fs.readFileSync(fileAt(`../view/src/page/${sheet}`), 'utf8')).join('\n');
     // Every page embeds the styles, and should stay small enough to email.
     const withoutComments = source.replaceAll(/\/\*.*?\*\//gs, '');
-    this.emitFile({ type: 'asset', fileName: 'page.css', source: withoutComments.replaceAll(/^\s+/gm, '') });
+    const compact = withoutComments.replaceAll(/^\s*([\w-]+:) /gm, '$1').replaceAll(/([;{}])\n\s*/g, '$1');
+    this.emitFile({ type: 'asset', fileName: 'page.css', source: compact });
   },
 };
 

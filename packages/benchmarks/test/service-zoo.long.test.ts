@@ -31,7 +31,7 @@ describe('the service zoo', () => {
   it('matches the figures in its docs page and the README', () => {
     expect(fs.readFileSync(PAGE, 'utf8')).toBe(updatedPage(bugs));
     const readme = fs.readFileSync(new URL('../../../README.md', import.meta.url), 'utf8');
-    const [, planted, found] = /Of (\d+) \[bugs that we planted.*?100 seeds find (\d+)/s.exec(readme) ?? [];
+    const [, found, planted] = /100 seeds, barksim finds (\d+) of the (\d+)\s+\[bugs/.exec(readme) ?? [];
     expect([planted, found].map(Number)).toEqual([bugs.length, countFoundIn100Seeds(bugs)]);
   });
 

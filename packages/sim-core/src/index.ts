@@ -27,7 +27,7 @@ export { NO_EXCEPTION, runSeed } from './run/run-seed.ts';
 export { NO_RUNAWAY } from './engine/runaway.ts';
 export { callFromEventLoop } from './guards/event-loop.ts';
 export { listenToHeartbeat, type Heartbeat } from './engine/heartbeat.ts';
-export { allowsOvertime, learnAndDraw, NO_FAULTS, usualEndMicros } from './run/build-world.ts';
+export { allowsOvertime, learnAndDraw, usualEndMicros } from './run/build-world.ts';
 export { ContractError, ScenarioError, UnreadableStateError } from './validation/contract-error.ts';
 export { callOptions, checkArguments, listCallers, rememberCaller } from './guards/call-site.ts';
 export { didYouMean } from './validation/did-you-mean.ts';
@@ -105,7 +105,7 @@ export { CRASH_POINTS } from './engine/node/crash-points.ts';
 export { ROUND_KINDS, type Rounds, type RoundScope } from './engine/faults/rounds.ts';
 export { watchChanges } from './engine/faults/trigger-moments.ts';
 export { TRIGGER_CHECK, type TriggerOf } from './engine/faults/trigger.ts';
-export type { Trigger, TriggeredFault } from './faults/fault.ts';
+export { NO_FAULTS, type Trigger, type TriggeredFault } from './faults/fault.ts';
 
 // Interventions
 export { namesIn, type Intervention } from './interventions/intervention.ts';

@@ -186,7 +186,9 @@ export default defineScenario({
     fs.writeFileSync(path.join(failures(), 'notes.json'), '{}');
 
     const { stderr } = await barksim(fuzz);
-    expect(stderr).toMatch(/^barksim: skipped 1 saved failure in sim.failures, because only shrunk ones .*\nSeed /s);
+    expect(stderr).toMatch(
+      /^barksim: skipped 1 saved failure in sim.failures, because only shrunk ones .*\nThe fault-free/s,
+    );
     expect(stderr).toContain(` shrink ${file}\n`);
 
     await barksim(['shrink', file]);
@@ -239,7 +241,7 @@ export default defineScenario({
     it('says that it cannot tell a fix from a removal if runs do not list the check', SLOW, async () => {
       const file = path.resolve(workingDirectory(), await failAndChangeTo(FIXED));
       fs.writeFileSync(file, JSON.stringify({ ...JSON.parse(fs.readFileSync(file, 'utf8')), isCheckListed: false }));
-      expect((await barksim(['replay', file])).stdout).toMatch(/^Gone: .*Removing\san\sassertion/s);
+      expect((await barksim(['replay', file])).stdout).toMatch(/^Gone: .*sure that the assertion/s);
     });
   });
 

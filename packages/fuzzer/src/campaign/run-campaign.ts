@@ -4,7 +4,7 @@
  *
  * A fault-free run (the `no-faults` seed) comes first, and counts toward the totals only if it ends the campaign. That
  * happens if it stops at a violation or shows that the scenario tests nothing. The numbered seeds come next. Named
- * seeds, which stand for fixed test cases such as `trial-3`, run before and after them (see `NamedGroup`).
+ * seeds, which stand for fixed test cases, run before and after them (see `NamedGroup`).
  *
  * Batches are accumulated in seed order, so the result doesn't depend on the number or speed of the workers. A time
  * budget or an interruption only affects which seeds run.
@@ -54,7 +54,7 @@ const DEFAULT_EXAMINED_PER_TITLE = 200;
 export interface CampaignOptions {
   readonly scenario: Scenario;
   readonly seeds: SeedSequence;
-  /** Seeds such as `trial-3`, which stand for specific test cases, to run before `seeds`. Default: the scenario's. */
+  /** Named seeds, which stand for specific test cases, to run before `seeds`. Default: the scenario's. */
   readonly namedSeeds?: readonly string[] | undefined;
   /** Whether this is one shard of a larger campaign. If so, `barksim merge` checks for untested parts later. */
   readonly isShard?: boolean;
@@ -101,11 +101,11 @@ export interface CampaignOptions {
 }
 
 export interface CampaignProgress {
-  /** Whether the campaign is listing its named seeds (such as `trial-3`), running them, or running numbered seeds. */
+  /** Whether the campaign is listing its named seeds (fixed test cases), running them, or running numbered seeds. */
   readonly stage: 'listing' | 'named' | 'numbered';
   /** Wall-clock time since the start of the stage. 0 before the first seed. */
   readonly stageMillis: number;
-  /** Number of named seeds (such as `trial-3`) that have run in the current stage, out of `namedCount`. */
+  /** Number of named seeds (fixed test cases) that have run in the current stage, out of `namedCount`. */
   readonly namedRun: number;
   readonly namedCount: number;
   readonly seedsRun: number;
@@ -141,9 +141,9 @@ class Campaign {
   readonly #examined = new Map<string, number>();
   /** The campaign's first run, kept until a batch has repeated it for comparison. */
   #coldRun: ColdRun | undefined;
-  /** Pending named seeds (such as `trial-3`), keyed by when they run relative to the numbered seeds. */
+  /** Pending named seeds (fixed test cases), keyed by when they run relative to the numbered seeds. */
   readonly #namedGroups: Record<NamedGroup['turn'], NamedGroup['seeds'][]> = { before: [], after: [], deferred: [] };
-  /** Number of named seeds (such as `trial-3`) that run after the numbered ones. */
+  /** Number of named seeds (fixed test cases) that run after the numbered ones. */
   #laterCount = 0;
   #namedCount = 0;
   #namedRun = 0;

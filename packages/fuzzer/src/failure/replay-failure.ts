@@ -114,8 +114,8 @@ export function withUsableRecordings(scenario: Scenario, failure: Failure): Fail
 }
 
 /**
- * Drops recorded server replies if they are outdated. Also regenerates a `serialRuns` plan if the replay no longer
- * matches the saved failure, because such a plan contains expected results that were computed with the old code.
+ * Drops recorded server replies if they are outdated. Also regenerates a fixed test case's plan if the replay
+ * no longer matches the saved failure, because that plan contains expected results computed with the old code.
  */
 function makeUsable(scenario: Scenario, failure: Failure): ReturnType<typeof tryRecordings> {
   const tried = tryRecordings(scenario, failure);

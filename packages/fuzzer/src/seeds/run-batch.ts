@@ -41,7 +41,7 @@ const BRANCHES_PER_SEED = { cheap: RUNS_WITH_SAME_SEED, costly: 25 };
 export interface BatchTask {
   readonly scenario: string;
   readonly seeds: readonly string[];
-  /** Lists the named seeds (such as `trial-3`) instead of running `seeds`. Any error is reported under `seeds[0]`. */
+  /** Lists the named seeds (fixed test cases) instead of running `seeds`. Any error is reported under `seeds[0]`. */
   readonly listsNamed?: boolean;
   readonly options: SeedOptions & Pick<RunOptions, 'plan'>;
   /** See `CampaignOptions.bail`. */
@@ -87,7 +87,7 @@ export interface UndecidedSeed {
 
 export interface BatchResult extends RunTotals {
   readonly namedRun: number;
-  /** The scenario's named seeds (such as `trial-3`), if the task set `listsNamed`. */
+  /** The scenario's named seeds (fixed test cases), if the task set `listsNamed`. */
   readonly namedGroups?: NamedGroup[] | undefined;
   /** The parts of the scenario that the `no-faults` seed showed to be untested. */
   readonly gaps: readonly Gap[];
@@ -137,7 +137,7 @@ interface BatchSeed {
   readonly seed: string;
   /** The seed's position in the task. */
   readonly position: number;
-  /** The plan to run. Only set for seeds such as `trial-3`, which stand for specific test cases. */
+  /** The plan to run. Only set for named seeds, which stand for specific test cases. */
   readonly plan?: Plan;
 }
 

@@ -12,7 +12,7 @@ import { coverageOfWritten } from '../obligations/faults.ts';
 import { bySeed } from './seed-sequence.ts';
 
 export interface RunTotals {
-  /** Number of seeds that ran, pass or fail. Excludes fixed test cases like `trial-3`, and seeds that couldn't run. */
+  /** Number of seeds that ran, pass or fail. Excludes fixed test cases, and seeds that couldn't run. */
   readonly seedsRun: number;
   readonly events: number;
   readonly simulatedMicros: number;
@@ -62,7 +62,7 @@ export class RunSum {
   }
 
   /**
-   * Adds a run. `isNamed` marks a fixed test case, such as `trial-3`. Its coverage and checks are ignored, so that they
+   * Adds a run. `isNamed` marks a fixed test case. Its coverage and checks are ignored, so that they
    * can't mask what the random seeds miss.
    */
   addRun(report: RunReport, isNamed = false): void {

@@ -99,12 +99,12 @@ export function isNamedSeed(seed: string): boolean {
   return /^[a-z]+-\d+$/.test(seed);
 }
 
-/** Returns one shard's share of `groups`. A group is a set of test cases, such as `trial-3`, that run together. */
+/** Returns one shard's share of `groups`. A group is a set of test cases that run together. */
 export function groupsOfShard<Group>(groups: readonly Group[], { first, firstOfAll, step = 1 }: SeedSequence): Group[] {
   return groups.filter((_, at) => firstOfAll === undefined || at % step === Number(first - firstOfAll));
 }
 
-/** Compares seeds in the order used by campaign results: names such as `trial-3` first, then numbers. */
+/** Compares seeds in the order used by campaign results: non-numeric seeds first, then numbers. */
 export function bySeed({ seed: left }: { readonly seed: string }, { seed: right }: { readonly seed: string }): number {
   return Number(isNamedSeed(right)) - Number(isNamedSeed(left)) || left.localeCompare(right, 'en', { numeric: true });
 }

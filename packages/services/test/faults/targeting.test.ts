@@ -208,7 +208,7 @@ it.each([
   ['too-many-connections', { nodes: [1], ...during(1, 2) }, '2 refuses new sessions'],
   ['stalls', { nodes: [0], ppm: 20_000, stallMicros: 1_000 }, 'handlers on 0 stall for 2s'],
   ['slow-thread-pool', { delayMicros: 30_000, ...during(1, 60) }, 'on 0,1,2 takes 120ms longer'],
-  ['dead-connection', { nodes: [0], peers: [1, 2, 3], occurrence: 1 }, 'from 2 to 0,1,3 dies'],
+  ['dead-connection', { nodes: [0], peers: [1, 2, 3], occurrence: 1 }, 'from 2 to 0,1,3 will die'],
   ['no-keep-alive', during(0, 60), 'from 0,1,2,3 closes its connection, without'],
   ['slow-reader', { nodes: [0], delayMicros: 5_000 }, '3 reads its connections 150ms late'],
   ['stalled-threads', { ppm: 50_000, maxMicros: 5_000 }, 'on 0,1,2 stall for up to 1s'],

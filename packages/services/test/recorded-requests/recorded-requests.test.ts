@@ -155,7 +155,7 @@ describe("a recording's obligations", () => {
   it.for([
     ['masked', /^The recorded route POST \/cart never succeeds\. Request 2 gets status 401.*was masked/],
     ['refused', /^The recorded route POST \/cart never succeeds\. Request 2 is refused, as in the recording/],
-    ['redirected', /^The recorded route POST \/form never succeeds\. Request 1 redirects .* changes no data/],
+    ['redirected', /^The recorded route POST \/form never succeeds\. Request 1 gets a redirect.* changes no data/],
     ['reading', /^The recording contains only reads/],
   ] as const)('are not met if it is %s', SLOW, async ([name, text]) => {
     expect((await firstRun(scenarios[name])).gaps[0]).toMatch(text);

@@ -107,7 +107,7 @@ describe('a leftover', () => {
     const found = findLeaks(shop.at(30).watched, shop.surroundings());
     expect(subjectsOf(found)).toEqual(['leaks files in shop.js']);
     expect(found[0]!.seen).toMatch(/^still holds the file log \(shop.js:7\) from the request POST \/orders, which/);
-    expect(found[0]!.seen).toMatch(/which got status 500\. Other .* Close it in/);
+    expect(found[0]!.seen).toMatch(/which got status 500\. .* other requests .* Close it in/);
   });
 
   it('from a pool is reported with its server and the failed call', () => {
@@ -120,7 +120,7 @@ describe('a leftover', () => {
     const found = describeLeftover(shop.watched, findLeftover(shop.watched, db.record)!);
     expect(subjectsOf([found])).toEqual(['leaks connections to db']);
     expect(found.seen).toMatch(
-      /to db1 from .* lost its connection\. Its call GET.* failed with ERR no\. Other .* it must release or close/,
+      /to db1 from .* lost its connection\. Its call GET.* failed with ERR no\..* other .* it must release or close/,
     );
   });
 

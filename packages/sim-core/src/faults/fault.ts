@@ -8,6 +8,9 @@ import type { FaultDefinition, FaultFamily } from './fault-definition.ts';
 import { withEffect, type ProgramFaultKind } from './program-faults.ts';
 import { BUILT_IN_KINDS } from './kinds/index.ts';
 
+/** The special seed for a run without random faults. Campaigns run it first. */
+export const NO_FAULTS = 'no-faults';
+
 type FaultOf<Definition> = Definition extends FaultDefinition<infer F> ? F : never;
 
 /** A fault: its kind, start, end and parameters. */

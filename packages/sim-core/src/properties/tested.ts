@@ -14,7 +14,7 @@ export interface Tested extends AddedCounts {
   readonly checks: Counts;
   /** For each check, the number of runs that were cut short before it could run. */
   readonly skipped: Counts;
-  /** Number of test cases, such as `trial-30`, that were skipped because the campaign had no time budget set. */
+  /** Number of test cases that were skipped because the campaign had no time budget set. */
   readonly deferredSeeds?: number;
 }
 

@@ -1,7 +1,7 @@
 /** Builds a run's world from a scenario and a seed. The same arguments always produce the same world. */
 import type { WorldSpec } from '../engine/world-spec.ts';
 import { World, type WorldOptions } from '../engine/world.ts';
-import { faultKindsOf } from '../faults/fault.ts';
+import { faultKindsOf, NO_FAULTS } from '../faults/fault.ts';
 import { checkArguments } from '../guards/call-site.ts';
 import { withGuards, withoutGuards } from '../guards/guards.ts';
 import { trapModules } from '../guards/traps.ts';
@@ -13,9 +13,6 @@ import type { RunOptions } from './run.ts';
 import type { Plan, Scenario } from './scenario.ts';
 import type { Micros } from '../values/time.ts';
 import { ContractError } from '../validation/contract-error.ts';
-
-/** The special seed for a run without random faults. Campaigns run it first. */
-export const NO_FAULTS = 'no-faults';
 
 /** Holds a run's plan, and can create any number of fresh simulations (`World` objects) from it. */
 export class WorldSource {

@@ -66,8 +66,8 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   /** True for the `no-faults` seed. */
   readonly drawsNoFaults?: boolean;
   /**
-   * A seed to use instead of the run's own. Set if the plan embeds expected results from other runs with this seed, as
-   * with `serialRuns`. Such a plan is never shrunk, because those results would no longer apply.
+   * A seed to use instead of the run's own. Set if the plan embeds expected results from other runs with this seed.
+   * Such a plan is never shrunk, because those results would no longer apply.
    */
   readonly sharedSeed?: string;
   /** Set by `barksim explore`, where checks see states in no particular order. */
@@ -309,19 +309,19 @@ export interface Extension {
   readonly namedSeeds?: NamedSeeds | undefined;
 }
 
-/** Seeds such as `trial-3`, which stand for systematically chosen test cases instead of random plans. */
+/** Named seeds, which stand for systematically chosen test cases instead of random plans. */
 export interface NamedSeeds {
   /** The first seed's name. Names have the form `word-number`. */
   readonly first: string;
   /** Returns all the seeds, in the order in which they run. */
   list(scenario: Scenario, run: RunPlan): NamedGroup[];
-  /** Runs the test case for a seed such as `trial-3`. Returns undefined if the seed doesn't name a test case. */
+  /** Runs the test case that a seed names. Returns undefined if the seed doesn't name a test case. */
   search(scenario: Scenario, seed: string, run?: RunPlan): RunReport | undefined;
   /** Recomputes the expected results that are embedded in a saved plan, using the current code. */
   renew(scenario: Scenario, plan: Plan): Plan;
 }
 
-/** Named seeds, such as `trial-3`, that should run together because they reuse each other's results. */
+/** Test cases that should run together because they reuse each other's results. */
 export interface NamedGroup {
   readonly seeds: readonly string[];
   /**

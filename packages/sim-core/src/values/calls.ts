@@ -29,7 +29,7 @@ export type CallAction = (typeof CALL_ACTIONS)[number];
 
 /**
  * How a call travels. Calls on a connection are `proxied` if their protocol lets a fault fake an error response, as a
- * proxy does with HTTP 503, and `stream` otherwise.
+ * proxy does when its backend is down, and `stream` otherwise.
  */
 export type CallMedium = 'proxied' | 'stream' | 'file' | 'message';
 
@@ -84,7 +84,7 @@ export interface Interference {
   readonly action: CallAction;
   /** How long the call is delayed. For the `hold` action, this is an upper limit. */
   readonly durationMicros: Micros;
-  /** For the `answer` action, the error status, such as 503, that the caller gets instead of a real reply. */
+  /** For the `answer` action, the error status that the caller gets instead of a real reply. */
   readonly code: number | undefined;
   /** Describes what happens to the caller, such as `is killed right after write orders.json`. */
   describe(): string;

@@ -25,7 +25,10 @@ export function findSocketFile(guest: Guest, path: string): string | number {
 export function chmodSocketFile(guest: Guest, path: string, permissions: number): number {
   if (isAbstract(path)) return errnoOf('ENOENT');
   const call = REPLACES_PERMISSIONS ? 'chmod' : 'addPermissions';
-  return errnoFrom(() => void systemCallsOf(guest)[call](path, permissions)) ?? 0;
+  return errnoFrom(() => {
+    systemCallsOf(guest)[call](path, permissions);
+    return 0;
+  });
 }
 
 export function removeSocketFile(guest: Guest, path: string): void {

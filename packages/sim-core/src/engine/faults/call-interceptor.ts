@@ -341,7 +341,7 @@ export interface CallFault extends FaultWindow {
   readonly count?: number;
   /** How long the delay, pause or outage lasts. Default: 0. */
   readonly durationMicros?: Micros;
-  /** For the `answer` action, the error status, such as 503, that the caller gets instead of a real reply. */
+  /** For the `answer` action, the error status that the caller gets instead of a real reply. */
   readonly code?: number;
   /** For the `hold` action, the kind of call to wait for before continuing. Default: another call of the same kind. */
   readonly awaits?: string;
