@@ -37,6 +37,9 @@ export const CAMPAIGNS: readonly Campaign[] = [
   },
 ];
 
+/** The size of the untimed campaign that fills the caches. */
+export const WARM_UP_SEEDS = 5;
+
 export interface Cost {
   readonly events: number;
   readonly processorSeconds: number;
@@ -59,7 +62,9 @@ export function runCampaign(checkout: string, { scenario, seeds, project, failin
         : ['--bug', failing.bug, '--seeds', `${failing.seed}..${failing.seed}`];
     const args = ['fuzz', scenario, ...extent, '--workers', '1'];
     const { status, stdout, stderr, processorSeconds } = runTimed(checkout, [...args, '--json'], { cwd });
-    if (status !== (failing === undefined ? 0 : 1) || Number.isNaN(processorSeconds))
+    // Status 4 means that something went untested, which is normal for a warm-up with only a few seeds.
+    const isExpected = status === (failing === undefined ? 0 : 1) || (status === 4 && seeds <= WARM_UP_SEEDS);
+    if (!isExpected || Number.isNaN(processorSeconds))
       throw new CheckoutError(`\`barksim ${args.join(' ')}\` exited with status ${status}\n${stderr}`.trim());
     // A report's cost isn't proportional to the number of events, so count the whole command as one event.
     return { events: failing === undefined ? (JSON.parse(stdout) as { events: number }).events : 1, processorSeconds };

@@ -1,7 +1,7 @@
 /** `npm run bench`: checks for performance regressions. See docs/internals/performance.md. */
 import { THIS_CHECKOUT } from '../project-copy.ts';
 import { chooseNames, parseCount, readArguments, refuse } from '../script.ts';
-import { CAMPAIGNS, CheckoutError, runCampaign, type Campaign, type Cost } from './campaigns.ts';
+import { CAMPAIGNS, CheckoutError, runCampaign, WARM_UP_SEEDS, type Campaign, type Cost } from './campaigns.ts';
 import { buildCommit, resolveCommit } from './checkouts.ts';
 import { describeComparisons, isTooSlow, ratioOf, takeTurns, type Comparison } from './comparison.ts';
 
@@ -14,9 +14,6 @@ const OPTIONS = {
   seeds: { type: 'string' },
   help: { type: 'boolean' },
 } as const;
-
-/** The number of seeds to run untimed first, to warm up the system's caches. */
-const WARM_UP_SEEDS = 5;
 
 const { values, positionals } = readArguments({ options: OPTIONS, allowPositionals: true }, USAGE);
 try {
