@@ -23,7 +23,7 @@ import type { ActivityProfile, ProfiledCall } from './random-faults/profile.ts';
 
 export const PROFILING_SEED = 'timeouts';
 const DEFAULT_TIMEOUT: Micros = 100 * MILLISECOND;
-/** A timeout is attributed to a call if it is set within this time before or after the call. */
+/** A timer counts as a call's timeout if the two start no more than this far apart. */
 const NEAR_MICROS: Micros = 10 * MILLISECOND;
 /**
  * If a fault-free run has a chain of this many messages, each caused by the one before, we assume that the nodes

@@ -125,7 +125,8 @@ it('serial runs report what they compared and what they cannot detect', () => {
       "Compared with serial runs
         0 of 6 pairs of requests, 0 of 0 faults
         2 pairs cannot overlap, because one request needs the reply to the other
-        to test faults, put \`call-fault\` in \`faults\` and add a request that writes to another node or a file
+        to test faults, put \`call-fault\` in \`faults\` and add a request that writes to another node or a
+          file
         generated fields (vary by run, so lost updates can be missed): a.hash, b.hash, id in 3 places
         \`ignore\` entries that match nothing in fault-free runs: at"
     `);

@@ -5,7 +5,7 @@ import type { ExportedRun } from './exported-run.ts';
 
 /** Maximum line length in a note. Longer lines would widen the diagram. */
 const NOTE_WIDTH = 36;
-/** Characters per node in a note that spans all nodes. */
+/** The line width of a note that spans the whole diagram, in characters per node. */
 const WIDTH_PER_NODE = 26;
 
 export function toMermaid(run: ExportedRun): string {

@@ -45,7 +45,7 @@ export const NARROW: Stage = {
 
 /**
  * The search's second stage briefly tries many different plans, including busy clients and larger clusters. The first
- * stage's settings may have kept data loss from being noticed, for example because no client reads.
+ * stage's settings can hide data loss, for example if no client ever reads the data back.
  */
 export const WIDE: Stage = {
   shares: { branch: 0.35, restart: 0.13, draw: 0.1, mutant: 0.42 },

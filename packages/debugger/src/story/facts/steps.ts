@@ -161,7 +161,7 @@ export class Steps {
     ];
   }
 
-  /** Returns a node's last log truncation, because it affects the recovered log no matter how long ago it happened. */
+  /** Returns a node's last log truncation. Even an old one affects the log that the node recovers after a crash. */
   #lastTruncationBefore({ node, at }: StepFact): Trail[] {
     const logs = this.narration.fields.of(node).filter(({ kind }) => kind === 'log');
     const earlier = this.all.filter((step) => step.node === node && step.at.order < at.order && !step.change.hasBooted);
