@@ -178,11 +178,15 @@ class ChosenCommand extends Error {
   }
 }
 
+/** Invalid arguments, as yargs describes them. */
+class ParserError extends Error {}
+
 /** Parses the arguments. Returns undefined after `--help` or `--version`, and throws UsageError on invalid input. */
 async function chooseCommand(line: CommandLine): Promise<ChosenCommand | undefined> {
   const entries = Object.values(GROUPS).flat();
-  const commands = await Promise.all(entries.map((entry) => loadIfNamed(entry, line.args)));
-  const parser = createParser(line, commands);
+  // The parser can only choose a command that is named in the arguments, so don't wait for the others to load.
+  const commands: ListedCommand[] = await Promise.all(entries.map(async (entry) => line.args.includes(nameOfCommand(entry)) ? load(entry) : entry));
+  const parser = createParser(line.terminal);
   for (const command of commands) {
     const choose = (parsed: Arguments): never => {
       checkFlagValues(line.args, command.options);
@@ -198,7 +202,8 @@ async function chooseCommand(line: CommandLine): Promise<ChosenCommand | undefin
     return undefined;
   } catch (error) {
     if (error instanceof ChosenCommand) return error;
-    throw error;
+    if (!(error instanceof ParserError)) throw error;
+    throw explainUsage(error.message, line.args, await Promise.all(entries.map(load)));
   }
 }
 
@@ -232,12 +237,11 @@ function reportError({ args, terminal }: CommandLine, error: unknown): ExitStatu
   return EXIT.harness;
 }
 
-/** Loads a command only if its name appears in the arguments, since the parser can't choose it otherwise. */
-async function loadIfNamed(entry: CommandEntry, args: readonly string[]): Promise<ListedCommand> {
-  return args.includes(nameOfCommand(entry)) ? { ...entry, ...(await entry.load()) } : entry;
+async function load(entry: CommandEntry): Promise<ListedCommand> {
+  return { ...entry, ...(await entry.load()) };
 }
 
-function createParser({ args, terminal }: CommandLine, commands: readonly ListedCommand[]): Argv {
+function createParser(terminal: Terminal): Argv {
   const { version } = JSON.parse(fs.readFileSync(new URL('../package.json', import.meta.url), 'utf8'));
   const howToStart =
     terminal.commandName === PROGRAM ? '' : `To run ${PROGRAM} here, type \`${terminal.commandName}\`.\n`;
@@ -260,7 +264,7 @@ function createParser({ args, terminal }: CommandLine, commands: readonly Listed
       if (error !== undefined && error.name !== 'YError') throw error;
       // yargs keeps only the message of an error that `coerce` throws.
       if (error !== undefined && /(?:^| )--/.test(error.message)) throw new UsageError(error.message);
-      throw explainUsage(message ?? error?.message ?? '', args, commands);
+      throw new ParserError(message ?? error?.message);
     });
 }
 

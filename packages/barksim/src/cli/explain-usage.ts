@@ -3,14 +3,7 @@ import { unknownName, UsageError } from '@barksim/project';
 import { didYouMean } from '@barksim/sim-core';
 import { nameOfCommand, type ListedCommand } from './command.ts';
 
-/** Advice for options that belong to another command. It replaces the "did you mean" hint, which would mislead. */
-const OPTION_HINTS: Readonly<Record<string, string>> = {
-  'run --seeds': '; to run several seeds, use `barksim fuzz --seeds`',
-  'fuzz --seed': '; use --seeds for a count or a range, or `barksim run --seed` for one seed',
-  'explore --time': '; to limit the search, use --states',
-};
-
-/** Turns a yargs `message` into a UsageError. `args` are the arguments that the user typed. */
+/** Turns a yargs `message` into a UsageError. `args` is what the user typed. All `commands` must be loaded. */
 export function explainUsage(message: string, args: readonly string[], commands: readonly ListedCommand[]): UsageError {
   const names = commands.map(nameOfCommand);
   const typed = args.find((word) => !word.startsWith('-'));
@@ -20,20 +13,20 @@ export function explainUsage(message: string, args: readonly string[], commands:
   if (typed === undefined)
     return new UsageError(`missing command: expected one of ${names.join(', ')}; see \`barksim --help\``);
   const command = commands.find((candidate) => nameOfCommand(candidate) === typed);
-  if (command !== undefined) return new UsageError(explainArguments(message, args, command));
+  if (command !== undefined) return new UsageError(explainArguments(message, args, command, commands));
   return unknownName('command', typed, names);
 }
 
-function explainArguments(message: string, args: readonly string[], command: ListedCommand): string {
+function explainArguments(message: string, args: readonly string[], command: ListedCommand, commands: readonly ListedCommand[]): string {
   const usage = `usage: \`barksim ${command.usage}\``;
   const help = `see \`barksim ${nameOfCommand(command)} --help\``;
   const [, unknown] = /^Unknown arguments?: ([^,]+)/.exec(message) ?? [];
   if (unknown !== undefined) {
     const option = args.find((word) => /^-+/.test(word) && word.replace(/^-+/, '').split('=')[0] === unknown);
     if (option === undefined) return `unexpected argument ${JSON.stringify(unknown)}; ${usage} [options]`;
-    const near =
-      OPTION_HINTS[`${nameOfCommand(command)} --${unknown}`] ??
-      didYouMean(unknown, Object.keys(command.options ?? {})).replaceAll(/(mean | or )/g, '$1--');
+    const owners = commands.filter(({ options = {} }) => Object.hasOwn(options, unknown)).map(nameOfCommand);
+    if (owners.length > 0) return `--${unknown} only works with ${owners.join(', ')}; ${help}`;
+    const near = didYouMean(unknown, Object.keys(command.options ?? {})).replaceAll(/(mean | or )/g, '$1--');
     return `unknown option ${option.split('=')[0]} for ${nameOfCommand(command)}${near || `; ${help}`}`;
   }
   if (message.startsWith('Not enough non-option arguments'))

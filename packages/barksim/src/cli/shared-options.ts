@@ -3,7 +3,7 @@ import type { InferredOptionTypes } from 'yargs';
 import { SEED_LIMIT_MILLIS, type SeedOptions } from '@barksim/fuzzer';
 import { DEFAULT_OUT_DIRECTORY, UsageError } from '@barksim/project';
 import { LAST_EVENTS_KEPT, type Scenario } from '@barksim/sim-core';
-import { asInteger, asMicros, asMillis, asPath, asSeed, expected } from '../input/option-values.ts';
+import { asInteger, asMicros, asMillis, asOutputFile, asPath, asSeed, expected } from '../input/option-values.ts';
 import { findBug, requireHarms } from '../project/catalog.ts';
 
 export const FILE_ARGUMENT = { file: { type: 'string', demandOption: true, describe: 'A failure file' } } as const;
@@ -26,7 +26,7 @@ export const COVERAGE_OPTION = {
   describe: 'Write code coverage for Node.js processes to coverage/barksim, and list error handlers that never ran',
 } as const;
 
-export const TRACE_OPTION = { coerce: asPath, describe: 'Write every event to this file as JSON Lines' } as const;
+export const TRACE_OPTION = { coerce: asOutputFile('jsonl'), describe: 'Write every event to this file as JSON Lines' } as const;
 
 export const NOTES_OPTION = {
   type: 'boolean',

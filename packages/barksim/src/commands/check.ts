@@ -21,7 +21,7 @@ import { renderHistoryPage } from '@barksim/view';
 import { defineCommand } from '../cli/command.ts';
 import { JSON_OPTION } from '../cli/shared-options.ts';
 import { EXIT } from '../exit-status.ts';
-import { asInteger, asPath } from '../input/option-values.ts';
+import { asInteger, asOutputFile } from '../input/option-values.ts';
 import { checkWritable } from '../output/out-directory.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
 
@@ -50,7 +50,7 @@ export const checkCommand = defineCommand({
     initial: { coerce: parseInitial, describe: 'Initial value of a register as JSON, such as 0' },
     'max-steps': { coerce: asInteger(1, MAX_STEPS), describe: 'Give up after this many search steps' },
     table: { type: 'boolean', describe: 'Show which consistency models hold' },
-    out: { coerce: asPath, describe: 'Write the history to this file as an HTML page' },
+    out: { coerce: asOutputFile('html'), describe: 'Write the history to this file as an HTML page' },
     json: JSON_OPTION,
   },
   examples: [

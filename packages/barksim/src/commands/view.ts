@@ -23,7 +23,7 @@ import { openScenario, SCENARIO_OPTIONS, withScenarioOptions } from '../cli/name
 import { pageFileOf, renderFailurePage, renderSeedPage } from '../cli/page/failure-page.ts';
 import { JSON_OPTION, SEED_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../cli/shared-options.ts';
 import { EXIT } from '../exit-status.ts';
-import { asPath } from '../input/option-values.ts';
+import { asOutputFile, asPath, parseValue } from '../input/option-values.ts';
 import { checkWritable } from '../output/out-directory.ts';
 import { withRunProgress } from '../output/progress.ts';
 import { print, printJson, type Terminal } from '../output/terminal.ts';
@@ -83,8 +83,7 @@ export const viewCommand = defineCommand({
     if (format === 'html') refuseOptions(args, ['all'], 'cannot be used with HTML output: add --format');
     else if (args.out === undefined)
       refuseOptions(args, ['open', 'json'], `needs a file: add --out to --format ${format}`);
-    if (format === 'html' && args.out !== undefined && !/\.html?$/i.test(args.out))
-      throw new UsageError(`--out ${args.out} would contain an HTML page: use a .html name, or add --format`);
+    if (args.out !== undefined) parseValue('--out', args.out, asOutputFile(format));
     const isFile = words.length === 1 && isFailureFile(words[0]!);
     const target = await (isFile ? openFile(context, words[0]!, args) : openSeed(context, words, args));
     const { terminal } = target;

@@ -1,4 +1,5 @@
 /** Parses and validates options and environment variables. The parsers work as yargs `coerce` functions. */
+import path from 'node:path';
 import type { SeedSequence, Shard } from '@barksim/fuzzer';
 import { UsageError } from '@barksim/project';
 import { NO_FAULTS, parseMicros, type Micros } from '@barksim/sim-core';
@@ -39,11 +40,31 @@ export function asMillis(typed: string): number {
 
 /** Parses a path to write to. */
 export function asPath(typed: string): string {
-  if (/\.[cm]?[jt]sx?$/.test(typed)) expected('a path to write to, not a source file');
   return typed || expected('a path');
 }
 
-/** Parses a seed. Any string could be one, so this rejects likely mistakes, such as `1..100` or `nofaults`. */
+const EXTENSIONS = {
+  html: ['.html', '.htm'],
+  jsonl: ['.jsonl', '.ndjson', '.json', '.log'],
+  mermaid: ['.mmd', '.mermaid', '.md', '.txt'],
+  svg: ['.svg'],
+  perfetto: ['.json'],
+  shiviz: ['.log', '.txt'],
+};
+
+/**
+ * Parses the name of a file to write. Its extension must suit the format, so that a slip can't overwrite a source file.
+ * A name without an extension is accepted, because pipes and devices have none.
+ */
+export function asOutputFile(format: keyof typeof EXTENSIONS): (typed: string) => string {
+  return (typed) => {
+    const extension = path.extname(asPath(typed)).toLowerCase();
+    if (extension === '' || EXTENSIONS[format].includes(extension)) return typed;
+    return expected(`a ${EXTENSIONS[format][0]} file, because the output format is ${format}`);
+  };
+}
+
+/** Parses a seed. Any string is one, except for a range such as `1..100` or a misspelling of `no-faults`. */
 export function asSeed(typed: string): string {
   if (/^\d+\.\.\d+$/.test(typed)) expected(`one seed; for a range, use \`barksim fuzz --seeds ${typed}\``);
   if (typed !== NO_FAULTS && /^no[-_ ]?faults?$/i.test(typed)) expected(`${NO_FAULTS}, which turns off random faults`);
