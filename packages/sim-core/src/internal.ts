@@ -23,7 +23,7 @@ export {
   shownState,
   type FaultStatus,
 } from './timeline/inspection.ts';
-export type { DiskSave } from './disk/disk-save.ts';
+export type { DiskImage } from './disk/sim-disk.ts';
 export type { ExternalFiles, ExternalSyncs } from './disk/external-files.ts';
 export { lookUp, type StatePath } from './timeline/state-path.ts';
 export { InvalidValueError, OutsideError, UnknownNameError } from './validation/contract-error.ts';

@@ -1,6 +1,6 @@
 /** Describes what is on a node's disk and which parts are durable. */
 import type { NamedFile } from '@barksim/sim-core';
-import type { DiskSave } from '@barksim/sim-core/internal';
+import type { DiskImage } from '@barksim/sim-core/internal';
 import type { DebugNode } from './debug-cursor.ts';
 import { maskAt, type Mask } from '../rendering/paths.ts';
 import type { LineStyle } from '../rendering/trace-lines.ts';
@@ -10,7 +10,7 @@ interface DiskStyle extends Pick<LineStyle, 'palette' | 'width'> {
   readonly mask: Mask;
 }
 
-type LogSave = DiskSave['logs'][number][1];
+type LogSave = DiskImage['logs'][number][1];
 
 export const RECORDS_SHOWN = 5;
 const BYTES_SHOWN = 16;
@@ -55,7 +55,7 @@ function describeLog(name: string, log: LogSave, maxRecords: number, style: Disk
   return lines;
 }
 
-function describeCells(saved: DiskSave, style: DiskStyle): string[] {
+function describeCells(saved: DiskImage, style: DiskStyle): string[] {
   return saved.cells.flatMap(([name, cell]) => {
     const value = cell.value === undefined ? 'absent' : describeStored(name, cell.value, style);
     const lines = [`  cell ${style.palette.type(name)}  ${value}`];
@@ -78,7 +78,7 @@ function describeStored(name: string, value: unknown, { mask, width }: DiskStyle
   return inOneLine(maskAt(mask, [name], value), width - 24);
 }
 
-function describeFiles(saved: DiskSave, style: DiskStyle): string[] {
+function describeFiles(saved: DiskImage, style: DiskStyle): string[] {
   const show = (bytes: Uint8Array | undefined, missing: string): string =>
     bytes === undefined ? missing : `${extentOf(bytes)}  ${startOf(bytes)}`;
   return saved.files.flatMap(([name, file]) => {

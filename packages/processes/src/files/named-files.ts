@@ -1,11 +1,11 @@
 /** Lists a machine's files for reports and the debugger, by decoding the on-disk format that `Volume` uses. */
 import type { EntryChange, NamedFile } from '@barksim/sim-core';
-import type { DiskSave } from '@barksim/sim-core/internal';
+import type { DiskImage } from '@barksim/sim-core/internal';
 import type { Table } from './volume.ts';
 
 const EMPTY = new Uint8Array();
 
-export function filesOf({ cells, files }: DiskSave): NamedFile[] {
+export function filesOf({ cells, files }: DiskImage): NamedFile[] {
   const names = cells.find(([name]) => name === 'names')?.[1];
   const current = inodesByPath(names?.value as Table | undefined);
   const durable = inodesByPath(names?.durable as Table | undefined);

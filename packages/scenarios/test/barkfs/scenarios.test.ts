@@ -89,7 +89,7 @@ describe('every BarkFS scenario', () => {
       }
       expect(second.fingerprint.toString()).toBe(first.fingerprint.toString());
       expect(second.firstViolation).toEqual(first.firstViolation);
-      expect(second.saveObserver()).toEqual(first.saveObserver());
+      expect(second.observer!.save()).toEqual(first.observer!.save());
     }
   });
 });

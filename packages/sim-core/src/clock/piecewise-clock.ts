@@ -54,21 +54,14 @@ export class PiecewiseClock {
     this.#ppm = ppm;
   }
 
-  save(): PiecewiseClockSave {
+  save() {
     return { start: this.#start, base: this.#base, fraction: this.#fraction, ppm: this.#ppm };
   }
 
-  load(saved: PiecewiseClockSave): void {
+  load(saved: ReturnType<PiecewiseClock['save']>): void {
     this.#start = saved.start;
     this.#base = saved.base;
     this.#fraction = saved.fraction;
     this.#ppm = saved.ppm;
   }
-}
-
-export interface PiecewiseClockSave {
-  readonly start: Micros;
-  readonly base: Micros;
-  readonly fraction: number;
-  readonly ppm: number;
 }

@@ -16,8 +16,8 @@
  */
 import { asSmallInteger } from '../values/small-integer.ts';
 import type { Micros } from '../values/time.ts';
-import { ClockJitter, type ClockJitterSave } from './clock-jitter.ts';
-import { PiecewiseClock, FROZEN_PPM, type PiecewiseClockSave } from './piecewise-clock.ts';
+import { jitterAt, NO_JITTER, withJitter } from './clock-jitter.ts';
+import { FROZEN_PPM, PiecewiseClock } from './piecewise-clock.ts';
 
 const PPM = 1_000_000;
 /** Bounds on the total drift, so that overlapping faults cannot stop a clock or make it run backward. */
@@ -45,8 +45,8 @@ export class SimClock {
   readonly #ownWallOffset: Micros;
   readonly #monotonic: PiecewiseClock;
   readonly #wall: PiecewiseClock;
-  readonly #monotonicJitter = new ClockJitter();
-  readonly #wallJitter = new ClockJitter();
+  #monotonicJitter = NO_JITTER;
+  #wallJitter = NO_JITTER;
   /** Keeps monotonic readings continuous when jitter starts or ends. */
   #monotonicShift: Micros = 0;
   /** The node's 32-bit random key for jitter, or 0 until the first jitter fault. */
@@ -59,7 +59,7 @@ export class SimClock {
   #wallStops = 0;
   #wallStep: Micros = 0;
   #slews: Slew[] = [];
-  readonly #wantedJitter = new ClockJitter();
+  #wantedJitter = NO_JITTER;
 
   /** Whether the monotonic clock runs at the rate of virtual time, without jitter. This common case has a fast path. */
   #isIdeal: boolean;
@@ -90,13 +90,14 @@ export class SimClock {
   monotonic(now: Micros): Micros {
     if (this.#isIdeal) return asSmallInteger(now + this.#ahead);
     const reading = this.#monotonic.read(now);
-    return asSmallInteger(reading + this.#monotonicShift + this.#monotonicJitter.at(reading, this.#jitterKey, true));
+    const jitter = jitterAt(this.#monotonicJitter, reading, this.#jitterKey, true);
+    return asSmallInteger(reading + this.#monotonicShift + jitter);
   }
 
   wall(now: Micros): Micros {
-    const reading = this.#wall.read(now) + this.#ownWallOffset + this.#wallStep;
+    const reading = this.#wall.read(now) + this.wallOffsetMicros;
     const slewed = this.#slews.length === 0 ? 0 : this.#slewed(now);
-    return asSmallInteger(reading + slewed + this.#wallJitter.at(reading, ~this.#jitterKey, false));
+    return asSmallInteger(reading + slewed + jitterAt(this.#wallJitter, reading, ~this.#jitterKey, false));
   }
 
   #slewed(now: Micros): Micros {
@@ -151,8 +152,8 @@ export class SimClock {
     this.#wallStops = 0;
     this.#wallStep = 0;
     this.#slews = [];
-    this.#wantedJitter.clear();
-    this.#wallJitter.clear();
+    this.#wantedJitter = NO_JITTER;
+    this.#wallJitter = NO_JITTER;
   }
 
   addDrift(ppm: number, which: ClockChoice): void {
@@ -177,8 +178,8 @@ export class SimClock {
   /** Adds jitter to the chosen clocks. `key` supplies 32 random bits and is called once per node. */
   addJitter(amplitudeMicros: Micros, intervalMicros: Micros, which: ClockChoice, key: () => number): void {
     if (this.#jitterKey === 0) this.#jitterKey = key() | 1;
-    if (which !== 'wall') this.#wantedJitter.add(amplitudeMicros, intervalMicros);
-    if (which !== 'monotonic') this.#wallJitter.add(amplitudeMicros, intervalMicros);
+    if (which !== 'wall') this.#wantedJitter = withJitter(this.#wantedJitter, amplitudeMicros, intervalMicros);
+    if (which !== 'monotonic') this.#wallJitter = withJitter(this.#wallJitter, amplitudeMicros, intervalMicros);
   }
 
   get #wantedMonotonicPpm(): number {
@@ -196,48 +197,38 @@ export class SimClock {
     if (monotonicPpm !== this.#monotonic.ppm) this.#monotonic.setRate(now, monotonicPpm);
     const wallPpm = this.#wallStops > 0 ? FROZEN_PPM : clampDrift(this.#ownDriftPpm + this.#wallDriftPpm);
     if (wallPpm !== this.#wall.ppm) this.#wall.setRate(now, wallPpm);
-    if (!this.#wantedJitter.equals(this.#monotonicJitter)) {
-      const reading = this.#monotonic.read(now);
-      const before = this.#monotonicJitter.at(reading, this.#jitterKey, true);
-      this.#monotonicJitter.copy(this.#wantedJitter);
-      this.#monotonicShift += before - this.#monotonicJitter.at(reading, this.#jitterKey, true);
-    }
+    const reading = this.#monotonic.read(now);
+    const before = jitterAt(this.#monotonicJitter, reading, this.#jitterKey, true);
+    this.#monotonicJitter = this.#wantedJitter;
+    this.#monotonicShift += before - jitterAt(this.#monotonicJitter, reading, this.#jitterKey, true);
     this.#simplify();
   }
 
   #simplify(): void {
     this.#timerPpm = this.#monotonic.ppm;
-    this.#isIdeal = this.#timerPpm === 0 && this.#monotonicJitter.isOff;
+    this.#isIdeal = this.#timerPpm === 0 && this.#monotonicJitter.amplitudeMicros === 0;
     this.#ahead = this.#monotonic.read(0) + this.#monotonicShift;
   }
 
   /** Saves the clocks without the faults. Apply the faults again after `load`. */
-  save(): ClockSave {
+  save() {
     return {
       monotonic: this.#monotonic.save(),
       wall: this.#wall.save(),
-      monotonicJitter: this.#monotonicJitter.save(),
+      monotonicJitter: this.#monotonicJitter,
       monotonicShift: this.#monotonicShift,
       jitterKey: this.#jitterKey,
     };
   }
 
-  load(saved: ClockSave): void {
+  load(saved: ReturnType<SimClock['save']>): void {
     this.#monotonic.load(saved.monotonic);
     this.#wall.load(saved.wall);
-    this.#monotonicJitter.load(saved.monotonicJitter);
+    this.#monotonicJitter = saved.monotonicJitter;
     this.#monotonicShift = saved.monotonicShift;
     this.#jitterKey = saved.jitterKey;
     this.#simplify();
   }
-}
-
-export interface ClockSave {
-  readonly monotonic: PiecewiseClockSave;
-  readonly wall: PiecewiseClockSave;
-  readonly monotonicJitter: ClockJitterSave;
-  readonly monotonicShift: Micros;
-  readonly jitterKey: number;
 }
 
 function clampDrift(ppm: number): number {

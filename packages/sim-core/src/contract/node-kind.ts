@@ -4,7 +4,7 @@
  *
  * Each kind declares its capabilities and requirements. Tools check those rather than testing for a specific kind.
  */
-import type { DiskSave } from '../disk/disk-save.ts';
+import type { DiskImage } from '../disk/sim-disk.ts';
 import type { AddedFeature } from '../values/extension-types.ts';
 import type { AnyFault } from '../values/fault-data.ts';
 import type { Realm } from '../guards/realm.ts';
@@ -166,7 +166,7 @@ export interface NodeInspector<State = any> {
    */
   whenSet?(state: State, timer: Typed): Micros | undefined;
   /** Returns the files that the program sees on this disk. */
-  filesOf?(disk: DiskSave): readonly NamedFile[];
+  filesOf?(disk: DiskImage): readonly NamedFile[];
   /** Renders a file's contents as text. Required if `filesOf` is defined. */
   showFile?(bytes: Uint8Array): string;
   statusOf?(state: State): ProcessStatus;

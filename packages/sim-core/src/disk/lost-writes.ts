@@ -1,6 +1,6 @@
 /** Finds the writes to logs, files and `disk.cell()` values that a power loss erased. Only used for traces. */
 import type { LostWrite } from '../trace/facts.ts';
-import type { DiskImage } from './disk-save.ts';
+import type { DiskImage } from './sim-disk.ts';
 import type { LogSave } from './sim-log.ts';
 
 /** Compares the contents before and after a power loss. */

@@ -9,7 +9,7 @@ import type { DiskOwner } from './disk-owner.ts';
 const DEFAULT_DELAY: DelayShape = { kind: 'uniform', minMicros: 50, maxMicros: 150 };
 
 /** A read that a `stalled-disk` fault blocks. */
-interface StalledRead {
+export interface StalledRead {
   readonly timer: Typed;
   readonly delay: Micros;
 }
@@ -54,5 +54,3 @@ export class ReadTimer {
     this.#stalled = [...saved];
   }
 }
-
-export type ReadTimerSave = readonly StalledRead[];

@@ -23,18 +23,24 @@ import { SECOND, WIDEST_SPREAD, type Micros } from '../values/time.ts';
 import { DiskConditions } from './disk-conditions.ts';
 import { bytesOf, DiskGate } from './disk-gate.ts';
 import type { DiskOwner } from './disk-owner.ts';
-import { durableImageOf, type DiskImage, type DiskSave } from './disk-save.ts';
 import type { Cell, Disk, File, Log } from './disk.ts';
 import { DurableImage } from './durable-image.ts';
 import { ExternalDisk, type ExternalFiles } from './external-files.ts';
 import { CELL_WRITE, FILE_REMOVE, FILE_TRUNCATE, FILE_WRITE, PendingWrites, type Stored } from './pending-writes.ts';
 import { countEffects, writeBackPartially } from './power-loss.ts';
 import { ReadTimer } from './read-timer.ts';
-import { SimCell } from './sim-cell.ts';
-import { SimFile } from './sim-file.ts';
-import { SimLog } from './sim-log.ts';
+import { SimCell, type CellSave } from './sim-cell.ts';
+import { SimFile, type FileSave } from './sim-file.ts';
+import { SimLog, type LogSave } from './sim-log.ts';
 import { DONE, drawSyncOutcome, FAILED_AND_REVERTED, LIE, loseWrites, writeBack } from './sync-outcome.ts';
 import { SyncTimer } from './sync-timer.ts';
+
+/** A disk's contents as plain data. */
+export interface DiskImage {
+  readonly logs: readonly (readonly [string, LogSave])[];
+  readonly cells: readonly (readonly [string, CellSave])[];
+  readonly files: readonly (readonly [string, FileSave])[];
+}
 
 export class SimDisk implements Disk {
   writtenCount = 0;
@@ -78,7 +84,7 @@ export class SimDisk implements Disk {
   /** Size of the cached data, or -1 if it must be computed. */
   #usedBytes = -1;
   /** Earlier durable states, by the label of the `rollback-disk` fault that will restore them. */
-  readonly #images = new Map<string, DiskImage>();
+  #images = new Map<string, DiskImage>();
 
   constructor(owner: DiskOwner, options: DiskOptions, stream: Stream) {
     s.checkValue(options, DISK_OPTIONS, 'disk');
@@ -331,9 +337,13 @@ export class SimDisk implements Disk {
     for (const file of this.#files.values()) file.repair(label);
   }
 
-  /** Saves the durable state for `rollBack`. */
+  /** Saves the synced data for `rollBack`, without corruption. Lost and torn log records stay unreadable. */
   takeImage(label: string): void {
-    this.#images.set(label, durableImageOf(this.#logs, this.#cells, this.#files));
+    this.#images.set(label, {
+      logs: Array.from(this.#logs, ([name, log]) => [name, log.durableSave()]),
+      cells: Array.from(this.#cells, ([name, cell]) => [name, cell.durableSave()]),
+      files: Array.from(this.#files, ([name, file]) => [name, file.durableSave()]),
+    });
   }
 
   /** Replaces the disk's contents with the image saved by `takeImage`. Returns false if there is no such image. */
@@ -359,7 +369,7 @@ export class SimDisk implements Disk {
     return [...this.#files.values()];
   }
 
-  save(): DiskSave {
+  save() {
     return {
       writtenCount: this.writtenCount,
       durableCount: this.durableCount,
@@ -370,15 +380,15 @@ export class SimDisk implements Disk {
       hasUnreportedFailure: this.#hasUnreportedFailure,
       syncTimer: this.syncTimer.save(),
       stalledReads: this.readTimer.save(),
-      logs: Array.from(this.#logs, ([name, log]) => [name, log.save()]),
-      cells: Array.from(this.#cells, ([name, cell]) => [name, cell.save()]),
-      files: Array.from(this.#files, ([name, file]) => [name, file.save()]),
+      logs: Array.from(this.#logs, ([name, log]) => [name, log.save()] as const),
+      cells: Array.from(this.#cells, ([name, cell]) => [name, cell.save()] as const),
+      files: Array.from(this.#files, ([name, file]) => [name, file.save()] as const),
       pending: this.#pending.all().map((write) => ({ ...write, file: write.file.name })),
       images: [...this.#images],
     };
   }
 
-  load(saved: DiskSave): void {
+  load(saved: ReturnType<SimDisk['save']>): void {
     this.#logs.clear();
     this.#cells.clear();
     this.#files.clear();
@@ -401,8 +411,7 @@ export class SimDisk implements Disk {
     this.#hasUnreportedFailure = saved.hasUnreportedFailure;
     this.syncTimer.load(saved.syncTimer);
     this.readTimer.load(saved.stalledReads);
-    this.#images.clear();
-    for (const [label, image] of saved.images) this.#images.set(label, image);
+    this.#images = new Map(saved.images);
   }
 
   #loadFiles(image: DiskImage): void {

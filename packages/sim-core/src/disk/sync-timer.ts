@@ -5,7 +5,7 @@ import type { DiskConditions } from './disk-conditions.ts';
 import type { DiskOwner } from './disk-owner.ts';
 
 /** A sync that is blocked by a fault. It completes `remainingMicros` after the fault ends. */
-interface StalledSync {
+export interface StalledSync {
   readonly remainingMicros: Micros;
   readonly tie: number;
 }
@@ -82,19 +82,13 @@ export class SyncTimer {
     this.#pushBackMicros = 0;
   }
 
-  save(): SyncTimerSave {
+  save() {
     return { held: this.#stalled, stalledSince: this.#stalledSince, pushBackMicros: this.#pushBackMicros };
   }
 
-  load(saved: SyncTimerSave): void {
+  load(saved: ReturnType<SyncTimer['save']>): void {
     this.#stalled = saved.held;
     this.#stalledSince = saved.stalledSince;
     this.#pushBackMicros = saved.pushBackMicros;
   }
-}
-
-export interface SyncTimerSave {
-  readonly held: StalledSync | null;
-  readonly stalledSince: Micros;
-  readonly pushBackMicros: Micros;
 }

@@ -30,8 +30,6 @@ export interface CapacityOptions {
   readonly dropPolicy: 'newest' | 'oldest' | 'random';
   /** Service time: how long a worker is busy before it handles a message. */
   readonly service: DelayShape;
-  /** Overrides the service time for individual message types. */
-  readonly serviceByType?: Readonly<Record<string, DelayShape>>;
 }
 
 /** An alternative version of a node's program. */

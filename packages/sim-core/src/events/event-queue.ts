@@ -5,10 +5,9 @@
  * Most entries come due within a few events of being added, while faults and long timers wait much longer. The earliest
  * entries are therefore kept in a short sorted list, and the rest in a binary heap.
  */
+import { fields } from '../validation/schema.ts';
 import { asSmallInteger } from '../values/small-integer.ts';
 import type { Micros } from '../values/time.ts';
-
-const TWO_TO_32 = 4_294_967_296;
 
 /** Maximum number of list entries to scan on insert. Past that, the new entry and the tail move to the heap. */
 const MAX_STEPS = 32;
@@ -32,6 +31,8 @@ class Entry {
   origin = 0;
   hops = 0;
 }
+
+export type QueueEntry = Readonly<Omit<Entry, 'next'>>;
 
 export class EventQueue {
   size = 0;
@@ -200,12 +201,7 @@ export class EventQueue {
   entries(): QueueEntry[] {
     const entries = [...this.#heap];
     for (let entry = this.#first; entry !== null; entry = entry.next) entries.push(entry);
-    return entries
-      .map(({ time, tie, sequence, kind, node, source, code, ticket, payload, origin, hops }) => {
-        const order = tie * TWO_TO_32 + sequence;
-        return { time, order, kind, node, source, code, ticket, payload, origin, hops };
-      })
-      .sort((a, b) => a.time - b.time || a.order - b.order);
+    return entries.sort((one, other) => (isBefore(one, other) ? -1 : 1)).map(({ next: _next, ...fields }) => fields);
   }
 
   save(): { sequence: number; entries: QueueEntry[] } {
@@ -217,12 +213,7 @@ export class EventQueue {
     this.#first = null;
     this.#heap = [];
     this.#heapMicros = Infinity;
-    for (const { time, order, kind, node, source, code, ticket, payload, origin, hops } of saved.entries) {
-      this.origin = origin;
-      this.hops = hops;
-      this.#sequence = order >>> 0;
-      this.push(time, Math.floor(order / TWO_TO_32), kind, node, source, code, ticket, payload);
-    }
+    for (const entry of saved.entries) this.#insert(Object.assign(new Entry(), entry));
     this.#sequence = saved.sequence;
   }
 }
@@ -230,18 +221,4 @@ export class EventQueue {
 function isBefore(one: Entry, other: Entry): boolean {
   if (one.time !== other.time) return one.time < other.time;
   return one.tie === other.tie ? one.sequence < other.sequence : one.tie < other.tie;
-}
-
-export interface QueueEntry {
-  readonly time: Micros;
-  /** Tie-breaker (20 bits) and sequence number (32 bits). */
-  readonly order: number;
-  readonly kind: number;
-  readonly node: number;
-  readonly source: number;
-  readonly code: number;
-  readonly ticket: number;
-  readonly payload: unknown;
-  readonly origin: number;
-  readonly hops: number;
 }

@@ -1,4 +1,5 @@
 /** The history of a run: the operations that clients recorded, for the history checkers. */
+import { fields } from '../validation/schema.ts';
 import type { NodeId, OperationId } from '../values/ids.ts';
 import type { Micros } from '../values/time.ts';
 import type { EventPosition } from '../trace/trace-line.ts';
@@ -107,32 +108,14 @@ export class SimHistory implements History {
     this.operations = this.operations.filter((record) => record.outcome === 'open');
   }
 
-  save(): HistorySave {
-    return {
-      // Copy each record, because open records can still change.
-      operations: this.operations.map((record) => ({ ...record })),
-      ended: this.ended.map((record) => record.id),
-      endedCount: this.endedCount,
-      invokedCount: this.invokedCount,
-      order: this.#order,
-    };
+  save() {
+    const { operations, ended, endedCount, invokedCount } = this;
+    return { operations, ended, endedCount, invokedCount, order: this.#order };
   }
 
-  load(saved: HistorySave): void {
-    this.operations = saved.operations.map((record) => ({ ...record }));
-    const byId = new Map(this.operations.map((record) => [record.id, record]));
-    this.ended = saved.ended.map((id) => byId.get(id) as OperationRecord);
+  load({ order, ...fields }: ReturnType<SimHistory['save']>): void {
+    Object.assign(this, fields);
     this.#open = this.operations.filter((record) => record.outcome === 'open');
-    this.endedCount = saved.endedCount;
-    this.invokedCount = saved.invokedCount;
-    this.#order = saved.order;
+    this.#order = order;
   }
-}
-
-export interface HistorySave {
-  readonly operations: readonly OperationRecord[];
-  readonly ended: readonly OperationId[];
-  readonly endedCount: number;
-  readonly invokedCount: number;
-  readonly order: number;
 }

@@ -13,7 +13,7 @@ import { INTERVENTIONS, type Intervention } from './intervention.ts';
 const NEVER_MICROS: Micros = 315_360_000 * SECOND;
 
 /** The running count and the interventions for one target, such as one message type on one link. */
-interface Occurrences {
+export interface Occurrences {
   count: number;
   readonly single: Map<number, Intervention>;
   every: Intervention | undefined;
@@ -32,11 +32,11 @@ export class InterventionController {
   readonly #countsAll: boolean;
   readonly #hasWildcards: boolean;
   /** Keyed by target without the occurrence number, such as `n1>n2 vote`, `n1>n2` or `n1 timer election-timeout`. */
-  readonly #occurrences = new Map<string, Occurrences>();
+  #occurrences = new Map<string, Occurrences>();
   /** The `on` selectors that have matched a message, timer or operation so far. */
-  readonly #matched = new Set<string>();
+  #matched = new Set<string>();
   /** For each client, the last operation that the plan said to skip. */
-  readonly #skipped = new Map<string, OperationId>();
+  #skipped = new Map<string, OperationId>();
 
   /** Interventions stop applying at `endMicros`. Throws ContractError if any of them is invalid. */
   constructor(interventions: readonly Intervention[], endMicros: Micros, world: WorldParts, countsAll = false) {
@@ -128,26 +128,13 @@ export class InterventionController {
     return this.#interventions.map(({ on }) => on).filter((on) => !this.#matched.has(on));
   }
 
-  save(): InterventionSave {
-    return {
-      counts: [...this.#occurrences].map(([name, { count }]) => [name, count]),
-      matched: [...this.#matched],
-      skipped: [...this.#skipped],
-    };
+  save() {
+    return { occurrences: this.#occurrences, matched: this.#matched, skipped: this.#skipped };
   }
 
-  load({ counts, matched, skipped }: InterventionSave): void {
-    for (const [name, count] of counts) {
-      const { single, every } = this.#occurrences.get(name) ?? { single: new Map(), every: undefined };
-      this.#occurrences.set(name, { count, single, every });
-    }
-    for (const on of matched) this.#matched.add(on);
-    for (const [client, operation] of skipped) this.#skipped.set(client, operation);
+  load({ occurrences, matched, skipped }: ReturnType<InterventionController['save']>): void {
+    this.#occurrences = occurrences;
+    this.#matched = matched;
+    this.#skipped = skipped;
   }
-}
-
-export interface InterventionSave {
-  readonly counts: readonly (readonly [name: string, count: number])[];
-  readonly matched: readonly string[];
-  readonly skipped: readonly (readonly [client: string, operation: OperationId])[];
 }

@@ -128,11 +128,11 @@ export class Liveness {
     return this.#demand.property;
   }
 
-  save(): LivenessSave {
+  save() {
     return { phase: this.phase, begun: this.#begun };
   }
 
-  load(saved: LivenessSave): void {
+  load(saved: ReturnType<Liveness['save']>): void {
     this.phase = saved.phase;
     this.#begun = saved.begun;
   }
@@ -156,9 +156,4 @@ function checkCore(core: LivenessCore, nodeCount: number): void {
       `the liveness phase lists node ${outsider} in core.clients but not in core.members; add it to core.members`,
     );
   }
-}
-
-export interface LivenessSave {
-  readonly phase: LivenessPhase;
-  readonly begun: unknown;
 }

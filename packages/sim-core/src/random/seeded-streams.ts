@@ -58,12 +58,6 @@ function finalize(hash: number): number {
   return h ^ (h >>> 16);
 }
 
-/** The state of every stream, plus the root state that new streams are derived from. */
-export interface StreamsSave {
-  readonly root: StreamState;
-  readonly streams: readonly (readonly [name: string, state: StreamState])[];
-}
-
 export class SeededStreams implements RandomStreams {
   readonly seed: string;
   readonly #firstRoot: StreamState;
@@ -101,12 +95,12 @@ export class SeededStreams implements RandomStreams {
     for (const [name, stream] of this.#streams) stream.load(deriveState(this.#root, name));
   }
 
-  save(): StreamsSave {
-    return { root: this.#root, streams: Array.from(this.#streams, ([name, stream]) => [name, stream.save()]) };
+  save() {
+    return { root: this.#root, streams: Array.from(this.#streams, ([name, stream]) => [name, stream.save()] as const) };
   }
 
   /** Restores the saved streams in place, so that existing references stay valid. */
-  load({ root, streams }: StreamsSave): void {
+  load({ root, streams }: ReturnType<SeededStreams['save']>): void {
     this.#root = root;
     for (const [name, state] of streams) this.stream(name).load(state);
   }

@@ -1,44 +1,15 @@
 /**
  * A checkpoint is the simulation's complete state, as plain data. It can be loaded any number of times, each time into
  * a new `World` built from the same scenario, seed and plan.
+ *
+ * All copying happens here. A `save` method may return live objects, and a `load` method may keep its argument.
  */
-import type { ExchangeState } from '../engine/exchanges.ts';
-import type { FaultSave } from '../engine/faults/fault-controller.ts';
-import type { HistorySave } from '../history/history.ts';
-import type { InterventionSave } from '../interventions/intervention-controller.ts';
-import type { LivenessSave } from '../properties/liveness.ts';
-import type { QueueEntry } from '../events/event-queue.ts';
-import type { OvertimeState } from '../engine/overtime.ts';
-import type { NodeSave, SimNode } from '../engine/node/sim-node.ts';
+import type { SimNode } from '../engine/node/sim-node.ts';
 import type { World } from '../engine/world.ts';
-import type { NetworkSave } from '../network/network.ts';
-import type { Violation } from '../properties/observer.ts';
-import type { StreamsSave } from '../random/seeded-streams.ts';
-import type { Micros } from '../values/time.ts';
 
-export interface Checkpoint {
-  readonly eventCount: number;
-  readonly nowMicros: Micros;
-  readonly lastRunawayCheckMicros: Micros;
-  readonly queue: { sequence: number; entries: readonly QueueEntry[] };
-  readonly nodes: readonly NodeSave[];
-  readonly streams: StreamsSave;
-  readonly network: NetworkSave;
-  readonly faults: FaultSave;
-  readonly history: HistorySave;
-  readonly fingerprint: readonly [number, number];
-  readonly coverage: readonly (readonly [string, number])[];
-  readonly inconclusive: readonly string[];
-  readonly firstViolation: Violation | null;
-  readonly observer: unknown;
-  readonly overtime: OvertimeState;
-  readonly exchanges: ExchangeState;
-  readonly nextWatchedEvent: number;
-  readonly liveness: LivenessSave | undefined;
-  readonly interventions: InterventionSave | undefined;
-}
+export type Checkpoint = ReturnType<typeof saveWorld>;
 
-export function saveWorld(world: World): Checkpoint {
+export function saveWorld(world: World) {
   // Cloning everything in one call preserves shared references, and leaves nothing shared with the live world.
   return clone({
     eventCount: world.eventCount,
@@ -54,7 +25,7 @@ export function saveWorld(world: World): Checkpoint {
     coverage: [...world.coverage],
     inconclusive: world.inconclusive,
     firstViolation: world.firstViolation,
-    observer: world.saveObserver(),
+    observer: world.observer?.save(),
     overtime: world.overtime.state,
     exchanges: world.exchanges.state,
     nextWatchedEvent: world.nextWatchedEvent,
@@ -81,7 +52,7 @@ export function loadWorld(world: World, checkpoint: Checkpoint): void {
   for (const [name, count] of saved.coverage) world.coverage.set(name, count);
   world.inconclusive.splice(0, world.inconclusive.length, ...saved.inconclusive);
   world.firstViolation = saved.firstViolation;
-  world.loadObserver(saved.observer);
+  world.observer?.load(saved.observer);
   world.overtime.load(saved.overtime);
   world.exchanges.state = saved.exchanges;
   world.nextWatchedEvent = saved.nextWatchedEvent;

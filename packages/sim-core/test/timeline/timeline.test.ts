@@ -93,7 +93,7 @@ describe('a checkpoint also', () => {
       world.runUntil(until);
       const restored = source.create();
       loadWorld(restored, saveWorld(world));
-      expect(restored.saveObserver()).toBe(world.eventCount);
+      expect(restored.observer!.save()).toBe(world.eventCount);
       expect(saveWorld(restored)).toEqual(saveWorld(world));
     }
   });

@@ -27,7 +27,7 @@ const OVERTAKING_MICROS: Micros = 20 * MILLISECOND;
 const HELD_SYNC_MICROS: Micros = 100 * MILLISECOND;
 
 /** The counters for one active call fault. */
-interface CallTarget {
+export interface CallTarget {
   /** The fault's index in the plan. */
   readonly position: number;
   /** Number of calls that the fault's nodes have made since it started, by kind. */
@@ -41,7 +41,7 @@ interface CallTarget {
 }
 
 /** An effect that ends later: a pause, an outage, slowed syncs or a delayed call. */
-interface Effect {
+export interface Effect {
   readonly id: number;
   readonly position: number;
   readonly node: NodeId;
@@ -52,13 +52,6 @@ interface Effect {
   readonly message?: { readonly to: NodeId; readonly code: number; readonly payload: Typed };
   /** Releases a process's held call. Storing a closure is safe because processes can't be checkpointed. */
   readonly release?: (delay: Micros) => void;
-}
-
-export interface InterceptorSave {
-  readonly targets: readonly CallTarget[];
-  readonly effects: readonly Effect[];
-  readonly lastId: number;
-  readonly affectedCalls: readonly AffectedCall[];
 }
 
 export class CallInterceptor {
@@ -266,19 +259,14 @@ export class CallInterceptor {
     };
   }
 
-  save(): InterceptorSave {
-    return {
-      targets: structuredClone(this.#targets),
-      effects: [...this.#effects],
-      lastId: this.#lastId,
-      affectedCalls: [...this.affectedCalls],
-    };
+  save() {
+    return { targets: this.#targets, effects: this.#effects, lastId: this.#lastId, affectedCalls: this.affectedCalls };
   }
 
-  load({ targets, effects, lastId, affectedCalls }: InterceptorSave): void {
-    this.affectedCalls = [...affectedCalls];
-    this.#targets = structuredClone([...targets]);
-    this.#effects = [...effects];
+  load({ targets, effects, lastId, affectedCalls }: ReturnType<CallInterceptor['save']>): void {
+    this.affectedCalls = affectedCalls;
+    this.#targets = targets;
+    this.#effects = effects;
     this.#lastId = lastId;
     this.isActive = targets.length > 0;
   }

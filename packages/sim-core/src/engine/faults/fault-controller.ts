@@ -3,6 +3,7 @@
  * fault affected to its healthy state and reapplies the faults that are still active.
  */
 import { FAULT, HEAL, STEP } from '../../events/event-kind.ts';
+import { fields } from '../../validation/schema.ts';
 import { targetsIn, type AnyFault, type FaultWindow, type Target } from '../../values/fault-data.ts';
 import type { NodeId } from '../../values/ids.ts';
 import type { Link } from '../../network/link.ts';
@@ -15,7 +16,7 @@ import { refreshHost } from '../node/crash-points.ts';
 import { settleClock } from '../node/node-clock.ts';
 import type { SimNode } from '../node/sim-node.ts';
 import type { World } from '../world.ts';
-import { CallInterceptor, type InterceptorSave } from './call-interceptor.ts';
+import { CallInterceptor } from './call-interceptor.ts';
 import { checkFaults, checkNode } from './check-fault.ts';
 import { isWithinBudget, type FaultBudget } from './fault-budget.ts';
 import type { FaultEffect, FaultEffects } from './fault-effect.ts';
@@ -42,9 +43,9 @@ export type FaultOutcome = 'unfired' | 'idle' | 'effective';
 
 export class FaultController {
   /** The plan's faults, then any added during the run. Roles are replaced with node ids when a fault starts. */
-  readonly faults: AnyFault[];
+  faults: AnyFault[];
   /** Indexes into `faults` of the faults that have started, in start order. */
-  readonly fired: number[] = [];
+  fired: number[] = [];
   /** Indexes into `faults` of the faults that are currently active, in start order. */
   active: number[] = [];
   /** When link faults were last applied. This determines the progress of a partition that heals in steps. */
@@ -381,26 +382,15 @@ export class FaultController {
     return this.active.map((position) => this.faults[position] as AnyFault);
   }
 
-  save(): FaultSave {
-    const { linksAppliedAtMicros, core } = this;
-    return {
-      faults: [...this.faults],
-      fired: [...this.fired],
-      active: [...this.active],
-      linksAppliedAtMicros,
-      core,
-      calls: this.calls.save(),
-    };
+  save() {
+    const { faults, fired, active, linksAppliedAtMicros, core } = this;
+    return { faults, fired, active, linksAppliedAtMicros, core, calls: this.calls.save() };
   }
 
   /** Restores saved faults and applies them. Call this after the nodes are loaded. */
-  load(saved: FaultSave): void {
-    this.faults.splice(0, this.faults.length, ...saved.faults);
-    this.fired.splice(0, this.fired.length, ...saved.fired);
-    this.active = [...saved.active];
-    this.core = saved.core;
-    this.calls.load(saved.calls);
-    this.linksAppliedAtMicros = saved.linksAppliedAtMicros;
+  load({ calls, ...fields }: ReturnType<FaultController['save']>): void {
+    Object.assign(this, fields);
+    this.calls.load(calls);
     this.#reapplyLinkFaults();
     for (const node of this.#world.nodes) {
       this.#applyToDisk(node);
@@ -408,13 +398,4 @@ export class FaultController {
       this.#applyToNode(node);
     }
   }
-}
-
-export interface FaultSave {
-  readonly faults: readonly AnyFault[];
-  readonly fired: readonly number[];
-  readonly active: readonly number[];
-  readonly linksAppliedAtMicros: Micros;
-  readonly core: LivenessCore | null;
-  readonly calls: InterceptorSave;
 }

@@ -143,7 +143,7 @@ export class Admission {
     const { work } = node;
     const { queue, nowMicros } = this.#world;
     for (let job = work.begin(); job !== undefined; job = work.begin()) {
-      queue.push(nowMicros + job.micros, job.tie, WORK, node.id, job.worker, 0, job.ticket, undefined);
+      queue.push(nowMicros + job.micros, job.tie, WORK, node.id, 0, 0, job.ticket, undefined);
     }
   }
 
@@ -154,10 +154,10 @@ export class Admission {
   finishWork(node: SimNode): boolean {
     const { queue } = this.#world;
     if (this.#isStopped(node)) {
-      this.#park(node, { kind: WORK, source: queue.source, code: 0, ticket: queue.ticket, payload: undefined });
+      this.#park(node, { kind: WORK, source: 0, code: 0, ticket: queue.ticket, payload: undefined });
       return false;
     }
-    const event = node.work.end(queue.source, queue.ticket);
+    const event = node.work.end(queue.ticket);
     if (event === undefined) return false;
     this.startWork(node);
     if (event.kind === TIMER) node.timerReleaseMicros = this.#world.nowMicros;

@@ -49,7 +49,7 @@ export class AwaitingSyncQueue {
     this.#last = null;
   }
 
-  save(): AwaitingSyncSave {
+  save() {
     const items: Awaiting[] = [];
     for (let item = this.#first; item !== null; item = item.next) {
       const { barrier, to, code, payload } = item;
@@ -58,10 +58,8 @@ export class AwaitingSyncQueue {
     return items;
   }
 
-  load(saved: AwaitingSyncSave): void {
+  load(saved: ReturnType<AwaitingSyncQueue['save']>): void {
     this.clear();
     for (const { barrier, to, code, payload } of saved) this.add(barrier, to, code, payload);
   }
 }
-
-export type AwaitingSyncSave = readonly Awaiting[];

@@ -17,14 +17,9 @@ export interface Incarnation {
   readonly epoch: number | string | undefined;
 }
 
-interface LateMessage {
+export interface LateMessage {
   readonly event: ParkedEvent;
   readonly changesLeft: number;
-}
-
-export interface LateMessagesSave {
-  readonly messages: readonly LateMessage[];
-  readonly seen: Incarnation | undefined;
 }
 
 const NONE: readonly ParkedEvent[] = [];
@@ -60,12 +55,12 @@ export class LateMessages {
     return this.#messages.splice(0).map(({ event }) => event);
   }
 
-  save(): LateMessagesSave {
-    return { messages: [...this.#messages], seen: this.#seen };
+  save() {
+    return { messages: this.#messages, seen: this.#seen };
   }
 
-  load({ messages, seen }: LateMessagesSave): void {
-    this.#messages = [...messages];
+  load({ messages, seen }: ReturnType<LateMessages['save']>): void {
+    this.#messages = messages;
     this.#seen = seen;
   }
 }

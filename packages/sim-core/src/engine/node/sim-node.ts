@@ -1,8 +1,8 @@
 /** A simulated node: its program and state, its disk, clocks and timers, and the events that wait for it. */
 import type { NewConnections } from '../../contract/runtime-probe.ts';
-import type { ClockSave, SimClock } from '../../clock/sim-clock.ts';
-import type { DiskSave } from '../../disk/disk-save.ts';
+import type { SimClock } from '../../clock/sim-clock.ts';
 import type { SimDisk } from '../../disk/sim-disk.ts';
+import { fields } from '../../validation/schema.ts';
 import type { AnyFault } from '../../values/fault-data.ts';
 import type { NodeId } from '../../values/ids.ts';
 import type { AnyProgram, Host } from '../../contract/node-contract.ts';
@@ -10,12 +10,12 @@ import { nodeKindOf, type NodeKind } from '../../contract/node-kind.ts';
 import type { Stream } from '../../random/stream.ts';
 import type { Micros } from '../../values/time.ts';
 import type { StuckEvent, StuckRequests } from './admission.ts';
-import { AwaitingSyncQueue, type AwaitingSyncSave } from './awaiting-sync-queue.ts';
+import { AwaitingSyncQueue } from './awaiting-sync-queue.ts';
 import type { ArmedCrash } from './crash-points.ts';
-import { LateMessages, type Incarnation, type LateMessagesSave } from './late-messages.ts';
+import { LateMessages, type Incarnation } from './late-messages.ts';
 import type { NodeHost } from './node-host.ts';
-import { TimerTable, type TimerTableSave } from './timer-table.ts';
-import type { ParkedEvent, WorkQueue, WorkSave } from './work-queue.ts';
+import { TimerTable } from './timer-table.ts';
+import type { ParkedEvent, WorkQueue } from './work-queue.ts';
 import type { NodeSpec } from '../world-spec.ts';
 
 /** A deploy's progress on one node. */
@@ -185,7 +185,7 @@ export class SimNode {
     this.wantedVersion = undefined;
   }
 
-  save(): NodeSave {
+  save() {
     return {
       state: this.state,
       downCount: this.downCount,
@@ -193,15 +193,15 @@ export class SimNode {
       bootCount: this.bootCount,
       expectedExitCount: this.expectedExitCount,
       hasExited: this.hasExited,
-      downFor: [...this.downFor],
+      downFor: this.downFor,
       awaitsBoot: this.awaitsBoot,
-      parked: [...this.parked],
+      parked: this.parked,
       timerReleaseMicros: this.timerReleaseMicros,
-      work: this.work.save(),
-      stuckEvents: [...this.stuckEvents],
-      late: this.late.save(),
-      armedCrashes: this.armedCrashes.map((each) => ({ ...each })),
+      stuckEvents: this.stuckEvents,
+      armedCrashes: this.armedCrashes,
       version: this.version,
+      work: this.work.save(),
+      late: this.late.save(),
       timers: this.timers.save(),
       held: this.awaitingSync.save(),
       clock: this.clock.save(),
@@ -209,48 +209,15 @@ export class SimNode {
     };
   }
 
-  load(saved: NodeSave): void {
-    this.state = saved.state;
-    this.downCount = saved.downCount;
-    this.pauseCount = saved.pauseCount;
-    this.bootCount = saved.bootCount;
-    this.expectedExitCount = saved.expectedExitCount;
-    this.hasExited = saved.hasExited;
-    this.downFor = [...saved.downFor];
-    this.awaitsBoot = saved.awaitsBoot;
-    this.parked = [...saved.parked];
-    this.timerReleaseMicros = saved.timerReleaseMicros;
-    this.work.load(saved.work);
-    this.stuckEvents = [...saved.stuckEvents];
-    this.late.load(saved.late);
-    this.armedCrashes = saved.armedCrashes.map((each) => ({ ...each }));
-    this.setVersion(saved.version);
+  load({ version, work, late, timers, held, clock, disk, ...fields }: ReturnType<SimNode['save']>): void {
+    Object.assign(this, fields);
+    this.setVersion(version);
+    this.work.load(work);
+    this.late.load(late);
+    this.timers.load(timers);
+    this.awaitingSync.load(held);
+    this.clock.load(clock);
+    this.disk.load(disk);
     this.refreshOpen();
-    this.timers.load(saved.timers);
-    this.awaitingSync.load(saved.held);
-    this.clock.load(saved.clock);
-    this.disk.load(saved.disk);
   }
-}
-
-export interface NodeSave {
-  readonly state: unknown;
-  readonly downCount: number;
-  readonly pauseCount: number;
-  readonly bootCount: number;
-  readonly expectedExitCount: number;
-  readonly hasExited: boolean;
-  readonly downFor: readonly string[];
-  readonly awaitsBoot: boolean;
-  readonly parked: readonly ParkedEvent[];
-  readonly timerReleaseMicros: Micros;
-  readonly work: WorkSave;
-  readonly stuckEvents: readonly StuckEvent[];
-  readonly late: LateMessagesSave;
-  readonly armedCrashes: readonly ArmedCrash[];
-  readonly version: string | undefined;
-  readonly timers: TimerTableSave;
-  readonly held: AwaitingSyncSave;
-  readonly clock: ClockSave;
-  readonly disk: DiskSave;
 }

@@ -81,22 +81,14 @@ export class TimerTable {
     for (const [slot, { token }] of this.slots.entries()) if (token !== 0) this.release(slot);
   }
 
-  save(): TimerTableSave {
-    const slots = this.slots.map((each) => ({ ...each }));
-    return { slots, free: [...this.#free], nextToken: this.#nextToken, nextTicket: this.#nextTicket };
+  save() {
+    return { slots: this.slots, free: this.#free, nextToken: this.#nextToken, nextTicket: this.#nextTicket };
   }
 
-  load(saved: TimerTableSave): void {
-    this.slots = saved.slots.map((each) => ({ ...each }));
-    this.#free = [...saved.free];
+  load(saved: ReturnType<TimerTable['save']>): void {
+    this.slots = saved.slots;
+    this.#free = saved.free;
     this.#nextToken = saved.nextToken;
     this.#nextTicket = saved.nextTicket;
   }
-}
-
-export interface TimerTableSave {
-  readonly slots: readonly Readonly<TimerSlot>[];
-  readonly free: readonly number[];
-  readonly nextToken: number;
-  readonly nextTicket: number;
 }

@@ -8,12 +8,13 @@
  * Not modeled: priorities, and cancelling requests whose client has given up.
  */
 import { MESSAGE } from '../../events/event-kind.ts';
+import { DROP_POLICIES } from '../../network/send-queue.ts';
 import type { NodeId } from '../../values/ids.ts';
-import { drawDelay, type DelayShape } from '../../random/delay.ts';
+import { DELAY, drawDelay } from '../../random/delay.ts';
 import type { SeededStreams } from '../../random/seeded-streams.ts';
 import type { Stream } from '../../random/stream.ts';
 import type { Micros } from '../../values/time.ts';
-import { checkCapacity } from './check-capacity.ts';
+import * as s from '../../validation/schema.ts';
 import type { CapacityOptions } from '../world-spec.ts';
 
 /** An event that is deferred because the node is paused, busy or has a gray failure. */
@@ -27,18 +28,21 @@ export interface ParkedEvent {
   readonly origin?: number;
 }
 
+const CAPACITY = s.fields({
+  workers: s.integer(1),
+  queueLimit: s.count,
+  dropPolicy: s.oneOf(DROP_POLICIES),
+  service: DELAY,
+});
+
 export class WorkQueue {
   readonly #capacity: CapacityOptions | undefined;
   readonly #streams: SeededStreams;
   readonly #path: string;
   #knownStream: Stream | undefined = undefined;
-  /** The service time distribution for each message type, indexed by type code. Empty if the capacity is unlimited. */
-  readonly #shapes: readonly (DelayShape | undefined)[];
   #waiting: ParkedEvent[] = [];
-  /** The event that each worker is processing. `#tickets` holds the ids of their scheduled completions. */
-  #served: (ParkedEvent | undefined)[] = [];
-  #tickets: number[] = [];
-  #busy = 0;
+  /** The events that workers are processing, oldest first, keyed by the ids of their scheduled completions. */
+  #served = new Map<number, ParkedEvent>();
   #nextTicket = 1;
 
   // Set by faults.
@@ -49,18 +53,11 @@ export class WorkQueue {
   lostWorkers = 0;
 
   /** `name` is the node's name. Throws ContractError if the capacity is invalid. */
-  constructor(
-    capacity: CapacityOptions | undefined,
-    name: string,
-    messageNames: readonly string[],
-    streams: SeededStreams,
-  ) {
-    if (capacity !== undefined) checkCapacity(capacity, name, messageNames);
+  constructor(capacity: CapacityOptions | undefined, name: string, streams: SeededStreams) {
+    if (capacity !== undefined) s.checkOptions(capacity, CAPACITY, `the capacity of ${name}`);
     this.#capacity = capacity;
     this.#streams = streams;
     this.#path = `work/${name}`;
-    this.#shapes =
-      capacity === undefined ? [] : messageNames.map((type) => capacity.serviceByType?.[type] ?? capacity.service);
   }
 
   /** The queue's random stream, created on first use. */
@@ -84,7 +81,7 @@ export class WorkQueue {
 
   /** Whether an event of this kind is queued or in service. */
   holds(kind: number): boolean {
-    return [...this.#served, ...this.#waiting].some((event) => event?.kind === kind);
+    return [...this.#served.values(), ...this.#waiting].some((event) => event.kind === kind);
   }
 
   /** Removes the effects of all faults. */
@@ -131,81 +128,48 @@ export class WorkQueue {
     return kinds;
   }
 
-  get #workers(): number {
-    return Math.max(0, (this.#capacity?.workers ?? 1) - this.lostWorkers);
-  }
-
   get hasFreeWorker(): boolean {
-    return this.#busy < this.#workers;
+    return this.#served.size < (this.#capacity?.workers ?? 1) - this.lostWorkers;
   }
 
   /** Starts serving the oldest queued event. Returns undefined if there is no event or no free worker. */
-  begin():
-    | { readonly worker: number; readonly ticket: number; readonly micros: Micros; readonly tie: number }
-    | undefined {
+  begin(): { readonly ticket: number; readonly micros: Micros; readonly tie: number } | undefined {
     if (!this.hasFreeWorker) return undefined;
     const event = this.#waiting.shift();
     if (event === undefined) return undefined;
-    let worker = this.#served.indexOf(undefined);
-    if (worker < 0) worker = this.#served.length;
     const ticket = this.#nextTicket++;
-    this.#served[worker] = event;
-    this.#tickets[worker] = ticket;
-    this.#busy += 1;
-    return { worker, ticket, micros: this.#serviceMicros(event), tie: this.#stream.next() >>> 12 };
+    this.#served.set(ticket, event);
+    return { ticket, micros: this.#serviceMicros(event), tie: this.#stream.next() >>> 12 };
   }
 
-  #serviceMicros({ kind, code }: ParkedEvent): Micros {
-    const shape = kind === MESSAGE ? this.#shapes[code] : undefined;
+  #serviceMicros({ kind }: ParkedEvent): Micros {
+    const shape = kind === MESSAGE ? this.#capacity?.service : undefined;
     if (shape === undefined) return this.slowMicros;
     return Math.floor((drawDelay(shape, this.#stream.next()) * this.servicePercent) / 100) + this.slowMicros;
   }
 
   /** Frees the worker and returns the event that it served. Returns undefined if the job was canceled. */
-  end(worker: number, ticket: number): ParkedEvent | undefined {
-    if (this.#tickets[worker] !== ticket) return undefined;
-    const event = this.#served[worker];
-    this.#served[worker] = undefined;
-    this.#tickets[worker] = 0;
-    this.#busy -= 1;
+  end(ticket: number): ParkedEvent | undefined {
+    const event = this.#served.get(ticket);
+    this.#served.delete(ticket);
     return event;
   }
 
   /** Removes all events, in service or queued, and returns them in order of arrival. */
   drain(): ParkedEvent[] {
-    const served = this.#served
-      .map((event, worker) => ({ event, ticket: this.#tickets[worker] as number }))
-      .filter(({ event }) => event !== undefined)
-      .sort((a, b) => a.ticket - b.ticket);
-    const events = [...served.map(({ event }) => event as ParkedEvent), ...this.#waiting];
+    const events = [...this.#served.values(), ...this.#waiting];
     this.#waiting = [];
-    this.#served = [];
-    this.#tickets = [];
-    this.#busy = 0;
+    this.#served.clear();
     return events;
   }
 
-  save(): WorkSave {
-    return {
-      waiting: [...this.#waiting],
-      served: [...this.#served],
-      tickets: [...this.#tickets],
-      nextTicket: this.#nextTicket,
-    };
+  save() {
+    return { waiting: this.#waiting, served: this.#served, nextTicket: this.#nextTicket };
   }
 
-  load(saved: WorkSave): void {
-    this.#waiting = [...saved.waiting];
-    this.#served = [...saved.served];
-    this.#tickets = [...saved.tickets];
-    this.#busy = saved.served.filter((event) => event !== undefined).length;
+  load(saved: ReturnType<WorkQueue['save']>): void {
+    this.#waiting = saved.waiting;
+    this.#served = saved.served;
     this.#nextTicket = saved.nextTicket;
   }
-}
-
-export interface WorkSave {
-  readonly waiting: readonly ParkedEvent[];
-  readonly served: readonly (ParkedEvent | undefined)[];
-  readonly tickets: readonly number[];
-  readonly nextTicket: number;
 }

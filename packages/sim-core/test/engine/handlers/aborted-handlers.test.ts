@@ -67,7 +67,7 @@ function callsOf(faults: readonly Fault[], options: { immer?: boolean; stopAt?: 
     loadWorld(world, checkpoint);
   }
   world.runUntil(1_050_000);
-  return world.saveObserver() as unknown[];
+  return world.observer!.save() as unknown[];
 }
 
 describe.each([

@@ -55,13 +55,6 @@ describe('a node with limited capacity', () => {
     ]);
   });
 
-  it('uses the service time configured for each message type', () => {
-    const world = worldWith({ serviceByType: { Ping: { kind: 'constant', micros: 3 } } });
-    hostOf(world, 0).send(1, { type: 'Ping' });
-    world.runUntil(100_000);
-    expect(arrivals(world)).toEqual([[1_003, 'Ping']]);
-  });
-
   it.each([
     ['newest', ['0', '1', '2']],
     ['oldest', ['0', '4', '5']],
@@ -140,10 +133,6 @@ describe('a node with limited capacity', () => {
     [{ workers: 0 }, '`workers` in the capacity of n2 is 0; expected an integer >= 1'],
     [{ queueLimit: -1 }, '`queueLimit` in the capacity of n2 is -1; expected an integer >= 0'],
     [{ dropPolicy: 'none' }, '`dropPolicy` in the capacity of n2 is "none"; expected one of newest, oldest, random'],
-    [
-      { serviceByType: { Nope: plain.service } },
-      "unknown message type 'Nope' in `serviceByType` of n2; did you mean Note?",
-    ],
     [
       { service: { kind: 'constant', micros: -1 } },
       '`service.micros` in the capacity of n2 is -1; expected microseconds, an integer >= 0',
