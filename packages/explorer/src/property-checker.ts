@@ -147,7 +147,7 @@ class SearchView implements WorldView {
     this.nowMicros = nowMicros;
     this.#nodes = nodes;
     this.#states = states;
-    this.history = new SearchHistory(() => histories.operationsOf(this.#shown[this.nodeCount] ?? 0));
+    this.history = liveHistory(() => histories.operationsOf(this.#shown[this.nodeCount] ?? 0));
   }
 
   show(state: Int32Array): this {
@@ -174,29 +174,21 @@ class SearchView implements WorldView {
   }
 }
 
-/** A live view of the current state's history, because observers hold on to this object. */
-class SearchHistory implements History {
-  readonly #read: () => readonly OperationRecord[];
-
-  constructor(read: () => readonly OperationRecord[]) {
-    this.#read = read;
-  }
-
-  get operations(): readonly OperationRecord[] {
-    return this.#read();
-  }
-
-  get ended(): readonly OperationRecord[] {
-    return this.#read().filter(({ outcome }) => outcome !== 'open');
-  }
-
-  get endedCount(): number {
-    return this.ended.length;
-  }
-
-  get invokedCount(): number {
-    return this.#read().length;
-  }
-
-  forgetEnded(): void {}
+/** Returns a live view of the current state's history, because observers hold on to this object. */
+function liveHistory(read: () => readonly OperationRecord[]): History {
+  return {
+    get operations() {
+      return read();
+    },
+    get ended() {
+      return read().filter(({ outcome }) => outcome !== 'open');
+    },
+    get endedCount() {
+      return this.ended.length;
+    },
+    get invokedCount() {
+      return read().length;
+    },
+    forgetEnded() {},
+  };
 }

@@ -2,9 +2,7 @@
  * Ends runs that would never finish: nodes that exchange messages without any delay, or that fill the event queue. A
  * bug in a program can cause both, and would otherwise block a campaign.
  */
-import type { EventQueue } from '../events/event-queue.ts';
-import type { NodeId } from '../values/ids.ts';
-import type { Micros } from '../values/time.ts';
+import type { World } from './world.ts';
 
 /** The property that a runaway run violates. */
 export const NO_RUNAWAY = 'run/no-runaway';
@@ -15,13 +13,7 @@ export const RUNAWAY_MASK = 0xffff;
 /** The event queue limit, far above what scenarios with dozens of nodes need. */
 const MAX_QUEUE_SIZE = 1_000_000;
 
-interface CheckedRun {
-  readonly queue: EventQueue;
-  readonly eventCount: number;
-  readonly nowMicros: Micros;
-  lastRunawayCheckMicros: Micros;
-  violation(property: string, expected: string, seen: string, nodes: readonly NodeId[]): void;
-}
+type CheckedRun = Pick<World, 'queue' | 'eventCount' | 'nowMicros' | 'lastRunawayCheckMicros' | 'violation'>;
 
 /** Reports a violation if the queue is too long, or if no virtual time has passed since the last check. */
 export function checkRunaway(world: CheckedRun): void {

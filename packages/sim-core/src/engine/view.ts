@@ -8,29 +8,21 @@ import type { NodeId } from '../values/ids.ts';
 import type { WorldView } from '../properties/observer.ts';
 import type { Micros } from '../values/time.ts';
 import { ScenarioError } from '../validation/contract-error.ts';
-import type { Shortcuts } from '../contract/runtime-probe.ts';
-import type { Execution } from './handlers/moment.ts';
 import type { SimNode } from './node/sim-node.ts';
-
-interface ViewedWorld extends Execution {
-  readonly isStateUntouched: boolean;
-  readonly network: { readonly handsOverMessages: boolean };
-  readonly shortcuts: Shortcuts;
-  readonly faults: { readonly faults: readonly AnyFault[]; readonly fired: readonly number[] };
-}
+import type { World } from './world.ts';
 
 export class View implements WorldView {
   readonly nodeCount: number;
   readonly history: History;
-  readonly #world: ViewedWorld;
+  readonly #world: World;
   readonly #nodes: readonly SimNode[];
 
   /** Create the view only after all nodes exist. */
-  constructor(world: ViewedWorld, history: History) {
+  constructor(world: World) {
     this.#world = world;
     this.#nodes = world.nodes;
     this.nodeCount = world.nodes.length;
-    this.history = history;
+    this.history = world.history;
   }
 
   #node(id: NodeId): SimNode {

@@ -3,24 +3,12 @@
  * Patching `then` doesn't catch `await`, so this uses Node's promise hooks. Other platforms only detect `then`.
  */
 
-interface V8Module {
-  readonly promiseHooks?: { onInit(hook: () => void): () => void };
-}
-
-interface Platform {
-  readonly process?: { getBuiltinModule?(name: string): unknown };
-}
-
-let stop: (() => void) | undefined;
+let stop: Function | undefined;
 let site: string | undefined;
 
-function v8(): V8Module | undefined {
-  // oxlint-disable-next-line eslint/no-restricted-globals -- read as a property, because some platforms have no process
-  return (globalThis as Platform).process?.getBuiltinModule?.('node:v8') as V8Module | undefined;
-}
-
 /** V8's promise hooks. They are looked up at load time, because strict runs forbid `getBuiltinModule`. */
-const promiseHooks = v8()?.promiseHooks;
+// oxlint-disable-next-line eslint/no-restricted-globals -- read as a property, because some platforms have no process
+const promiseHooks = globalThis.process?.getBuiltinModule?.('node:v8')?.promiseHooks;
 
 export function watchPromises(): void {
   stop ??= promiseHooks?.onInit(() => {

@@ -13,10 +13,6 @@ import { areGuardsInstalled, guardedEnvironment, ownerOf } from './guards.ts';
 type AnyFunction = (...args: unknown[]) => unknown;
 type Owner = Record<string, unknown>;
 
-interface Platform {
-  readonly process?: { env?: Owner; getBuiltinModule?(name: string): unknown };
-}
-
 let areModulesTrapped = false;
 let areGlobalsTrapped = false;
 
@@ -35,7 +31,7 @@ export function setTraps(): void {
     trap(owner, call.key, name, call.instead);
   }
   // oxlint-disable-next-line eslint/no-restricted-globals -- needed to trap the banned globals
-  const { process } = globalThis as Platform;
+  const { process } = globalThis;
   if (process?.env !== undefined) {
     const refuse = (): void => check('process.env', "the node's options");
     Object.defineProperty(process, 'env', {
@@ -52,7 +48,7 @@ export function trapModules(): void {
   if (areModulesTrapped) return;
   areModulesTrapped = true;
   // oxlint-disable-next-line eslint/no-restricted-globals -- read as a property, because some platforms have no process
-  const builtin = (globalThis as Platform).process?.getBuiltinModule;
+  const builtin = globalThis.process?.getBuiltinModule;
   if (builtin === undefined) return;
   for (const [name, instead] of GUARDED_MODULES) {
     const module = builtin(`node:${name}`) as Owner;
@@ -61,7 +57,7 @@ export function trapModules(): void {
       if (!/^[A-Z]/.test(key) && typeof module[key] === 'function') trap(module, key, `${name}.${key}`, instead);
     }
   }
-  (builtin('node:module') as { syncBuiltinESMExports(): void }).syncBuiltinESMExports();
+  builtin('node:module').syncBuiltinESMExports();
 }
 
 function trap(owner: Owner, key: string, name: string, instead: string): void {

@@ -185,19 +185,6 @@ export interface GracePeriod {
 }
 
 /** A violation with node names instead of node ids. */
-export interface ReportedViolation {
-  readonly property: string;
-  /** The user-visible harm, such as data loss. Absent if only an internal invariant was violated. */
-  readonly harm?: Harm;
-  /** Identifies a built-in rule's finding, and stays the same across seeds. Absent for other violations. */
-  readonly title?: string;
-  readonly expected: string;
-  readonly seen: string;
-  readonly eventIndex: number;
-  readonly atMicros: Micros;
+export interface ReportedViolation extends Omit<Violation, 'nodes'> {
   readonly nodes: readonly string[];
-  /** Index of an earlier event that conflicts with the violating one. */
-  readonly evidence?: number;
-  /** Structured data for the things that `seen` mentions, such as a request. */
-  readonly about?: readonly TraceFact[];
 }

@@ -102,7 +102,7 @@ function noAccesses() {
 }
 
 /** Patches one object's method to notify a listener, so that the engine doesn't need hooks on its hot path. */
-function afterCall(owner: any, method: string, listener: (result: any, args: any) => unknown): void {
+export function afterCall(owner: any, method: string, listener: (result: any, args: any) => unknown): void {
   const original = owner[method].bind(owner);
   owner[method] = (...args: unknown[]): unknown => {
     const result = original(...args);

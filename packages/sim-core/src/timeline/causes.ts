@@ -5,12 +5,12 @@
  * A corrupted message has no known cause, because corruption replaces the message object.
  */
 import type { SimNode } from '../engine/node/sim-node.ts';
-import type { EventQueue } from '../events/event-queue.ts';
+import type { World } from '../engine/world.ts';
 import type { TimerId, Typed } from '../values/ids.ts';
-import type { InterventionController } from '../interventions/intervention-controller.ts';
 import type { Micros } from '../values/time.ts';
 import type { TraceLine } from '../trace/trace-line.ts';
 import { EVENT_KINDS } from '../trace/tracer.ts';
+import { afterCall } from './access-tracker.ts';
 
 export interface Cause {
   /** Index of the event. 0 is the start of the run. */
@@ -41,12 +41,7 @@ interface Sent extends Origin {
 /** Number of sends remembered per message object. A program may send the same object many times. */
 const SENDS_KEPT = 32;
 
-interface ListenedWorld {
-  readonly nodes: readonly SimNode[];
-  readonly queue: EventQueue;
-  readonly eventCount: number;
-  readonly interventions: InterventionController | null;
-}
+type ListenedWorld = Pick<World, 'nodes' | 'queue' | 'eventCount' | 'interventions'>;
 
 export class CauseFinder {
   readonly #world: ListenedWorld;
@@ -129,40 +124,18 @@ export class CauseFinder {
     return interventions === null ? undefined : `${name} #${interventions.countOf(name) + uncounted}`;
   }
 
-  #listenTo(node: SimNode): void {
-    const { host, name, timers } = node;
-    const after = host.after.bind(host);
-    const resetTimer = host.resetTimer.bind(host);
-    const whenDurable = host.whenDurable.bind(host);
-    const scheduleSyncEnd = host.scheduleSyncEnd.bind(host);
-    const scheduleReadEnd = host.scheduleReadEnd.bind(host);
+  #listenTo({ host, name, timers }: SimNode): void {
     const note = (id: TimerId): void => {
       const slot = timers.slotOf(id);
       const on = this.#nameOf(`${name} timer ${timers.slots[slot]?.timer?.type}`, 0);
       this.#timers.set(`${name}/${slot}`, { index: this.#world.eventCount, on });
     };
-    host.after = (delay: Micros, timer: Typed): TimerId => {
-      const id = after(delay, timer);
-      note(id);
-      return id;
-    };
-    host.resetTimer = (id: TimerId, delay: Micros): boolean => {
-      const isPending = resetTimer(id, delay);
+    afterCall(host, 'after', note);
+    afterCall(host, 'scheduleReadEnd', note);
+    afterCall(host, 'resetTimer', (isPending, [id]) => {
       if (isPending) note(id);
-      return isPending;
-    };
-    host.whenDurable = (timer: Typed): void => {
-      this.#notifications.set(timer, this.#world.eventCount);
-      whenDurable(timer);
-    };
-    host.scheduleSyncEnd = (delay: Micros, tie: number): void => {
-      this.#syncs.set(name, this.#world.eventCount);
-      scheduleSyncEnd(delay, tie);
-    };
-    host.scheduleReadEnd = (timer: Typed, delay: Micros): TimerId => {
-      const id = scheduleReadEnd(timer, delay);
-      note(id);
-      return id;
-    };
+    });
+    afterCall(host, 'whenDurable', (_result, [timer]) => this.#notifications.set(timer, this.#world.eventCount));
+    afterCall(host, 'scheduleSyncEnd', () => this.#syncs.set(name, this.#world.eventCount));
   }
 }

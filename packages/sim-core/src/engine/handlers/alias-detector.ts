@@ -12,8 +12,7 @@ import { callSite } from '../../guards/call-site.ts';
 import type { NodeId, Typed } from '../../values/ids.ts';
 import { checkPlainData } from '../../plain-data/plain-data.ts';
 import { ContractError } from '../../validation/contract-error.ts';
-import type { HandlerRunner } from './immer-runner.ts';
-import { runningNode, type Execution } from './moment.ts';
+import { runningNode } from './moment.ts';
 import type { SimNode } from '../node/sim-node.ts';
 import { findChangedParts, visit, type StatePart } from './state-parts.ts';
 import type { World } from '../world.ts';
@@ -37,12 +36,8 @@ const owners = new WeakMap<object, Owner>();
 /** Why each frozen object is frozen. */
 const reasons = new WeakMap<object, string>();
 
-interface ObservedRun extends Execution {
-  readonly runner: HandlerRunner | null;
-}
-
 export class AliasDetector {
-  readonly #world: ObservedRun;
+  readonly #world: World;
   readonly #createSecond: () => World;
   readonly #run = {};
   /** Values passed to the host during the event `#recentEvent`. */
@@ -50,7 +45,7 @@ export class AliasDetector {
   #recentEvent = -1;
 
   /** `createSecond` returns a fresh world for re-executing the same run. */
-  constructor(world: ObservedRun, createSecond: () => World) {
+  constructor(world: World, createSecond: () => World) {
     this.#world = world;
     this.#createSecond = createSecond;
   }

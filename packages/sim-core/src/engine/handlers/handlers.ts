@@ -1,10 +1,10 @@
 /** Runs handlers through Immer and checks that they are synchronous. */
 import type { NodeId, Typed } from '../../values/ids.ts';
 import { ContractError } from '../../validation/contract-error.ts';
-import type { HandlerRunner } from './immer-runner.ts';
+import type { ImmerRunner } from './immer-runner.ts';
 import type { SimNode } from '../node/sim-node.ts';
 
-export function runThrough(runner: HandlerRunner, node: SimNode, handler: (draft: any) => unknown): void {
+export function runThrough(runner: ImmerRunner, node: SimNode, handler: (draft: any) => unknown): void {
   if (!node.nodeKind.canCheckpoint) {
     runner.runInPlace(node.state, (state) => checkResult(node, handler(state)));
     return;
@@ -14,11 +14,11 @@ export function runThrough(runner: HandlerRunner, node: SimNode, handler: (draft
   if (runner.escaped !== undefined) throw runner.escaped;
 }
 
-export function deliverThrough(runner: HandlerRunner, node: SimNode, message: Typed, from: NodeId): void {
+export function deliverThrough(runner: ImmerRunner, node: SimNode, message: Typed, from: NodeId): void {
   runThrough(runner, node, (draft) => node.program.onMessage(draft, message, from, node.programHost));
 }
 
-export function fireThrough(runner: HandlerRunner, node: SimNode, timer: Typed): void {
+export function fireThrough(runner: ImmerRunner, node: SimNode, timer: Typed): void {
   runThrough(runner, node, (draft) => node.program.onTimer(draft, timer, node.programHost));
 }
 

@@ -29,17 +29,7 @@ export interface StateChange {
   readonly patches: readonly Patch[];
 }
 
-/** A strategy for calling a world's handlers. */
-export interface HandlerRunner {
-  /** The exit, disk error or crash that interrupted the last handler, if the runner caught it. */
-  readonly escaped: ProgramEnd | CrashSignal | undefined;
-  /** Calls a handler with a state. Returns the new state. */
-  run(state: unknown, handler: (state: any) => void): unknown;
-  /** Calls a handler with the original state object, for programs that rely on its identity. */
-  runInPlace(state: object, handler: (state: any) => void): void;
-}
-
-export class ImmerRunner implements HandlerRunner {
+export class ImmerRunner {
   /** The change made by the last handler. */
   lastChange: StateChange | undefined = undefined;
   /** The exit, disk error or crash that interrupted the last handler. Changes made before it are kept. */
@@ -55,18 +45,14 @@ export class ImmerRunner implements HandlerRunner {
   /** Runs `recipe` on a draft of the state, and returns the new state. */
   run(state: unknown, recipe: (draft: any) => void): unknown {
     this.escaped = undefined;
-    if (!this.#withPatches) {
-      return immer.produce(state, (draft: Draft<unknown>) => {
-        this.#runRecipe(recipe, draft);
-      });
-    }
-    const [after, patches] = immer.produceWithPatches(state, (draft: Draft<unknown>) => {
-      this.#runRecipe(recipe, draft);
-    });
+    const change = (draft: Draft<unknown>): void => this.#runRecipe(recipe, draft);
+    if (!this.#withPatches) return immer.produce(state, change);
+    const [after, patches] = immer.produceWithPatches(state, change);
     this.lastChange = { before: state, after, patches };
     return after;
   }
 
+  /** Calls a handler with the original state object, for programs that rely on its identity. */
   runInPlace(state: object, handler: (state: any) => void): void {
     if (!this.#withPatches) return handler(state);
     const before = this.#copyOf(state);
@@ -131,14 +117,6 @@ export function undraft<T>(value: T): T {
 
 /** Returns the same array if it contains no drafts. */
 function undraftArray<T>(items: T[]): T[] {
-  let copy: T[] | undefined;
-  for (let i = 0; i < items.length; i += 1) {
-    const item = items[i] as T;
-    const plain = undraft(item);
-    if (plain !== item) {
-      copy ??= items.slice();
-      copy[i] = plain;
-    }
-  }
-  return copy ?? items;
+  const plain = items.map(undraft);
+  return plain.every((item, at) => item === items[at]) ? items : plain;
 }

@@ -1,33 +1,16 @@
 /** Describes which handler is running, for error messages. */
 import { MESSAGE, TIMER } from '../../events/event-kind.ts';
-import type { EventQueue } from '../../events/event-queue.ts';
 import { callSite } from '../../guards/call-site.ts';
 import { removeLeftoverGuards } from '../../guards/guards.ts';
 import { takePromise } from '../../guards/promise-watch.ts';
-import type { NodeId, Typed } from '../../values/ids.ts';
-import { formatMicros, type Micros } from '../../values/time.ts';
+import type { Typed } from '../../values/ids.ts';
+import { formatMicros } from '../../values/time.ts';
 import { ContractError } from '../../validation/contract-error.ts';
 import type { SimNode } from '../node/sim-node.ts';
-
-/** The event that a world is executing. `World` implements this interface. */
-export interface Execution {
-  readonly nodes: readonly SimNode[];
-  /** The event queue, which holds the current event's fields. */
-  readonly queue: EventQueue;
-  readonly codes: { readonly messageNames: readonly string[] };
-  readonly eventCount: number;
-  readonly nowMicros: Micros;
-  readonly isInHandler: boolean;
-  /** The node that is booting, or -1. */
-  readonly bootingNode: NodeId;
-  /** The message or timer that the event handles, if any. */
-  readonly handled: unknown;
-  readonly overtime: { readonly awaited: string | undefined };
-  dispose(): void;
-}
+import type { World } from '../world.ts';
 
 /** The node whose handler is running. Undefined for events without a node, such as faults. */
-export function runningNode({ nodes, bootingNode, queue }: Execution): SimNode | undefined {
+export function runningNode({ nodes, bootingNode, queue }: World): SimNode | undefined {
   return nodes[bootingNode >= 0 ? bootingNode : queue.node];
 }
 
@@ -35,7 +18,7 @@ export function runningNode({ nodes, bootingNode, queue }: Execution): SimNode |
  * Returns text such as `in n2's handler for 'vote' from n1, event 14 at 0.000212s`. Returns undefined if no
  * handler is running.
  */
-function describeMoment(world: Execution): string | undefined {
+function describeMoment(world: World): string | undefined {
   const { queue } = world;
   const at = `event ${world.eventCount} at ${formatMicros(world.nowMicros)}`;
   const node = runningNode(world);
@@ -50,7 +33,7 @@ function describeMoment(world: Execution): string | undefined {
 }
 
 /** Describes what a slow run is doing, including any overdue check that it is still waiting for. */
-function describeLongRun(world: Execution): string | undefined {
+function describeLongRun(world: World): string | undefined {
   const moment = world.isInHandler ? describeMoment(world) : undefined;
   const { awaited } = world.overtime;
   if (awaited === undefined) return moment;
@@ -58,7 +41,7 @@ function describeLongRun(world: Execution): string | undefined {
   return moment === undefined ? waiting : `${moment}, ${waiting}`;
 }
 
-let watched: Execution | undefined;
+let watched: World | undefined;
 
 // The fuzzer calls this through the inspector if a run does not end.
 // oxlint-disable-next-line eslint/no-restricted-globals -- defines a global without reading any
@@ -68,7 +51,7 @@ Object.defineProperty(globalThis, Symbol.for('barksim.runningHandler'), {
 });
 
 /** Runs `body`, which executes the world's events, and lets other threads ask which handler is running. */
-export function watchHandlers<Result>(world: Execution, body: () => Result): Result {
+export function watchHandlers<Result>(world: World, body: () => Result): Result {
   const outer = watched;
   watched = world;
   try {
@@ -87,7 +70,7 @@ export function endTerminatedRun(): void {
 }
 
 /** Throws ContractError if a handler created a promise during a strict run. */
-export function refusePromises(world: Execution): void {
+export function refusePromises(world: World): void {
   const stack = takePromise();
   if (stack === undefined) return;
   throw new ContractError(
@@ -96,7 +79,7 @@ export function refusePromises(world: Execution): void {
 }
 
 /** Adds the running handler to an error message, and the file and line if the stack contains them. */
-export function withMoment(world: Execution, message: string, stack: string | undefined): string {
+export function withMoment(world: World, message: string, stack: string | undefined): string {
   const moment = describeMoment(world);
   const site = callSite(stack);
   const where = [moment, site === undefined ? undefined : `at ${site}`].filter((part) => part !== undefined).join(', ');

@@ -1,23 +1,16 @@
 /** Runs the strict-mode checks after each event and hashes message and state contents into the fingerprint. */
 import { digest } from '../../fingerprint/digest.ts';
-import type { Fingerprint } from '../../fingerprint/fingerprint.ts';
 import type { NodeId } from '../../values/ids.ts';
 import { ContractError } from '../../validation/contract-error.ts';
-import type { AliasDetector } from './alias-detector.ts';
-import { refusePromises, type Execution } from './moment.ts';
+import type { World } from '../world.ts';
+import { refusePromises } from './moment.ts';
 import type { SimNode } from '../node/sim-node.ts';
-
-interface StrictRun extends Execution {
-  readonly fingerprint: Fingerprint;
-  readonly history: { readonly endedCount: number };
-  readonly aliasDetector: AliasDetector | null;
-}
 
 /**
  * Throws ContractError if the handler created a promise or the state is not plain data. `nodeId` is -1 for events that
  * don't belong to a node.
  */
-export function checkStrictly(nodeId: NodeId, world: StrictRun): void {
+export function checkStrictly(nodeId: NodeId, world: World): void {
   refusePromises(world);
   const { fingerprint } = world;
   fingerprint.mixDigest(digest(world.handled));

@@ -5,11 +5,8 @@
  * If none of these can apply, the node is open (`SimNode.isOpen`) and skips the checks.
  */
 import { MESSAGE, RELEASE, TIMER, WORK } from '../../events/event-kind.ts';
-import type { EventQueue } from '../../events/event-queue.ts';
-import type { NodeId, Typed } from '../../values/ids.ts';
-import type { Network } from '../../network/network.ts';
-import type { RandomStreams } from '../../random/seeded-streams.ts';
-import type { Micros } from '../../values/time.ts';
+import type { Typed } from '../../values/ids.ts';
+import type { World } from '../world.ts';
 import type { SimNode } from './sim-node.ts';
 import type { ParkedEvent } from './work-queue.ts';
 
@@ -31,15 +28,7 @@ export interface StuckEvent {
   readonly rule: StuckRequests;
 }
 
-/** The parts of `World` that this file uses. */
-interface WorldContext {
-  readonly queue: EventQueue;
-  readonly nowMicros: Micros;
-  readonly network: Pick<Network, 'trace' | 'link'>;
-  readonly streams: RandomStreams;
-  readonly faults: { isHealed(node: NodeId): boolean };
-  sometimes(name: string): void;
-}
+type WorldContext = Pick<World, 'queue' | 'nowMicros' | 'network' | 'streams' | 'faults' | 'sometimes'>;
 
 export class Admission {
   readonly #world: WorldContext;
@@ -95,7 +84,7 @@ export class Admission {
     if (changes === 0) return false;
     node.late.hold(this.#poppedEvent(), changes);
     this.#world.sometimes('effect/late-delivery');
-    network.trace?.onBlock(source, node.id, payload as Typed);
+    network.trace?.add('hold', source, node.id, payload as Typed);
     return true;
   }
 
@@ -204,10 +193,5 @@ function isStuck({ codes, from }: StuckRequests, node: SimNode, source: number, 
 
 /** Compares by value, because each change to the node's faults creates new rule objects. */
 function equals(a: StuckRequests, b: StuckRequests): boolean {
-  return a.released === b.released && sameList(a.codes, b.codes) && sameList(a.from, b.from);
-}
-
-function sameList(a: readonly number[] | undefined, b: readonly number[] | undefined): boolean {
-  if (a === undefined || b === undefined) return a === b;
-  return a.length === b.length && a.every((each, i) => each === b[i]);
+  return JSON.stringify(a) === JSON.stringify(b);
 }

@@ -2,7 +2,7 @@
 import { ContractError } from '../../validation/contract-error.ts';
 import { runUnlessCrashed } from './crash-points.ts';
 import { refusePromises } from '../handlers/moment.ts';
-import { isProgramEnd } from '../handlers/exit-signal.ts';
+import { isProgramEnd, type ProgramEnd } from '../handlers/exit-signal.ts';
 import { endProgram } from './node-life.ts';
 import type { SimNode } from './sim-node.ts';
 import type { World } from '../world.ts';
@@ -24,39 +24,28 @@ export function boot(node: SimNode, world: World): void {
   world.aliasDetector?.sealOptions(node);
   world.isInHandler = true;
   world.bootingNode = node.id;
-  const booted = bootProgram(node, world);
-  if (booted === undefined) {
-    world.isInHandler = false;
-    world.bootingNode = -1;
-    return;
+  let state: unknown;
+  let isUp = false;
+  let end: ProgramEnd | undefined;
+  try {
+    isUp = runUnlessCrashed(node, world, () => (state = node.program.start(node.programHost, node.options)));
+  } catch (error) {
+    if (!isProgramEnd(error)) throw error;
+    end = error;
   }
-  const { state } = booted;
   if (Object.prototype.toString.call(state) === '[object Promise]') {
     throw new ContractError(
       `the start handler of ${node.name} (${node.program.kind}) returned a promise: ` +
         'expected the state; handlers must be synchronous',
     );
   }
-  if (world.strict) refusePromises(world);
+  if (isUp && world.strict) refusePromises(world);
   world.isInHandler = false;
   world.bootingNode = -1;
+  if (end !== undefined) endProgram(node, world, end);
+  if (!isUp) return;
   node.state = state;
   world.aliasDetector?.scanState(node);
   world.observer?.onBoot?.(node.id);
   world.adversary?.onBoot(node.id);
-}
-
-/** Returns the new state, or undefined if the node crashed or the program ended. */
-function bootProgram(node: SimNode, world: World): { readonly state: unknown } | undefined {
-  let state: unknown;
-  try {
-    const isUp = runUnlessCrashed(node, world, () => (state = node.program.start(node.programHost, node.options)));
-    return isUp ? { state } : undefined;
-  } catch (error) {
-    if (!isProgramEnd(error)) throw error;
-    world.isInHandler = false;
-    world.bootingNode = -1;
-    endProgram(node, world, error);
-    return undefined;
-  }
 }

@@ -2,17 +2,12 @@
  * Changes the rate of a node's clocks. Moves its pending timers too, because their delays are measured on the monotonic
  * clock.
  */
-import type { SeededStreams } from '../../random/seeded-streams.ts';
 import type { Micros } from '../../values/time.ts';
 import { TIMER } from '../../events/event-kind.ts';
-import type { EventQueue } from '../../events/event-queue.ts';
+import type { World } from '../world.ts';
 import type { SimNode } from './sim-node.ts';
 
-interface WorldContext {
-  readonly queue: EventQueue;
-  readonly streams: SeededStreams;
-  readonly nowMicros: Micros;
-}
+type WorldContext = Pick<World, 'queue' | 'streams' | 'nowMicros'>;
 
 /** Call this after faults have adjusted a node's clocks. It puts the changes into effect and reschedules timers. */
 export function settleClock(node: SimNode, world: WorldContext): void {

@@ -1,74 +1,32 @@
 /** The host that a simulated node program uses. Each node has one. */
-import { type Violation } from '../../properties/observer.ts';
 import type { Call, Interference } from '../../values/calls.ts';
 import type { SimClock } from '../../clock/sim-clock.ts';
 import type { Disk } from '../../disk/disk.ts';
 import type { ExternalFiles, ExternalSyncs } from '../../disk/external-files.ts';
 import { SYNC, TIMER } from '../../events/event-kind.ts';
-import type { EventQueue } from '../../events/event-queue.ts';
 import type { AddedCounts } from '../../values/extension-types.ts';
 import type { AnyFault } from '../../values/fault-data.ts';
-import type { Fingerprint } from '../../fingerprint/fingerprint.ts';
 import { rememberCaller } from '../../guards/call-site.ts';
-import type { SimHistory } from '../../history/history.ts';
 import type { NodeId, OperationId, TimerId, Typed } from '../../values/ids.ts';
-import type { InterventionController } from '../../interventions/intervention-controller.ts';
 import type { Host, NodeClock, HistoryWriter, Probe } from '../../contract/node-contract.ts';
 import { readAlways } from '../../properties/check-result.ts';
 import type { RuleFinding } from '../../properties/findings.ts';
-import { addCounts, increase, type Tally } from '../../properties/tested.ts';
+import { addCounts, increase } from '../../properties/tested.ts';
 import type { RandomStream } from '../../random/stream.ts';
 import type { NewConnections, RuntimeProbe, Shortcuts } from '../../contract/runtime-probe.ts';
-import type { ServerRecording, ServerRecordings } from '../../contract/server-recordings.ts';
+import type { ServerRecording } from '../../contract/server-recordings.ts';
 import type { Micros } from '../../values/time.ts';
 import type { ActivityTrace } from '../../trace/call-records.ts';
 import type { TraceFact } from '../../trace/facts.ts';
-import type { Secrets, Variables } from '../../trace/secrets.ts';
-import type { Tracer } from '../../trace/tracer.ts';
+import type { Variables } from '../../trace/secrets.ts';
 import { InvalidValueError } from '../../validation/contract-error.ts';
+import type { World } from '../world.ts';
 import { NOTIFICATION } from './awaiting-sync-queue.ts';
 import { ExitSignal } from '../handlers/exit-signal.ts';
-import type { FaultController } from '../faults/fault-controller.ts';
-import type { FindingLog } from '../finding-log.ts';
 import type { SimNode } from './sim-node.ts';
-import type { TypeCodes } from '../type-codes.ts';
 
 /** Unwraps Immer drafts in a value passed to the host, and freezes the value under `--strict`. Null if not needed. */
 export type Sealing = (<T>(value: T) => T) | null;
-
-/** The parts of `World` that handlers affect through their host. */
-interface WorldContext {
-  readonly nowMicros: Micros;
-  readonly eventCount: number;
-  readonly queue: EventQueue;
-  readonly codes: TypeCodes;
-  readonly sealing: Sealing;
-  readonly shortcuts: Shortcuts;
-  readonly network: { readonly handsOverMessages: boolean };
-  readonly history: SimHistory;
-  readonly fingerprint: Fingerprint;
-  readonly tally: Tally;
-  readonly nodes: readonly SimNode[];
-  readonly tracer: Tracer | null;
-  readonly activity: ActivityTrace | undefined;
-  readonly secrets: Secrets;
-  readonly serverRecordings: ServerRecordings;
-  readonly interventions: InterventionController | null;
-  readonly faults: Pick<FaultController, 'active' | 'calls' | 'fired'>;
-  readonly findings: FindingLog;
-  transmit(from: NodeId, to: NodeId, code: number, message: Typed): void;
-  /** Throws ContractError if the node does not exist. */
-  checkReceiver(to: NodeId): NodeId;
-  violation(
-    property: string,
-    expected: string,
-    seen: string,
-    nodes: readonly NodeId[],
-    more: Pick<Violation, 'about'>,
-  ): void;
-  giveUp(property: string, reason: string): void;
-  sometimes(name: string): void;
-}
 
 export class NodeHost implements Host {
   readonly id: NodeId;
@@ -77,10 +35,10 @@ export class NodeHost implements Host {
   readonly clock: NodeClock;
   readonly probe: Probe;
   readonly history: HistoryWriter;
-  readonly #world: WorldContext;
+  readonly #world: World;
   readonly #node: SimNode;
 
-  constructor(world: WorldContext, node: SimNode) {
+  constructor(world: World, node: SimNode) {
     this.id = node.id;
     this.disk = node.disk;
     this.random = node.random;
@@ -189,16 +147,8 @@ export class NodeHost implements Host {
 
   scheduleSyncEnd(delay: Micros, tie: number): void {
     const node = this.#node;
-    this.#world.queue.push(
-      this.#world.nowMicros + delay,
-      tie,
-      SYNC,
-      node.id,
-      0,
-      0,
-      node.disk.powerLossCount,
-      undefined,
-    );
+    const { queue, nowMicros } = this.#world;
+    queue.push(nowMicros + delay, tie, SYNC, node.id, 0, 0, node.disk.powerLossCount, undefined);
   }
 
   scheduleReadEnd(timer: Typed, delay: Micros): TimerId {
@@ -232,10 +182,10 @@ class HostClock implements NodeClock {
 }
 
 class HostProbe implements RuntimeProbe {
-  readonly #world: WorldContext;
+  readonly #world: World;
   readonly #node: SimNode;
 
-  constructor(world: WorldContext, node: SimNode) {
+  constructor(world: World, node: SimNode) {
     this.#world = world;
     this.#node = node;
   }
@@ -391,10 +341,10 @@ class HostProbe implements RuntimeProbe {
 }
 
 class HostHistory implements HistoryWriter {
-  readonly #world: WorldContext;
+  readonly #world: World;
   readonly #node: SimNode;
 
-  constructor(world: WorldContext, node: SimNode) {
+  constructor(world: World, node: SimNode) {
     this.#world = world;
     this.#node = node;
   }

@@ -1,7 +1,8 @@
 /** A simulated node: its program and state, its disk, clocks and timers, and the events that wait for it. */
 import type { NewConnections } from '../../contract/runtime-probe.ts';
-import type { SimClock } from '../../clock/sim-clock.ts';
-import type { SimDisk } from '../../disk/sim-disk.ts';
+import { SimClock } from '../../clock/sim-clock.ts';
+import type { DiskOwner } from '../../disk/disk-owner.ts';
+import { SimDisk, type DiskOptions } from '../../disk/sim-disk.ts';
 import { fields } from '../../validation/schema.ts';
 import type { AnyFault } from '../../values/fault-data.ts';
 import type { NodeId } from '../../values/ids.ts';
@@ -9,13 +10,14 @@ import type { AnyProgram, Host } from '../../contract/node-contract.ts';
 import { nodeKindOf, type NodeKind } from '../../contract/node-kind.ts';
 import type { Stream } from '../../random/stream.ts';
 import type { Micros } from '../../values/time.ts';
+import type { World } from '../world.ts';
 import type { StuckEvent, StuckRequests } from './admission.ts';
 import { AwaitingSyncQueue } from './awaiting-sync-queue.ts';
 import type { ArmedCrash } from './crash-points.ts';
 import { LateMessages, type Incarnation } from './late-messages.ts';
-import type { NodeHost } from './node-host.ts';
+import { NodeHost } from './node-host.ts';
 import { TimerTable } from './timer-table.ts';
-import type { ParkedEvent, WorkQueue } from './work-queue.ts';
+import { WorkQueue, type ParkedEvent } from './work-queue.ts';
 import type { NodeSpec } from '../world-spec.ts';
 
 /** A deploy's progress on one node. */
@@ -46,10 +48,9 @@ export class SimNode {
   /** The random stream that orders this node's timers among events due at the same time. */
   readonly schedule: Stream;
   readonly random: Stream;
-  /** Set right after construction, because the host needs the node. */
-  host!: NodeHost;
+  readonly host: NodeHost;
   /** The host that handlers receive: `host`, or a wrapper that crashes at a given point (`crash-points.ts`). */
-  programHost!: Host;
+  programHost: Host;
   state: any = undefined;
   /** Number of overlapping outages that are keeping the node down. */
   downCount = 0;
@@ -96,25 +97,29 @@ export class SimNode {
   /** The program version that an active `restart-as` fault wants the node to run. */
   wantedVersion: string | undefined = undefined;
 
-  constructor(
-    id: NodeId,
-    spec: NodeSpec,
-    clock: SimClock,
-    disk: SimDisk,
-    schedule: Stream,
-    random: Stream,
-    work: WorkQueue,
-  ) {
+  constructor(world: World, id: NodeId, spec: NodeSpec, defaultDisk: DiskOptions) {
+    const { name } = spec;
+    const { streams } = world;
+    const owner: DiskOwner = {
+      seal: (value) => this.host.seal(value),
+      scheduleSyncEnd: (delay, tie) => this.host.scheduleSyncEnd(delay, tie),
+      scheduleReadEnd: (timer, delay) => void this.host.scheduleReadEnd(timer, delay),
+      isSeenByProgram: () => world.isInHandler,
+      stream: (kind) => streams.stream(`disk-faults/${kind}/${name}`),
+      hadEffect: (kind) => world.countEffect(kind),
+    };
     this.id = id;
-    this.name = spec.name;
+    this.name = name;
     this.program = spec.program;
     this.options = spec.options;
     this.#spec = spec;
-    this.clock = clock;
-    this.disk = disk;
-    this.schedule = schedule;
-    this.random = random;
-    this.work = work;
+    this.clock = new SimClock(spec.clock?.wallOffsetMicros ?? 0, spec.clock?.driftPpm ?? 0);
+    this.disk = new SimDisk(owner, spec.disk ?? defaultDisk, streams.stream(`disk/${name}`));
+    this.work = new WorkQueue(spec.capacity, name, streams);
+    this.schedule = streams.stream(`schedule/${name}`);
+    this.random = streams.stream(`node/${name}`);
+    this.host = new NodeHost(world, this);
+    this.programHost = this.host;
     this.refreshOpen();
   }
 

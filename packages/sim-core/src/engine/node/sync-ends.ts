@@ -2,7 +2,7 @@
 import { DiskError } from '../../disk/disk-error.ts';
 import { sendReleased } from './crash-points.ts';
 import { checkResult, runThrough } from '../handlers/handlers.ts';
-import type { HandlerRunner } from '../handlers/immer-runner.ts';
+import type { ImmerRunner } from '../handlers/immer-runner.ts';
 import { NOTIFICATION } from './awaiting-sync-queue.ts';
 import type { SimNode } from './sim-node.ts';
 import type { World } from '../world.ts';
@@ -33,7 +33,7 @@ function releaseAwaitingSync(node: SimNode, world: World): void {
   else releaseIntoDraft(node, world.runner, world);
 }
 
-function releaseIntoDraft(node: SimNode, runner: HandlerRunner, world: World): void {
+function releaseIntoDraft(node: SimNode, runner: ImmerRunner, world: World): void {
   runThrough(runner, node, (draft) => releaseInto(node, draft, world));
 }
 
