@@ -21,7 +21,7 @@ export function findSplit(world: World, nodes: RunNodes): NetworkSplit {
   const isCut = (from: number, to: number): boolean => {
     if (from === to) return false;
     const link = world.network.link(from, to);
-    return link.cuts > 0 || (link.hasImpairments && link.impairments.blocks > 0);
+    return link.cutBy.length > 0 || (link.hasImpairments && link.impairments.blockedBy.length > 0);
   };
   const byLinks = new Map<string, number[]>();
   for (const node of ids) {

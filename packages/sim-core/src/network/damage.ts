@@ -11,50 +11,22 @@ const HIGHEST_NUMBER_BIT = 15;
 
 /** Returns a copy of the message with one value corrupted, or undefined if there is nothing to corrupt. */
 export function damagedCopy(message: Typed, random: RandomStream): Typed | undefined {
-  const leaves = countLeaves(message, true);
-  if (leaves === 0) return undefined;
-  return new Copier(random.int(0, leaves - 1), random).copy(message, true) as Typed;
-}
-
-function isLeaf(value: unknown): boolean {
-  return (typeof value === 'string' && value !== '') || typeof value === 'number' || typeof value === 'boolean';
-}
-
-/** Yields the children of a value that may contain a string, number or boolean to corrupt. */
-function* partsOf(value: object, isMessage: boolean): Iterable<unknown> {
-  if (Array.isArray(value) || value instanceof Set) yield* value;
-  else if (value instanceof Map) yield* value.values();
-  else for (const [key, item] of Object.entries(value)) if (!(isMessage && key === 'type')) yield item;
-}
-
-function countLeaves(value: unknown, isMessage: boolean): number {
-  if (typeof value !== 'object' || value === null) return isLeaf(value) ? 1 : 0;
   let count = 0;
-  for (const part of partsOf(value, isMessage)) count += countLeaves(part, false);
-  return count;
+  mapLeaves(message, () => (count += 1), 'type');
+  if (count === 0) return undefined;
+  let leavesBefore = random.int(0, count - 1);
+  return mapLeaves(message, (leaf) => (leavesBefore-- === 0 ? flip(leaf, random) : leaf), 'type') as Typed;
 }
 
-class Copier {
-  /** Number of primitive values to skip before corrupting one. */
-  #leavesBefore: number;
-  readonly #random: RandomStream;
-
-  constructor(leavesBefore: number, random: RandomStream) {
-    this.#leavesBefore = leavesBefore;
-    this.#random = random;
-  }
-
-  copy(value: unknown, isMessage: boolean): unknown {
-    if (typeof value !== 'object' || value === null) {
-      return isLeaf(value) && this.#leavesBefore-- === 0 ? flip(value, this.#random) : value;
-    }
-    if (Array.isArray(value)) return value.map((item) => this.copy(item, false));
-    if (value instanceof Set) return new Set(Array.from(value, (item) => this.copy(item, false)));
-    if (value instanceof Map) return new Map(Array.from(value, ([key, item]) => [key, this.copy(item, false)]));
-    return Object.fromEntries(
-      Object.entries(value).map(([key, item]) => [key, isMessage && key === 'type' ? item : this.copy(item, false)]),
-    );
-  }
+/** Copies a value, replacing each number, boolean and non-empty string. The top-level field `keptKey` is skipped. */
+function mapLeaves(value: unknown, replace: (leaf: unknown) => unknown, keptKey?: string): unknown {
+  if (value === null || value === undefined || value === '') return value;
+  if (typeof value !== 'object') return replace(value);
+  const copy = (item: unknown): unknown => mapLeaves(item, replace);
+  if (Array.isArray(value)) return value.map(copy);
+  if (value instanceof Set) return new Set(Array.from(value, copy));
+  if (value instanceof Map) return new Map(Array.from(value, ([key, item]) => [key, copy(item)]));
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, key === keptKey ? item : copy(item)]));
 }
 
 function flip(leaf: unknown, random: RandomStream): unknown {

@@ -3,7 +3,7 @@ import { DELAY, type DelayShape } from '../random/delay.ts';
 import * as s from '../validation/schema.ts';
 import type { NodeId } from '../values/ids.ts';
 import type { Micros } from '../values/time.ts';
-import type { BurstLoss } from './burst-loss.ts';
+import type { BurstLoss } from './link-impairments.ts';
 import { DROP_POLICIES, type QueueLimit } from './send-queue.ts';
 
 /** A network link's latency, bandwidth and error rates. Probabilities are in parts per million. */
@@ -32,7 +32,7 @@ export interface LinkOptions {
 }
 
 export type { DropPolicy, QueueLimit } from './send-queue.ts';
-export type { BurstLoss } from './burst-loss.ts';
+export type { BurstLoss } from './link-impairments.ts';
 
 export interface NetworkOptions {
   readonly defaults: LinkOptions;

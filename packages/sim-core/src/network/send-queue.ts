@@ -50,10 +50,8 @@ export class SendQueue {
   dropExcess(limit: QueueLimit, random: RandomStream): QueuedMessage | undefined {
     const waiting = this.items.length - 1;
     if (waiting <= 0) return undefined;
-    const isOver =
-      (limit.messages !== undefined && waiting > limit.messages) ||
-      (limit.bytes !== undefined && this.#waitingBytes > limit.bytes);
-    if (!isOver) return undefined;
+    const { messages = Infinity, bytes = Infinity } = limit;
+    if (waiting <= messages && this.#waitingBytes <= bytes) return undefined;
     const [dropped] = this.items.splice(pickDropped(limit.drop, waiting, random), 1) as [QueuedMessage];
     this.#waitingBytes -= dropped.bytes;
     return dropped;

@@ -37,7 +37,6 @@ function worldOf(scenario: Scenario, seed: string, liveness = false): World {
 }
 
 const linkAsItIs = ({
-  cuts,
   cutBy,
   isPlain,
   lossPpm,
@@ -48,7 +47,6 @@ const linkAsItIs = ({
   extraMicros,
   delay,
 }: Link): object => ({
-  cuts,
   cutBy,
   isPlain,
   lossPpm,

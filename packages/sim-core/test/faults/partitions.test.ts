@@ -22,7 +22,7 @@ function pairsWhere(nodeCount: number, accepts: (from: NodeId, to: NodeId) => bo
 }
 
 function cutPairs(world: World): string[] {
-  return pairsWhere(world.nodes.length, (from, to) => world.network.link(from, to).cuts > 0);
+  return pairsWhere(world.nodes.length, (from, to) => world.network.link(from, to).cutBy.length > 0);
 }
 
 /** The links that a fault cuts. */

@@ -77,7 +77,7 @@ describe('a checkpoint of impaired links', () => {
       const restored = source.create();
       loadWorld(restored, saveWorld(world));
       const cut = (of: typeof world): boolean[] =>
-        linksOf(of).map((link) => link.hasImpairments && link.impairments.blocks > 0);
+        linksOf(of).map((link) => link.hasImpairments && link.impairments.blockedBy.length > 0);
       expect(cut(restored)).toEqual(cut(world));
     }
     expect(stops).toBeGreaterThan(10);

@@ -1,6 +1,6 @@
 /** Faults that drop, corrupt, duplicate or delay individual messages. */
 import type { LinkEnds } from '../../engine/faults/fault-effect.ts';
-import type { BurstLoss } from '../../network/burst-loss.ts';
+import type { BurstLoss } from '../../network/link-impairments.ts';
 import type { Link } from '../../network/link.ts';
 import { DROP_POLICIES, type DropPolicy } from '../../network/send-queue.ts';
 import type { DelayShape } from '../../random/delay.ts';
@@ -82,7 +82,7 @@ const burstLoss = onLinks<BurstLossFault>({
   // Only a burst that never ends counts as cutting the link.
   cuts: (fault) => fault.leavePpm === 0 && (fault.badLossPpm ?? ALL) === ALL,
   apply({ enterPpm, leavePpm, badLossPpm = ALL, goodLossPpm = 0 }, link) {
-    link.addBurstLoss({ enterPpm, leavePpm, badLossPpm, goodLossPpm });
+    link.impair().addBurstLoss({ enterPpm, leavePpm, badLossPpm, goodLossPpm });
   },
 });
 
@@ -103,7 +103,7 @@ const corruption = onLinks<CorruptionFault>({
     flag('evadesChecksum', 'checksums miss the corruption, so the message is delivered'),
   ],
   cuts: (fault) => fault.ppm === ALL,
-  apply: (fault, link) => link.addCorruption(fault.ppm, fault.evadesChecksum ?? false),
+  apply: (fault, link) => link.impair().addCorruption(fault.ppm, fault.evadesChecksum ?? false),
 });
 
 export interface DuplicationFault extends LinkFault {
@@ -148,7 +148,8 @@ const replay = onLinks<ReplayFault>({
     { name: 'afterMicros', type: 'micros', max: MAX_WAIT, description: 'minimum time between the send and the replay' },
     { name: 'spreadMicros', type: 'micros', default: 0, max: MAX_WAIT, description: 'maximum extra time' },
   ],
-  apply: ({ ppm, afterMicros, spreadMicros = 0 }, link) => link.addReplay(ppm, afterMicros, afterMicros + spreadMicros),
+  apply: ({ ppm, afterMicros, spreadMicros = 0 }, link) =>
+    link.impair().addReplay(ppm, afterMicros, afterMicros + spreadMicros),
 });
 
 export interface ReorderFault extends LinkFault {
@@ -229,12 +230,8 @@ const bandwidth = onLinks<BandwidthFault>({
   ],
   apply({ bytesPerSecond, queueMessages, queueBytes, drop = 'newest' }, link) {
     const isLimited = queueMessages !== undefined || queueBytes !== undefined;
-    const limit = {
-      drop,
-      ...(queueMessages !== undefined && { messages: queueMessages }),
-      ...(queueBytes !== undefined && { bytes: queueBytes }),
-    };
-    link.limitBandwidth(bytesPerSecond, isLimited ? limit : undefined);
+    const limit = { drop, messages: queueMessages ?? Infinity, bytes: queueBytes ?? Infinity };
+    link.impair().limitBandwidth(bytesPerSecond, isLimited ? limit : undefined);
   },
 });
 
@@ -248,7 +245,7 @@ const clog = onLinks<ClogFault>({
   source: 'FoundationDB simulation: clogged interfaces; turmoil: hold and release',
   fields: [],
   cuts: () => true,
-  apply: (fault, link) => link.block(fault.kind),
+  apply: (fault, link) => link.impair().blockedBy.push(fault.kind),
 });
 
 /** Cycles links up and down, starting with up. A message is dropped if it is sent or arrives while the link is down. */
@@ -267,7 +264,7 @@ const flapping = onLinks<FlappingFault>({
     { name: 'upPpm', type: 'ppm', description: 'fraction of each cycle that links are up' },
   ],
   cuts: (fault) => fault.upPpm < ALL,
-  apply: (fault, link) => link.flap(fault.at, fault.periodMicros, fault.upPpm),
+  apply: ({ at, periodMicros, upPpm }, link) => link.impair().flaps.push({ sinceMicros: at, periodMicros, upPpm }),
 });
 
 /**

@@ -6,7 +6,6 @@
  */
 import type { LinkEnds } from '../../engine/faults/fault-effect.ts';
 import type { World } from '../../engine/world.ts';
-import type { Link } from '../../network/link.ts';
 import type { RandomStream } from '../../random/stream.ts';
 import type { FaultField, FaultWindow, Target } from '../../values/fault-data.ts';
 import type { NodeId } from '../../values/ids.ts';
@@ -49,6 +48,9 @@ interface PartitionKind<F> extends Pick<FaultDefinition<F>, 'kind' | 'summary' |
 
 function definePartition<F extends AnyPartition>({ separates, fields, ...rest }: PartitionKind<F>): FaultDefinition<F> {
   const cuts = (fault: F, { from, to }: LinkEnds): boolean => from !== to && separates(fault, from, to);
+  // Cached, because every link needs the schedule each time link faults are applied.
+  const healingOf = (fault: F, world: World): Healing =>
+    world.faults.derive(fault, () => scheduleHealing(fault, world, separates));
   return {
     ...rest,
     family: 'partitions',
@@ -56,31 +58,26 @@ function definePartition<F extends AnyPartition>({ separates, fields, ...rest }:
     cuts,
     applyToLink(fault, link, world) {
       if (!cuts(fault, link)) return;
-      if (hasHealed(fault, link, world, separates)) return;
-      if (fault.hold === true) link.block(fault.kind);
+      const now = world.faults.linksAppliedAtMicros;
+      if (isHealing(fault, now) && healingOf(fault, world).healedAtMicros[pairOf(link.from, link.to)]! <= now) return;
+      if (fault.hold === true) link.impair().blockedBy.push(fault.kind);
       else link.cut(fault.kind);
     },
     healingInstants(fault, world) {
       if (fault.until === undefined) return [];
-      return (fault.healSpreadMicros ?? 0) === 0 ? [fault.until] : healingOf(fault, world, separates).instants;
+      return (fault.healSpreadMicros ?? 0) === 0 ? [fault.until] : healingOf(fault, world).instants;
     },
     healingLinks(fault, world) {
-      if ((fault.healSpreadMicros ?? 0) === 0 || world.nowMicros < (fault.until ?? Infinity)) return [];
-      const { healedAtMicros } = healingOf(fault, world, separates);
+      if (!isHealing(fault, world.nowMicros)) return [];
+      const { healedAtMicros } = healingOf(fault, world);
       return world.network.usedLinks().filter(({ from, to }) => healedAtMicros[pairOf(from, to)] === world.nowMicros);
     },
   };
 }
 
-function hasHealed<F extends AnyPartition>(
-  fault: F,
-  { from, to }: Link,
-  world: World,
-  separates: Separates<F>,
-): boolean {
-  const now = world.faults.linksAppliedAtMicros;
-  if (fault.until === undefined || now < fault.until || (fault.healSpreadMicros ?? 0) === 0) return false;
-  return healingOf(fault, world, separates).healedAtMicros[pairOf(from, to)]! <= now;
+/** Whether the partition heals gradually and has started to do so. */
+function isHealing({ until = Infinity, healSpreadMicros = 0 }: PartitionWindow, now: Micros): boolean {
+  return healSpreadMicros > 0 && now >= until;
 }
 
 /** A partition's healing schedule. */
@@ -89,11 +86,6 @@ interface Healing {
   readonly healedAtMicros: readonly Micros[];
   /** Every time at which a pair reconnects, plus the end of the healing period. */
   readonly instants: readonly Micros[];
-}
-
-/** Returns the healing schedule. It is cached, because every link needs it each time link faults are applied. */
-function healingOf<F extends AnyPartition>(fault: F, world: World, separates: Separates<F>): Healing {
-  return world.faults.derive(fault, () => scheduleHealing(fault, world, separates));
 }
 
 /** Node ids are taken modulo this number when scheduling reconnections, so nodes 0 and 32 reconnect together. */
