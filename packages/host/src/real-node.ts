@@ -125,7 +125,7 @@ export class RealNode<State = unknown> {
     try {
       await node.#transport.listen(options.listen ?? address);
       if (metrics !== undefined) await listen(node.#metricsServer, metrics);
-      node.start();
+      node.#boot();
     } catch (error) {
       node.#closeSockets();
       node.#unlockDisk();
@@ -183,7 +183,7 @@ export class RealNode<State = unknown> {
     return this.ended;
   }
 
-  start(): void {
+  #boot(): void {
     const { directory, program, options, capture } = this.#options;
     this.#disk = new RealDisk(directory, {
       onPrefetched: (timer) => this.input(timer),

@@ -8,7 +8,7 @@ export type * from './values/ids.ts';
 export type * from './disk/disk.ts';
 export type * from './contract/runtime-probe.ts';
 export * from './contract/node-kind.ts';
-export type { Realm } from './guards/realm.ts';
+export type * from './guards/realm.ts';
 export type * from './engine/world-spec.ts';
 export type { DiskOptions } from './disk/sim-disk.ts';
 export type { DurableView } from './disk/durable-image.ts';
@@ -57,24 +57,12 @@ export {
   type NodeActivity,
   type Tested,
 } from './properties/tested.ts';
-export type { CodeCoverage } from './guards/realm.ts';
 export type { History, OperationRecord } from './history/history.ts';
 export type { LivenessCore, LivenessDemand } from './properties/liveness.ts';
 export type { NodeCycle, Starvation, UndeliveredMessages } from './starvation/starvation.ts';
 
 // Faults
-export {
-  faultKindsOf,
-  fieldsOf,
-  sortFaultKinds,
-  FAULT_DEFINITIONS,
-  FAULT_KINDS,
-  faultProblem,
-  findFaultDefinition,
-  targetsOf,
-  type Fault,
-  type FaultKind,
-} from './faults/fault.ts';
+export * from './faults/fault.ts';
 export type { FaultDefinition } from './faults/fault-definition.ts';
 export {
   NODES_FIELD,
@@ -105,7 +93,6 @@ export { CRASH_POINTS } from './engine/node/crash-points.ts';
 export { ROUND_KINDS, type Rounds, type RoundScope } from './engine/faults/rounds.ts';
 export { watchChanges } from './engine/faults/trigger-moments.ts';
 export { TRIGGER_CHECK, type TriggerOf } from './engine/faults/trigger.ts';
-export { NO_FAULTS, type Trigger, type TriggeredFault } from './faults/fault.ts';
 
 // Interventions
 export { namesIn, type Intervention } from './interventions/intervention.ts';
@@ -135,7 +122,6 @@ export { toPlainJson } from './failure/plain-json.ts';
 export type * from './failure/story.ts';
 
 // Inspecting a run
-export type { Moments, MomentWatcher } from './contract/node-kind.ts';
 export { kindOfLine, readLogRecord } from './trace/log-records.ts';
 export { EVENT_KINDS } from './trace/tracer.ts';
 export * from './timeline/timeline.ts';

@@ -13,16 +13,7 @@ export { deferFreezing } from './fingerprint/deep-freeze.ts';
 export { CauseFinder } from './timeline/causes.ts';
 export { loadWorld, saveWorld } from './timeline/checkpoint.ts';
 export * from './timeline/explanation.ts';
-export {
-  faultStatuses,
-  interventionStatuses,
-  messagesInFlight,
-  messagesWaiting,
-  nodeStatuses,
-  pendingTimers,
-  shownState,
-  type FaultStatus,
-} from './timeline/inspection.ts';
+export * from './timeline/inspection.ts';
 export type { DiskImage } from './disk/sim-disk.ts';
 export type { ExternalFiles, ExternalSyncs } from './disk/external-files.ts';
 export { lookUp, type StatePath } from './timeline/state-path.ts';

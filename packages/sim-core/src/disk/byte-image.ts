@@ -69,9 +69,6 @@ export class ByteImage {
 
   load(saved: Uint8Array | undefined): void {
     this.clear();
-    if (saved !== undefined) {
-      this.resize(saved.length);
-      this.#bytes.set(saved);
-    }
+    if (saved !== undefined) this.write(0, saved);
   }
 }

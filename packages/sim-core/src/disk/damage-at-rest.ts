@@ -123,31 +123,14 @@ function misdirect(write: PendingWrite, before: unknown, disk: SimDisk, label: s
     );
     return true;
   }
-  if (write.kind === FILE_WRITE)
-    return misdirectBytes(
-      write.file as SimFile,
-      write.index,
-      write.value as Uint8Array,
-      before as Uint8Array,
-      label,
-      stream,
-    );
-  return false;
-}
-
-function misdirectBytes(
-  file: SimFile,
-  offset: number,
-  bytes: Uint8Array,
-  before: Uint8Array,
-  label: string,
-  stream: RandomStream,
-): boolean {
+  if (write.kind !== FILE_WRITE) return false;
+  const file = write.file as SimFile;
+  const bytes = write.value as Uint8Array;
   const sectors = Math.ceil(file.durableLength / SECTOR_BYTES);
   if (sectors < 2 || bytes.length === 0) return false;
-  const elsewhere = otherSector(offset, sectors, stream);
+  const elsewhere = otherSector(write.index, sectors, stream);
   const length = Math.max(0, Math.min(bytes.length, file.durableLength - elsewhere));
-  file.damage({ label, offset, length: bytes.length, bytes: before });
+  file.damage({ label, offset: write.index, length: bytes.length, bytes: before as Uint8Array });
   if (length > 0) file.damage({ label, offset: elsewhere, length, bytes: bytes.slice(0, length) });
   return true;
 }

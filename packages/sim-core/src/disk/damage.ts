@@ -13,12 +13,9 @@ export interface FilePatch {
   readonly bytes: Uint8Array | null;
 }
 
-/** Removes the damage caused by one fault. Returns null if no damage remains. */
-export function withoutLabel<Damage extends { readonly label: string }>(
-  damage: readonly Damage[] | null,
-  label: string,
-): readonly Damage[] | null {
-  const left = damage?.filter((one) => one.label !== label) ?? [];
+/** Keeps the damage that matches a predicate. Returns null if none remains. */
+export function filterDamage<T>(damage: readonly T[] | null, isKept: (one: T) => boolean): readonly T[] | null {
+  const left = damage?.filter(isKept) ?? [];
   return left.length === 0 ? null : left;
 }
 

@@ -74,7 +74,7 @@ export function countEffects({ kept, torn }: Survivors, conditions: DiskConditio
 
 /** Makes part of the oldest write durable. If the write is atomic, does nothing and returns false. */
 function tear(pending: PendingWrites, write: PendingWrite, tearsCells: boolean, stream: RandomStream): boolean {
-  if (write.kind === APPEND || (write.kind === REWRITE && !(write.file as SimLog).reachesDurably(write.index))) {
+  if (write.kind === APPEND || (write.kind === REWRITE && write.index > (write.file as SimLog).durableLastIndex)) {
     const log = write.file as SimLog;
     pending.makeOldestDurable();
     log.damageDurable({ label: NOT_WRITTEN, index: log.durableLastIndex, code: 'ETORN' });

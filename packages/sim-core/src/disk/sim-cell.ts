@@ -2,7 +2,7 @@
  * A named value on a simulated disk, with a cached and a durable copy. A fault can make reads fail or return a wrong
  * value. That lasts until the next write, or until the fault ends.
  */
-import { withoutLabel } from './damage.ts';
+import { filterDamage } from './damage.ts';
 import { DiskError, type DiskErrorCode } from './disk-error.ts';
 import type { Cell } from './disk.ts';
 import { CELL_WRITE } from './pending-writes.ts';
@@ -86,8 +86,8 @@ export class SimCell implements Cell<unknown> {
 
   /** Removes the damage caused by one fault. */
   repair(label: string): void {
-    this.#damage = withoutLabel(this.#damage, label);
-    this.#durableDamage = withoutLabel(this.#durableDamage, label);
+    this.#damage = filterDamage(this.#damage, (one) => one.label !== label);
+    this.#durableDamage = filterDamage(this.#durableDamage, (one) => one.label !== label);
   }
 
   /** The durable value before any fault damaged it. */

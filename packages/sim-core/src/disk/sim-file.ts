@@ -5,7 +5,7 @@
 import type { Typed } from '../values/ids.ts';
 import { payloadText, type Payload } from '../values/payload.ts';
 import { ByteImage } from './byte-image.ts';
-import { applyFilePatches, cutPatches, withoutLabel, type FilePatch } from './damage.ts';
+import { applyFilePatches, cutPatches, filterDamage, type FilePatch } from './damage.ts';
 import { DiskError } from './disk-error.ts';
 import type { File } from './disk.ts';
 import { FILE_REMOVE, FILE_TRUNCATE, FILE_WRITE } from './pending-writes.ts';
@@ -146,8 +146,8 @@ export class SimFile implements File {
 
   /** Removes the damage caused by one fault. */
   repair(label: string): void {
-    this.#patches = withoutLabel(this.#patches, label);
-    this.#durablePatches = withoutLabel(this.#durablePatches, label);
+    this.#patches = filterDamage(this.#patches, (one) => one.label !== label);
+    this.#durablePatches = filterDamage(this.#durablePatches, (one) => one.label !== label);
   }
 
   losePower(): void {

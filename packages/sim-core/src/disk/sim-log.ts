@@ -2,7 +2,7 @@
  * A log on a simulated disk, with a cached and a durable copy. Each record has a checksum that covers its data and
  * index. Reads of a damaged record therefore fail instead of returning wrong data.
  */
-import { withoutLabel } from './damage.ts';
+import { filterDamage } from './damage.ts';
 import { DiskError, type DiskErrorCode } from './disk-error.ts';
 import type { Log } from './disk.ts';
 import { APPEND, COMPACT, REWRITE, TRUNCATE } from './pending-writes.ts';
@@ -119,12 +119,7 @@ export class SimLog implements Log<unknown> {
       return;
     }
     this.#durable[at] = record;
-    if (this.#durableDamage !== null) this.#durableDamage = withoutRecord(this.#durableDamage, index);
-  }
-
-  /** Whether the durable log extends to `index`. */
-  reachesDurably(index: number): boolean {
-    return index <= this.durableLastIndex;
+    this.#durableDamage = filterDamage(this.#durableDamage, (one) => one.index !== index);
   }
 
   makeTruncateDurable(index: number): void {
@@ -192,8 +187,8 @@ export class SimLog implements Log<unknown> {
 
   /** Removes the damage caused by one fault. */
   repair(label: string): void {
-    this.#damage = withoutLabel(this.#damage, label);
-    this.#durableDamage = withoutLabel(this.#durableDamage, label);
+    this.#damage = filterDamage(this.#damage, (one) => one.label !== label);
+    this.#durableDamage = filterDamage(this.#durableDamage, (one) => one.label !== label);
   }
 
   losePower(): void {
@@ -204,15 +199,10 @@ export class SimLog implements Log<unknown> {
   }
 
   wipe(): void {
-    this.load({
-      firstIndex: 1,
-      records: [],
-      damage: null,
-      durableFirstIndex: 1,
-      durable: [],
-      durableDamage: null,
-      lostAfterEnd: 0,
-    });
+    this.durableFirstIndex = 1;
+    this.#durable = [];
+    this.#durableDamage = null;
+    this.losePower();
   }
 
   /** All of the log's records, including unsynced ones. */
@@ -236,8 +226,7 @@ export class SimLog implements Log<unknown> {
   durableSave(): LogSave {
     const firstIndex = this.durableFirstIndex;
     const durable = this.#durable.slice();
-    const notWritten = this.#durableDamage?.filter(({ label }) => label === NOT_WRITTEN) ?? [];
-    const kept = notWritten.length === 0 ? null : notWritten;
+    const kept = filterDamage(this.#durableDamage, ({ label }) => label === NOT_WRITTEN);
     const damage = { damage: kept, durableDamage: kept };
     return { firstIndex, records: durable, durableFirstIndex: firstIndex, durable, ...damage, lostAfterEnd: 0 };
   }
@@ -255,14 +244,7 @@ export class SimLog implements Log<unknown> {
 
 /** Keeps only the damage to records from `first` up to, but not including, `end`. */
 function within(damage: readonly LogDamage[], first: number, end: number): Damage {
-  const left = damage.filter(({ index }) => index >= first && index < end);
-  return left.length === 0 ? null : left;
-}
-
-/** Removes the damage to the record at `index`. */
-function withoutRecord(damage: readonly LogDamage[], index: number): Damage {
-  const left = damage.filter((one) => one.index !== index);
-  return left.length === 0 ? null : left;
+  return filterDamage(damage, ({ index }) => index >= first && index < end);
 }
 
 export interface LogSave {

@@ -20,12 +20,10 @@ export const FAILED_AND_REVERTED = 3;
  */
 export function drawSyncOutcome(conditions: DiskConditions, owner: DiskOwner): number {
   let outcome = drawLie(conditions, owner) ? LIE : DONE;
-  let failure = DONE;
   for (const { ppm, revertsCache } of conditions.syncFailures) {
     if (owner.stream('sync-fails').chance(ppm))
-      failure = Math.max(failure, revertsCache ? FAILED_AND_REVERTED : FAILED);
+      outcome = Math.max(outcome, revertsCache ? FAILED_AND_REVERTED : FAILED);
   }
-  if (failure !== DONE) outcome = failure;
   if (outcome !== DONE) owner.hadEffect(outcome === LIE ? 'sync-lies' : 'sync-fails');
   return outcome;
 }

@@ -4,7 +4,8 @@
  * error that gives its path.
  */
 import { isDraft } from 'immer';
-import { ContractError, CyclicDataError } from '../validation/contract-error.ts';
+import type { ContractError, CyclicDataError } from '../validation/contract-error.ts';
+import { payloadText } from '../values/payload.ts';
 
 export type Container = 'array' | 'object' | 'map' | 'set';
 
@@ -67,7 +68,7 @@ export function copyDataAndBytes(value: unknown, name: string): unknown {
 }
 
 function bytesAsText({ buffer, byteOffset, byteLength }: ArrayBufferView): string {
-  return new Uint8Array(buffer, byteOffset, byteLength).reduce((text, byte) => text + String.fromCharCode(byte), '');
+  return payloadText(new Uint8Array(buffer, byteOffset, byteLength));
 }
 
 /** A cheap sentinel error. The path to the offending value is only computed once this has been thrown. */

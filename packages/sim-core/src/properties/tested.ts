@@ -1,4 +1,5 @@
 /** Tracks what a run tested: what the nodes did and how often each check ran. Tracking never affects the run. */
+import { grouped } from '../values/counts.ts';
 import type { AddedCounts } from '../values/extension-types.ts';
 import type { NodeId } from '../values/ids.ts';
 
@@ -131,7 +132,7 @@ export function activityOfGroups({ nodes }: Tested): [group: string, activity: N
 export function describeOutcomes(outcomes: Counts): string {
   return Object.entries(outcomes)
     .sort(([leftName, left], [rightName, right]) => right - left || (leftName < rightName ? -1 : 1))
-    .map(([outcome, count]) => `${describeOutcome(outcome)}: ${String(count).replace(/\B(?=(?:\d{3})+$)/g, ',')}`)
+    .map(([outcome, count]) => `${describeOutcome(outcome)}: ${grouped(count)}`)
     .join(', ');
 }
 

@@ -29,14 +29,7 @@ export class WorldSource {
   readonly #endsAt: string | undefined;
   readonly #learnedSecrets = new Set<string>();
 
-  constructor(
-    scenario: Scenario,
-    seed: string,
-    options: Pick<
-      RunOptions,
-      'plan' | 'focus' | 'bug' | 'untilMicros' | 'liveness' | 'onlyHarm' | 'shortOvertime' | 'endsAtFocus'
-    >,
-  ) {
+  constructor(scenario: Scenario, seed: string, options: RunOptions) {
     this.scenario = scenario;
     this.seed = seed;
     this.bug = options.bug;

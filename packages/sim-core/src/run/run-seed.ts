@@ -94,14 +94,18 @@ function runWithShortcuts(source: WorldSource, options: RunOptions): EndedRun {
 }
 
 function runToEnd(source: WorldSource, options: RunOptions, shortcuts: RunShortcuts): EndedRun {
-  const last =
-    options.lastEvents === undefined || options.lastEvents === 0 ? undefined : new LastEvents(options.lastEvents);
+  const { peek, lastEvents = 0 } = options;
+  const last = lastEvents === 0 ? undefined : new LastEvents(lastEvents);
   const watch = last === undefined || source.plan.liveness === undefined ? undefined : new StarvationWatch();
   const batches = options.trace === undefined ? undefined : new TraceBatches(options.trace, () => world.secrets);
-  const { peek } = options;
-  const mask = <T>(value: T): T => world.secrets.mask(value);
-  const trace = joinSinks(batches, last, watch, peek && ((line) => peek(line, mask)));
-  const world: World = source.create({ strict: options.strict ?? false, shortcuts, ...(trace && { trace }) });
+  const isTraced = (peek ?? last ?? batches) !== undefined;
+  const trace = (line: TraceLine): void => {
+    peek?.(line, world.secrets.mask);
+    last?.add(line);
+    watch?.add(line);
+    batches?.add(line);
+  };
+  const world: World = source.create({ strict: options.strict ?? false, shortcuts, ...(isTraced && { trace }) });
   if (options.handlers === 'immer') world.runThroughImmer(new ImmerRunner(false));
   const counting = options.codeCoverage === true ? world.realms : [];
   for (const realm of counting) realm.startCodeCoverage?.();
@@ -232,22 +236,6 @@ class TraceBatches {
   }
 }
 
-/** Returns a sink that forwards each trace line to all the given sinks, or undefined if there are none. */
-function joinSinks(
-  batches: TraceBatches | undefined,
-  last: LastEvents | undefined,
-  watch: StarvationWatch | undefined,
-  peek: ((line: TraceLine) => void) | undefined,
-): ((line: TraceLine) => void) | undefined {
-  if (batches === undefined && last === undefined) return peek;
-  return (line) => {
-    peek?.(line);
-    last?.add(line);
-    watch?.add(line);
-    batches?.add(line);
-  };
-}
-
 /** Converts a violation for the report, and redacts any secrets that were discovered after it was recorded. */
 export function reportViolation({ nodes, secrets }: World, violation: Violation): ReportedViolation {
   const { expected, seen, about } = violation;
@@ -284,15 +272,12 @@ function networkCoverage({ counts }: Network): [string, number][] {
 function faultCoverage({ faults, fired }: FaultController, coverage: ReadonlyMap<string, number>): [string, number][] {
   const hasFired = new Set(fired);
   const unfired = new Map<string, number>();
-  const idle = new Set<string>();
+  const idle = new Map<string, number>();
   faults.forEach(({ kind }, position) => {
-    if (!hasFired.has(position)) increase(unfired, kind);
-    else if (!coverage.has(`effect/${kind}`)) idle.add(kind);
+    if (!hasFired.has(position)) increase(unfired, `unfired/${kind}`);
+    else if (!coverage.has(`effect/${kind}`)) idle.set(`idle/${kind}`, 1);
   });
-  return [
-    ...Array.from(unfired, ([kind, count]): [string, number] => [`unfired/${kind}`, count]),
-    ...Array.from(idle, (kind): [string, number] => [`idle/${kind}`, 1]),
-  ];
+  return [...unfired, ...idle];
 }
 
 /**

@@ -94,20 +94,13 @@ export class StarvationWatch {
 
   #between(from: string, to: string, type: string): Traffic {
     const key = JSON.stringify([from, to, type]);
-    let traffic = this.#traffic.get(key);
-    if (traffic === undefined) {
-      traffic = { sent: 0, delivered: 0, drops: {} };
-      this.#traffic.set(key, traffic);
-    }
-    return traffic;
+    if (!this.#traffic.has(key)) this.#traffic.set(key, { sent: 0, delivered: 0, drops: {} });
+    return this.#traffic.get(key)!;
   }
 
   #step(node: string, text: string, atMicros: Micros): void {
-    let steps = this.#steps.get(node);
-    if (steps === undefined) {
-      steps = [];
-      this.#steps.set(node, steps);
-    }
+    const steps = this.#steps.get(node) ?? [];
+    this.#steps.set(node, steps);
     steps.push({ text, atMicros });
     if (steps.length > 2 * STEPS_KEPT) steps.splice(0, STEPS_KEPT);
   }
@@ -116,14 +109,9 @@ export class StarvationWatch {
   conclude(nodes: readonly SimNode[], nowMicros: Micros): Starvation | undefined {
     const core = this.#core;
     if (core === undefined) return undefined;
-    return {
-      undelivered: this.#undelivered(core),
-      unfired: this.#unfired(
-        nodes.filter(({ name }) => core.includes(name)),
-        nowMicros,
-      ),
-      cycles: this.#cycles(core),
-    };
+    const healed = nodes.filter(({ name }) => core.includes(name));
+    const unfired = healed.flatMap((node) => this.#unfired(node, nowMicros));
+    return { undelivered: this.#undelivered(core), unfired, cycles: this.#cycles(core) };
   }
 
   /** Lists undelivered messages, starting with those between fault-free nodes, whose links are supposed to work. */
@@ -138,15 +126,11 @@ export class StarvationWatch {
     return found.sort((left, right) => outside(left) - outside(right));
   }
 
-  #unfired(core: readonly SimNode[], nowMicros: Micros): UnfiredTimer[] {
-    const found: UnfiredTimer[] = [];
-    for (const { name, timers } of core) {
-      for (const { timer, deadline } of timers.slots) {
-        if (timer === undefined || this.#fired.has(`${name} ${timer.type}`)) continue;
-        found.push({ node: name, type: timer.type, dueInMicros: deadline - nowMicros });
-      }
-    }
-    return found;
+  #unfired({ name, timers }: SimNode, nowMicros: Micros): UnfiredTimer[] {
+    return timers
+      .listPending()
+      .filter(({ timer }) => !this.#fired.has(`${name} ${timer.type}`))
+      .map(({ timer, deadline }) => ({ node: name, type: timer.type, dueInMicros: deadline - nowMicros }));
   }
 
   #cycles(core: readonly string[]): NodeCycle[] {

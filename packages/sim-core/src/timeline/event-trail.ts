@@ -198,9 +198,7 @@ class TrailBuilder {
   #timersOf(node: SimNode | undefined): { node: string; type: string; firesAtMicros: Micros }[] {
     const nodes = node === undefined ? this.#world.nodes : [node];
     return nodes.flatMap(({ name, timers }) =>
-      timers.slots.flatMap(({ timer, deadline }) =>
-        timer === undefined ? [] : [{ node: name, type: timer.type, firesAtMicros: deadline }],
-      ),
+      timers.listPending().map(({ timer, deadline }) => ({ node: name, type: timer.type, firesAtMicros: deadline })),
     );
   }
 

@@ -41,18 +41,12 @@ export function isWithinBudget(
   if (budget.allows?.(view, fault.fault) === false) return false;
   const added = damagedBy(fault);
   const damaged = [...new Set([...started.flatMap(damagedBy), ...added])];
+  const allowsDamage = ({ nodes, mostDamaged }: DamageLimit): boolean => {
+    const isAffected = added.some((node) => nodes.includes(node));
+    return !isAffected || damaged.filter((node) => nodes.includes(node)).length <= mostDamaged;
+  };
   const isWithinLimits = budget.limits.every((limit) =>
-    'mostImpaired' in limit ? allowsImpairment(limit, started, fault, view) : allowsDamage(limit, damaged, added),
+    'mostImpaired' in limit ? allowsImpairment(limit, started, fault, view) : allowsDamage(limit),
   );
   return isWithinLimits && (added.length === 0 || budget.losesLastCopy?.(view, damaged) !== true);
-}
-
-/** Whether the damage limit still holds. `added` is the subset of `damaged` that the new fault hits. */
-function allowsDamage(
-  { nodes, mostDamaged }: DamageLimit,
-  damaged: readonly NodeId[],
-  added: readonly NodeId[],
-): boolean {
-  const isAffected = added.some((node) => nodes.includes(node));
-  return !isAffected || damaged.filter((node) => nodes.includes(node)).length <= mostDamaged;
 }

@@ -244,12 +244,7 @@ export class FaultController {
   healPermanently(core: LivenessCore): void {
     this.core = core;
     this.#applyLinkFaults();
-    for (const id of core.members) {
-      const node = this.#world.nodes[id] as SimNode;
-      this.#applyToDisk(node);
-      this.#applyToClock(node);
-      this.#applyToNode(node);
-    }
+    for (const id of core.members) this.#applyAll(this.#world.nodes[id]!);
     for (const position of this.active) {
       const fault = this.faults[position] as AnyFault;
       const healed = this.#nodesOf(fault).filter(({ id }) => core.members.includes(id));
@@ -330,6 +325,12 @@ export class FaultController {
     return this.#activeFaults().filter((fault) => this.#effectOf(fault).applyToLink !== undefined);
   }
 
+  #applyAll(node: SimNode): void {
+    this.#applyToDisk(node);
+    this.#applyToClock(node);
+    this.#applyToNode(node);
+  }
+
   #applyToDisk(node: SimNode): void {
     node.disk.restore();
     for (const fault of this.#activeOn(node)) this.#effectOf(fault).applyToDisk?.(fault, node.disk, node, this.#world);
@@ -392,10 +393,6 @@ export class FaultController {
     Object.assign(this, fields);
     this.calls.load(calls);
     this.#reapplyLinkFaults();
-    for (const node of this.#world.nodes) {
-      this.#applyToDisk(node);
-      this.#applyToClock(node);
-      this.#applyToNode(node);
-    }
+    for (const node of this.#world.nodes) this.#applyAll(node);
   }
 }

@@ -11,7 +11,7 @@ import type { Micros } from '../../values/time.ts';
 import { ContractError } from '../../validation/contract-error.ts';
 import type { WorldSpec } from '../world-spec.ts';
 import type { World } from '../world.ts';
-import { findUnknownTarget, refuseTarget } from './check-fault.ts';
+import { checkTargets } from './check-fault.ts';
 import type { FaultEffects } from './fault-effect.ts';
 import { findStateMoment, SENDS } from './trigger-moments.ts';
 import { TRIGGER_CHECK, TRIGGER_ROLES, triggerProblem, type AnyTrigger } from './trigger.ts';
@@ -67,8 +67,7 @@ export class TriggerController {
     if (node !== undefined)
       throw new ContractError(`${where}.nodes includes ${node}; expected 0 to ${known.nodeCount - 1}`);
     const fault = { ...trigger.fault, at: 0 };
-    const target = findUnknownTarget(fault, this.#kinds, known);
-    if (target !== undefined) refuseTarget(target, `${where}.fault`, known);
+    checkTargets(fault, `${where}.fault`, this.#kinds, known);
     const problem = this.#kinds.get(fault.kind)!.problem?.(fault, this.#world);
     if (problem !== undefined) throw new ContractError(`${where}.fault.${problem}`);
   }

@@ -76,6 +76,10 @@ export class TimerTable {
     this.#free.push(slot);
   }
 
+  listPending(): { readonly timer: Typed; readonly deadline: Micros }[] {
+    return this.slots.flatMap(({ timer, deadline }) => (timer === undefined ? [] : [{ timer, deadline }]));
+  }
+
   /** Cancels all timers. Their ids are never reused. */
   clear(): void {
     for (const [slot, { token }] of this.slots.entries()) if (token !== 0) this.release(slot);

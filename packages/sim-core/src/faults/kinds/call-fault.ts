@@ -1,3 +1,4 @@
+import { optional } from '../../validation/schema.ts';
 import { CALL_ACTIONS, stopsCaller } from '../../values/calls.ts';
 import type { CallFault } from '../../engine/faults/call-interceptor.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
@@ -12,13 +13,7 @@ export const callFault: FaultDefinition<CallFault> = {
   fields: [
     { name: 'nodes', type: 'targets', description: 'callers' },
     { name: 'action', type: 'choice', choices: CALL_ACTIONS, description: 'what happens to the call or the caller' },
-    {
-      name: 'call',
-      type: 'text',
-      default: null,
-      description: 'kind of call, such as `GET shop/cart/*`',
-      details: 'if omitted: any call',
-    },
+    optional('call', 'text', 'kind of call, such as `GET shop/cart/*`', 'any call'),
     { name: 'occurrence', type: 'count', min: 1, default: 1, description: 'affect the Nth such call' },
     { name: 'count', type: 'count', min: 1, default: 1, description: 'number of consecutive calls to affect' },
     {
@@ -35,13 +30,7 @@ export const callFault: FaultDefinition<CallFault> = {
       description: 'error status that the caller receives',
       details: 'required for `answer`',
     },
-    {
-      name: 'awaits',
-      type: 'text',
-      default: null,
-      description: 'kind of call that the `hold` action waits for',
-      details: 'if omitted: the same kind',
-    },
+    optional('awaits', 'text', 'kind of call that the `hold` action waits for', 'the same kind'),
     {
       name: 'callees',
       type: 'targets',

@@ -6,9 +6,11 @@
 import { endOutage, killProcess } from '../../engine/node/node-life.ts';
 import type { SimNode } from '../../engine/node/sim-node.ts';
 import type { World } from '../../engine/world.ts';
+import { optional } from '../../validation/schema.ts';
 import { NODES_FIELD, type FaultWindow, type Target } from '../../values/fault-data.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
+import { flag } from '../fault-fields.ts';
 import { findUnknownVersion } from './crashes.ts';
 
 /** Replaces instances one at a time, skipping any whose grace period wouldn't end before `until`. */
@@ -40,14 +42,8 @@ export const deploy: FaultDefinition<DeployFault> = {
       description: 'time from SIGTERM to SIGKILL',
       details: "if omitted: 30 s or half the fault's duration, whichever is shorter",
     },
-    { name: 'changesAddress', type: 'flag', default: false, description: 'each node gets a new IP address' },
-    {
-      name: 'version',
-      type: 'text',
-      default: null,
-      description: 'the version to deploy',
-      details: 'if omitted: the current version',
-    },
+    flag('changesAddress', 'each node gets a new IP address'),
+    optional('version', 'text', 'the version to deploy', 'the current version'),
   ],
   needs: 'signals',
   impairs: ({ nodes }) => nodes,
