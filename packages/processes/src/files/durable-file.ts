@@ -2,7 +2,7 @@
 import path from 'node:path';
 import type { DurableView } from '@barksim/sim-core';
 import { WORKING_DIRECTORY } from '../guest/project.ts';
-import type { Table } from './volume.ts';
+import { fileOfInode, findFileInode, TABLE_CELL } from './volume-format.ts';
 
 /**
  * Returns the contents that a file written by a process would have after a power loss, or undefined if the file
@@ -15,9 +15,8 @@ import type { Table } from './volume.ts';
  * const storedTerm = ({ disk }: NodeView) => Number(durableFile(disk, 'data/term')?.toString() ?? 0);
  */
 export function durableFile(disk: DurableView, file: string): Buffer | undefined {
-  const table: Table | undefined = disk.readCell('names');
-  const inode = table?.names[path.posix.resolve(WORKING_DIRECTORY, file)];
-  if (inode === undefined || table!.inodes[inode]?.type !== 'file') return undefined;
-  const name = `inode ${inode}`;
+  const inode = findFileInode(disk.readCell(TABLE_CELL), path.posix.resolve(WORKING_DIRECTORY, file));
+  if (inode === undefined) return undefined;
+  const name = fileOfInode(inode);
   return Buffer.from(disk.readFile(name, 0, disk.fileLength(name)) ?? []);
 }

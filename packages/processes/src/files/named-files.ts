@@ -1,17 +1,17 @@
 /** Lists a machine's files for reports and the debugger, by decoding the on-disk format that `Volume` uses. */
 import type { EntryChange, NamedFile } from '@barksim/sim-core';
 import type { DiskImage } from '@barksim/sim-core/internal';
-import type { Table } from './volume.ts';
+import { fileOfInode, findFileInode, TABLE_CELL, type Table } from './volume-format.ts';
 
 const EMPTY = new Uint8Array();
 
 export function filesOf({ cells, files }: DiskImage): NamedFile[] {
-  const names = cells.find(([name]) => name === 'names')?.[1];
+  const names = cells.find(([name]) => name === TABLE_CELL)?.[1];
   const current = inodesByPath(names?.value as Table | undefined);
   const durable = inodesByPath(names?.durable as Table | undefined);
   const contents = new Map(files);
   const read = (inode: number, image: 'bytes' | 'durable'): Uint8Array =>
-    contents.get(`inode ${inode}`)?.[image] ?? EMPTY;
+    contents.get(fileOfInode(inode))?.[image] ?? EMPTY;
   const isSynced = (inode: number): boolean => Buffer.compare(read(inode, 'bytes'), read(inode, 'durable')) === 0;
   const addedNames = namesOnlyIn(current, durable);
   const removedNames = namesOnlyIn(durable, current);
@@ -35,7 +35,7 @@ export function filesOf({ cells, files }: DiskImage): NamedFile[] {
 
 /** Maps the paths of regular files to their inode numbers. */
 function inodesByPath(table: Table | undefined): Map<string, number> {
-  return new Map(Object.entries(table?.names ?? {}).filter(([, inode]) => table!.inodes[inode]?.type === 'file'));
+  return new Map(Object.entries(table?.names ?? {}).filter(([path]) => findFileInode(table, path) !== undefined));
 }
 
 /** Returns the paths that are missing from `other` or point to a different inode there, keyed by inode. */

@@ -15,6 +15,7 @@ import type { Guest } from '../guest/guest.ts';
 import { WORKING_DIRECTORY } from '../guest/project.ts';
 import { isInside } from '../paths/paths.ts';
 import { findChangedEntries, type FileChange } from './file-changes.ts';
+import { fileOfInode, findFileInode, inodeOfFile, TABLE_CELL, type FileType, type Inode, type Table } from './volume-format.ts';
 
 /** Files occupy whole blocks. */
 export const BLOCK_BYTES = 4_096;
@@ -25,33 +26,6 @@ const MAX_LINKS = 40;
  * file can't reuse a lost copy's number and inherit its data.
  */
 const FIRST_COPY_INODE = 2 ** 29;
-
-type FileType = 'file' | 'directory' | 'link' | 'device' | 'socket';
-
-export interface FileTimes {
-  readonly accessedMillis: number;
-  readonly modifiedMillis: number;
-}
-
-export interface Inode extends FileTimes {
-  readonly type: FileType;
-  /** The permission bits, such as `0o644`. */
-  readonly mode: number;
-  readonly changedMillis: number;
-  readonly createdMillis: number;
-  /** The path that a symbolic link points to. */
-  readonly target?: string;
-}
-
-/** The file system's metadata, stored as one atomic value. Contents are in disk files named `inode <number>`. */
-export interface Table {
-  readonly nextInode: number;
-  readonly inodes: Readonly<Record<number, Inode>>;
-  /** Maps absolute paths to inode numbers. */
-  readonly names: Readonly<Record<string, number>>;
-  /** The project files and directories that the program has deleted or renamed. The real ones are left untouched. */
-  readonly removed?: readonly string[];
-}
 
 /** A path with its symbolic links resolved, and its inode number if it exists. */
 interface Place {
@@ -88,7 +62,7 @@ function isRemoved(file: string, { removed }: Table): boolean {
 function peekTable(guest: Guest): Table | undefined {
   return guest.use(({ disk }) => {
     try {
-      return disk.cellNames().includes('names') ? (disk.cell('names') as SimulatedCell).peek() : undefined;
+      return disk.cellNames().includes(TABLE_CELL) ? (disk.cell(TABLE_CELL) as SimulatedCell).peek() : undefined;
     } catch (error) {
       // Let the program start anyway. It will see the error on its first system call.
       if (error instanceof DiskError) return undefined;
@@ -106,7 +80,7 @@ export function hasChanges(guest: Guest): boolean {
 export function findChange(guest: Guest, file: string): 'written' | 'removed' | undefined {
   const table = peekTable(guest);
   if (table === undefined) return undefined;
-  if (table.inodes[table.names[file] ?? 0]?.type === 'file') return 'written';
+  if (findFileInode(table, file) !== undefined) return 'written';
   return isRemoved(file, table) ? 'removed' : undefined;
 }
 
@@ -161,7 +135,7 @@ export class Volume {
   }
 
   #table(syscall: string, name?: string): Table {
-    return this.#use(syscall, name, (disk) => disk.cell<Table>('names').read() ?? this.#firstTable);
+    return this.#use(syscall, name, (disk) => disk.cell<Table>(TABLE_CELL).read() ?? this.#firstTable);
   }
 
   #save(syscall: string, name: string, table: Table): void {
@@ -170,7 +144,7 @@ export class Volume {
       if (inodes[inode] !== undefined)
         inodes[inode] = { ...inodes[inode], modifiedMillis, changedMillis: modifiedMillis };
     const { names } = this.#table(syscall, name);
-    this.#use(syscall, name, (disk) => disk.cell<Table>('names').write({ ...table, inodes }));
+    this.#use(syscall, name, (disk) => disk.cell<Table>(TABLE_CELL).write({ ...table, inodes }));
     this.#shared.writtenMillis.clear();
     if (this.#shared.listeners.size > 0 && names !== table.names) this.#report(findChangedEntries(names, table.names));
   }
@@ -252,12 +226,12 @@ export class Volume {
     const bytes = original.type === 'file' ? this.read(inode, 0, Infinity) : undefined;
     this.#use(syscall, name, (disk) => {
       if (bytes !== undefined) {
-        disk.file(`inode ${copy}`).truncate(0);
-        disk.file(`inode ${copy}`).write(0, bytes);
+        disk.file(fileOfInode(copy)).truncate(0);
+        disk.file(fileOfInode(copy)).write(0, bytes);
         // The original was durable, so a crash must never preserve the copy's directory entry but lose its data.
         disk.barrier();
       }
-      disk.cell<Table>('names').write({
+      disk.cell<Table>(TABLE_CELL).write({
         ...table,
         nextInode: table.nextInode + 1,
         inodes: { ...table.inodes, [copy]: original },
@@ -443,7 +417,7 @@ export class Volume {
 
   #file<Result>(syscall: string, inode: number, call: (file: File) => Result): Result {
     if (inode < 0) throw fileError('EROFS', syscall);
-    return this.#use(syscall, undefined, (disk) => call(disk.file(`inode ${inode}`)));
+    return this.#use(syscall, undefined, (disk) => call(disk.file(fileOfInode(inode))));
   }
 
   length(inode: number): number {
@@ -500,14 +474,10 @@ export class Volume {
         // A new file may have reused a deleted file's inode number.
         const isInUse = inodes[inode] !== undefined || isOpen(inode);
         if (isInUse || this.#shared.unnamed?.delete(inode) !== true) continue;
-        disk.file(`inode ${inode}`).remove();
+        disk.file(fileOfInode(inode)).remove();
       }
     });
   }
-}
-
-function inodeOfFile(name: string): number {
-  return Number(name.slice('inode '.length));
 }
 
 function childrenOf(directory: string, names: Table['names']): string[] {

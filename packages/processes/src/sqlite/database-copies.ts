@@ -1,7 +1,7 @@
 /** Lets a process query copies of another machine's SQLite databases without affecting that machine's programs. */
 import fs from 'node:fs';
 import { DiskError } from '@barksim/sim-core';
-import type { Table } from '../files/volume.ts';
+import { fileOfInode, findFileInode, TABLE_CELL, type Table } from '../files/volume-format.ts';
 import type { SqliteValue } from '../guest/guest-listener.ts';
 import type { GuestMachine } from '../guest/guest-machine.ts';
 import type { Guest } from '../guest/guest.ts';
@@ -43,12 +43,13 @@ export function copyDatabases(machine: GuestMachine, project: Project): Database
  * Otherwise, the first request to open one would appear to have inserted all its rows.
  */
 function copyFiles({ host: { disk } }: GuestMachine, project: Project): DatabaseCopy[] {
-  const table = disk.cellNames().includes('names') ? disk.cell<Table>('names').read() : undefined;
-  const { names = {}, inodes = {}, removed = [] } = table ?? {};
+  const table = disk.cellNames().includes(TABLE_CELL) ? disk.cell<Table>(TABLE_CELL).read() : undefined;
+  const { names = {}, removed = [] } = table ?? {};
   const read = (name: string, maxBytes = Infinity): Uint8Array => {
     if (!(name in names) && !removed.includes(name) && project.has(name)) return project.read(name, 0, maxBytes);
-    if (inodes[names[name] ?? 0]?.type !== 'file') return new Uint8Array();
-    const file = disk.file(`inode ${names[name]}`);
+    const inode = findFileInode(table, name);
+    if (inode === undefined) return new Uint8Array();
+    const file = disk.file(fileOfInode(inode));
     return file.read(0, Math.min(maxBytes, file.length));
   };
   return [...new Set([...project.builtDatabases, ...Object.keys(names)])]
