@@ -61,7 +61,7 @@ const CONTRACT_ERRORS: Record<string, RegExp> = {
   'async handler':
     /^ContractError: a handler of n1 \(leaky\) returned \[object Promise\]: expected nothing.*for 'Tick', event 1/,
   'async helper that nobody waits for': new RegExp(
-    `^ContractError: a handler created a promise: handlers must be synchronous.*${TICK}.*leaky-catalog`,
+    `^ContractError: ${TICK}, at leaky-catalog.*: a handler created a promise: handlers must be synchronous`,
   ),
   'a message changed after it was sent': new RegExp(
     String.raw`^TypeError: Cannot add property 1.*\(n1 \(leaky\) changed value of what it passed to barksim: ` +
@@ -84,11 +84,9 @@ const CONTRACT_ERRORS: Record<string, RegExp> = {
 describe('a strict run detects', () => {
   it.each(Object.entries(CALLS))('%s', (leak, [call, instead]) => {
     const error = strictRun(leak);
-    expect(error).toMatch(
-      new RegExp(`^ContractError: ${call.replaceAll('.', String.raw`\.`)} was called during a run. Instead, use `),
-    );
+    expect(error).toMatch(new RegExp(`^ContractError: ${TICK}, at leaky-catalog.mjs:\\d+: `));
+    expect(error).toContain(`: ${call} was called during a run. Instead, use `);
     expect(error).toContain(instead);
-    expect(error).toMatch(new RegExp(`${TICK}, at leaky-catalog.mjs:\\d+\\)$`));
   });
 
   it.each(Object.entries(CONTRACT_ERRORS))('%s', (leak, expected) => {

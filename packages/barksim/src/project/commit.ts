@@ -7,7 +7,7 @@ const STATUS = ['--no-optional-locks', 'status', '--porcelain=v2', '--branch', '
 /** Matches a modified tracked file or untracked source code. Other untracked files are mostly generated output. */
 const UNCOMMITTED = /^(?:[^#?\n]|\? (?!.*node_modules\/).*\.(?:[cm]?[jt]sx?|sql)"?$)/m;
 /** Excludes failure files, because a campaign may rewrite a committed one without any code having changed. */
-const WITHOUT_FAILURE_FILES = ['--', ':(top)', ':(top,exclude)*.seed-*.json'];
+const WITHOUT_FAILURE_FILES = ['--', ':(top)', ':(top,exclude)*.seed-*.json', ':(top,exclude)*.explored.*json'];
 
 /** The Git commit for each working directory. It's read once, since a process keeps running the code it loaded. */
 const commits = projectMap<string, Commit | undefined>();

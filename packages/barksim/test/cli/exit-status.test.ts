@@ -107,7 +107,7 @@ describe('exit status 2', () => {
   type Mistake = [handler: string, options: string, message: RegExp];
 
   it.each<Mistake>([
-    ['return { ...state }', '', /returned a new state, .* in place .* for 'tick', event 1 at [\d.]+s\)/],
+    ['return { ...state }', '', /for 'tick', event 1 at [\d.]+s: a handler returned a new state, .* in place/],
     ['return (async () => typo)()', '', /a handler returned a promise/],
     ['state.counter = new (class Counter {})()', '', /state\.counter is a Counter: expected plain data/],
     ['Date.now()', '', /Date\.now was called during a run/],

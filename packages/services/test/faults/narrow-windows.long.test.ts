@@ -69,7 +69,7 @@ describe('a server that loses power right after its reply', () => {
   });
 
   it('must be listed in `callees`', async () => {
-    await expect(violatedBy(0, scenarioOf(storing(''), [fault]))).rejects.toThrow(/requires `callees`/);
+    await expect(violatedBy(0, scenarioOf(storing(''), [fault]))).rejects.toThrow(/\.action is .* requires `callees`/);
   });
 });
 

@@ -23,7 +23,9 @@ export function formatFailure(failure: Failure): string {
 /** Builds a file name from the scenario, seed, finding and bug, plus the `onlyHarm` and `strict` options. */
 export function failureFileName(failure: Failure): string {
   const { bug, strict } = failure.options;
-  const parts = [failure.scenario.replaceAll('/', '-'), `seed-${failure.ruleSeed ?? failure.seed}`];
+  // A failure from `barksim explore` depends on its event order, so its seed may pass on its own.
+  const origin = failure.plan.isExplored === true ? 'explored' : `seed-${failure.ruleSeed ?? failure.seed}`;
+  const parts = [failure.scenario.replaceAll('/', '-'), origin];
   // Built-in rules can report several findings for the same seed.
   if (failure.violation.title !== undefined) parts.push(shortHash(failure.violation.title));
   if (bug !== null) parts.push(`bug-${bug}`);

@@ -141,9 +141,7 @@ export class Liveness {
 function checkCore(core: LivenessCore, nodeCount: number): void {
   const { members, clients } = core ?? {};
   if (!Array.isArray(members) || !Array.isArray(clients))
-    throw new ContractError(
-      'invalid choice of nodes to heal for liveness(): expected { members, clients }, each a list of node ids',
-    );
+    throw new ContractError('`chooseCore` in liveness() must return { members, clients }, each a list of node ids');
   const unknown = [...members, ...clients].find((node) => !(Number.isInteger(node) && node >= 0 && node < nodeCount));
   if (unknown !== undefined) {
     throw new ContractError(

@@ -43,6 +43,7 @@ it('saves a violation as a failure file that replays', async () => {
   });
   const ended = await barksim(['explore', 'once', '--out', 'found', '--json']);
   const { violation, file } = parsed(ended);
+  expect(file).toMatch(/once\.explored\.json$/);
   expect([ended.status, violation]).toMatchObject([1, { property: 'silent', isConfirmed: true }]);
   expect((await barksim(['replay', file])).status).toBe(1);
   expect((await barksim(['explore', 'once'])).stdout).toMatch(/^Violated: silent\n.*no shorter run has one/s);

@@ -78,10 +78,10 @@ export function refusePromises(world: World): void {
   );
 }
 
-/** Adds the running handler to an error message, and the file and line if the stack contains them. */
+/** Prefixes an error message with the running handler, and with the file and line if the stack contains them. */
 export function withMoment(world: World, message: string, stack: string | undefined): string {
   const moment = describeMoment(world);
   const site = callSite(stack);
   const where = [moment, site === undefined ? undefined : `at ${site}`].filter((part) => part !== undefined).join(', ');
-  return where === '' ? message : `${message} (${where})`;
+  return where === '' ? message : `${where}: ${message}`;
 }

@@ -48,7 +48,7 @@ export const callFault: FaultDefinition<CallFault> = {
   ],
   problem: ({ action, callees }) =>
     action === 'crash-callee' && callees === undefined
-      ? 'the `crash-callee` action requires `callees`: list the nodes that may lose power after replying'
+      ? 'action is `crash-callee`, which requires `callees`: list the nodes that may lose power after replying'
       : undefined,
   impairs({ nodes, action, callees }) {
     if (action === 'crash-callee') return callees!;
