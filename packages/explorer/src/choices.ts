@@ -1,7 +1,7 @@
 /**
- * Stands in for a node's random stream. The handler is rerun until it has seen every outcome of `chance`, `pick` and
- * two-valued `int` calls. Wider `int` ranges always return their minimum, because they are mostly delays and the search
- * tries every event order anyway.
+ * The random stream that nodes use during a search. A handler is rerun until it has seen every outcome of `chance`,
+ * `pick` and two-valued `int` calls. Wider `int` ranges always return their minimum, because they are mostly delays and
+ * the search tries every event order anyway.
  */
 import type { RandomStream } from '@barksim/sim-core';
 

@@ -40,7 +40,6 @@ export type Effect =
 
 /** One way in which a node can handle an event. */
 export interface StepOutcome {
-  /** The next state of the node. */
   readonly next: number;
   /** The ids of the messages that the node sent. */
   readonly sent: readonly number[];

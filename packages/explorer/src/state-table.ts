@@ -40,7 +40,6 @@ export class StateTable {
     return true;
   }
 
-  /** Copies the state with the given number to `into`. */
   read(number: number, into: Int32Array): void {
     const page = this.#pages[number >> PAGE_BITS]!;
     const first = this.#offsetOf(number);

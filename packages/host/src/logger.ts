@@ -1,5 +1,3 @@
-/** Structured logs: one JSON object per line. */
-
 export type Logger = (level: 'info' | 'warn' | 'error', event: string, fields?: object) => void;
 
 /** Returns a logger that writes one JSON object per line to standard error. */

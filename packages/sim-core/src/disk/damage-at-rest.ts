@@ -44,7 +44,6 @@ function pickData(
   return all.length === 0 ? {} : all[stream.int(0, all.length - 1)]!;
 }
 
-/** Returns the index of a random durable record. */
 function randomRecord(log: SimLog, stream: RandomStream): number {
   return stream.int(log.durableFirstIndex, log.durableLastIndex);
 }

@@ -18,7 +18,7 @@ export interface Story {
 export interface Focus {
   readonly eventIndex: number;
   readonly node: string;
-  /** What the node was handling, if known: a message type, a timer (`the timer tick`) or a request (`POST /pay`). */
+  /** The handler's input, if known: a message type, a timer (`the timer tick`) or a request (`POST /pay`). */
   readonly handler?: string;
   /** The source location of a call or exception. Absent for other events, where any line could be at fault. */
   readonly place?: SourcePlace;

@@ -1,4 +1,3 @@
-/** Estimates the sizes of messages. */
 import { estimateBytes } from '../plain-data/estimate-bytes.ts';
 import type { Typed } from '../values/ids.ts';
 

@@ -1,6 +1,6 @@
 /** Converts plain data to and from JSON. Values that JSON can't represent become `{ $: tag, value }`. */
 
-/** Stands in for a value that JSON can't represent. */
+/** The JSON encoding of a value that JSON can't represent directly, such as a Map. */
 export interface Tagged {
   readonly $: string;
   readonly value?: any;

@@ -118,12 +118,10 @@ export function increase<Key>(counts: Map<Key, number>, key: Key, by = 1): void 
 
 const NO_ACTIVITY: NodeActivity = { boots: 0, operations: {}, requests: {} };
 
-/** Adds up the activity of nodes. */
 export function totalActivity(nodes: readonly NodeActivity[]): NodeActivity {
   return nodes.reduce(addCounts, NO_ACTIVITY);
 }
 
-/** Returns the total activity of each group. */
 export function activityOfGroups({ nodes }: Tested): [group: string, activity: NodeActivity][] {
   return Object.entries(nodes).map(([group, members]) => [group, totalActivity(Object.values(members))]);
 }

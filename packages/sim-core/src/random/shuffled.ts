@@ -1,4 +1,3 @@
-/** Shuffles a list. */
 import type { RandomStream } from './stream.ts';
 
 /**

@@ -80,7 +80,7 @@ export interface RunReport {
   readonly exception: unknown;
   /** The checks that couldn't reach a verdict, each with the reason. */
   readonly inconclusive: readonly string[];
-  /** What the nodes did, how often each check ran, and which checks were skipped because the run was cut short. */
+  /** Counts of node activity, checks that ran, and checks that were skipped because the run was cut short. */
   readonly tested: Tested;
   /** The processes that were running at the end, by name. */
   readonly processes: Readonly<Record<string, ProcessStatus>>;

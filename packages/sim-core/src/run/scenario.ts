@@ -87,8 +87,8 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   /** Events captured from a real cluster. The run replays them exactly, so the seed has no effect. */
   readonly schedule?: Schedule;
   /**
-   * Each real server's recorded replies, keyed by node. They are only saved with failures, and stand in for the servers
-   * as long as the run matches the recording.
+   * Each real server's recorded replies, keyed by node. They are only saved with failures, and are replayed instead of
+   * running the servers as long as the run matches the recording.
    */
   readonly serverRecordings?: Readonly<Record<string, string>>;
 }
@@ -309,7 +309,7 @@ export interface Extension {
   readonly namedSeeds?: NamedSeeds | undefined;
 }
 
-/** Named seeds, which stand for systematically chosen test cases instead of random plans. */
+/** Named seeds, each of which identifies a systematically chosen test case instead of a random plan. */
 export interface NamedSeeds {
   /** The first seed's name. Names have the form `word-number`. */
   readonly first: string;

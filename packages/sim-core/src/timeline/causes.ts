@@ -16,7 +16,7 @@ export interface Cause {
   /** Index of the event. 0 is the start of the run. */
   readonly index: number;
   readonly atMicros: Micros;
-  /** What the earlier event did: `sent it` for a message, `set it` for a timer, or `began it` for a disk sync. */
+  /** The earlier event's role: `sent it` for a message, `set it` for a timer, or `began it` for a disk sync. */
   readonly how: string;
   /** The event's trace line, without its data. Undefined for the start of the run. */
   readonly header: TraceLine | undefined;

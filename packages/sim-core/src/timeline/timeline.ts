@@ -69,9 +69,9 @@ export interface TimelineEvent {
   readonly lines: readonly TraceLine[];
   /** How the node's state changed. Undefined if no handler ran or a state machine threw. */
   readonly change: StateChange | undefined;
-  /** What caused the event. `eventAt` only sets this in runs without checkpoints; otherwise, use `explainEvent`. */
+  /** The event's cause. `eventAt` only sets this in runs without checkpoints; otherwise, use `explainEvent`. */
   readonly cause?: Cause | undefined;
-  /** What the event read and wrote. Only set if `eventsBetween` was called with `withAccesses`. */
+  /** The event's reads and writes. Only set if `eventsBetween` was called with `withAccesses`. */
   readonly accesses?: Accesses;
 }
 

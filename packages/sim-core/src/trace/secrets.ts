@@ -35,7 +35,7 @@ export interface TextMask {
 export type CreateMask = (learned: Set<string>) => TextMask;
 
 const MAX_DEPTH = 256;
-/** Stands in for cyclic or too deeply nested objects, which could otherwise leak credentials. */
+/** The placeholder for cyclic or too deeply nested objects, which could otherwise leak credentials. */
 const OMITTED = '…';
 
 /** The name of the sensitive field, such as `password`, under which a value appears. */

@@ -22,8 +22,8 @@ export const CALL_ACTIONS = [
 ] as const;
 
 /**
- * What a `call-fault` does to a call. `pause`, `kill` and `crash` hit the caller right after the call. `crash-callee`
- * hits the receiving node right after it replies.
+ * The effect of a `call-fault`. `pause`, `kill` and `crash` hit the caller right after the call. `crash-callee` hits
+ * the receiving node right after it replies.
  */
 export type CallAction = (typeof CALL_ACTIONS)[number];
 

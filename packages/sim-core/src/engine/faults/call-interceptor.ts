@@ -32,7 +32,7 @@ export interface CallTarget {
   readonly position: number;
   /** Number of calls that the fault's nodes have made since it started, by kind. */
   readonly made: Map<string, number>;
-  /** Number of calls that the fault has matched and affected, respectively. */
+  /** `matched` counts the calls that fit the fault's filters, and `affected` those that it hit. */
   matched: number;
   affected: number;
   /** The times of the last two matching calls. */

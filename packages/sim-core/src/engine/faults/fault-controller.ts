@@ -57,7 +57,6 @@ export class FaultController {
   readonly #kinds: FaultEffects;
   readonly #roles: Roles;
   readonly #plannedCount: number;
-  /** The cache behind `derive`. */
   readonly #derived = new Map<FaultWindow, unknown>();
   readonly #budget: FaultBudget | undefined;
   /**

@@ -68,5 +68,4 @@ export interface FaultEffect<F = any> {
 /** The fault kinds available to a run, by name. */
 export type FaultEffects = ReadonlyMap<unknown, FaultEffect>;
 
-/** The nodes that a link connects. */
 export type LinkEnds = Pick<Link, 'from' | 'to'>;

@@ -58,7 +58,7 @@ export class RoundController {
   #isCalm = false;
   #endedOperations = 0;
   #brokenRules = 0;
-  /** The probability of moving on to the next round of faults because of a message sent in the current event. */
+  /** The probability that a message sent in the current event starts the next round. */
   #sentPpm = 0;
 
   constructor(world: World, rounds: Rounds, spec: WorldSpec, kinds: FaultEffects) {
@@ -143,6 +143,7 @@ export class RoundController {
     return hasEnded && isRecent && this.#majority.includes(replier);
   }
 
+  /** `it` is the server that the round targets. */
   #startRound(it: NodeId): void {
     const random = this.#random;
     const { splits, hits, victims, hitPpm } = this.#style;

@@ -32,8 +32,8 @@ export interface TriggerOf<F> {
   /** Delay before the fault starts. By default, it starts before any message sent in the same event arrives. */
   readonly delayMicros?: Micros;
   /**
-   * Ignores an occurrence of `when` that comes within this time of the previous one on the same node. For `changes`,
-   * only changes to the same value count as repeats.
+   * Limits the trigger to rare events: it ignores `when` if the same node already met that condition within this time.
+   * For `changes`, only changes to the same value count as repeats.
    */
   readonly rareMicros?: Micros;
   /** A cooldown: this trigger doesn't fire for this long after any trigger starts a fault. */

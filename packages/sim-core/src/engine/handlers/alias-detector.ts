@@ -180,7 +180,6 @@ function reasonOf(part: object): string {
   return reason === undefined ? '' : `: ${reason}`;
 }
 
-/** Maximum number of objects named in an explanation. */
 const MAX_NAMED = 3;
 
 function findParts(root: unknown, accepts: Accepts): StatePart[] {

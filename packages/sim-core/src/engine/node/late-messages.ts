@@ -25,7 +25,6 @@ export interface LateMessage {
 const NONE: readonly ParkedEvent[] = [];
 
 export class LateMessages {
-  /** The active faults. */
   faults: Lateness[] = [];
   #messages: LateMessage[] = [];
   #seen: Incarnation | undefined = undefined;

@@ -76,9 +76,7 @@ export class SimNode {
   /** Whether events reach their handlers immediately. If not, `admission.ts` decides which ones must wait. */
   isOpen = true;
   readonly work: WorkQueue;
-  /** Whether the program can look up host names. */
   resolvesNames = true;
-  /** How the node treats inbound connections. */
   newConnections: NewConnections = 'accepted';
   /** See `RuntimeProbe.programFaults`. */
   programFaults = NO_FAULTS;

@@ -60,7 +60,6 @@ export class WorkQueue {
     this.#path = `work/${name}`;
   }
 
-  /** The queue's random stream, created on first use. */
   get #stream(): Stream {
     return (this.#knownStream ??= this.#streams.stream(this.#path));
   }

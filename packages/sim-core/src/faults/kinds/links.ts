@@ -23,7 +23,7 @@ interface LinkKind<F> extends Pick<FaultDefinition, 'kind' | 'summary' | 'source
   readonly apply: (fault: F, link: Link) => void;
 }
 
-/** 100%, in parts per million. */
+/** A probability of 100%, in parts per million. */
 const ALL = 1_000_000;
 
 function onLinks<F extends LinkFault>({ fields, cuts, apply, ...rest }: LinkKind<F>): FaultDefinition<F> {

@@ -49,7 +49,7 @@ export interface GrayFailureFault extends NodesFault {
   readonly types?: readonly string[];
   /** The senders whose messages are blocked. Default: all. */
   readonly from?: readonly Target[];
-  /** What happens to blocked messages when the fault ends. Default: released. */
+  /** Whether blocked messages are handled or dropped when the fault ends. Default: released. */
   readonly atEnd?: 'released' | 'dropped';
 }
 
