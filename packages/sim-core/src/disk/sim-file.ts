@@ -66,7 +66,8 @@ export class SimFile implements File {
     this.#check(offset, bytes.length);
     if (this.#disk.conditions !== null)
       this.#disk.admitWrite(this, Math.max(0, offset + bytes.length - this.#cached.length));
-    const copy = bytes.slice();
+    // Not `slice`, which doesn't copy a Buffer.
+    const copy = new Uint8Array(bytes);
     if (!this.#cached.exists) this.#disk.noteFileCreated(this);
     this.#cached.write(offset, copy);
     if (this.#patches !== null) this.#patches = cutPatches(this.#patches, offset, offset + copy.length);

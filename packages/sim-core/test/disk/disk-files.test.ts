@@ -5,6 +5,16 @@ import { diskOfItsOwn, syncNow } from '../support/disk-of-its-own.ts';
 const bytes = (...values: number[]): Uint8Array => Uint8Array.from(values);
 
 describe('a file', () => {
+  it('keeps the bytes that were written, even if the program reuses its Buffer before the sync', () => {
+    const { disk } = diskOfItsOwn();
+    const buffer = Buffer.of(1, 2);
+    disk.file('data').write(0, buffer);
+    buffer.fill(9);
+    syncNow(disk);
+    disk.losePower();
+    expect(disk.file('data').read(0, 2)).toEqual(bytes(1, 2));
+  });
+
   it('behaves like an array of bytes, with zeros where nothing was written', () => {
     const action = fc.oneof(
       fc.record({ kind: fc.constant('write' as const), offset: fc.nat(40), bytes: fc.uint8Array({ maxLength: 20 }) }),
