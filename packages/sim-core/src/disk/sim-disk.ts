@@ -277,7 +277,12 @@ export class SimDisk implements Disk {
     this.powerLossCount += 1;
     this.readTimer.clear();
     this.#revertCache();
-    this.#dropPending();
+    this.#pending.clear();
+    this.#syncCovers = -1;
+    this.syncTimer.clear();
+    this.markFailureReported();
+    this.writtenCount = this.durableCount;
+    this.#syncWanted = this.durableCount;
   }
 
   /** Handles a process kill. The cache and the current sync survive, but any queued sync is canceled. */
@@ -287,33 +292,24 @@ export class SimDisk implements Disk {
     this.#syncWanted = this.#syncCovers >= 0 ? this.#syncCovers : this.durableCount;
   }
 
+  #allStored(): Stored[] {
+    return [...this.#logs.values(), ...this.#cells.values(), ...this.#files.values()];
+  }
+
   #revertCache(): void {
-    for (const log of this.#logs.values()) log.losePower();
-    for (const cell of this.#cells.values()) cell.losePower();
-    for (const file of this.#files.values()) file.losePower();
+    for (const stored of this.#allStored()) stored.losePower();
     this.#usedBytes = -1;
   }
 
   /** Erases the disk. A sync in progress still reports success, although its data is lost. */
   wipe(): void {
     this.#usedBytes = -1;
-    for (const log of this.#logs.values()) log.wipe();
-    for (const cell of this.#cells.values()) cell.wipe();
-    for (const file of this.#files.values()) file.wipe();
+    for (const stored of this.#allStored()) stored.wipe();
     this.external?.wipe();
     this.#pending.clear();
     this.durableCount = this.writtenCount;
     this.#endedCount = this.writtenCount;
     this.#syncWanted = this.writtenCount;
-  }
-
-  #dropPending(): void {
-    this.#pending.clear();
-    this.#syncCovers = -1;
-    this.syncTimer.clear();
-    this.markFailureReported();
-    this.writtenCount = this.durableCount;
-    this.#syncWanted = this.durableCount;
   }
 
   /** Resets the disk to healthy behavior. Data that is already corrupt stays corrupt. */
@@ -332,9 +328,7 @@ export class SimDisk implements Disk {
 
   /** Removes the damage caused by one fault. */
   repair(label: string): void {
-    for (const log of this.#logs.values()) log.repair(label);
-    for (const cell of this.#cells.values()) cell.repair(label);
-    for (const file of this.#files.values()) file.repair(label);
+    for (const stored of this.#allStored()) stored.repair(label);
   }
 
   /** Saves the synced data for `rollBack`, without corruption. Lost and torn log records stay unreadable. */

@@ -1,15 +1,13 @@
 /**
  * Crashes a node in the middle of a handler, for example between a write and its sync.
  *
- * While a crash is armed, handlers receive a `WatchedHost`, which counts sends, writes and syncs and throws a
+ * While a crash is armed, a `CrashWatch` wraps the node's host. It counts sends, writes and syncs, and throws a
  * `CrashSignal` at the chosen one. The handler's earlier effects are kept. Observers can inspect the state in
  * `afterAbort` before the node goes down.
  */
-import type { Disk } from '../../disk/disk.ts';
-import type { NodeId, TimerId, Typed } from '../../values/ids.ts';
-import type { Host, NodeClock, HistoryWriter, Probe } from '../../contract/node-contract.ts';
-import type { RandomStream } from '../../random/stream.ts';
-import type { Micros } from '../../values/time.ts';
+import { wrapHost } from '../../contract/wrap-host.ts';
+import type { NodeId, Typed } from '../../values/ids.ts';
+import type { Host } from '../../contract/node-contract.ts';
 import { CrashSignal } from '../handlers/crash-signal.ts';
 import { beginOutageFor, type CrashLoss } from './node-life.ts';
 import type { SimNode } from './sim-node.ts';
@@ -58,27 +56,23 @@ export function disarmCrash(label: string, node: SimNode, world: World): void {
   refreshHost(node, world);
 }
 
-/** Gives the node a `WatchedHost` if a crash is armed, and its normal host otherwise. */
+/** Gives the node a wrapped host if a crash is armed, and its normal host otherwise. */
 export function refreshHost(node: SimNode, world: World): void {
-  const isArmed = node.armedCrashes.length > 0;
-  if (isArmed !== node.programHost instanceof WatchedHost)
-    node.programHost = isArmed ? new WatchedHost(node, world) : node.host;
-  world.watchesHandlers = world.nodes.some(({ programHost }) => programHost instanceof WatchedHost);
+  if (node.armedCrashes.length === 0) node.crashWatch = undefined;
+  else node.crashWatch ??= new CrashWatch(node, world);
+  node.programHost = node.crashWatch?.host ?? node.host;
+  world.watchesHandlers = world.nodes.some(({ crashWatch }) => crashWatch !== undefined);
 }
 
 /** Runs `body`, which calls the node's handlers. Returns false if the node crashed at an armed crash point. */
 export function runUnlessCrashed(node: SimNode, world: World, body: () => void): boolean {
-  const host = node.programHost;
-  if (!(host instanceof WatchedHost)) {
-    body();
-    return true;
-  }
+  const { crashWatch } = node;
   try {
     body();
   } catch (error) {
     if (!(error instanceof CrashSignal)) throw error;
   }
-  if (!host.hasCrashed) return true;
+  if (crashWatch?.hasCrashed !== true) return true;
   world.isInHandler = false;
   // During a boot, there is nothing to inspect: `state` is still the one from before the last crash.
   if (world.bootingNode !== node.id) world.observer?.afterAbort?.(node.id);
@@ -89,9 +83,8 @@ export function runUnlessCrashed(node: SimNode, world: World, body: () => void):
 /** Sends a message that was waiting for a sync, passing through the send crash points. */
 export function sendReleased(node: SimNode, world: World, to: NodeId, code: number, message: Typed): void {
   const send = (): void => world.transmit(node.id, to, code, message);
-  const host = node.programHost;
-  if (host instanceof WatchedHost) host.around('send', send);
-  else send();
+  if (node.crashWatch === undefined) send();
+  else node.crashWatch.around('send', send);
 }
 
 function crashHere(node: SimNode, world: World): void {
@@ -102,8 +95,8 @@ function crashHere(node: SimNode, world: World): void {
     beginOutageFor(label, node, order.loss ?? 'power', world);
   }
   node.armedCrashes = node.armedCrashes.filter(({ left }) => left > 0);
-  // The old WatchedHost throws on every call. If another crash is armed, the next boot needs a new one.
-  node.programHost = node.host;
+  // The old wrapper throws on every call. If another crash is armed, the next boot needs a new one.
+  node.crashWatch = undefined;
   refreshHost(node, world);
 }
 
@@ -120,34 +113,33 @@ const WRITES: ReadonlySet<PropertyKey> = new Set([
   'truncate',
 ]);
 
-class WatchedHost implements Host {
+export class CrashWatch {
   hasCrashed = false;
-  /** The program must not mutate a received message, because crash points read its type while the handler runs. */
-  readonly handsOverMessages = false;
-  readonly id: NodeId;
-  readonly disk: Disk;
-  readonly clock: NodeClock;
-  readonly random: RandomStream;
-  readonly probe: Probe;
-  readonly history: HistoryWriter;
+  /** This host doesn't hand over messages, because crash points read a message's type while its handler runs. */
+  readonly host: Host;
   readonly #node: SimNode;
-  readonly #plain: Host;
   readonly #world: World;
 
   constructor(node: SimNode, world: World) {
     this.#node = node;
     this.#world = world;
-    this.#plain = node.host;
-    this.id = node.id;
-    this.clock = node.host.clock;
-    this.random = node.host.random;
-    this.probe = node.host.probe;
-    this.history = node.host.history;
-    this.disk = this.#watch(node.disk, new Set(['sync']), 'sync');
-  }
-
-  get resolvesNames(): boolean {
-    return this.#node.resolvesNames;
+    const { host, disk } = node;
+    const liveHost = (): Host => {
+      this.#refuseIfCrashed();
+      return host;
+    };
+    this.host = wrapHost(host, {
+      disk: this.#watch(disk, new Set(['sync']), 'sync'),
+      send: (to, message) => this.around('send', () => host.send(to, message)),
+      sendWhenDurable: (to, message) =>
+        this.around(disk.isClean ? 'send' : 'sync', () => host.sendWhenDurable(to, message)),
+      whenDurable: (timer) =>
+        disk.isClean ? liveHost().whenDurable(timer) : this.around('sync', () => host.whenDurable(timer)),
+      after: (delay, timer) => liveHost().after(delay, timer),
+      resetTimer: (id, delay) => liveHost().resetTimer(id, delay),
+      cancelTimer: (id) => liveHost().cancelTimer(id),
+      exit: (code) => liveHost().exit(code),
+    });
   }
 
   /** Runs `body`, passing through a crash point before and after it. */
@@ -175,41 +167,6 @@ class WatchedHost implements Host {
   /** Throws CrashSignal if the node has crashed, even if the program caught an earlier signal and kept going. */
   #refuseIfCrashed(): void {
     if (this.hasCrashed) throw new CrashSignal();
-  }
-
-  send(to: NodeId, message: Typed): void {
-    this.around('send', () => this.#plain.send(to, message));
-  }
-
-  sendWhenDurable(to: NodeId, message: Typed): void {
-    if (this.#node.disk.isClean) this.send(to, message);
-    else this.around('sync', () => this.#plain.sendWhenDurable(to, message));
-  }
-
-  whenDurable(timer: Typed): void {
-    this.#refuseIfCrashed();
-    if (this.#node.disk.isClean) this.#plain.whenDurable(timer);
-    else this.around('sync', () => this.#plain.whenDurable(timer));
-  }
-
-  after(delay: Micros, timer: Typed): TimerId {
-    this.#refuseIfCrashed();
-    return this.#plain.after(delay, timer);
-  }
-
-  resetTimer(id: TimerId, delay: Micros): boolean {
-    this.#refuseIfCrashed();
-    return this.#plain.resetTimer(id, delay);
-  }
-
-  cancelTimer(id: TimerId): void {
-    this.#refuseIfCrashed();
-    this.#plain.cancelTimer(id);
-  }
-
-  exit(code: number): never {
-    this.#refuseIfCrashed();
-    return this.#plain.exit(code);
   }
 
   /** Wraps a disk, log, cell or file so that calls to `methods` pass through the sync or write crash points. */

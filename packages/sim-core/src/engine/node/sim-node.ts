@@ -13,7 +13,7 @@ import type { Micros } from '../../values/time.ts';
 import type { World } from '../world.ts';
 import type { StuckEvent, StuckRequests } from './admission.ts';
 import { AwaitingSyncQueue } from './awaiting-sync-queue.ts';
-import type { ArmedCrash } from './crash-points.ts';
+import type { ArmedCrash, CrashWatch } from './crash-points.ts';
 import { LateMessages, type Incarnation } from './late-messages.ts';
 import { NodeHost } from './node-host.ts';
 import { TimerTable } from './timer-table.ts';
@@ -90,6 +90,7 @@ export class SimNode {
   readonly late = new LateMessages();
   /** Crashes that will interrupt a handler. */
   armedCrashes: ArmedCrash[] = [];
+  crashWatch: CrashWatch | undefined = undefined;
   /** The program version that was started last, or undefined for the default version. */
   version: string | undefined = undefined;
   /** The program version that an active `restart-as` fault wants the node to run. */
