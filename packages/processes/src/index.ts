@@ -51,10 +51,9 @@ export { currentGuest, findCurrentGuest, isExposing } from './guest/current-gues
 export { DEFAULT_START_MILLIS } from './guest/guest-clock.ts';
 export { Timeout } from './guest/guest-timers.ts';
 export { createInside } from './guest/inside-module.ts';
-export type { Life } from './guest/life.ts';
 export type { Machine } from './machine/machine.ts';
 export { HIDDEN_FILE, WORKING_DIRECTORY, WORKSPACE } from './guest/project.ts';
-export { addressOfNode, HostNames } from './guest/host-names.ts';
+export { addressOfNode } from './guest/host-names.ts';
 export type { TcpConnection } from './tcp/tcp-connection.ts';
 
 // Network packets.

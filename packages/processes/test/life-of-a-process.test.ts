@@ -211,8 +211,8 @@ it('shows the original line numbers in stack traces', async () => {
 });
 
 it('keeps the text around the segments sent at exit, so that a split credential can be masked', () => {
-  const stack = { drawSegmentBytes: () => 4, searchForSecrets() {} };
-  const connection = new TcpConnection(stack as never, { side: 'server' } as never, false);
+  const stack = { owner: { nodeId: 0, jitter: { segmentBytes: () => 4 }, probe: { searchForSecrets() {} } } };
+  const connection = new TcpConnection(stack as never, { peer: 1, side: 'server' } as never);
   connection.write('hunter2', () => {});
   connection.isOpen = true;
   expect(connection.abandon().map((segment) => [(segment as Data).bytes, STREAM_PIECES.get(segment)])).toEqual([

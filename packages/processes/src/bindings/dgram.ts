@@ -3,9 +3,9 @@
  * under the `state symbol` key, and looks it up there on every call.
  */
 import dgram from 'node:dgram';
+import type { Guest } from '../guest/guest.ts';
 import { findSymbol } from '../node-internals/private-parts.ts';
 import { callableClass } from './callable-class.ts';
-import type { HandleContext } from './handles/base-handle.ts';
 import { UdpHandle } from './handles/udp-handle.ts';
 
 interface SocketState {
@@ -16,8 +16,8 @@ function stateOf(socket: dgram.Socket): SocketState {
   return (socket as unknown as Record<symbol, SocketState>)[findSymbol(socket, 'state symbol')]!;
 }
 
-export function createDgram(context: HandleContext): typeof dgram {
-  const member = context.guest.options.child?.member;
+export function createDgram(guest: Guest): typeof dgram {
+  const member = guest.options.child?.member;
 
   /** Replaces the handle that Node.js created, which hasn't opened a real socket yet. */
   function replaceHandle(socket: dgram.Socket): void {
@@ -25,7 +25,7 @@ export function createDgram(context: HandleContext): typeof dgram {
     const { handle: native } = state;
     // An aborted signal has already closed the socket.
     if (native === null) return;
-    const handle = new UdpHandle(context) as unknown as NonNullable<SocketState['handle']>;
+    const handle = new UdpHandle(guest) as unknown as NonNullable<SocketState['handle']>;
     // Copy the handle's owner and its `lookup` function.
     for (const key of Reflect.ownKeys(native)) if (!(key in handle)) handle[key] = native[key];
     native.close();
@@ -45,7 +45,7 @@ export function createDgram(context: HandleContext): typeof dgram {
         const addressType = Reflect.get(this, 'type') as string;
         handle.sharedBy = member.ports;
         handle.share = (address, port) =>
-          member.share(this, { addressType, address, port }, () => context.tcp.choosePort());
+          member.share(this, { addressType, address, port }, () => guest.tcp.choosePort());
       }
       return super.bind(...args);
     }

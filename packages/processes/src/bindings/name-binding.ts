@@ -9,7 +9,6 @@ import { isIP } from 'node:net';
 import process from 'node:process';
 import { errnoOf } from '../errors/system-error.ts';
 import { currentGuest } from '../guest/current-guest.ts';
-import { HostNames } from '../guest/host-names.ts';
 import { binding } from '../node-internals/private-parts.ts';
 
 interface Request {
@@ -42,7 +41,7 @@ function answer(request: Request, failure: string | number, results: readonly un
 }
 
 function getaddrinfo(request: Request, name: string, family: number, hints: number, order: number): number {
-  const hostNames = new HostNames(currentGuest());
+  const hostNames = currentGuest().hostNames;
   const all = family === 6 && name === 'localhost' ? ['::1'] : hostNames.find(name);
   if (all.length === 0) currentGuest().listener.onUnknownHost?.(name);
   const isMapped = family === 6 && (hints & V4MAPPED) !== 0;
@@ -58,7 +57,7 @@ function getaddrinfo(request: Request, name: string, family: number, hints: numb
 }
 
 function getnameinfo(request: Request, address: string, port: number): number {
-  const name = new HostNames(currentGuest()).nameOf(address);
+  const name = currentGuest().hostNames.nameOf(address);
   const results = name === undefined ? [errnoOf('ENOTFOUND')] : [null, name, String(port)];
   answer(request, errnoOf('EAI_AGAIN'), results, RESOLVER_TIMEOUT_MILLIS);
   return 0;
@@ -66,7 +65,7 @@ function getnameinfo(request: Request, address: string, port: number): number {
 
 /** Answers a `dns.Resolver`'s queries. The simulated DNS has no MX, TXT or similar records, only addresses. */
 class Channel {
-  readonly #hostNames = new HostNames(currentGuest());
+  readonly #hostNames = currentGuest().hostNames;
   readonly #timeoutMillis: number;
   readonly #pending = new Set<Request>();
   #servers: readonly Server[] = [DEFAULT_SERVER];

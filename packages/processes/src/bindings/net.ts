@@ -5,12 +5,12 @@
 import net from 'node:net';
 import { errnoOf } from '../errors/system-error.ts';
 import type { Timeout } from '../guest/guest-timers.ts';
+import type { Guest } from '../guest/guest.ts';
 import type { SharedAddress } from '../guest/ipc/cluster-member.ts';
 import { assumeMembers, binding, findSymbol, required } from '../node-internals/private-parts.ts';
 import { stackUnlessSkipped } from '../source-positions.ts';
 import { callableClass } from './callable-class.ts';
 import { createLookup } from './dns.ts';
-import type { HandleContext } from './handles/base-handle.ts';
 import { ConnectionHandle } from './handles/connection-handle.ts';
 import { ListeningHandle } from './handles/listening-handle.ts';
 import { lookUpAll } from './several-addresses.ts';
@@ -59,8 +59,8 @@ export interface SimulatedNet {
 }
 
 /** Returns a function that attaches a handle to its socket, the way the `Socket` constructor does. */
-function findAdoption(context: HandleContext): (socket: net.Socket) => void {
-  const handle = new ConnectionHandle(context) as any;
+function findAdoption(guest: Guest): (socket: net.Socket) => void {
+  const handle = new ConnectionHandle(guest) as any;
   const socket = new net.Socket({ handle } as object);
   const owner = Object.getOwnPropertySymbols(handle).find((symbol) => handle[symbol] === socket)!;
   const { onread } = handle;
@@ -73,9 +73,8 @@ function findAdoption(context: HandleContext): (socket: net.Socket) => void {
   };
 }
 
-export function createNet(context: HandleContext): SimulatedNet {
-  const { guest } = context;
-  const adoptHandle = findAdoption(context);
+export function createNet(guest: Guest): SimulatedNet {
+  const adoptHandle = findAdoption(guest);
   const settings = createSettings();
   const defaultLookup = createLookup(guest);
 
@@ -89,7 +88,7 @@ export function createNet(context: HandleContext): SimulatedNet {
       internals._sockname = undefined;
     }
     if (internals._handle) return;
-    internals._handle = new ConnectionHandle(context);
+    internals._handle = new ConnectionHandle(guest);
     internals._handle.stack = stackUnlessSkipped(guest.probe, 'socket-stack');
     adoptHandle(socket);
   }
@@ -159,10 +158,10 @@ export function createNet(context: HandleContext): SimulatedNet {
 
   function createListener(server: net.Server, wanted: SharedAddress): ListeningHandle {
     const member = exclusiveServers.has(server) ? undefined : guest.options.child?.member;
-    const port = member?.share(server, wanted, () => context.tcp.choosePort()) ?? wanted.port;
+    const port = member?.share(server, wanted, () => guest.tcp.choosePort()) ?? wanted.port;
     const { address } = wanted;
     const handle =
-      port < 0 ? new ListeningHandle(context, '::', address!) : new ListeningHandle(context, address ?? '::', port);
+      port < 0 ? new ListeningHandle(guest, '::', address!) : new ListeningHandle(guest, address ?? '::', port);
     handle.sharedBy = reusingServers.has(server) ? guest.machine : member?.ports;
     handle.stack = listenStacks.get(server) ?? '';
     return handle;

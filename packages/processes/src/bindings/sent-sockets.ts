@@ -3,8 +3,7 @@ import dgram from 'node:dgram';
 import net from 'node:net';
 import { codedError } from '../errors/argument-errors.ts';
 import { notSimulated } from '../errors/not-simulated.ts';
-import { HostNames } from '../guest/host-names.ts';
-import type { Life } from '../guest/life.ts';
+import type { Guest } from '../guest/guest.ts';
 import type { ConnectionHandle } from './handles/connection-handle.ts';
 
 const ADVICE = 'have `cluster` workers listen on the same port';
@@ -13,16 +12,15 @@ const ADVICE = 'have `cluster` workers listen on the same port';
 export function sendSocket(
   socket: unknown,
   { keepOpen }: { readonly keepOpen?: boolean },
-  receiver: Life | undefined,
-): ((module: typeof net) => net.Socket) | undefined {
+  receiver: Guest | undefined,
+): (() => net.Socket) | undefined {
   if (socket instanceof net.Server || socket instanceof dgram.Socket)
     notSimulated('sending a server or a UDP socket to another process', ADVICE)();
   if (!(socket instanceof net.Socket))
     throw codedError('ERR_INVALID_HANDLE_TYPE', 'This handle type cannot be sent', TypeError);
   if (keepOpen === true) notSimulated('sending a socket with `keepOpen`', ADVICE)();
   const own = (socket as { _handle?: ConnectionHandle | null })._handle;
-  const isReceived = receiver?.guest.isDead === false;
-  const handle = isReceived ? own?.moveTo({ ...receiver, hostNames: new HostNames(receiver.guest) }) : undefined;
+  const handle = receiver?.isDead === false ? own?.moveTo(receiver) : undefined;
   socket.destroy();
-  return handle && ((module) => new module.Socket({ handle, readable: true, writable: true } as object));
+  return handle && (() => new (receiver!.getBuiltin('net').Socket)({ handle, readable: true, writable: true }));
 }

@@ -1,7 +1,6 @@
 /** `node:child_process`: the functions that start a `ChildProcess`. */
 import real from 'node:child_process';
 import { addAbortListener } from 'node:events';
-import type net from 'node:net';
 import path from 'node:path/posix';
 import process from 'node:process';
 import { promisify } from 'node:util';
@@ -18,7 +17,6 @@ import { notSimulated } from '../errors/not-simulated.ts';
 import { networkError } from '../errors/system-error.ts';
 import type { Guest } from '../guest/guest.ts';
 import { checkSignal } from '../guest/ipc/signals.ts';
-import type { Life } from '../guest/life.ts';
 import { isPath, textOf } from '../paths/paths.ts';
 import { ChildProcess } from './child-process.ts';
 import { listStdio } from './child-stdio.ts';
@@ -27,13 +25,12 @@ import { findNodeCommand } from './command-line.ts';
 
 type Options = Record<PropertyKey, any>;
 
-export function createChildProcess(life: Life, getNet: () => typeof net): object {
-  const { guest } = life;
+export function createChildProcess(guest: Guest): object {
   const classes = {
     // Each process gets its own subclass, because programs patch it.
     ChildProcess: class extends ChildProcess {
       constructor() {
-        super(life, getNet);
+        super(guest);
       }
     },
   };

@@ -1,7 +1,6 @@
 /** The `ChildProcess` class. A child runs as a separate `Guest` on its parent's machine. */
 import { EventEmitter } from 'node:events';
 import fs from 'node:fs';
-import type net from 'node:net';
 import path from 'node:path/posix';
 import process from 'node:process';
 import { Readable, type Writable } from 'node:stream';
@@ -14,7 +13,6 @@ import { launch } from '../guest/ipc/launch.ts';
 import { createChannel } from '../guest/ipc/mailbox.ts';
 import { Pipe } from '../guest/ipc/pipe.ts';
 import { checkSignal, sendSignal } from '../guest/ipc/signals.ts';
-import type { Life } from '../guest/life.ts';
 import { USER_ID } from '../guest/process/process-credentials.ts';
 import { connectStdio, type ChildStdio } from './child-stdio.ts';
 import { findNodeCommand } from './command-line.ts';
@@ -50,18 +48,16 @@ export class ChildProcess extends EventEmitter {
   stdout: Readable | null = null;
   stderr: Readable | null = null;
   stdio: ChildStdio['ofParent'] = [];
-  readonly #parent: Life;
-  readonly #getNet: () => typeof net;
+  readonly #parent: Guest;
   readonly #handle = { keepsRunning: true, resource: 'ProcessWrap' };
   /** The running child. Cleared when the parent is notified of its exit. */
-  #child: Life | undefined = undefined;
+  #child: Guest | undefined = undefined;
   /** How many things `close` is still waiting for: the child's exit, its output streams and the IPC channel. */
   #openCount = 1;
 
-  constructor(parent: Life, getNet: () => typeof net) {
+  constructor(parent: Guest) {
     super();
     this.#parent = parent;
-    this.#getNet = getNet;
   }
 
   spawn(options: SpawnOptions): number {
@@ -74,7 +70,7 @@ export class ChildProcess extends EventEmitter {
     checkType('options.args', args, 'array');
     if ((options.uid ?? USER_ID) !== USER_ID || (options.gid ?? USER_ID) !== USER_ID)
       throw networkError('EPERM', 'spawn');
-    const parent = this.#parent.guest;
+    const parent = this.#parent;
     const stdio = connectStdio(parent, options.stdio || 'pipe');
     const [stdin, stdout, stderr] = stdio.ofParent;
     Object.assign(this, { spawnfile: file, spawnargs: args, stdio: stdio.ofParent, stdin, stdout, stderr });
@@ -89,36 +85,35 @@ export class ChildProcess extends EventEmitter {
       .slice(1)
       .filter((output, at) => output instanceof Pipe && stdio.ofParent[at + 1]) as Pipe[];
     const member = options[MEMBER];
-    const prepare: Parameters<typeof launch>[0]['prepare'] = (life, getBuiltin) => {
-      const own = life.guest.process;
+    const prepare = (guest: Guest): void => {
+      const own = guest.process;
       Object.assign(own, { argv0: args[0] });
       if (!stdio.hasChannel) return;
-      const getNet = (): typeof net => getBuiltin('net') as typeof net;
       const isNeeded = (): boolean => own.listenerCount('message') + own.listenerCount('disconnect') > 0;
-      connectChannel(own, { life, end: childEnd, isAdvanced, getNet, isNeeded, findPeer: () => this.#parent });
-      if (member !== undefined) getBuiltin('cluster');
+      connectChannel(own, { guest, end: childEnd, isAdvanced, isNeeded, findPeer: () => parent });
+      if (member !== undefined) guest.getBuiltin('cluster');
     };
     const onEnd = (): void => {
       // As in libuv, SIGCHLD is handled after the other events in the same turn of the event loop.
       for (const mailbox of [ownEnd.inbox, ...pipes]) mailbox.deliver();
-      parent.enter(() => this.#onExit(child!.guest));
+      parent.enter(() => this.#onExit(child!));
     };
     const isDetached = options.detached === true;
     const child = command && launch({ ...command, parent, stdio: stdio.ofChild, isDetached, member, prepare, onEnd });
     if (stdio.hasChannel) {
-      const own = { life: this.#parent, end: ownEnd, isAdvanced, getNet: this.#getNet, onClose: this.#addToClose() };
+      const own = { guest: parent, end: ownEnd, isAdvanced, onClose: this.#addToClose() };
       connectChannel(this, { ...own, isNeeded: () => true, findPeer: () => child });
     }
     if (child === undefined) {
       for (const mailbox of [ownEnd.inbox, ...pipes]) mailbox.end();
       return this.#failToStart();
     }
-    child.guest.workingDirectory = cwd;
-    child.guest.onEnd.push(() => ownEnd.inbox.end());
-    child.guest.onEnd.unshift(() => announceEnd(child.guest));
-    stdio.passFiles(child.guest);
+    child.workingDirectory = cwd;
+    child.onEnd.push(() => ownEnd.inbox.end());
+    child.onEnd.unshift(() => announceEnd(child));
+    stdio.passFiles(child);
     this.#child = child;
-    this.pid = child.guest.pid;
+    this.pid = child.pid;
     parent.handles.add(this.#handle);
     process.nextTick(() => this.emit('spawn'));
     return 0;
@@ -150,7 +145,7 @@ export class ChildProcess extends EventEmitter {
 
   #onExit({ exitCode, signal }: Guest): void {
     this.#child = undefined;
-    this.#parent.guest.handles.delete(this.#handle);
+    this.#parent.handles.delete(this.#handle);
     if (signal === undefined) this.exitCode = exitCode! & 0xff;
     else this.signalCode = signal;
     this.#finish('exit', this.exitCode, this.signalCode);
@@ -167,7 +162,7 @@ export class ChildProcess extends EventEmitter {
   kill(signal: unknown = 'SIGTERM'): boolean {
     const number = checkSignal(typeof signal === 'string' ? signal.toUpperCase() : signal);
     if (this.#child === undefined) return false;
-    sendSignal(this.#parent.guest, [this.#child.guest], number);
+    sendSignal(this.#parent, [this.#child], number);
     this.killed = true;
     return true;
   }

@@ -5,23 +5,22 @@ import process from 'node:process';
 import v8 from 'node:v8';
 import { sendSocket } from '../bindings/sent-sockets.ts';
 import { checkType, codedError, invalidType } from '../errors/argument-errors.ts';
+import type { Guest } from '../guest/guest.ts';
 import type { ChannelEnd } from '../guest/ipc/mailbox.ts';
-import type { Life } from '../guest/life.ts';
 import { ProcessEnded } from '../guest/process-ended.ts';
 
 export interface IpcMessage {
   readonly data: string | Buffer;
   /** Returns the socket that was sent with the message. */
-  readonly receiveSocket: ((module: typeof net) => net.Socket) | undefined;
+  readonly receiveSocket: (() => net.Socket) | undefined;
 }
 
 export interface IpcOptions {
-  readonly life: Life;
+  readonly guest: Guest;
   readonly end: ChannelEnd<IpcMessage>;
   readonly isAdvanced: boolean;
-  getNet(): typeof net;
   /** Returns the process at the other end, or undefined if it hasn't started. */
-  findPeer(): Life | undefined;
+  findPeer(): Guest | undefined;
   /** Whether the channel keeps the process running by default. Calling `ref` or `unref` overrides this. */
   isNeeded(): boolean;
   onClose?(): void;
@@ -38,7 +37,7 @@ export interface IpcTarget extends EventEmitter {
 /** Adds the `IpcTarget` members to an emitter, and connects it to the channel. */
 export function connectChannel(emitter: EventEmitter, options: IpcOptions): void {
   const target = emitter as IpcTarget;
-  const { guest } = options.life;
+  const { guest } = options;
   const { inbox, outbox } = options.end;
   let isReferenced: boolean | undefined;
   const handle = {
@@ -79,7 +78,7 @@ export function connectChannel(emitter: EventEmitter, options: IpcOptions): void
 
   function receive({ data, receiveSocket }: IpcMessage): void {
     const message = typeof data === 'string' ? JSON.parse(data) : v8.deserialize(data);
-    const args = [message, receiveSocket?.(options.getNet())];
+    const args = [message, receiveSocket?.()];
     if (typeof message?.cmd === 'string' && /^NODE_./.test(message.cmd)) target.emit('internalMessage', ...args);
     else if (!target.emit('message', ...args)) early.push(args);
   }

@@ -19,7 +19,7 @@ export class Descriptors {
   get areUsedUp(): boolean {
     const { machine, options } = this.#process;
     const room = (options.maxDescriptors ?? DEFAULT_MAX_DESCRIPTORS) - RESERVED_DESCRIPTORS - this.files.size;
-    const threads = machine.lives.map(({ guest }) => guest).filter(({ mainThread }) => mainThread === this.#process);
+    const threads = machine.guests.filter(({ mainThread }) => mainThread === this.#process);
     // Fast path: most processes are nowhere near the limit.
     if (threads.reduce((sum, { handles }) => sum + handles.size, 0) < room) return false;
     return threads.flatMap(({ handles }) => [...handles]).filter(({ hasDescriptor }) => hasDescriptor).length >= room;

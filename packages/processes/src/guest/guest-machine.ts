@@ -4,17 +4,13 @@ import type { ExposedQueue } from './guest-syncs.ts';
 import type { GuestOptions } from './guest-options.ts';
 import type { Guest } from './guest.ts';
 import type { Tasks } from './ipc/tasks.ts';
-import type { Life } from './life.ts';
-
-/** Returns a process's own instance of a built-in module, such as `net`. */
-export type GetBuiltin = (name: string) => any;
 
 export interface GuestMachine {
   /** The node's interface to the engine. Don't cache it, because a fault that crashes the node mid-event swaps it. */
   readonly host: Host;
   /** Every thread of every process, in the order they started. */
-  readonly lives: readonly Life[];
-  readonly main: Life;
+  readonly guests: readonly Guest[];
+  readonly main: Guest;
   readonly tasks: Tasks;
   readonly exposedQueue: ExposedQueue;
   /** Whether a program has opened a port. */
@@ -26,10 +22,10 @@ export interface GuestMachine {
   /** When a deploy sent SIGTERM to the main process. */
   readonly stopMicros: Micros | undefined;
   /** Adds a process, or a worker thread if `mainThread` is given. Doesn't run any code yet. */
-  add(options: GuestOptions, mainThread?: Guest): Life;
+  add(options: GuestOptions, mainThread?: Guest): Guest;
   choosePid(): number;
   /** Starts a process's program. Call it inside `Guest.enter`. `prepare` runs first, and can use built-in modules. */
-  runProgram(life: Life, prepare?: (getBuiltin: GetBuiltin) => void): void;
+  runProgram(guest: Guest, prepare: () => void): void;
   /** Calls the engine through the node's `Host`. If the call throws, all of the machine's processes are terminated. */
   use<Result>(call: (host: Host) => Result, host?: Host): Result;
 }

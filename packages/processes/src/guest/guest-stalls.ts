@@ -40,7 +40,7 @@ export class GuestStalls {
     const guest = this.#guest;
     const { leadMicros } = guest.clock;
     guest.note(() => `is busy for ${Math.round(leadMicros / 1_000)} ms`, leadMicros < 100 * MIN_STALL_MICROS);
-    if (guest.machine.lives.length > 1) guest.blocking.blockFor(leadMicros);
+    if (guest.machine.guests.length > 1) guest.blocking.blockFor(leadMicros);
     else guest.probe.stall(leadMicros);
     if (this.#heldSends.length > 0) guest.timers.setImmediate(() => this.release(), []);
   }

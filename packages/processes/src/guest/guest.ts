@@ -29,6 +29,8 @@ import type { Inside } from '../inside.ts';
 import { OwnChanges } from '../isolation/own-changes.ts';
 import { endsSoon, handleFatalError, runTicksAndReactions } from '../node-internals/ticks.ts';
 import { currentStack, inOneLine, mapFiles, partsOfError, placeInStack, withPlace } from '../source-positions.ts';
+import { TcpStack } from '../tcp/tcp-stack.ts';
+import { UdpStack } from '../udp/udp-stack.ts';
 import { BusyLoops } from './busy-loops.ts';
 import { createConsole } from './console.ts';
 import { findCurrentGuest, setCurrentGuest, setExposingGuest } from './current-guest.ts';
@@ -42,6 +44,7 @@ import type { GuestOptions } from './guest-options.ts';
 import { GuestStalls } from './guest-stalls.ts';
 import { GuestSyncs } from './guest-syncs.ts';
 import { GuestTimers } from './guest-timers.ts';
+import { HostNames } from './host-names.ts';
 import { Jitter } from './jitter.ts';
 import { ProcessEnded } from './process-ended.ts';
 import { createProcess, type GuestProcess } from './process/process-object.ts';
@@ -59,13 +62,8 @@ export interface GuestHandle {
   dispose?(): void;
 }
 
-/** The globals that differ between processes. */
-export interface GuestGlobals extends Pick<
-  typeof globalThis,
-  'console' | 'crypto' | 'fetch' | 'navigator' | 'performance' | 'PerformanceObserver'
-> {
-  readonly [name: string]: unknown;
-}
+/** The globals that differ between processes, keyed by name. */
+export type GuestGlobals = Readonly<Record<string, any>>;
 
 /** Node's exit code for a top-level await that never settles. */
 export const UNSETTLED_AWAIT = 13;
@@ -83,6 +81,9 @@ export class Guest {
   readonly clock: GuestClock;
   readonly timers: GuestTimers;
   readonly jitter: Jitter;
+  readonly tcp: TcpStack;
+  readonly udp = new UdpStack(this);
+  readonly hostNames = new HostNames(this);
   readonly stalls = new GuestStalls(this);
   readonly blocking = new GuestBlocking(this);
   readonly threadPool = new ThreadPool(this);
@@ -94,6 +95,8 @@ export class Guest {
   listener: GuestListener;
   /** This process's own `console`, `fetch` and similar globals. Undefined until its built-in modules are created. */
   globals: GuestGlobals | undefined = undefined;
+  /** Returns this process's own instance of a built-in module, such as `net`. Set when its program starts. */
+  getBuiltin!: (name: string) => any;
   /** Everything that keeps the process running besides timers. */
   readonly handles = new Set<GuestHandle>();
   readonly descriptors: Descriptors;
@@ -144,7 +147,7 @@ export class Guest {
     this.machine = machine;
     this.mainThread = mainThread ?? this;
     this.pid = mainThread?.pid ?? machine.choosePid();
-    this.#host = machine.lives.length === 0 ? undefined : machine.tasks.createHost(this);
+    this.#host = machine.guests.length === 0 ? undefined : machine.tasks.createHost(this);
     this.options = options;
     this.changes = new OwnChanges(options.createDevice !== undefined);
     this.descriptors = mainThread?.descriptors ?? new Descriptors(this);
@@ -160,6 +163,7 @@ export class Guest {
     this.mask = this.probe.maskSecrets(this.process.env);
     this.console = createConsole(this);
     this.listener = options.createListener?.(this) ?? {};
+    this.tcp = new TcpStack(this);
   }
 
   get isDead(): boolean {
@@ -308,7 +312,7 @@ export class Guest {
   }
 
   #hasOtherThreads(): boolean {
-    return this.machine.lives.some(({ guest }) => guest !== this && guest.mainThread === this.mainThread);
+    return this.machine.guests.some((guest) => guest !== this && guest.mainThread === this.mainThread);
   }
 
   #resumeExit(): void {
@@ -373,7 +377,7 @@ export class Guest {
     this.countTransfer(message);
     if (message.type === 'data' || message.type === 'udp') this.machine.exposedQueue.noteSend();
     // Check the whole machine, because this message could be a reaction to one from a process that is still syncing.
-    const isBlocked = this.machine.lives.some(({ guest }) => guest.syncs.isBlocked);
+    const isBlocked = this.machine.guests.some((guest) => guest.syncs.isBlocked);
     this.stalls.send(() => {
       // If there are no unsynced writes, the message would go out before we're notified that the syncs have finished.
       if (isBlocked && this.probe.isDiskClean()) this.machine.exposedQueue.endAllSyncs();

@@ -27,10 +27,6 @@ export class HostNames {
     this.#guest = guest;
   }
 
-  get ownAddress(): string {
-    return this.addressOf(this.#guest.nodeId);
-  }
-
   addressOf(id: NodeId): string {
     return addressOfNode(id, this.#guest.probe.lookUp(id).addressChanges);
   }

@@ -6,7 +6,7 @@ import { projectDirectory } from '../current-project.ts';
 import { filesOf } from '../files/named-files.ts';
 import type { GuestTimers } from '../guest/guest-timers.ts';
 import type { Guest } from '../guest/guest.ts';
-import type { Life, ProcessTimer } from '../guest/life.ts';
+import type { ProcessTimer } from '../guest/process-timer.ts';
 import type { Data, Segment } from '../tcp/segment.ts';
 import type { TcpConnection } from '../tcp/tcp-connection.ts';
 import type { Datagram } from '../udp/udp-stack.ts';
@@ -18,12 +18,10 @@ export function createInspector(machineOf: (state: ProcessState) => Machine | un
     stateOf(state) {
       const machine = machineOf(state);
       if (machine === undefined) return state;
-      const { main, lives } = machine;
-      return main.guest.mask({
-        ...describeLife(main),
-        ...(lives.length > 1 && {
-          others: lives.slice(1).map((life) => life.guest.mask(describeLife(life))),
-        }),
+      const { main, guests } = machine;
+      return main.mask({
+        ...describeGuest(main),
+        ...(guests.length > 1 && { others: guests.slice(1).map((guest) => guest.mask(describeGuest(guest))) }),
         ...(Object.keys(state.exposed).length > 0 && { exposed: state.exposed }),
       });
     },
@@ -36,23 +34,18 @@ export function createInspector(machineOf: (state: ProcessState) => Machine | un
     isRoutine: ({ type }) => type !== 'data' && type !== 'udp' && type !== 'setTimeout',
     whenSet: (state, timer) =>
       timer.type === 'setTimeout' && !('task' in timer)
-        ? machineOf(state)?.main.guest.timers.list()[0]?.setAtMicros
+        ? machineOf(state)?.main.timers.list()[0]?.setAtMicros
         : undefined,
     filesOf,
     showFile: shownBytes,
     statusOf(state) {
       const machine = machineOf(state)!;
-      const { main, lives } = machine;
-      const {
-        waitsFor,
-        isLoading,
-        process: { exitCode = 0 },
-      } = main.guest;
-      const ports = new Set(lives.flatMap(({ tcp }) => tcp.listeningAddresses));
+      const { main, guests } = machine;
+      const ports = new Set(guests.flatMap(({ tcp }) => tcp.listeningAddresses));
       return {
-        waitsFor,
-        isLoading,
-        exitCode: Number(exitCode),
+        waitsFor: main.waitsFor,
+        isLoading: main.isLoading,
+        exitCode: main.process.exitCode ?? 0,
         ports: [...ports],
         idleMicros: idleMicrosOf(machine),
         timeZones: timeZonesOf(machine),
@@ -61,29 +54,29 @@ export function createInspector(machineOf: (state: ProcessState) => Machine | un
   };
 }
 
-function idleMicrosOf({ main, lives }: Machine): ProcessStatus['idleMicros'] {
-  const longestFirst = lives.flatMap(({ tcp }) => tcp.idleTimes).toSorted(([, left], [, right]) => right - left);
+function idleMicrosOf({ main, guests }: Machine): ProcessStatus['idleMicros'] {
+  const longestFirst = guests.flatMap(({ tcp }) => tcp.idleTimes).toSorted(([, left], [, right]) => right - left);
   // Later entries overwrite earlier ones, so each host ends up with its shortest idle time.
-  return Object.fromEntries(longestFirst.map(([peer, micros]) => [main.guest.options.hostNames[peer]!, micros]));
+  return Object.fromEntries(longestFirst.map(([peer, micros]) => [main.options.hostNames[peer]!, micros]));
 }
 
 /** How many of the time zones passed to `Intl` to list in a process's status. Some programs loop over all of them. */
 const MAX_NAMED_ZONES = 4;
 
-function timeZonesOf({ lives, dates }: Machine): string[] {
+function timeZonesOf({ guests, dates }: Machine): string[] {
   if (!dates.areRead) return [];
-  const own = lives.map(({ guest }) => String(guest.mainThread.process.env['TZ'] ?? 'UTC').replace(/^:/, ''));
+  const own = guests.map((guest) => String(guest.mainThread.process.env['TZ'] ?? 'UTC').replace(/^:/, ''));
   return [...new Set([...own, ...[...dates.namedZones].slice(0, MAX_NAMED_ZONES)])];
 }
 
-function describeLife({ guest, tcp }: Life): object {
+function describeGuest(guest: Guest): object {
   const { file, args, env, hostNames, child } = guest.options;
   return {
     program: [child?.entry.path ?? path.relative(projectDirectory(), file), ...args].join(' '),
     ...(child?.threadId !== undefined && { thread: child.threadId }),
     env: Object.fromEntries(Object.entries(env).map(([name, value]) => [name, maskVariable(name, value)])),
-    listening: tcp.listeningPorts,
-    connections: tcp.connections.map((connection) => describeConnection(connection, hostNames, guest.mask)),
+    listening: guest.tcp.listeningPorts,
+    connections: guest.tcp.connections.map((connection) => describeConnection(connection, hostNames, guest.mask)),
     timers: describeTimers(guest.timers),
   };
 }

@@ -6,19 +6,18 @@
  */
 import type { DiskError, Host, Micros, NodeId } from '@barksim/sim-core';
 import { ExposedQueue } from '../guest/guest-syncs.ts';
-import type { GetBuiltin, GuestMachine } from '../guest/guest-machine.ts';
+import type { GuestMachine } from '../guest/guest-machine.ts';
 import type { GuestOptions } from '../guest/guest-options.ts';
 import { Guest } from '../guest/guest.ts';
 import { findSignal, sendSignal } from '../guest/ipc/signals.ts';
 import { Tasks, type TaskTimer } from '../guest/ipc/tasks.ts';
-import { fireTimer, type Life, type ProcessTimer } from '../guest/life.ts';
+import { fireTimer, type ProcessTimer } from '../guest/process-timer.ts';
 import { ProcessEnded } from '../guest/process-ended.ts';
 import { ModuleLoader } from '../loader/module-loader.ts';
 import { BuiltinModules } from '../modules/builtin-modules.ts';
 import { createGlobals } from '../modules/own-globals.ts';
 import type { Port, Segment } from '../tcp/segment.ts';
-import { TcpStack } from '../tcp/tcp-stack.ts';
-import { UdpStack, type Datagram } from '../udp/udp-stack.ts';
+import type { Datagram } from '../udp/udp-stack.ts';
 
 /** The PID of the main process on node 0. Other nodes add their node id to it. */
 const FIRST_PID = 100;
@@ -29,8 +28,8 @@ const KILLED = 137;
 
 export class Machine implements GuestMachine {
   host: Host;
-  readonly lives: Life[] = [];
-  readonly main: Life;
+  readonly guests: Guest[] = [];
+  readonly main: Guest;
   readonly tasks = new Tasks(this);
   readonly exposedQueue = new ExposedQueue();
   hasListened = false;
@@ -48,26 +47,25 @@ export class Machine implements GuestMachine {
     this.main = this.add(options);
   }
 
-  add(options: GuestOptions, mainThread?: Guest): Life {
+  add(options: GuestOptions, mainThread?: Guest): Guest {
     const own = options.child === undefined ? options.byNode?.get(this.host.id) : undefined;
     const guest = new Guest(this, own === undefined ? options : { ...options, ...own }, mainThread);
-    const life = { guest, tcp: new TcpStack(guest), udp: new UdpStack(guest) };
-    this.lives.push(life);
-    return life;
+    this.guests.push(guest);
+    return guest;
   }
 
   choosePid(): number {
-    if (this.lives.length === 0) return FIRST_PID + this.host.id;
+    if (this.guests.length === 0) return FIRST_PID + this.host.id;
     this.#childCount += 1;
-    return this.main.guest.pid + CHILD_PID_OFFSET + this.#childCount;
+    return this.main.pid + CHILD_PID_OFFSET + this.#childCount;
   }
 
-  runProgram(life: Life, prepare?: (getBuiltin: GetBuiltin) => void): void {
-    const getBuiltin: GetBuiltin = (name) => builtins.get(name);
-    const globals = createGlobals(life, getBuiltin);
-    const builtins: BuiltinModules = new BuiltinModules(life, globals, () => loader.commonJs.Module);
-    const loader: ModuleLoader = new ModuleLoader(life.guest, builtins);
-    prepare?.(getBuiltin);
+  runProgram(guest: Guest, prepare: () => void): void {
+    guest.globals = createGlobals(guest);
+    const builtins: BuiltinModules = new BuiltinModules(guest, () => loader.commonJs.Module);
+    guest.getBuiltin = (name) => builtins.get(name);
+    const loader: ModuleLoader = new ModuleLoader(guest, builtins);
+    prepare();
     loader.runMain();
   }
 
@@ -76,7 +74,7 @@ export class Machine implements GuestMachine {
       return call(host);
     } catch (error) {
       this.#hostError ??= error;
-      for (const { guest } of this.lives) guest.exitCode ??= 1;
+      for (const guest of this.guests) guest.exitCode ??= 1;
       throw new ProcessEnded();
     }
   }
@@ -87,7 +85,7 @@ export class Machine implements GuestMachine {
     this.exposedQueue.beginEvent();
     try {
       body();
-      if (this.lives.length > 1) this.#removeEnded();
+      if (this.guests.length > 1) this.#removeEnded();
     } catch (error) {
       if (!(error instanceof ProcessEnded)) throw error;
     }
@@ -95,47 +93,47 @@ export class Machine implements GuestMachine {
   }
 
   #removeEnded(): void {
-    while (!this.main.guest.isDead) {
-      const at = this.lives.findIndex(({ guest }) => guest.isDead);
+    while (!this.main.isDead) {
+      const at = this.guests.findIndex((guest) => guest.isDead);
       if (at < 0) return;
-      const { guest, tcp } = this.lives.splice(at, 1)[0]!;
+      const guest = this.guests.splice(at, 1)[0]!;
       guest.dispose();
       this.tasks.cancelAll(guest);
       // Other processes must not act on this process's final output until its blocking fsync has completed.
-      if (guest.syncs.isBlocked) this.main.guest.syncs.syncWithoutWaiting();
-      tcp.closeAll(this.host);
+      if (guest.syncs.isBlocked) this.main.syncs.syncWithoutWaiting();
+      guest.tcp.closeAll(this.host);
       for (const callback of guest.onEnd) callback();
     }
   }
 
   receive(from: NodeId, message: Segment | Datagram): void {
-    this.main.guest.countTransfer(message);
+    this.main.countTransfer(message);
     if (message.type === 'data' || (message.type === 'udp' && this.main.udp.isBound(message.port)))
-      this.main.guest.listener.onReceive?.(from);
+      this.main.listener.onReceive?.(from);
     if (message.type === 'data' || message.type === 'udp') this.inputCount += 1;
-    for (const { guest, tcp, udp } of this.#findReceivers(from, message))
+    for (const guest of this.#findReceivers(from, message))
       guest.handleInput(() => {
-        if (message.type === 'udp') udp.receive(from, message);
-        else tcp.receive(from, message);
+        if (message.type === 'udp') guest.udp.receive(from, message);
+        else guest.tcp.receive(from, message);
       });
   }
 
   /** Returns the processes that should receive a packet. The main process handles packets that no process claims. */
-  #findReceivers(from: NodeId, message: Segment | Datagram): readonly Life[] {
-    const { lives, main } = this;
-    if (lives.length === 1) return [main];
+  #findReceivers(from: NodeId, message: Segment | Datagram): readonly Guest[] {
+    const { guests, main } = this;
+    if (guests.length === 1) return [main];
     if (message.type === 'udp') {
-      const bound = lives.filter(({ udp }) => udp.hasPort(message.port));
+      const bound = guests.filter(({ udp }) => udp.hasPort(message.port));
       return message.group === undefined ? this.#takeTurn(message.port, bound) : bound;
     }
-    const connected = lives.find(({ tcp }) => tcp.hasConnection(from, message));
+    const connected = guests.find(({ tcp }) => tcp.hasConnection(from, message));
     if (connected !== undefined || message.type !== 'syn') return [connected ?? main];
-    const listening = lives.filter(({ tcp }) => tcp.accepts(from, message.port));
+    const listening = guests.filter(({ tcp }) => tcp.accepts(from, message.port));
     return this.#takeTurn(message.port, listening);
   }
 
   /** Picks one of the processes that share a port, in round-robin order. */
-  #takeTurn(port: Port, candidates: readonly Life[]): readonly Life[] {
+  #takeTurn(port: Port, candidates: readonly Guest[]): readonly Guest[] {
     if (candidates.length < 2) return [candidates[0] ?? this.main];
     const turn = this.#turns.get(port) ?? 0;
     this.#turns.set(port, turn + 1);
@@ -144,16 +142,16 @@ export class Machine implements GuestMachine {
 
   onTimer(timer: ProcessTimer | TaskTimer): void {
     if ('task' in timer) this.tasks.run(timer.task);
-    else this.main.guest.handleEvent(() => fireTimer(this.main, timer));
+    else this.main.handleEvent(() => fireTimer(this.main, timer));
   }
 
   onSyncFailed(error: DiskError): void {
-    for (const { guest } of this.lives.slice()) guest.handleEvent(() => guest.syncs.onSyncFailed(error));
+    for (const guest of this.guests.slice()) guest.handleEvent(() => guest.syncs.onSyncFailed(error));
   }
 
   /** Sends SIGTERM to the main process only, as a container runtime does. Children and sidecars aren't signaled. */
   askToStop(): void {
-    const { guest } = this.main;
+    const guest = this.main;
     this.tasks.wake(guest, () => {
       this.stopMicros = guest.clock.eventMicros;
       const isHandled = guest.process.listenerCount('SIGTERM') > 0;
@@ -166,12 +164,12 @@ export class Machine implements GuestMachine {
 
   /** Closes all connections, as the operating system does when processes exit. */
   closeAll(host: Host): void {
-    for (const { tcp } of this.lives) tcp.closeAll(host);
+    for (const { tcp } of this.guests) tcp.closeAll(host);
   }
 
   dispose(): void {
     // Mark all guests as dead first, so that none of them reacts to another one exiting.
-    for (const { guest } of this.lives) guest.exitCode ??= KILLED;
-    for (const { guest } of this.lives) guest.dispose();
+    for (const guest of this.guests) guest.exitCode ??= KILLED;
+    for (const guest of this.guests) guest.dispose();
   }
 }

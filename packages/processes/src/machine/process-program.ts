@@ -3,8 +3,9 @@ import type { Host, NodeKind, NodeProgram } from '@barksim/sim-core';
 import { findDateChanges } from '../globals/date-changes.ts';
 import type { Device } from '../guest/device.ts';
 import type { GuestOptions } from '../guest/guest-options.ts';
+import type { Guest } from '../guest/guest.ts';
 import type { TaskTimer } from '../guest/ipc/tasks.ts';
-import type { Life, ProcessTimer } from '../guest/life.ts';
+import type { ProcessTimer } from '../guest/process-timer.ts';
 import { findShownChanges } from '../isolation/own-changes.ts';
 import { processRealm } from '../realm/realm.ts';
 import { replyWithoutConnection, SEGMENT_TYPES, type Segment } from '../tcp/segment.ts';
@@ -46,19 +47,18 @@ export const NODE_PROCESS: NodeKind<ProcessState> = {
     const machine = machines.get(state);
     const segment = message as Segment;
     if (machine === undefined || message.type === 'udp') return;
-    const isFor = ({ tcp }: Life): boolean =>
+    const isFor = ({ tcp }: Guest): boolean =>
       segment.type === 'syn' ? tcp.accepts(from, segment.port) : tcp.hasConnection(from, segment);
-    const { tcp } = machine.lives.find(isFor) ?? machine.main;
+    const { tcp } = machine.guests.find(isFor) ?? machine.main;
     const reply = tcp.replyDuringPause(from, segment);
     if (reply !== undefined) host.send(from, reply);
   },
-  breakConnection: (state, how) => machines.get(state)?.lives.forEach(({ tcp }) => tcp.breakNextTransfer(how)),
+  breakConnection: (state, how) => machines.get(state)?.guests.forEach(({ tcp }) => tcp.breakNextTransfer(how)),
   resetAcceptedConnections(state) {
-    const machine = machines.get(state);
-    for (const { guest, tcp } of machine?.lives ?? []) machine!.tasks.wake(guest, () => tcp.resetAccepted());
+    for (const guest of machines.get(state)?.guests ?? []) guest.machine.tasks.wake(guest, () => guest.tcp.resetAccepted());
   },
   dropIdleConnections: (state, idle) =>
-    (machines.get(state)?.lives ?? []).map(({ tcp }) => tcp.dropIdleConnections(idle)).includes(true),
+    (machines.get(state)?.guests ?? []).map(({ tcp }) => tcp.dropIdleConnections(idle)).includes(true),
   findDateChanges,
   askToStop: (state) => machines.get(state)?.askToStop(),
   dispose: (state) => machines.get(state)?.dispose(),
@@ -71,13 +71,13 @@ export function findMachine(state: ProcessState): Machine | undefined {
 
 /** If the node runs a real server such as PostgreSQL, returns the object that its latest process uses to reach it. */
 export function findDevice(state: ProcessState): Device | undefined {
-  return machines.get(state)?.main.guest.device;
+  return machines.get(state)?.main.device;
 }
 
 /** Schedules an event to be emitted on a running node's `process` object. */
 export function emitInProcess(state: ProcessState, event: string): void {
   const { tasks, main } = machines.get(state)!;
-  tasks.wake(main.guest, () => main.guest.enter(() => main.guest.process.emit(event)));
+  tasks.wake(main, () => main.enter(() => main.process.emit(event)));
 }
 
 /** Passes an event to the machine, then stops the node if its main process has exited. */
@@ -85,17 +85,17 @@ function handle(state: ProcessState, host: Host, body: (machine: Machine) => voi
   const machine = machines.get(state)!;
   try {
     machine.handleEvent(host, () => body(machine));
-    for (const { guest } of machine.lives) if (guest.exposed.size > 0) machine.exposedQueue.add(guest.readExposed());
-    machine.exposedQueue.publish(state, machine.main.guest.isDead);
+    for (const guest of machine.guests) if (guest.exposed.size > 0) machine.exposedQueue.add(guest.readExposed());
+    machine.exposedQueue.publish(state, machine.main.isDead);
   } finally {
     // Undo the process's changes before the loop, because it might have patched the array iterator.
     findShownChanges()?.hide();
-    for (const { guest } of machine.lives) {
+    for (const guest of machine.guests) {
       guest.changes.endEvent();
       guest.topLevelCalls.stop();
     }
   }
-  const { guest } = machine.main;
+  const guest = machine.main;
   if (guest.exitCode === undefined) return;
   machine.closeAll(host);
   guest.listener.onEnd?.();

@@ -1,7 +1,7 @@
 /** Starts a machine's programs: first the sidecars, then the main program. */
 import { SECOND } from '@barksim/sim-core';
 import type { GuestOptions } from '../guest/guest-options.ts';
-import type { Life } from '../guest/life.ts';
+import type { Guest } from '../guest/guest.ts';
 import type { Machine } from './machine.ts';
 import { waitForServers } from './wait-for-servers.ts';
 
@@ -10,29 +10,26 @@ const RESTART_MICROS = [SECOND, 2 * SECOND] as const;
 
 export function startPrograms(machine: Machine): void {
   const { main } = machine;
-  const sidecars = (main.guest.options.sidecars ?? []).map((options) => addSidecar(machine, options));
-  for (const life of [...sidecars, main]) life.guest.handleEvent(() => start(life));
+  const sidecars = (main.options.sidecars ?? []).map((options) => addSidecar(machine, options));
+  for (const guest of [...sidecars, main]) guest.handleEvent(() => start(guest));
 }
 
-function addSidecar(machine: Machine, options: GuestOptions): Life {
-  const life = machine.add(options);
-  life.guest.onEnd.push(() => {
-    life.guest.listener.onEnd?.();
-    if (life.guest.exitCode === 0) return;
+function addSidecar(machine: Machine, options: GuestOptions): Guest {
+  const guest = machine.add(options);
+  guest.onEnd.push(() => {
+    guest.listener.onEnd?.();
+    if (guest.exitCode === 0) return;
     const next = addSidecar(machine, options);
-    machine.tasks.wake(next.guest, () => start(next), RESTART_MICROS);
+    machine.tasks.wake(next, () => start(next), RESTART_MICROS);
   });
-  return life;
+  return guest;
 }
 
-function start(life: Life): void {
-  const { guest, tcp } = life;
+function start(guest: Guest): void {
   const { waitFor, watchesTopLevelCalls = false } = guest.options;
   const isFirstLife = guest.clock.eventMicros === 0;
   const watchCalls = (): void => {
     if (watchesTopLevelCalls) guest.topLevelCalls.start();
   };
-  guest.enter(() =>
-    waitForServers(guest, tcp, isFirstLife ? waitFor : [], () => guest.machine.runProgram(life, watchCalls)),
-  );
+  guest.enter(() => waitForServers(guest, isFirstLife ? waitFor : [], () => guest.machine.runProgram(guest, watchCalls)));
 }

@@ -31,9 +31,7 @@ import { checkType } from '../errors/argument-errors.ts';
 import { notSimulated } from '../errors/not-simulated.ts';
 import { TIMER_FUNCTIONS } from '../globals/timer-functions.ts';
 import type { GuestOptions } from '../guest/guest-options.ts';
-import type { Guest, GuestGlobals } from '../guest/guest.ts';
-import { HostNames } from '../guest/host-names.ts';
-import type { Life } from '../guest/life.ts';
+import type { Guest } from '../guest/guest.ts';
 import { INSIDE, type Inside } from '../inside.ts';
 import { isSharedModule } from '../isolation/shared-objects.ts';
 import { createNodeSqlite } from '../sqlite/node-sqlite.ts';
@@ -61,13 +59,10 @@ export class BuiltinModules {
   readonly #create: Readonly<Record<string, () => object>>;
   readonly #substitute: GuestOptions['substitute'];
 
-  constructor(life: Life, globals: GuestGlobals, getModuleClass: () => object) {
-    const { guest, tcp, udp } = life;
-    const hostNames = new HostNames(guest);
-    const handles = { guest, tcp, udp, hostNames };
+  constructor(guest: Guest, getModuleClass: () => object) {
     const get = (name: string): any => this.get(name);
     let simulatedNet: ReturnType<typeof createNet> | undefined;
-    const net = (): ReturnType<typeof createNet> => (simulatedNet ??= createNet(handles));
+    const net = (): ReturnType<typeof createNet> => (simulatedNet ??= createNet(guest));
     this.#substitute = guest.options.substitute;
     const getBuiltinModule = (specifier: string): unknown => {
       checkType('id', specifier, 'string');
@@ -81,11 +76,11 @@ export class BuiltinModules {
       _stream_transform: () => stream.Transform,
       _stream_writable: () => stream.Writable,
       async_hooks: () => createAsyncHooks(guest),
-      child_process: () => createChildProcess(life, () => get('net')),
+      child_process: () => createChildProcess(guest),
       cluster: () => createCluster(guest, get('child_process').fork),
       console: () => guest.console,
       crypto: () => createCrypto(guest),
-      dgram: () => imitateMembers(createDgram(handles), dgram),
+      dgram: () => imitateMembers(createDgram(guest), dgram),
       dns: () => createDns(guest),
       'dns/promises': () => get('dns').promises,
       domain: () => createDomainModule(guest, get('async_hooks')),
@@ -95,16 +90,16 @@ export class BuiltinModules {
         const http = createHttp(guest, net());
         // Node.js 22 has `CloseEvent` here, but not as a global.
         const classes = ['CloseEvent', 'MessageEvent', 'WebSocket'].filter((name) => name in http);
-        defineUndiciClasses(http, classes, guest, get);
+        defineUndiciClasses(http, classes, guest);
         return http;
       },
-      http2: () => createHttp2(guest, get),
+      http2: () => createHttp2(guest),
       https: () => imitateMembers(createHttps(get('http'), get('tls')), https),
       inspector: () => ({ url: () => undefined }),
       module: getModuleClass,
       net: () => net().module,
-      os: () => createOs(guest, hostNames),
-      perf_hooks: () => createPerfHooks(guest, globals),
+      os: () => createOs(guest),
+      perf_hooks: () => createPerfHooks(guest),
       process: () => guest.process,
       sqlite: () => createNodeSqlite(guest),
       timers: () => TIMER_FUNCTIONS,

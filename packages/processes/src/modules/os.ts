@@ -1,7 +1,6 @@
 /** `node:os`, which describes a small Linux machine. */
 import os from 'node:os';
 import type { Guest } from '../guest/guest.ts';
-import type { HostNames } from '../guest/host-names.ts';
 import { USER_ID } from '../guest/process/process-credentials.ts';
 import { WORKING_DIRECTORY } from '../guest/project.ts';
 
@@ -16,7 +15,8 @@ const LOOPBACK = {
   cidr: '127.0.0.1/8',
 };
 
-export function createOs(guest: Guest, { ownAddress }: HostNames): object {
+export function createOs(guest: Guest): object {
+  const ownAddress = guest.hostNames.addressOf(guest.nodeId);
   const networkInterface = {
     address: ownAddress,
     netmask: '255.255.0.0',

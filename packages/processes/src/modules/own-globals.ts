@@ -1,8 +1,6 @@
 /** The per-process globals. During a run, the global object exposes the values of whichever process is running. */
 import { DECORATOR_HELPERS } from '../globals/decorators.ts';
-import type { GetBuiltin } from '../guest/guest-machine.ts';
-import type { GuestGlobals } from '../guest/guest.ts';
-import type { Life } from '../guest/life.ts';
+import type { Guest, GuestGlobals } from '../guest/guest.ts';
 import { createPerformance } from './performance.ts';
 import { createFetch, defineUndiciClasses, UNDICI_CLASSES } from './undici.ts';
 
@@ -11,24 +9,19 @@ export const OWN_GLOBALS = [
   ...UNDICI_CLASSES,
 ];
 
-export function createGlobals(life: Life, getBuiltin: GetBuiltin): GuestGlobals {
-  const { guest } = life;
-  const globals = Object.create(null) as GuestGlobals;
-  const values = {
+export function createGlobals(guest: Guest): GuestGlobals {
+  const globals = {
+    __proto__: null,
     process: guest.process,
     console: guest.console,
     ...createPerformance(guest),
     babelHelpers: DECORATOR_HELPERS,
     navigator: { hardwareConcurrency: 1, language: 'en-US', platform: 'linux', userAgent: 'Node.js' },
-    fetch: createFetch(guest, getBuiltin),
+    fetch: createFetch(guest),
+    get crypto() {
+      return guest.getBuiltin('crypto').webcrypto;
+    },
   };
-  for (const [name, value] of Object.entries(values)) define(globals, name, { value, writable: true });
-  define(globals, 'crypto', { get: () => getBuiltin('crypto').webcrypto });
-  defineUndiciClasses(globals, UNDICI_CLASSES, guest, getBuiltin);
-  guest.globals = globals;
+  defineUndiciClasses(globals, UNDICI_CLASSES, guest);
   return globals;
-}
-
-function define(target: object, name: PropertyKey, descriptor: PropertyDescriptor): void {
-  Object.defineProperty(target, name, { ...descriptor, configurable: true, enumerable: true });
 }

@@ -1,10 +1,11 @@
 /** `node:perf_hooks`, with the process's own `performance` object and histograms that use virtual time. */
 import perfHooks from 'node:perf_hooks';
 import { copyModule } from '../confinement/modules.ts';
-import type { Guest, GuestGlobals } from '../guest/guest.ts';
+import type { Guest } from '../guest/guest.ts';
 
-export function createPerfHooks(guest: Guest, { performance, PerformanceObserver }: GuestGlobals): object {
-  const { eventLoopUtilization, timerify } = performance as unknown as typeof perfHooks.performance;
+export function createPerfHooks(guest: Guest): object {
+  const { performance, PerformanceObserver } = guest.globals!;
+  const { eventLoopUtilization, timerify } = performance;
   return copyModule(perfHooks, {
     performance,
     PerformanceObserver,

@@ -1,7 +1,7 @@
 /** A per-process `performance` object that uses virtual time. Node's own marks would be shared by all processes. */
 import { performance, type RecordableHistogram } from 'node:perf_hooks';
 import { notSimulated } from '../errors/not-simulated.ts';
-import type { Guest } from '../guest/guest.ts';
+import type { Guest, GuestGlobals } from '../guest/guest.ts';
 
 interface Entry {
   readonly name: string;
@@ -27,7 +27,7 @@ interface ObserveOptions {
 /** The entry types that a `PerformanceObserver` can't observe, because Node.js times them with the real clock. */
 const REFUSED_ENTRY_TYPES: ReadonlySet<string> = new Set(['dns', 'http', 'http2', 'net', 'resource']);
 
-type Observe = (list: object, observer: PerformanceObserver) => void;
+type Observe = (list: object, observer: object) => void;
 
 /** The startup timings are fixed, because startup takes no virtual time. */
 const NODE_TIMING = {
@@ -45,10 +45,7 @@ const NODE_TIMING = {
 };
 
 /** Creates a process's `performance` object and `PerformanceObserver` class. */
-export function createPerformance(guest: Guest): {
-  readonly performance: Performance;
-  readonly PerformanceObserver: typeof globalThis.PerformanceObserver;
-} {
+export function createPerformance(guest: Guest): GuestGlobals {
   const timeOrigin = guest.clock.wallMicros() / 1_000;
   const now = (): number => guest.clock.uptimeMicros / 1_000;
   const nodeTiming = toEntry(NODE_TIMING);
@@ -138,17 +135,12 @@ export function createPerformance(guest: Guest): {
 
     #report(): void {
       const observed = this.takeRecords();
-      if (observed.length > 0)
-        this.#callback(
-          readersOf(() => observed),
-          this as never,
-        );
+      const list = readersOf(() => observed);
+      if (observed.length > 0) this.#callback(list, this);
     }
 
     takeRecords(): Entry[] {
-      const observed = this.#observed;
-      this.#observed = [];
-      return observed;
+      return this.#observed.splice(0);
     }
 
     disconnect(): void {
@@ -158,10 +150,7 @@ export function createPerformance(guest: Guest): {
     }
   }
 
-  return {
-    performance: Object.create(performance, Object.getOwnPropertyDescriptors(functions)) as Performance,
-    PerformanceObserver: PerformanceObserver as never,
-  };
+  return { performance: Object.create(performance, Object.getOwnPropertyDescriptors(functions)), PerformanceObserver };
 }
 
 function toEntry<Fields extends object>(fields: Fields): Fields {

@@ -11,7 +11,6 @@ import path from 'node:path';
 import { finished } from 'node:stream';
 import vm from 'node:vm';
 import { outsideOfGuests } from '../guest/current-guest.ts';
-import type { GetBuiltin } from '../guest/guest-machine.ts';
 import type { Guest } from '../guest/guest.ts';
 
 /** The global classes that come from undici, limited to those that this Node.js version provides. */
@@ -87,7 +86,7 @@ function compile(specifier: string, importer: string): CompiledFile {
   });
 }
 
-function evaluateUndici(getBuiltin: GetBuiltin): Undici {
+function evaluateUndici({ getBuiltin }: Guest): Undici {
   const modules = new Map<CompiledFile, { exports: unknown }>();
   const load = (each: CompiledFile): unknown => {
     if (modules.has(each)) return modules.get(each)!.exports;
@@ -110,20 +109,15 @@ function evaluateUndici(getBuiltin: GetBuiltin): Undici {
 
 const copies = new WeakMap<Guest, Undici>();
 
-function undiciOf(guest: Guest, getBuiltin: GetBuiltin): Undici {
-  if (!copies.has(guest)) copies.set(guest, evaluateUndici(getBuiltin));
+function undiciOf(guest: Guest): Undici {
+  if (!copies.has(guest)) copies.set(guest, evaluateUndici(guest));
   return copies.get(guest)!;
 }
 
 /** Defines the named classes on `target` as getters that load undici on first access. */
-export function defineUndiciClasses(
-  target: object,
-  names: readonly string[],
-  guest: Guest,
-  getBuiltin: GetBuiltin,
-): void {
+export function defineUndiciClasses(target: object, names: readonly string[], guest: Guest): void {
   for (const name of names) {
-    const get = (): unknown => undiciOf(guest, getBuiltin)[name];
+    const get = (): unknown => undiciOf(guest)[name];
     Object.defineProperty(target, name, { get, configurable: true, enumerable: true });
   }
 }
@@ -139,9 +133,9 @@ function withNewDispatcher(init: RequestInit | undefined, { wrapHandler }: Undic
 }
 
 /** Returns a `fetch` that also adds each request to the trace, along with the source line that sent it. */
-export function createFetch(guest: Guest, getBuiltin: GetBuiltin): typeof fetch {
+export function createFetch(guest: Guest): typeof fetch {
   return function fetch(input, init = undefined) {
-    const undici = undiciOf(guest, getBuiltin);
+    const undici = undiciOf(guest);
     const request = input instanceof (undici['Request'] as typeof Request) ? input : undefined;
     const url = request?.url ?? (typeof input === 'string' || input instanceof URL ? String(input) : '');
     const method = init?.method ?? request?.method ?? 'GET';

@@ -22,7 +22,7 @@ import { MILLISECOND, SECOND, STREAM_PIECES, type Micros, type NodeId, type Time
 import { KeepAlive, type KeepAliveSettings } from './keep-alive.ts';
 import { Middlebox } from './middlebox.ts';
 import { otherSide, USUAL_SEGMENT_BYTES, type Data, type Port, type Segment, type Side } from './segment.ts';
-import type { ConnectionTimer, TcpStack } from './tcp-stack.ts';
+import type { ConnectionTimer, TcpStack, TcpTimer } from './tcp-stack.ts';
 
 /** Maximum segment size for loopback connections. */
 const LOCAL_SEGMENT_BYTES = 65_483;
@@ -147,9 +147,10 @@ export class TcpConnection {
   #isReading = false;
   #hasPeerEnded = false;
 
-  constructor(stack: TcpStack, endpoints: Endpoints, isLocal: boolean) {
+  constructor(stack: TcpStack, endpoints: Endpoints) {
+    const isLocal = endpoints.peer === stack.owner.nodeId;
     this.#stack = stack;
-    this.#segmentBytes = isLocal ? LOCAL_SEGMENT_BYTES : stack.drawSegmentBytes();
+    this.#segmentBytes = isLocal ? LOCAL_SEGMENT_BYTES : stack.owner.jitter.segmentBytes();
     this.endpoints = endpoints;
     this.middlebox = isLocal || endpoints.side === 'server' ? undefined : new Middlebox();
     this.key = `${endpoints.peer} ${endpoints.id} ${endpoints.side}`;
@@ -190,7 +191,7 @@ export class TcpConnection {
 
   /** Queues bytes for sending. Calls `onAccepted`, possibly synchronously, once they all fit in the send buffer. */
   write(bytes: string, onAccepted: () => void): void {
-    this.#stack.searchForSecrets(bytes);
+    this.#stack.owner.probe.searchForSecrets(bytes);
     this.interceptor?.onWrite(bytes);
     this.#unsent += bytes;
     this.#writtenBytes += bytes.length;
@@ -342,7 +343,7 @@ export class TcpConnection {
     if (this.isOpen) return;
     this.isOpen = true;
     this.#stopTimer('connect');
-    this.#stack.enter(() => this.events?.onOpen());
+    this.#stack.owner.enter(() => this.events?.onOpen());
     this.#sendQueued();
   }
 
@@ -363,7 +364,7 @@ export class TcpConnection {
     if (this.#inFlight.length > 0) this.#startTimer('retransmit', this.#timeoutMicros);
     if (ack < this.#recoverBelow) this.#resend(this.#inFlight[0]);
     this.#sendQueued();
-    if (this.#pendingWrites.length > 0) this.#stack.enter(() => this.#acceptWrites());
+    if (this.#pendingWrites.length > 0) this.#stack.owner.enter(() => this.#acceptWrites());
     this.#forgetIfDone();
   }
 
@@ -394,7 +395,8 @@ export class TcpConnection {
   /** Returns whether a fault delays the process's reads. If so, a timer delivers and acknowledges the data later. */
   #postponesReading(): boolean {
     if (this.#timers.has('read')) return true;
-    const delay = this.#stack.readDelayMicros(this.endpoints.peer);
+    const { nodeId, listener } = this.#stack.owner;
+    const delay = this.endpoints.peer === nodeId ? 0 : (listener.readDelayMicros?.() ?? 0);
     if (delay === 0) return false;
     this.#stopTimer('ack');
     this.#startTimer('read', delay);
@@ -408,12 +410,12 @@ export class TcpConnection {
   #deliver(): void {
     let bytes = '';
     for (let next = this.#takeNext('data'); next !== undefined; next = this.#takeNext('data')) bytes += next.bytes;
-    if (bytes !== '' && !this.#isCutOff) this.#stack.enter(() => this.events?.onData(bytes));
+    if (bytes !== '' && !this.#isCutOff) this.#stack.owner.enter(() => this.events?.onData(bytes));
     if (this.isClosed) return;
     if (this.#takeNext('fin') !== undefined) {
       this.#hasPeerEnded = true;
       this.#sendAck();
-      this.#stack.enter(() => this.events?.onEnd());
+      this.#stack.owner.enter(() => this.events?.onEnd());
     }
     this.#forgetIfDone();
   }
@@ -517,14 +519,16 @@ export class TcpConnection {
   }
 
   #startTimer(purpose: ConnectionTimer, delay: Micros): void {
-    this.#timers.set(purpose, this.#stack.setTimer(this, purpose, delay));
+    const timer: TcpTimer = { type: 'tcp', connection: this.key, purpose };
+    const id = this.#stack.owner.use((host) => host.after(delay, timer));
+    this.#timers.set(purpose, id);
   }
 
   #stopTimer(purpose: ConnectionTimer): void {
     const timer = this.#timers.get(purpose);
     if (timer === undefined) return;
     this.#timers.delete(purpose);
-    this.#stack.cancelTimer(timer);
+    this.#stack.owner.use((host) => host.cancelTimer(timer));
   }
 
   // Closing.
@@ -579,7 +583,7 @@ export class TcpConnection {
   #fail(code: ConnectionError): void {
     if (code === 'ECONNREFUSED') this.interceptor?.onRefused();
     this.#forget();
-    this.#stack.enter(() => this.events?.onError(code));
+    this.#stack.owner.enter(() => this.events?.onError(code));
   }
 
   #forgetIfDone(): void {
@@ -598,7 +602,7 @@ export class TcpConnection {
   }
 
   #send(segment: Segment): void {
-    if (this.#passesMiddlebox(segment, true)) this.#stack.send(this.endpoints.peer, segment);
+    if (this.#passesMiddlebox(segment, true)) this.#stack.owner.send(this.endpoints.peer, segment);
   }
 
   /** Whether a segment gets through. If not, the middlebox might reset the sender, but never notifies the receiver. */
@@ -610,7 +614,7 @@ export class TcpConnection {
       this.#stack.noteLoss(endpoints.peer, isOutgoing);
     }
     if (middlebox.action === 'drop' || type === 'rst') return false;
-    if (!isOutgoing) this.#stack.send(endpoints.peer, { type: 'rst', ...this.#address, isRefused: false });
+    if (!isOutgoing) this.#stack.owner.send(endpoints.peer, { type: 'rst', ...this.#address, isRefused: false });
     else if (!middlebox.isSilent && !this.#timers.has('break')) this.#startTimer('break', BREAK_DELAY);
     return false;
   }

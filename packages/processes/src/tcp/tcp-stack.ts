@@ -1,14 +1,5 @@
 /** A process's TCP stack: its connections and listening ports. */
-import {
-  IDLE_LIMITS,
-  type Host,
-  type IdleConnections,
-  type Micros,
-  type NodeId,
-  type RuntimeProbe,
-  type TimerId,
-  type Typed,
-} from '@barksim/sim-core';
+import { IDLE_LIMITS, type Host, type IdleConnections, type Micros, type NodeId, type RuntimeProbe, type Typed } from '@barksim/sim-core';
 import { otherSide, replyWithoutConnection, type Port, type Segment, type Side, type Syn } from './segment.ts';
 import { TcpConnection, type ConnectionEvents, type Endpoints } from './tcp-connection.ts';
 
@@ -41,7 +32,7 @@ interface ConnectOptions {
 /** The parts of a simulated process that its TCP stack uses. */
 export interface TcpOwner {
   readonly nodeId: NodeId;
-  readonly machine: { readonly lives: readonly { readonly tcp: TcpStack }[]; hasListened: boolean };
+  readonly machine: { readonly guests: readonly { readonly tcp: TcpStack }[]; hasListened: boolean };
   readonly options: {
     readonly hostNames: readonly string[];
     readonly localhost?: ReadonlyMap<number, NodeId> | undefined;
@@ -58,7 +49,7 @@ export interface TcpOwner {
 }
 
 export class TcpStack {
-  readonly #owner: TcpOwner;
+  readonly owner: TcpOwner;
   readonly #listeners = new Map<Port, Listener>();
   readonly #connections = new Map<string, TcpConnection>();
   /** The peers of closed connections that had been idle for a long time at some point. */
@@ -68,7 +59,7 @@ export class TcpStack {
   #nextBreak: 'close' | 'reset' | undefined = undefined;
 
   constructor(owner: TcpOwner) {
-    this.#owner = owner;
+    this.owner = owner;
     this.#lastPort = FIRST_EPHEMERAL_PORT + (owner.randomUint32() % (LAST_EPHEMERAL_PORT - FIRST_EPHEMERAL_PORT));
   }
 
@@ -84,18 +75,10 @@ export class TcpStack {
    * nodes may only pick every Nth port.
    */
   #isReserved(port: number): boolean {
-    const { nodeId, options } = this.#owner;
+    const { nodeId, options } = this.owner;
     return (
       options.localhost !== undefined && (options.localhost.has(port) || port % options.hostNames.length !== nodeId)
     );
-  }
-
-  searchForSecrets(bytes: string): void {
-    this.#owner.probe.searchForSecrets(bytes);
-  }
-
-  drawSegmentBytes(): number {
-    return this.#owner.jitter.segmentBytes();
   }
 
   get listeningPorts(): Port[] {
@@ -113,7 +96,7 @@ export class TcpStack {
 
   /** Whether the port is taken on this machine. Other processes don't count if they share it through `sharedBy`. */
   isListening(port: Port, sharedBy?: object): boolean {
-    return this.#owner.machine.lives.some(({ tcp }) => {
+    return this.owner.machine.guests.some(({ tcp }) => {
       const listener = tcp.#listeners.get(port);
       return listener !== undefined && (tcp === this || sharedBy === undefined || listener.sharedBy !== sharedBy);
     });
@@ -121,7 +104,7 @@ export class TcpStack {
 
   listen(port: Port, listener: Listener): void {
     this.#listeners.set(port, listener);
-    this.#owner.machine.hasListened = true;
+    this.owner.machine.hasListened = true;
   }
 
   stopListening(port: Port): void {
@@ -130,7 +113,7 @@ export class TcpStack {
 
   connect(peer: NodeId, port: Port, events: ConnectionEvents, options: ConnectOptions = {}): TcpConnection {
     const { localPort = this.choosePort(), isToLocalhost = false } = options;
-    const id = this.#owner.randomUint32();
+    const id = this.owner.randomUint32();
     const connection = this.#open({ peer, id, side: 'client', localPort, remotePort: port, isToLocalhost });
     connection.events = events;
     connection.startConnecting();
@@ -138,7 +121,7 @@ export class TcpStack {
   }
 
   #open(endpoints: Endpoints): TcpConnection {
-    const connection = new TcpConnection(this, endpoints, endpoints.peer === this.#owner.nodeId);
+    const connection = new TcpConnection(this, endpoints);
     this.#connections.set(connection.key, connection);
     return connection;
   }
@@ -161,9 +144,9 @@ export class TcpStack {
     } else {
       // Either nothing is listening, or the process has restarted or closed the connection.
       const reply = replyWithoutConnection(segment);
-      if (reply !== undefined) this.send(from, reply);
+      if (reply !== undefined) this.owner.send(from, reply);
       if (segment.type !== 'syn' || typeof segment.port === 'string') return;
-      if (from === this.#owner.nodeId || segment.isToLocalhost) this.#owner.listener.onClosedLocalPort?.(segment.port);
+      if (from === this.owner.nodeId || segment.isToLocalhost) this.owner.listener.onClosedLocalPort?.(segment.port);
     }
   }
 
@@ -179,7 +162,7 @@ export class TcpStack {
   accepts(from: NodeId, port: Port): boolean {
     const listener = this.#listeners.get(port);
     if (listener === undefined) return false;
-    return from === this.#owner.nodeId || (!listener.isLocal && this.#owner.probe.newConnections() !== 'refused');
+    return from === this.owner.nodeId || (!listener.isLocal && this.owner.probe.newConnections() !== 'refused');
   }
 
   #accept(from: NodeId, { connection: id, port, clientPort, isToLocalhost }: Syn): void {
@@ -192,8 +175,8 @@ export class TcpStack {
       isToLocalhost: isToLocalhost === true,
     });
     connection.acceptConnection();
-    if (from !== this.#owner.nodeId && this.#owner.probe.newConnections() === 'closed') connection.close();
-    else this.enter(() => this.#listeners.get(port)!.accept(connection));
+    if (from !== this.owner.nodeId && this.owner.probe.newConnections() === 'closed') connection.close();
+    else this.owner.enter(() => this.#listeners.get(port)!.accept(connection));
   }
 
   onTimer({ connection, purpose }: TcpTimer): void {
@@ -216,7 +199,7 @@ export class TcpStack {
   resetAccepted(): void {
     for (const connection of this.connections) {
       const { side, peer } = connection.endpoints;
-      if (side === 'server' && peer !== this.#owner.nodeId && !connection.isClosed) connection.breakBothEnds();
+      if (side === 'server' && peer !== this.owner.nodeId && !connection.isClosed) connection.breakBothEnds();
     }
   }
 
@@ -241,19 +224,15 @@ export class TcpStack {
   // Methods that `TcpConnection` calls.
 
   noteLoss(peer: NodeId, isOutgoing: boolean): void {
-    const { hostNames } = this.#owner.options;
+    const { hostNames } = this.owner.options;
     const what = isOutgoing
       ? `its data does not reach ${hostNames[peer]}`
       : `data from ${hostNames[peer]} does not arrive`;
-    this.#owner.note(() => `${what}, because the NAT has forgotten the connection`);
-  }
-
-  readDelayMicros(peer: NodeId): Micros {
-    return peer === this.#owner.nodeId ? 0 : (this.#owner.listener.readDelayMicros?.() ?? 0);
+    this.owner.note(() => `${what}, because the NAT has forgotten the connection`);
   }
 
   get nowMicros(): Micros {
-    return this.#owner.clock.eventMicros;
+    return this.owner.clock.eventMicros;
   }
 
   /** Returns where to cut off this segment, or undefined if no fault breaks its connection. */
@@ -261,8 +240,8 @@ export class TcpStack {
     const how = this.#nextBreak;
     if (how === undefined) return undefined;
     this.#nextBreak = undefined;
-    const length = this.#owner.randomUint32() % segmentBytes;
-    this.#owner.note(() => `the connection breaks after ${length} of ${segmentBytes} bytes of a packet`);
+    const length = this.owner.randomUint32() % segmentBytes;
+    this.owner.note(() => `the connection breaks after ${length} of ${segmentBytes} bytes of a packet`);
     return { length, how };
   }
 
@@ -276,21 +255,4 @@ export class TcpStack {
       this.#peersOfClosed.add(connection.endpoints.peer);
   }
 
-  send(to: NodeId, segment: Segment): void {
-    this.#owner.send(to, segment);
-  }
-
-  setTimer(connection: TcpConnection, purpose: ConnectionTimer, delay: Micros): TimerId {
-    const timer: TcpTimer = { type: 'tcp', connection: connection.key, purpose };
-    return this.#owner.use((host) => host.after(delay, timer));
-  }
-
-  cancelTimer(timer: TimerId): void {
-    this.#owner.use((host) => host.cancelTimer(timer));
-  }
-
-  /** Runs `callback` in the context of the process. */
-  enter(callback: () => void): void {
-    this.#owner.enter(callback);
-  }
 }

@@ -99,12 +99,12 @@ export class Worker extends EventEmitter {
       env: Object.fromEntries(variables.map(([key, value]) => [key, String(value)])),
       args: (argv as unknown[]).map(String),
       nodeOptions: execArgv ?? parent.process.execArgv,
-      prepare: ({ guest }, getBuiltin) => {
+      prepare: (guest) => {
         optionsByThread.set(guest, this.#options);
         for (const member of MAIN_THREAD_ONLY) Object.assign(guest.process, { [member]: unsupportedInWorkers(member) });
         if (env === SHARE_ENV) Object.assign(guest.process, { env: parent.process.env });
         // Loading the module opens the thread's ports, so that they're closed when it exits.
-        getBuiltin('worker_threads');
+        guest.getBuiltin('worker_threads');
         this.#state = 'started';
         parent.machine.tasks.wake(parent, () => parent.enter(() => this.#goOnline()));
       },
@@ -116,7 +116,7 @@ export class Worker extends EventEmitter {
         if (uncaught !== undefined) parent.enter(() => this.emit('error', copyError(uncaught.thrown)));
         parent.enter(() => this.#onExit());
       },
-    }).guest;
+    });
     parent.handles.add(this.#handle).add(this.#portHandle);
     this.#receiveMessages();
     process.nextTick(() => parent.process.emit('worker', this));

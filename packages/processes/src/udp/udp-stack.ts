@@ -25,7 +25,7 @@ export interface UdpSocket {
 /** The parts of a simulated process that its UDP stack uses. */
 export interface UdpOwner {
   readonly nodeId: NodeId;
-  readonly machine: { readonly lives: readonly { readonly udp: UdpStack }[] };
+  readonly machine: { readonly guests: readonly { readonly udp: UdpStack }[] };
   readonly listener: { onDatagram?(to: NodeId, bytes: string): void; onClosedLocalPort?(port: number): void };
   send(to: NodeId, datagram: Datagram): void;
   enter(body: () => void): void;
@@ -43,7 +43,7 @@ export class UdpStack {
 
   /** Whether any process on the machine has bound the port, ignoring sockets with the same `sharedBy`. */
   isBound(port: number, sharedBy?: object): boolean {
-    const sockets = this.#owner.machine.lives.flatMap(({ udp }) => [...udp.#sockets]);
+    const sockets = this.#owner.machine.guests.flatMap(({ udp }) => [...udp.#sockets]);
     return sockets.some((socket) => socket.port === port && (sharedBy === undefined || socket.sharedBy !== sharedBy));
   }
 

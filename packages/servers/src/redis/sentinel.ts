@@ -148,7 +148,7 @@ function lacksOnePrimary(states: readonly ProcessState[]): boolean {
 }
 
 function isLivePrimary(state: ProcessState): boolean {
-  return findMachine(state)?.main.guest.isDead === false && protocolOf(state)?.isReplica?.() === false;
+  return findMachine(state)?.main.isDead === false && protocolOf(state)?.isReplica?.() === false;
 }
 
 function listStates(host: DeviceHost, { group }: Target): ProcessState[] {

@@ -30,6 +30,6 @@ function describeMember({ probe, options, mask }: Guest, member: string): string
   const id = options.hostNames.indexOf(member);
   const state = probe.lastStateOf(id) as ProcessState;
   const processes = probe.stateOf(id) === undefined ? {} : { [member]: NODE_PROCESS.inspector.statusOf!(state) };
-  const output = watchedOf(findMachine(state)!.main.guest).lastOutput.describe();
+  const output = watchedOf(findMachine(state)!.main).lastOutput.describe();
   return mask(`${describePorts({ processes }, member)} (${output})`);
 }

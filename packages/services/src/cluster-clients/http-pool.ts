@@ -85,8 +85,8 @@ export class HttpPool {
     const id = options.hostNames.indexOf(member);
     const state = probe.stateOf(id) as ProcessState | undefined;
     if (state === undefined) return () => true;
-    const running = findMachine(state)!.lives.filter(({ guest }) => guest.exitCode === undefined);
-    return () => probe.stateOf(id) !== state || running.some(({ guest }) => guest.exitCode !== undefined);
+    const running = findMachine(state)!.guests.filter((guest) => guest.exitCode === undefined);
+    return () => probe.stateOf(id) !== state || running.some((guest) => guest.exitCode !== undefined);
   }
 }
 

@@ -1,7 +1,6 @@
 /** The interface through which a real server, or any other `Device`, accesses its simulated node. */
 import {
   addressOfNode,
-  HostNames,
   type Guest,
   type ProcessCluster,
   type ProcessContext,
@@ -61,9 +60,9 @@ export function hostOf(guest: Guest, places: readonly ServerPlace[], hasKit: boo
     probe: guest.probe,
     monotonicMicros: () => clock.monotonic(),
     wallMicros: () => guest.clock.startMillis * 1_000 + clock.wall(),
-    nameOf: (address) => new HostNames(guest).nameOf(address),
+    nameOf: (address) => guest.hostNames.nameOf(address),
     listAddresses: () =>
-      Object.fromEntries(guest.options.hostNames.map((name, id) => [name, new HostNames(guest).addressOf(id)])),
+      Object.fromEntries(guest.options.hostNames.map((name, id) => [name, guest.hostNames.addressOf(id)])),
     stateOf: (name) => guest.probe.lastStateOf(guest.options.hostNames.indexOf(name)) as ProcessState,
     expose: (name, read) => void guest.exposed.set(name, { read, locate: () => undefined }),
     report: (finding) => watchedOf(guest).report(finding),

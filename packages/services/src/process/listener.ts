@@ -39,7 +39,7 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
     beforeEffect: () => fileCalls.stopIfDue(),
     onBusy: (step, limit) => stopBusyProcess(watched, step, limit),
     onEnd() {
-      const isMain = guest === guest.machine.main.guest;
+      const isMain = guest === guest.machine.main;
       if (isMain) activity?.noteExit();
       checkEnd(watched);
       if (isMain) checkStop(watched);

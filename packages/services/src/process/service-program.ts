@@ -39,13 +39,13 @@ export const SERVICE: NodeKind<ProcessState> = {
     holdingsOf(state, nowMicros, stateOf) {
       const machine = findMachine(state);
       if (machine === undefined) return [];
-      if (watchedOf(machine.main.guest).options.isReadyMade === true) return undefined;
+      if (watchedOf(machine.main).options.isReadyMade === true) return undefined;
       return listHoldings(machine, nowMicros, (node) => findMachine(stateOf(node) as ProcessState));
     },
     longestTimerOf: (state) =>
-      Math.max(0, ...(findMachine(state)?.lives ?? []).map(({ guest }) => watchedOf(guest).longestTimerMicros)),
+      Math.max(0, ...(findMachine(state)?.guests ?? []).map((guest) => watchedOf(guest).longestTimerMicros)),
     statusOf: (state): ServiceStatus => {
-      const brokenRoutes = findMachine(state)!.lives.flatMap(({ guest }) =>
+      const brokenRoutes = findMachine(state)!.guests.flatMap((guest) =>
         watchedOf(guest).requests.brokenRoutes.map(([route, errors]) => [guest.mask(route), errors] as const),
       );
       return { ...inspector.statusOf!(state), brokenRoutes: Object.fromEntries(brokenRoutes) };

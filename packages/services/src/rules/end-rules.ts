@@ -5,7 +5,7 @@
  * then checks again.
  */
 import type { EndRule, RuleFacts } from '@barksim/authoring/internal';
-import { findMachine, type Life, type TcpConnection } from '@barksim/processes';
+import { findMachine, type Guest, type TcpConnection } from '@barksim/processes';
 import { HOUR, MINUTE, SECOND, type Micros, type NodeId, type Rule, type WorldView } from '@barksim/sim-core';
 import { watchedOf } from '../watch/watched-process.ts';
 import { progressOf } from '../workload/test-contract.ts';
@@ -44,14 +44,14 @@ function recoveryRule(): EndRule {
     rule,
     applies: (run) => routesToRecover(run) !== undefined,
     suspect(group, node, view, run) {
-      const lives = livesOf(view, node);
-      if (routesToRecover(run)?.[group] === undefined || lives.some(({ tcp }) => tcp.listeningPorts.length > 0))
+      const guests = guestsOf(view, node);
+      if (routesToRecover(run)?.[group] === undefined || guests.some(({ tcp }) => tcp.listeningPorts.length > 0))
         return ofProcesses.suspect(group, node, view, run);
       const state = view.isUp(node) ? 'is running, but is not listening on any port' : 'is down';
       const advice = 'If startup fails, retry it or exit with an error';
       const seen = `${view.nameOf(node)} ${state}. It serves requests when there are no faults. ${advice}`;
       const aheadMicros = view.monotonicClockOf(node) - view.nowMicros;
-      const dueMicros = findDueMicros(lives, run.faultsEndMicros + aheadMicros, run) - aheadMicros;
+      const dueMicros = findDueMicros(guests, run.faultsEndMicros + aheadMicros, run) - aheadMicros;
       return [{ rule, expected, subject: `${group} does not resume serving`, seen, node, dueMicros }];
     },
   };
@@ -80,8 +80,8 @@ function namingLoss(plain: EndRule): EndRule {
 
 /** Describes a request that is unanswered because the server is stuck in a retry loop, if there is one. */
 export function findRetryLoop(view: WorldView): string | undefined {
-  const lives = Array.from({ length: view.nodeCount }, (_, id) => livesOf(view, id)).flat();
-  for (const watched of lives.map(({ guest }) => watchedOf(guest))) {
+  const guests = Array.from({ length: view.nodeCount }, (_, id) => guestsOf(view, id)).flat();
+  for (const watched of guests.map(watchedOf)) {
     const request = findWaitingRequest(watched);
     const advice = request && adviseOnLoop(watched, request);
     if (advice !== undefined) return `${watched.hostName} has not answered ${request!.name}. ${advice}`;
@@ -89,15 +89,15 @@ export function findRetryLoop(view: WorldView): string | undefined {
   return undefined;
 }
 
-function livesOf(view: WorldView, id: NodeId): readonly Life[] {
-  return view.isUp(id) ? (findMachine(view.stateOf(id))?.lives ?? []) : [];
+function guestsOf(view: WorldView, id: NodeId): readonly Guest[] {
+  return view.isUp(id) ? (findMachine(view.stateOf(id))?.guests ?? []) : [];
 }
 
 function endRule(rule: Rule, expected: string, find: FindSuspicions): EndRule {
   return {
     rule,
     suspect(group, node, view, run) {
-      const lives = livesOf(view, node);
+      const guests = guestsOf(view, node);
       const aheadMicros = view.monotonicClockOf(node) - view.nowMicros;
       const faultsEndMicros = run.faultsEndMicros + aheadMicros;
       const surroundings = {
@@ -105,10 +105,10 @@ function endRule(rule: Rule, expected: string, find: FindSuspicions): EndRule {
         usualRoutes: routesToRecover(run)?.[group] ?? [],
         isProbing: run.plan.workload !== undefined && progressOf(view)?.isProbing === true,
         isLost: ({ endpoints: { peer, id, side } }: TcpConnection): boolean =>
-          !livesOf(view, peer).some(({ tcp }) => tcp.hasOtherEnd(node, id, side)),
+          !guestsOf(view, peer).some(({ tcp }) => tcp.hasOtherEnd(node, id, side)),
       };
-      const suspicions = lives
-        .map(({ guest }) => watchedOf(guest))
+      const suspicions = guests
+        .map(watchedOf)
         .flatMap((watched) => (watched.options.isOn(rule) ? find(watched, surroundings) : []))
         // Ignore problems that began after the planned end, or new requests would keep the run going forever.
         .filter(({ sinceMicros }) => sinceMicros <= run.durationMicros + aheadMicros);
@@ -123,7 +123,7 @@ function endRule(rule: Rule, expected: string, find: FindSuspicions): EndRule {
         node,
         dueMicros: isWarning
           ? run.durationMicros + (isUndecided === true ? Infinity : WARNING_MICROS)
-          : findDueMicros(lives, Math.max(sinceMicros, faultsEndMicros), run) - aheadMicros,
+          : findDueMicros(guests, Math.max(sinceMicros, faultsEndMicros), run) - aheadMicros,
       }));
     },
   };
@@ -134,10 +134,10 @@ function endRule(rule: Rule, expected: string, find: FindSuspicions): EndRule {
  * and every timer set by then has fired. Intervals get to fire twice, because a heartbeat sends a ping on one tick and
  * only notices the missing reply on the next. All times use the node's clock.
  */
-function findDueMicros(lives: readonly Life[], sinceMicros: Micros, { limitMicros }: RuleFacts): Micros {
+function findDueMicros(guests: readonly Guest[], sinceMicros: Micros, { limitMicros }: RuleFacts): Micros {
   const usualMicros = sinceMicros + limitMicros;
-  const wakeUps = lives.flatMap(({ guest, tcp }) => [
-    ...guest.timers.list().flatMap(({ isInterval, delayMicros, setAtMicros = 0 }) => {
+  const wakeUps = guests.flatMap(({ timers, tcp }) => [
+    ...timers.list().flatMap(({ isInterval, delayMicros, setAtMicros = 0 }) => {
       if (setAtMicros > usualMicros) return [];
       return isInterval ? Math.max(sinceMicros, setAtMicros) + 2 * delayMicros : setAtMicros + delayMicros;
     }),

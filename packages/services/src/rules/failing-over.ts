@@ -65,7 +65,7 @@ function listStuck(view: WorldView, withinMicros: Micros, connections: number): 
   const running = listNodes(view).filter((node) => view.isUp(node));
   return running.flatMap((node) => {
     const sinceMicros = view.monotonicClockOf(node) - withinMicros;
-    const processes = (findMachine(view.stateOf(node))?.lives ?? []).map(({ guest }) => watchedOf(guest));
+    const processes = (findMachine(view.stateOf(node))?.guests ?? []).map(watchedOf);
     return processes.filter(
       ({ options, callHistory }) =>
         options.isReadyMade !== true &&

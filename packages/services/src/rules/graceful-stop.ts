@@ -20,12 +20,12 @@ const WITH_HANDLER = 'Exit only in the server.close() callback, and do not close
 /** Call this when the main process exits. Its children and sidecars stop with it. */
 export function checkStop(main: WatchedProcess): void {
   const { uncaught, signal, exitCode, machine } = main.guest;
-  const { lives, stopMicros } = machine;
+  const { guests, stopMicros } = machine;
   // In these cases, `process/no-crash` or another rule has already reported the exit.
   const isReported = main.isStoppedByRule || (uncaught !== undefined && main.options.onError !== 'restart');
   if (stopMicros === undefined || isReported) return;
   const waitedMicros = main.clock.eventMicros - stopMicros;
-  const dropped = lives.flatMap(({ guest }) => findDropped(watchedOf(guest), stopMicros));
+  const dropped = guests.flatMap((guest) => findDropped(watchedOf(guest), stopMicros));
   if (dropped.length === 0) return;
   const [first] = dropped as [IncomingRequest];
   const what = `${first.name}${dropped.length > 1 ? ` and ${dropped.length - 1} more` : ''}${at(first.place)}`;

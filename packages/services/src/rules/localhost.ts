@@ -40,8 +40,8 @@ export function adviseLocalhost(watched: WatchedProcess, closed: number): void {
 function findOwners({ probe, options }: Guest): Map<number, NodeId[]> {
   const owners = new Map<number, NodeId[]>();
   for (const node of options.hostNames.keys()) {
-    const lives = findMachine(probe.stateOf(node) as ProcessState)?.lives ?? [];
-    for (const port of new Set(lives.flatMap(({ tcp, udp }) => [...tcp.listeningPorts, ...udp.ports])))
+    const guests = findMachine(probe.stateOf(node) as ProcessState)?.guests ?? [];
+    for (const port of new Set(guests.flatMap(({ tcp, udp }) => [...tcp.listeningPorts, ...udp.ports])))
       if (typeof port === 'number') owners.set(port, [...(owners.get(port) ?? []), node]);
   }
   return owners;

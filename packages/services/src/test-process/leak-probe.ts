@@ -88,7 +88,7 @@ export class LeakProbe {
 
 function listQuestions(tester: Guest): Question[] {
   return listMachines(tester)
-    .flatMap(([, machine]) => machine?.lives.map(({ guest }) => watchedOf(guest)) ?? [])
+    .flatMap(([, machine]) => machine?.guests.map(watchedOf) ?? [])
     .filter(({ options, requests }) => requests.failed.length > 0 && options.isOn('process/no-leak'))
     .flatMap((watched) =>
       watched.resources.list('file', 'socket', 'interval').flatMap((resource) => {

@@ -115,8 +115,8 @@ export class Replay {
     const value =
       this.#variables.get(key) ??
       [options.hostNames.indexOf(new URL(origin).hostname), ...options.hostNames.keys()]
-        .flatMap((node) => (node < 0 ? [] : (findMachine(probe.stateOf(node) as ProcessState)?.lives ?? [])))
-        .map(({ guest }) => guest.process.env[name])
+        .flatMap((node) => (node < 0 ? [] : (findMachine(probe.stateOf(node) as ProcessState)?.guests ?? [])))
+        .map((guest) => guest.process.env[name])
         .find((each) => each !== undefined);
     if (value !== undefined) this.#variables.set(key, value);
     return value;

@@ -42,7 +42,7 @@ export function hasValueOf(bodies: readonly string[], { snapshot }: StoredData):
 export function listDatabases(tester: Guest, { snapshot }: StoredData): string[] {
   const groups = listMachines(tester).flatMap(([, machine]) => {
     if (machine === undefined) return [];
-    const { guest } = machine.main;
+    const guest = machine.main;
     const { isStub, isReadyMade } = watchedOf(guest).options;
     const keepsCalls = isStub === true || (isReadyMade === true && guest.device === undefined);
     return keepsCalls ? [] : [watchedOf(guest).groupOf(guest.nodeId)];

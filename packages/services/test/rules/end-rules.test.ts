@@ -24,7 +24,7 @@ beforeAll(async () => void (state = await createState()));
 
 /** The run is at 40 s. The shop is node 0, and its clock is one second ahead. */
 function viewOf(shop: ScriptedProcess, tcp: object = {}, hasLostDb = false): any {
-  placeProcess(state, { guest: shop.at(41).guest, tcp: { listeningPorts: [80], connections: [], ...tcp } });
+  placeProcess(state, Object.assign(shop.at(41).guest, { tcp: { listeningPorts: [80], connections: [], ...tcp } }));
   const states = [state, {}, {}];
   if (hasLostDb) lostMember.onShutdown!(states[2]);
   return {

@@ -13,10 +13,10 @@ export async function createState(): Promise<ProcessState> {
   return start.mock.results[0]!.value;
 }
 
-/** Makes `life` the machine's only process. */
-export function placeProcess(state: ProcessState, life: { guest: object; tcp?: object }): void {
+/** Makes `guest` the machine's only process. */
+export function placeProcess(state: ProcessState, guest: object): void {
   Object.defineProperties(findMachine(state), {
-    main: { value: life, configurable: true },
-    lives: { value: [life], configurable: true },
+    main: { value: guest, configurable: true },
+    guests: { value: [guest], configurable: true },
   });
 }

@@ -46,7 +46,7 @@ export class ScriptedProcess {
 
   constructor(options: Partial<RuleOptions> = {}) {
     const defaults: RuleOptions = { isOn: () => true, onError: 'report-exits', longLived: [/^GET \/events/] };
-    this.guest.machine.lives = [{ guest: this.guest }];
+    this.guest.machine.guests = [this.guest];
     this.watched = new WatchedProcess(this.guest, { ...defaults, ...options }, createLiveRules);
   }
 

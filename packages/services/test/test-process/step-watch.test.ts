@@ -18,7 +18,7 @@ beforeAll(async () => void (state = await createState()));
 function play(steps: Readonly<Record<string, readonly Request[]>>, options: object = {}) {
   const tables: Record<string, object[]> = { notes: [], sessions: [], log: [] };
   const database = Object.assign(new ScriptedProcess().guest, { nodeId: 1, device: { readTables: () => tables } });
-  placeProcess(state, { guest: database });
+  placeProcess(state, database);
   const { guest, watched, findings } = new ScriptedProcess();
   let counts: any = {};
   guest.use = (work: () => unknown) => work();

@@ -342,7 +342,7 @@ export class SystemCalls {
   syncLater(descriptor: number, callBack: (error: Error | null) => void): void {
     this.#beginOn('fsync', descriptor);
     const isOpen = (number: number): boolean =>
-      this.#guest.machine.lives.some(({ guest }) =>
+      this.#guest.machine.guests.some((guest) =>
         [...systemCallsOf(guest).#files.values()].some((file) => file.number === number),
       );
     const onSynced = this.#guest.listener.files?.onPostponed();

@@ -6,22 +6,10 @@
  * Assumes that Node.js doesn't need a native object behind a handle, as long as it is an instance of `TCP`.
  */
 import { notSimulated } from '../../errors/not-simulated.ts';
-import type { Guest } from '../../guest/guest.ts';
-import type { HostNames } from '../../guest/host-names.ts';
 import { binding } from '../../node-internals/private-parts.ts';
 import type { Port } from '../../tcp/segment.ts';
-import type { TcpStack } from '../../tcp/tcp-stack.ts';
-import type { UdpStack } from '../../udp/udp-stack.ts';
 
 const NativeTcp: { prototype: object } = binding('tcp_wrap', 'TCP').TCP;
-
-/** The parts of a process that its handles need. */
-export interface HandleContext {
-  readonly guest: Guest;
-  readonly tcp: TcpStack;
-  readonly udp: UdpStack;
-  readonly hostNames: HostNames;
-}
 
 /** The object that Node.js passes in to receive a socket's address. */
 export interface AddressOutput {

@@ -1,12 +1,12 @@
 /** The handle for a TCP or Unix socket connection. */
 import { errnoOf } from '../../errors/system-error.ts';
 import type { AcceptListener, SocketListener } from '../../guest/guest-listener.ts';
-import type { GuestHandle } from '../../guest/guest.ts';
+import type { Guest, GuestHandle } from '../../guest/guest.ts';
 import { IPV6_PREFIX } from '../../guest/host-names.ts';
 import { keepAliveSettings } from '../../tcp/keep-alive.ts';
 import type { Port } from '../../tcp/segment.ts';
 import type { TcpConnection } from '../../tcp/tcp-connection.ts';
-import type { AddressOutput, HandleContext } from './base-handle.ts';
+import type { AddressOutput } from './base-handle.ts';
 import { findSocketFile } from './socket-files.ts';
 import { StreamHandle, type PendingRequest, type WriteOutcome } from './stream-handle.ts';
 
@@ -17,7 +17,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   listener: SocketListener | undefined = undefined;
   /** The stack trace of the `connect` call. */
   stack = '';
-  readonly #context: HandleContext;
+  readonly #guest: Guest;
   #connection: TcpConnection | undefined;
   #localPort: number | undefined = undefined;
   #connectRequest: PendingRequest | undefined = undefined;
@@ -32,19 +32,19 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   #typeOfService = 0;
   #isClosed = false;
 
-  constructor(context: HandleContext, accepted?: TcpConnection, onAccept?: AcceptListener) {
+  constructor(guest: Guest, accepted?: TcpConnection, onAccept?: AcceptListener) {
     super();
-    this.#context = context;
+    this.#guest = guest;
     this.#connection = accepted;
     if (accepted === undefined) return;
     accepted.events = this.#events;
-    context.guest.handles.add(this);
+    guest.handles.add(this);
     this.listener = onAccept?.(accepted);
   }
 
   /** Undefined after `process.exit`, so that `catch` and `finally` blocks that still run can't affect the peer. */
   get #liveConnection(): TcpConnection | undefined {
-    return this.#context.guest.isDead ? undefined : this.#connection;
+    return this.#guest.isDead ? undefined : this.#connection;
   }
 
   /** As in libuv, an idle connection that isn't being read doesn't keep the process alive. */
@@ -126,8 +126,8 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
 
   /** Binds to a local port. As in libuv, a port conflict doesn't fail here, and only shows up in `getsockname`. */
   bind(address: string, port: number): number {
-    const { guest, tcp, hostNames } = this.#context;
-    if (hostNames.nodeAt(address) !== guest.nodeId) return errnoOf('EADDRNOTAVAIL');
+    const { nodeId, tcp, hostNames } = this.#guest;
+    if (hostNames.nodeAt(address) !== nodeId) return errnoOf('EADDRNOTAVAIL');
     this.#localPort = port === 0 || tcp.isListening(port) ? tcp.choosePort() : port;
     return 0;
   }
@@ -138,26 +138,26 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
 
   /** Connects to an address, or to the path of a Unix socket. */
   connect(request: PendingRequest, address: string, given: Port = address): number {
-    const { guest, tcp, hostNames } = this.#context;
-    if (!guest.handles.has(this) && guest.descriptors.areUsedUp) return errnoOf('EMFILE');
-    guest.handles.add(this);
+    const { nodeId, tcp, hostNames } = this.#guest;
+    if (!this.#guest.handles.has(this) && this.#guest.descriptors.areUsedUp) return errnoOf('EMFILE');
+    this.#guest.handles.add(this);
     // Abort any earlier attempt to reach another of the host's addresses.
     this.#connection?.reset();
     this.#connection = undefined;
     if (address.startsWith(IPV6_PREFIX)) return errnoOf('ENETUNREACH');
     this.#connectRequest = request;
     const isPath = typeof given === 'string';
-    const port = isPath ? findSocketFile(guest, given) : given;
+    const port = isPath ? findSocketFile(this.#guest, given) : given;
     if (isPath && (typeof port === 'number' || !tcp.isListening(port))) {
       this.#later(() => this.#completeConnect(typeof port === 'number' ? port : errnoOf('ECONNREFUSED')));
       return 0;
     }
     const declared = isPath ? undefined : hostNames.nodeAtLocalPort(address, given);
-    const peer = isPath ? guest.nodeId : (declared ?? hostNames.nodeAt(address));
+    const peer = isPath ? nodeId : (declared ?? hostNames.nodeAt(address));
     if (peer === undefined) {
-      guest.listener.onUnknownHost?.(address);
+      this.#guest.listener.onUnknownHost?.(address);
       const giveUp = (): unknown => this.#connectRequest === request && this.#completeConnect(errnoOf('EHOSTUNREACH'));
-      guest.timers.setTimer(giveUp, 3_000, []);
+      this.#guest.timers.setTimer(giveUp, 3_000, []);
       return 0;
     }
     this.#connection = tcp.connect(peer, port, this.#events, {
@@ -165,7 +165,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
       isToLocalhost: declared !== undefined,
     });
     this.listener?.onReplaced();
-    this.listener = guest.listener.onConnect?.(this.#connection, this.stack);
+    this.listener = this.#guest.listener.onConnect?.(this.#connection, this.stack);
     return 0;
   }
 
@@ -182,7 +182,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   setKeepAlive(isOn: boolean, idleSeconds: number, intervalSeconds?: number, maxProbes?: number): number {
     const connection = this.#connection;
     // Keep-alive probes are pointless here, because a peer on the same machine can't disappear unnoticed.
-    if (connection?.endpoints.peer === this.#context.guest.nodeId) return 0;
+    if (connection?.endpoints.peer === this.#guest.nodeId) return 0;
     connection?.setKeepAlive(isOn ? keepAliveSettings(idleSeconds, intervalSeconds, maxProbes) : undefined);
     return 0;
   }
@@ -245,12 +245,12 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   }
 
   /** Transfers the connection to another process. Returns the new handle, or undefined if the connection isn't open. */
-  moveTo(context: HandleContext): ConnectionHandle | undefined {
+  moveTo(guest: Guest): ConnectionHandle | undefined {
     const connection = this.#connection;
     if (connection?.isOpen !== true || connection.isClosed) return undefined;
     this.#connection = undefined;
-    connection.moveTo(context.tcp);
-    const handle = new ConnectionHandle(context, connection, context.guest.listener.onListen?.(''));
+    connection.moveTo(guest.tcp);
+    const handle = new ConnectionHandle(guest, connection, guest.listener.onListen?.(''));
     handle.#unread = this.#unread;
     handle.#lastRead = this.#lastRead;
     return handle;
@@ -264,7 +264,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   close(callback?: () => void): number {
     if (this.#isClosed) return 0;
     this.#isClosed = true;
-    this.#context.guest.handles.delete(this);
+    this.#guest.handles.delete(this);
     this.listener?.onClose();
     this.#liveConnection?.interceptor?.onClose();
     this.#liveConnection?.close();
@@ -276,12 +276,12 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   }
 
   #later(callback: () => void): void {
-    this.#context.guest.timers.setImmediate(callback, []);
+    this.#guest.timers.setImmediate(callback, []);
   }
 
   getsockname(output: AddressOutput): number {
     const localPort = this.#connection?.endpoints.localPort ?? this.#localPort;
-    return this.#describe(output, this.#context.guest.nodeId, localPort);
+    return this.#describe(output, this.#guest.nodeId, localPort);
   }
 
   getpeername(output: AddressOutput): number {
@@ -293,9 +293,9 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     if (node === undefined || port === undefined) return errnoOf('ENOTCONN');
     // Unix sockets have no address.
     if (typeof port === 'string' || typeof this.#connection?.endpoints.localPort === 'string') return 0;
-    const { guest, hostNames } = this.#context;
+    const { nodeId, hostNames } = this.#guest;
     const { peer, isToLocalhost = false } = this.#connection?.endpoints ?? {};
-    const isLoopback = peer === guest.nodeId || (isToLocalhost && guest.options.localhost !== undefined);
+    const isLoopback = peer === nodeId || (isToLocalhost && this.#guest.options.localhost !== undefined);
     Object.assign(output, {
       address: isLoopback ? '127.0.0.1' : hostNames.addressOf(node),
       port,

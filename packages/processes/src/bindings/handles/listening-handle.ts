@@ -1,8 +1,8 @@
 /** The handle of a listening server. */
 import { errnoOf } from '../../errors/system-error.ts';
-import type { GuestHandle } from '../../guest/guest.ts';
+import type { Guest, GuestHandle } from '../../guest/guest.ts';
 import type { Port } from '../../tcp/segment.ts';
-import { BaseHandle, type AddressOutput, type HandleContext } from './base-handle.ts';
+import { BaseHandle, type AddressOutput } from './base-handle.ts';
 import { ConnectionHandle } from './connection-handle.ts';
 import { chmodSocketFile, createSocketFile, findSocketFile, removeSocketFile } from './socket-files.ts';
 
@@ -20,16 +20,16 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
   sharedBy: object | undefined = undefined;
   /** The stack trace of the `listen` call. */
   stack = '';
-  readonly #context: HandleContext;
+  readonly #guest: Guest;
   readonly #address: string;
   #port: Port;
 
   /** For a Unix socket, `port` is its path. */
-  constructor(context: HandleContext, address: string, port: Port) {
+  constructor(guest: Guest, address: string, port: Port) {
     super();
-    this.#context = context;
+    this.#guest = guest;
     this.#address = address;
-    this.#port = port === 0 ? context.tcp.choosePort() : port;
+    this.#port = port === 0 ? guest.tcp.choosePort() : port;
     // `server.address()` only returns the path if the handle has no `getsockname`.
     if (typeof port === 'string') Object.assign(this, { getsockname: undefined });
   }
@@ -39,33 +39,33 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
   }
 
   listen(): number {
-    const { guest, tcp, hostNames } = this.#context;
+    const { nodeId, tcp, hostNames } = this.#guest;
     const isPath = typeof this.#port === 'string';
-    if (!isPath && hostNames.nodeAt(this.#address) !== guest.nodeId) return errnoOf('EADDRNOTAVAIL');
-    if (guest.descriptors.areUsedUp) return errnoOf('EMFILE');
+    if (!isPath && hostNames.nodeAt(this.#address) !== nodeId) return errnoOf('EADDRNOTAVAIL');
+    if (this.#guest.descriptors.areUsedUp) return errnoOf('EMFILE');
     const port = typeof this.#port === 'string' ? this.#bindPath(this.#port) : this.#port;
     if (isPath && typeof port === 'number') return port;
     this.#port = port;
     if (tcp.isListening(port, this.sharedBy)) return errnoOf('EADDRINUSE');
-    const onAccept = guest.listener.onListen?.(this.stack);
+    const onAccept = this.#guest.listener.onListen?.(this.stack);
     tcp.listen(this.#port, {
       isLocal: typeof port === 'string' || hostNames.isPrivate(this.#address, port),
       sharedBy: this.sharedBy,
       accept: (connection) => {
         // When it runs out of file descriptors, libuv silently closes the connection.
-        if (guest.descriptors.areUsedUp) connection.close();
-        else this.onconnection?.(0, new ConnectionHandle(this.#context, connection, onAccept));
+        if (this.#guest.descriptors.areUsedUp) connection.close();
+        else this.onconnection?.(0, new ConnectionHandle(this.#guest, connection, onAccept));
       },
     });
-    guest.handles.add(this);
+    this.#guest.handles.add(this);
     return 0;
   }
 
   /** Creates the socket file. Cluster workers reuse the file that the first worker created. */
   #bindPath(path: string): string | number {
-    const { guest, tcp } = this.#context;
-    const existing = this.sharedBy && findSocketFile(guest, path);
-    return typeof existing === 'string' && tcp.isListening(existing) ? existing : createSocketFile(guest, path);
+    const { tcp } = this.#guest;
+    const existing = this.sharedBy && findSocketFile(this.#guest, path);
+    return typeof existing === 'string' && tcp.isListening(existing) ? existing : createSocketFile(this.#guest, path);
   }
 
   getsockname(output: AddressOutput): number {
@@ -78,16 +78,16 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
   fchmod(flags: number): number {
     const readable = (flags & UV_READABLE) === 0 ? 0 : 0o444;
     const writable = (flags & UV_WRITABLE) === 0 ? 0 : 0o222;
-    return chmodSocketFile(this.#context.guest, String(this.#port), readable | writable);
+    return chmodSocketFile(this.#guest, String(this.#port), readable | writable);
   }
 
   close(callback?: () => void): void {
-    const { guest, tcp } = this.#context;
-    if (guest.handles.delete(this)) {
+    const { tcp } = this.#guest;
+    if (this.#guest.handles.delete(this)) {
       tcp.stopListening(this.#port);
-      if (typeof this.#port === 'string' && !tcp.isListening(this.#port)) removeSocketFile(guest, this.#port);
+      if (typeof this.#port === 'string' && !tcp.isListening(this.#port)) removeSocketFile(this.#guest, this.#port);
     }
     // As in libuv, closing takes one turn of the event loop.
-    guest.timers.setImmediate(() => callback?.call(this), []);
+    this.#guest.timers.setImmediate(() => callback?.call(this), []);
   }
 }

@@ -3,11 +3,11 @@ import { isIP } from 'node:net';
 import type { NodeId } from '@barksim/sim-core';
 import { notSimulated } from '../../errors/not-simulated.ts';
 import { errnoOf } from '../../errors/system-error.ts';
-import type { GuestHandle } from '../../guest/guest.ts';
+import type { Guest, GuestHandle } from '../../guest/guest.ts';
 import { isLocalhost } from '../../guest/host-names.ts';
 import { binding } from '../../node-internals/private-parts.ts';
 import type { Datagram, UdpSocket } from '../../udp/udp-stack.ts';
-import { BaseHandle, type AddressOutput, type HandleContext } from './base-handle.ts';
+import { BaseHandle, type AddressOutput } from './base-handle.ts';
 
 const MAX_BYTES = 65_507;
 const BUFFER_BYTES = 212_992;
@@ -26,7 +26,7 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
   /** `sharedBy` and `share` are set if cluster workers share the port. `share` returns the port to bind to. */
   sharedBy: object | undefined = undefined;
   share: ((address: string, port: number) => number) | undefined = undefined;
-  readonly #context: HandleContext;
+  readonly #guest: Guest;
   #address = '0.0.0.0';
   #peer: { readonly address: string; readonly port: number } | undefined = undefined;
   #isReceiving = false;
@@ -35,9 +35,9 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
   readonly #multicast = { isLooped: true, leaves: true };
   readonly #bufferBytes = new Map<boolean, number>();
 
-  constructor(context: HandleContext) {
+  constructor(guest: Guest) {
     super();
-    this.#context = context;
+    this.#guest = guest;
   }
 
   get keepsRunning(): boolean {
@@ -47,9 +47,9 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
   /** `givenPort` can be of any type, because Node.js passes on whatever the program supplied. */
   bind(address: string, givenPort: unknown, flags: number): number {
     const port = Number(givenPort) >>> 0;
-    const { guest, tcp, udp, hostNames } = this.#context;
-    if (hostNames.nodeAt(address) !== guest.nodeId && !MULTICAST.test(address)) return errnoOf('EADDRNOTAVAIL');
-    if (guest.descriptors.areUsedUp) return errnoOf('EMFILE');
+    const { nodeId, tcp, udp, hostNames } = this.#guest;
+    if (hostNames.nodeAt(address) !== nodeId && !MULTICAST.test(address)) return errnoOf('EADDRNOTAVAIL');
+    if (this.#guest.descriptors.areUsedUp) return errnoOf('EMFILE');
     if (udp.isBound(port, this.sharedBy) && (flags & (UV_UDP_REUSEADDR | UV_UDP_REUSEPORT)) === 0)
       return errnoOf('EADDRINUSE');
     this.#address = address;
@@ -63,21 +63,21 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
 
   recvStart(): number {
     this.#isReceiving = true;
-    this.#context.udp.add(this);
-    this.#context.guest.handles.add(this);
+    this.#guest.udp.add(this);
+    this.#guest.handles.add(this);
     return 0;
   }
 
   recvStop(): number {
     this.#isReceiving = false;
-    this.#context.udp.delete(this);
-    this.#context.guest.handles.delete(this);
+    this.#guest.udp.delete(this);
+    this.#guest.handles.delete(this);
     return 0;
   }
 
   receive(from: NodeId, { fromPort, bytes, isToLocalhost }: Datagram): void {
-    const { guest, hostNames } = this.#context;
-    const isLocal = isToLocalhost ?? from === guest.nodeId;
+    const { nodeId, hostNames } = this.#guest;
+    const isLocal = isToLocalhost ?? from === nodeId;
     if (!isLocal && hostNames.isPrivate(this.#address, this.port)) return;
     const loopback = this.#address.includes(':') ? '::1' : '127.0.0.1';
     const address = isLocal ? loopback : hostNames.addressOf(from);
@@ -112,7 +112,7 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
     port: number | boolean,
     address?: string,
   ): number {
-    const { guest, udp, hostNames } = this.#context;
+    const { nodeId, udp, hostNames } = this.#guest;
     const target = typeof port === 'number' ? { port, address: address! } : this.#peer!;
     const bytes = chunks
       .map(({ buffer, byteOffset, byteLength }) => Buffer.from(buffer, byteOffset, byteLength).toString('latin1'))
@@ -123,20 +123,20 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
     const group = MULTICAST.test(target.address) ? { group: target.address } : {};
     const isLocal = isLocalhost(target.address);
     const peer = isLocal ? this.#findLocalPeer(target.address, target.port) : hostNames.nodeAt(target.address);
-    const route = isLocal && peer !== guest.nodeId ? ({ isToLocalhost: true } as const) : group;
+    const route = isLocal && peer !== nodeId ? ({ isToLocalhost: true } as const) : group;
     const datagram: Datagram = { type: 'udp', port: target.port, fromPort: this.port, ...route, bytes };
     const { isLooped, leaves } = this.#multicast;
     const reaches = (node: NodeId): boolean => {
-      if ('group' in group) return node === guest.nodeId ? isLooped : leaves;
+      if ('group' in group) return node === nodeId ? isLooped : leaves;
       return isBroadcast || node === peer;
     };
-    for (const node of guest.options.hostNames.keys()) if (reaches(node)) udp.send(node, datagram);
+    for (const node of this.#guest.options.hostNames.keys()) if (reaches(node)) udp.send(node, datagram);
     return bytes.length + 1;
   }
 
   #findLocalPeer(address: string, port: number): NodeId {
-    const { guest, udp, hostNames } = this.#context;
-    return hostNames.nodeAtLocalPort(address, port) ?? udp.localSenders.get(port) ?? guest.nodeId;
+    const { nodeId, udp, hostNames } = this.#guest;
+    return hostNames.nodeAtLocalPort(address, port) ?? udp.localSenders.get(port) ?? nodeId;
   }
 
   send6(request: object, chunks: readonly Uint8Array[], count: number, port: number, address: string): number {
@@ -145,7 +145,7 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
 
   close(callback?: () => void): void {
     this.recvStop();
-    if (callback !== undefined) this.#context.guest.timers.setImmediate(() => callback.call(this), []);
+    if (callback !== undefined) this.#guest.timers.setImmediate(() => callback.call(this), []);
   }
 
   getsockname(output: AddressOutput): number {

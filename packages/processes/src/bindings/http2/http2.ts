@@ -15,9 +15,7 @@ import { FilePipe, FileSource } from './file-pipe.ts';
 import type { Http2StreamHandle } from './http2-stream-handle.ts';
 import { SessionHandle, type SessionOptions } from './session-handle.ts';
 
-type GetBuiltin = (name: string) => any;
-
-export function createHttp2(guest: Guest, get: GetBuiltin): object {
+export function createHttp2(guest: Guest): object {
   const native = internalBinding('http2');
   let callbacks: readonly Function[] = [];
   /** The next session's options, which Node.js passes to `updateOptionsBuffer` just before creating it. */
@@ -33,8 +31,8 @@ export function createHttp2(guest: Guest, get: GetBuiltin): object {
   };
   const core = copyInternalModule('internal/http2/core', {
     modules: {
-      ...Object.fromEntries(['fs', 'net', 'timers', 'tls'].map((name) => [name, get(name)])),
-      ...modulesForHttp1(guest, get),
+      ...Object.fromEntries(['fs', 'net', 'timers', 'tls'].map((name) => [name, guest.getBuiltin(name)])),
+      ...modulesForHttp1(guest),
       'internal/http': { utcDate: () => new Date().toUTCString() },
       'internal/http2/util': {
         ...internalModule('internal/http2/util'),
@@ -43,7 +41,7 @@ export function createHttp2(guest: Guest, get: GetBuiltin): object {
         getSessionState: (handle: SessionHandle) => handle.describeState(),
         getStreamState: (handle: Http2StreamHandle) => handle.describeState(),
       },
-      'internal/js_stream_socket': createSocketWrapper(get),
+      'internal/js_stream_socket': createSocketWrapper(guest),
       'internal/stream_base_commons': {
         ...internalModule('internal/stream_base_commons'),
         setStreamTimeout: createSetTimeout(guest),
@@ -55,11 +53,11 @@ export function createHttp2(guest: Guest, get: GetBuiltin): object {
 }
 
 /** Supports the `allowHTTP1` option by making the same changes that `http.ts` makes to `node:http` servers. */
-function modulesForHttp1(guest: Guest, get: GetBuiltin): Record<string, object> {
+function modulesForHttp1(guest: Guest): Record<string, object> {
   const server = internalModule('_http_server');
   return {
     http: {
-      __proto__: get('http'),
+      __proto__: guest.getBuiltin('http'),
       _connectionListener(this: http.Server, socket: object): void {
         server._connectionListener.call(this, socket);
         watchParser(socket);
@@ -79,10 +77,10 @@ function modulesForHttp1(guest: Guest, get: GetBuiltin): Record<string, object> 
 }
 
 /** Replaces Node's `JSStreamSocket`, which adapts any stream to a socket. Simulated sockets are returned unwrapped. */
-function createSocketWrapper(get: GetBuiltin): Function {
+function createSocketWrapper({ getBuiltin }: Guest): Function {
   return function JSStreamSocket(stream: { _handle?: unknown }): object {
     if (stream._handle instanceof StreamHandle) return stream;
-    const modules = { net: get('net'), timers: get('timers') };
+    const modules = { net: getBuiltin('net'), timers: getBuiltin('timers') };
     const bindings = { js_stream: { JSStream: DuplexHandle } };
     return new (copyInternalModule('internal/js_stream_socket', { modules, bindings }))(stream);
   };

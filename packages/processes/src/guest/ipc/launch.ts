@@ -1,9 +1,7 @@
 /** Starts child processes and worker threads. Each runs as a separate `Guest` on its parent's machine. */
 import path from 'node:path/posix';
 import { notSimulated } from '../../errors/not-simulated.ts';
-import type { GetBuiltin } from '../guest-machine.ts';
 import type { Guest } from '../guest.ts';
-import type { Life } from '../life.ts';
 import { parseNodeOptions, splitNodeOptions } from '../node-options.ts';
 import { ProcessEnded } from '../process-ended.ts';
 import type { Stdio } from '../process/standard-streams.ts';
@@ -42,7 +40,7 @@ export interface Launch extends ChildOptions {
   readonly args: readonly string[];
   readonly nodeOptions: readonly string[];
   /** Runs inside the child, before its program starts. */
-  prepare(life: Life, getBuiltin: GetBuiltin): void;
+  prepare(child: Guest): void;
   /** Runs as an event in the parent after the child exits. Must call `enter` to run the parent's code. */
   onEnd(): void;
 }
@@ -54,27 +52,21 @@ const THREAD_START_MICROS = [10_000, 30_000] as const;
 /** The most processes and threads on one machine. This stops a fork bomb before it exhausts real memory. */
 const MAX_GUESTS = 256;
 
-export function launch({ env, args, nodeOptions, prepare, onEnd, ...child }: Launch): Life {
+export function launch({ env, args, nodeOptions, prepare, onEnd, ...child }: Launch): Guest {
   const { parent, stdio } = child;
   const isThread = child.threadId !== undefined;
   const { machine } = parent;
   if (parent.isDead) throw new ProcessEnded();
-  if (machine.lives.length >= MAX_GUESTS)
+  if (machine.guests.length >= MAX_GUESTS)
     notSimulated(`more than ${MAX_GUESTS} processes and threads on one host`, 'start fewer in the simulation')();
   checkNodeOptions([...splitNodeOptions(env['NODE_OPTIONS']), ...nodeOptions]);
-  const life = machine.add(
-    { ...parent.options, env, args, nodeOptions, child },
-    isThread ? parent.mainThread : undefined,
-  );
-  const { guest } = life;
+  const options = { ...parent.options, env, args, nodeOptions, child };
+  const guest = machine.add(options, isThread ? parent.mainThread : undefined);
   for (const output of stdio.slice(1)) if (output instanceof Pipe) output.addWriter(guest);
   guest.onEnd.push(() => machine.tasks.wake(parent, onEnd, wakeMicrosAfter(guest)));
-  machine.tasks.wake(
-    guest,
-    () => guest.enter(() => machine.runProgram(life, (getBuiltin) => prepare(life, getBuiltin))),
-    isThread ? THREAD_START_MICROS : PROCESS_START_MICROS,
-  );
-  return life;
+  const start = (): void => guest.enter(() => machine.runProgram(guest, () => prepare(guest)));
+  machine.tasks.wake(guest, start, isThread ? THREAD_START_MICROS : PROCESS_START_MICROS);
+  return guest;
 }
 
 function checkNodeOptions(words: readonly string[]): void {

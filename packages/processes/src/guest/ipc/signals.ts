@@ -31,9 +31,7 @@ export function checkSignal(signal: unknown): number {
 
 /** Returns the processes that `kill` would signal for this pid. Zero and negative values refer to process groups. */
 export function findProcesses(sender: Guest, pid: number): Guest[] {
-  const processes = sender.machine.lives.flatMap(({ guest }) =>
-    guest.mainThread === guest && !guest.isDead ? guest : [],
-  );
+  const processes = sender.machine.guests.filter((guest) => guest.mainThread === guest && !guest.isDead);
   if (pid > 0) return processes.filter((each) => each.pid === pid);
   return processes.filter((each) => groupOf(each) === (pid === 0 ? groupOf(sender) : -pid));
 }

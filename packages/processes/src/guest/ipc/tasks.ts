@@ -6,7 +6,7 @@ import type { Host, Micros, TimerId, Typed } from '@barksim/sim-core';
 import { findCurrentGuest } from '../current-guest.ts';
 import type { GuestMachine } from '../guest-machine.ts';
 import type { Guest } from '../guest.ts';
-import { fireTimer, type ProcessTimer } from '../life.ts';
+import { fireTimer, type ProcessTimer } from '../process-timer.ts';
 
 /** The engine timer that triggers a task. The `ipc` type is for messages and signals from other threads. */
 export type TaskTimer = (ProcessTimer | { readonly type: 'ipc' }) & { readonly task: number };
@@ -100,10 +100,8 @@ export class Tasks {
   /** Returns the `Host` for an additional process or thread. Timers set through it fire in that thread. */
   createHost(guest: Guest): Host {
     const machine = this.#machine;
-    const add = (timer: Typed, start: (timer: Typed) => TimerId | void): number => {
-      const life = machine.lives.find((each) => each.guest === guest)!;
-      return this.#add(guest, timer, () => guest.handleEvent(() => fireTimer(life, timer as ProcessTimer)), start);
-    };
+    const add = (timer: Typed, start: (timer: Typed) => TimerId | void): number =>
+      this.#add(guest, timer, () => guest.handleEvent(() => fireTimer(guest, timer as ProcessTimer)), start);
     const timerFunctions: Partial<Host> = {
       after: (delay, timer) => add(timer, (tagged) => machine.host.after(delay, tagged)),
       whenDurable: (timer) => void add(timer, (tagged) => machine.host.whenDurable(tagged)),

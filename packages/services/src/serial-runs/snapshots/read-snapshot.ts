@@ -26,7 +26,7 @@ export function prepareSnapshots(
   readings.set(tester, { variant, withData });
   for (const [name, machine] of listMachines(tester)) {
     if (machine === undefined) continue;
-    if (watchedOf(machine.main.guest).options.isStub === true) stubCalls.set(machine, new StubCalls());
+    if (watchedOf(machine.main).options.isStub === true) stubCalls.set(machine, new StubCalls());
     const source = findSource(machine);
     if (shiftsIds) asHarness(tester, () => source?.shiftIds?.(variant));
     if ((source ?? readSqlite(tester, machine, variant)) !== undefined) withData.add(name);
@@ -57,7 +57,7 @@ export function readWithExpiring(tester: Guest): Snapshot {
   for (const [, machine] of listMachines(tester)) {
     const found = machine && asHarness(tester, () => findSource(machine)?.readExpiring?.());
     if (typeof found !== 'object') continue;
-    const group = watchedOf(tester).groupOf(machine!.main.guest.nodeId);
+    const group = watchedOf(tester).groupOf(machine!.main.nodeId);
     expiring[group] = joinTables(expiring[group], found);
   }
   return { ...readSnapshot(tester), expiring };
@@ -97,7 +97,7 @@ function readMachine(tester: Guest, machine: Machine, variant: IdVariant): Table
     : asHarness(tester, () => source.readTables(variant));
 }
 
-function findSource({ main: { guest } }: Machine): DataSource | undefined {
+function findSource({ main: guest }: Machine): DataSource | undefined {
   if (guest.device !== undefined && 'readTables' in guest.device) return guest.device as DataSource;
   return Reflect.get(guest.process, Symbol.for('barksim.data')) ?? stubCalls.get(guest.machine);
 }
@@ -111,7 +111,7 @@ export function listMachines({
   return options.hostNames
     .map((name, node) => {
       const machine = findMachine(probe.stateOf(node) as ProcessState);
-      return [name, machine?.main.guest.isDead === false ? machine : undefined] as const;
+      return [name, machine?.main.isDead === false ? machine : undefined] as const;
     })
     .filter(([name]) => name !== hostName);
 }

@@ -27,7 +27,7 @@ const ROWID_COLUMNS = `
 
 /** Returns the tables, or the reason why they can't be read, or undefined if the machine has no database. */
 export function readSqlite(reader: Guest, machine: Machine, variant: IdVariant): Tables | string | undefined {
-  const copies = copyDatabases(machine, machine.main.guest.project);
+  const copies = copyDatabases(machine, machine.main.project);
   if (typeof copies === 'string') return copies;
   if (copies.length === 0) return undefined;
   const tables = new Map<string, Row[]>();

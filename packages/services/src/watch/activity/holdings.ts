@@ -32,7 +32,7 @@ interface Item {
 }
 
 export function listHoldings(
-  { lives }: Machine,
+  { guests }: Machine,
   nowMicros: Micros,
   machineOf: (node: NodeId) => Machine | undefined,
 ): Holding[] {
@@ -40,9 +40,9 @@ export function listHoldings(
     if (connection?.middlebox?.isSilent === true && !connection.isClosed) return true;
     if (connection?.isAtRest !== true) return false;
     const { peer, id, side } = connection.endpoints;
-    return machineOf(peer)?.lives.some(({ tcp }) => tcp.hasOtherEnd(node, id, side)) !== true;
+    return machineOf(peer)?.guests.some(({ tcp }) => tcp.hasOtherEnd(node, id, side)) !== true;
   };
-  const items = lives.flatMap(({ guest }) => [
+  const items = guests.flatMap((guest) => [
     ...guest.timers.list().flatMap((timer) => describeTimer(guest, timer, nowMicros) ?? []),
     ...watchedOf(guest)
       .resources.list('file', 'socket', 'accepted socket')
@@ -50,7 +50,7 @@ export function listHoldings(
   ]);
   const groups = groupBy(items, ({ kind, noun, detail }) => `${kind} ${noun}${detail}`);
   const held = [...groups.values()].map(describeGroup).sort((a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind));
-  return [...held, ...lives.flatMap(({ guest }) => describeOldestStep(guest) ?? [])];
+  return [...held, ...guests.flatMap((guest) => describeOldestStep(guest) ?? [])];
 }
 
 /** Describes the line at which the oldest unfinished workload step is waiting, if there is one and it is known. */

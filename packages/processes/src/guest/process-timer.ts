@@ -1,15 +1,7 @@
-import type { TcpStack, TcpTimer } from '../tcp/tcp-stack.ts';
-import type { UdpStack } from '../udp/udp-stack.ts';
+import type { TcpTimer } from '../tcp/tcp-stack.ts';
 import type { DurabilityTimer } from './guest-syncs.ts';
 import type { Guest } from './guest.ts';
 import type { SystemCallTimer } from './thread-pool.ts';
-
-/** One instance of a process or thread, from start to exit, together with its network stacks. */
-export interface Life {
-  readonly guest: Guest;
-  readonly tcp: TcpStack;
-  readonly udp: UdpStack;
-}
 
 export type ProcessTimer =
   | { readonly type: 'setTimeout' }
@@ -18,7 +10,7 @@ export type ProcessTimer =
   | DurabilityTimer
   | TcpTimer;
 
-export function fireTimer({ guest, tcp }: Life, timer: ProcessTimer): void {
+export function fireTimer(guest: Guest, timer: ProcessTimer): void {
   if (timer.type !== 'setImmediate') guest.busyLoops.reset();
   if (timer.type === 'system-call' || timer.type === 'durable') guest.timers.beginPoll();
   switch (timer.type) {
@@ -31,6 +23,6 @@ export function fireTimer({ guest, tcp }: Life, timer: ProcessTimer): void {
     case 'durable':
       return guest.syncs.onDurable(timer.wait);
     case 'tcp':
-      return tcp.onTimer(timer);
+      return guest.tcp.onTimer(timer);
   }
 }
