@@ -69,15 +69,15 @@ export function internalBinding(name: string): any {
 
 /** The modules and bindings to inject into a copied internal module, keyed by name. */
 interface Replacements {
-  readonly modules: Readonly<Record<string, unknown>>;
-  readonly bindings: Readonly<Record<string, unknown>>;
+  readonly modules?: Readonly<Record<string, unknown>>;
+  readonly bindings?: Readonly<Record<string, unknown>>;
 }
 
 const PARAMETERS = ['exports', 'require', 'module', 'process', 'internalBinding', 'primordials'];
 const compiled = new Map<string, Function>();
 
-/** Evaluates a fresh copy of one of Node's internal modules, and returns its exports. */
-export function copyInternalModule(id: string, { modules, bindings }: Replacements): any {
+/** Evaluates a fresh copy of one of Node's modules, and returns its exports. It sees the running process's `process`. */
+export function copyInternalModule(id: string, { modules = {}, bindings = {} }: Replacements = {}): any {
   if (!compiled.has(id)) {
     const compile = (): Function =>
       vm.compileFunction(binding('natives', id)[id], PARAMETERS, { filename: `node:${id}` });

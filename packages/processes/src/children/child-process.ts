@@ -78,7 +78,8 @@ export class ChildProcess extends EventEmitter {
 
     const cwd = path.resolve(parent.workingDirectory, options.cwd ?? '.');
     const env = Object.fromEntries(envPairs.map((pair) => pair.split(/=(.*)/s)));
-    const command = fs.existsSync(cwd) ? findNodeCommand({ file, args: args.slice(1), env, cwd }) : undefined;
+    const words = args.slice(1).map(String);
+    const command = fs.existsSync(cwd) ? findNodeCommand({ file, args: words, env, cwd }) : undefined;
     const [ownEnd, childEnd] = createChannel<IpcMessage>();
     const isAdvanced = serialization === 'advanced';
     const pipes = stdio.ofChild

@@ -21,7 +21,7 @@ export interface ChildStdio {
 }
 
 /** Expands a shorthand such as `'pipe'` into one entry per standard stream. */
-export function listStdio(stdio: unknown): unknown[] {
+function listStdio(stdio: unknown): unknown[] {
   if (Array.isArray(stdio)) return stdio;
   if (!['pipe', 'overlapped', 'ignore', 'inherit'].includes(stdio as string)) throw invalidValue('stdio', stdio);
   return [stdio, stdio, stdio];

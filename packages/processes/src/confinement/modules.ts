@@ -73,10 +73,7 @@ export const MODULES: Readonly<Record<string, Classification>> = {
       Blob Buffer INSPECT_MAX_BYTES SlowBuffer atob btoa constants isAscii isLatin1 isUtf8 resolveObjectURL transcode`,
     simulated: 'File',
   },
-  child_process: {
-    refused: 'execFileSync execSync',
-    advice: 'use the asynchronous function',
-  },
+  child_process: { refused: '_forkChild execFileSync execSync', advice: 'use the asynchronous function' },
   cluster: {},
   console: {},
   constants: { passed: 'defaultCipherList' },
@@ -132,9 +129,7 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   },
   https: {},
   inspector: { refused: 'Session close open waitForDebugger' },
-  module: {
-    refused: '_preloadModules _readPackage _stat findPackageJSON',
-  },
+  module: { refused: '_preloadModules _readPackage _stat findPackageJSON' },
   net: {
     passed: 'BlockList SocketAddress _normalizeArgs _setSimultaneousAccepts isIP isIPv4 isIPv6',
     simulated: `

@@ -40,11 +40,3 @@ export function checkType(name: string, value: unknown, type: Type): void {
   const actual = Array.isArray(value) ? 'array' : basicType;
   if (actual !== type) throw invalidType(name, type === 'array' ? 'an instance of Array' : `of type ${type}`, value);
 }
-
-/** Applies `checkType` to each listed option that isn't null or undefined. */
-export function checkOptionTypes(options: object, types: Readonly<Record<string, Type>>): void {
-  for (const [name, type] of Object.entries(types)) {
-    const value: unknown = Reflect.get(options, name);
-    if (value !== undefined && value !== null) checkType(`options.${name}`, value, type);
-  }
-}

@@ -14,6 +14,7 @@
  *   `guest-syncs.ts` holds back the effects of code that follows `fsyncSync`.
  * - Memory limits and garbage collection callbacks, because the real heap isn't deterministic.
  */
+import type { EventEmitter } from 'node:events';
 import { inspect, stripVTControlCharacters } from 'node:util';
 import {
   checkArguments,
@@ -117,8 +118,6 @@ export class Guest {
   signal: string | undefined = undefined;
   /** If set, receives uncaught errors instead of the `uncaughtException` listeners. */
   captureException: ((error: unknown) => void) | undefined = undefined;
-  /** Offers an uncaught error or unhandled rejection to its domain. Returns whether the domain handled it. */
-  catchInDomain: ((error: unknown, rejected?: object) => boolean) | undefined = undefined;
   /** The permission bits to clear on new files. Only the main thread's value is used. */
   umask: number;
   /** Set by `dns.setDefaultResultOrder`. Each thread has its own value. */
@@ -268,10 +267,9 @@ export class Guest {
   fail(error: unknown, origin: 'uncaughtException' | 'unhandledRejection', promise?: Promise<unknown>): void {
     if (this.isDead || error instanceof ProcessEnded) return;
     try {
-      if (promise !== undefined && this.catchInDomain?.(error, promise) === true) return;
+      if ((promise as { domain?: EventEmitter } | undefined)?.domain?.emit('error', error) === true) return;
       if (origin === 'unhandledRejection' && this.process.emit(origin, error, promise)) return;
       this.process.emit('uncaughtExceptionMonitor', error, origin);
-      if (this.catchInDomain?.(error) === true) return;
       if (this.captureException !== undefined) return this.captureException(error);
       if (this.process.emit('uncaughtException', error, origin)) return;
     } catch (errorOfListener) {

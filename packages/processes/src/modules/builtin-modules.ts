@@ -10,6 +10,7 @@ import url from 'node:url';
 import util from 'node:util';
 import { createDgram } from '../bindings/dgram.ts';
 import { createDns } from '../bindings/dns.ts';
+import { createDomainModule } from '../bindings/domain.ts';
 import { createHttp } from '../bindings/http.ts';
 import { createHttp2 } from '../bindings/http2/http2.ts';
 import { createHttps } from '../bindings/https.ts';
@@ -38,7 +39,6 @@ import { createNodeSqlite } from '../sqlite/node-sqlite.ts';
 import { createWorkerThreads } from '../threads/worker-threads.ts';
 import { createAsyncHooks } from './async-hooks.ts';
 import { createCrypto } from './crypto/crypto.ts';
-import { createDomainModule } from './domain.ts';
 import { createFs } from './fs/fs.ts';
 import { createOs } from './os.ts';
 import { createPerfHooks } from './perf-hooks.ts';
@@ -77,13 +77,13 @@ export class BuiltinModules {
       _stream_writable: () => stream.Writable,
       async_hooks: () => createAsyncHooks(guest),
       child_process: () => createChildProcess(guest),
-      cluster: () => createCluster(guest, get('child_process').fork),
+      cluster: () => createCluster(guest),
       console: () => guest.console,
       crypto: () => createCrypto(guest),
       dgram: () => imitateMembers(createDgram(guest), dgram),
       dns: () => createDns(guest),
       'dns/promises': () => get('dns').promises,
-      domain: () => createDomainModule(guest, get('async_hooks')),
+      domain: () => createDomainModule(guest),
       fs: () => createFs(guest),
       'fs/promises': () => get('fs').promises,
       http: () => {

@@ -6,7 +6,7 @@ import type { Readable, Writable } from 'node:stream';
 import { inspect } from 'node:util';
 import { SHARE_ENV } from 'node:worker_threads';
 import { DiskError } from '@barksim/sim-core';
-import { checkOptionTypes, checkType, codedError, invalidType, invalidValue } from '../errors/argument-errors.ts';
+import { checkType, codedError, invalidType, invalidValue } from '../errors/argument-errors.ts';
 import { notSimulated } from '../errors/not-simulated.ts';
 import { currentGuest } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
@@ -65,7 +65,9 @@ export class Worker extends EventEmitter {
     super();
     const parent = this.#parent;
     checkType('options', options, 'object');
-    checkOptionTypes(options, { execArgv: 'array', argv: 'array', name: 'string' });
+    checkType('options.execArgv', options['execArgv'] ?? [], 'array');
+    checkType('options.argv', options['argv'] ?? [], 'array');
+    checkType('options.name', options['name'] ?? '', 'string');
     const entry = findEntry(file, Boolean(options['eval']), parent.workingDirectory);
     const { env = parent.process.env, execArgv, argv = [], name = '', workerData, transferList } = options;
     if (typeof env !== 'object' && env !== SHARE_ENV)

@@ -32,7 +32,7 @@ const KNOWN_DIFFERENCES = [
   /^(?:MessagePort|BroadcastChannel|PerformanceObserver)\.\S+ (?:name|length|new|enumerable)$/,
   /\b(?:subtle|performance|scheduler|globalAgent|parsers)\.\S+ (?:name|length|new|enumerable)$/,
   // barksim implements these modules without copying traits from Node's own.
-  /^node:(?:cluster|console|domain|module|process|sqlite|tty)\.\S+ (?:name|length|new|enumerable)$/,
+  /^node:(?:cluster|console|module|process|sqlite|tty)\.\S+ (?:name|length|new|enumerable)$/,
   // Vitest has replaced the original.
   /^Error\.prepareStackTrace name$/,
   // These come from undici 7 on every version of Node.js.

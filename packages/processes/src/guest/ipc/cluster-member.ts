@@ -4,12 +4,6 @@
  */
 import type { EventEmitter } from 'node:events';
 
-/** The ports that the workers of one cluster share. */
-export class SharedPorts {
-  /** The ports assigned for `listen(0)`. Every worker's first such call gets the first entry, and so on. */
-  readonly chosen: number[] = [];
-}
-
 /** A `net` server or a `dgram` socket. */
 export interface SharedServer extends EventEmitter {
   address(): unknown;
@@ -25,21 +19,22 @@ export interface SharedAddress {
 
 export class ClusterMember {
   readonly id: number;
-  readonly ports: SharedPorts;
+  /** The cluster's ports for `listen(0)`. Every worker's first such call gets the first entry, and so on. */
+  readonly ports: number[];
   /** The shared servers, which the worker closes when it disconnects. */
   readonly servers = new Set<SharedServer>();
   /** Notifies the primary that a server is listening. */
   onListening: (address: SharedAddress) => void = () => {};
   #chosenCount = 0;
 
-  constructor(id: number, ports: SharedPorts) {
+  constructor(id: number, ports: number[]) {
     this.id = id;
     this.ports = ports;
   }
 
   /** Registers a server that is about to listen, and returns its port. `choosePort` must return a free port. */
   share(server: SharedServer, wanted: SharedAddress, choosePort: () => number): number {
-    const port = wanted.port === 0 ? (this.ports.chosen[this.#chosenCount++] ??= choosePort()) : wanted.port;
+    const port = wanted.port === 0 ? (this.ports[this.#chosenCount++] ??= choosePort()) : wanted.port;
     server.once('listening', () => {
       this.servers.add(server);
       server.once('close', () => this.servers.delete(server));

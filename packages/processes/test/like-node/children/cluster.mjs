@@ -18,7 +18,9 @@ if (cluster.isWorker) {
   await start('third');
   show(await askTwice(), Object.keys(cluster.workers));
 
-  const exits = Object.values(cluster.workers).map((worker) => once(worker, 'exit'));
+  const workers = Object.values(cluster.workers);
+  const exits = workers.map((worker) => once(worker, 'exit'));
   await new Promise((resolve) => cluster.disconnect(resolve));
+  show(workers.some((worker) => worker.isDead()));
   show(await Promise.all(exits), await text(net.connect(port)).catch(({ code }) => code));
 }

@@ -13,7 +13,10 @@ const cat = spawn(node, ['-e', 'process.stdin.pipe(process.stdout)']);
 cat.stdin.end('through a pipe');
 show(await text(cat.stdout));
 
-await run(['-p', 'process.argv.slice(1).join()', 'a', 'b']);
+process.env.INHERITED = 'from the parent';
+await run(['-p', 'process.env.INHERITED']);
+await run(['-p', '"too long"'], { maxBuffer: 3 });
+await run(['-p', 'process.argv.slice(1).join()', 'a', 2]);
 await run(['-e', 'require("fs").writeSync(2, "bad"); process.exitCode = 258']);
 await run(['--input-type=module', '-e', 'console.log(await import.meta.url.length > 0)']);
 await run(['-e', 'setInterval(() => {}, 1000)'], { timeout: 50 });
