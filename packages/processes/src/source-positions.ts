@@ -7,13 +7,14 @@ import { textAt, type RuntimeProbe, type Shortcut, type SourcePlace } from '@bar
 import { columnWithoutCounters, hasMarks } from './code-coverage/counting.ts';
 import { BARKSIM_DIRECTORY } from './code-coverage/own-sources.ts';
 import { projectDirectory } from './current-project.ts';
+import { memoize } from './memoize.ts';
 import { isOfPromiseHooks } from './node-internals/ticks.ts';
 import { toProjectPath } from './paths/build-overlay.ts';
 
 /** Each loaded file's source maps, starting with the one for the code that runs. Empty if it wasn't transformed. */
 const mapsByFile = new Map<string, readonly SourceMapPayload[]>();
-/** The source maps parsed so far. They are parsed on demand, because few files ever appear in a stack trace. */
-const parsedMaps = new WeakMap<SourceMapPayload, SourceMap>();
+/** Parses source maps on demand, because few files ever appear in a stack trace. */
+const parseMap = memoize((map: SourceMapPayload) => new SourceMap(map), new WeakMap());
 
 export function registerSource(file: string, maps: readonly SourceMapPayload[]): void {
   mapsByFile.set(file, maps);
@@ -42,8 +43,7 @@ export interface Position {
 export function locateOriginal(file: string, compiled: Position): Position {
   let position = compiled;
   for (const map of mapsByFile.get(file) ?? []) {
-    if (!parsedMaps.has(map)) parsedMaps.set(map, new SourceMap(map));
-    const entry = parsedMaps.get(map)!.findEntry(position.line, position.column);
+    const entry = parseMap(map).findEntry(position.line, position.column);
     if ('originalLine' in entry) position = { line: entry.originalLine, column: entry.originalColumn };
   }
   return position;
@@ -148,14 +148,12 @@ export function callsInProcess(stack: readonly NodeJS.CallSite[]): NodeJS.CallSi
 }
 
 /** Caches URL-to-path conversions, because every stack trace contains many barksim frames with file URLs. */
-const filesByUrl = new Map<string, string>();
+const fileOfUrl = memoize((url: string) => fileURLToPath(url));
 
 function fileOfCall(call: NodeJS.CallSite): string {
   // Use the prototype's method, because call sites shown to the program override it to return the simulated path.
   const file: string = Object.getPrototypeOf(call).getFileName?.call(call) ?? call.getFileName() ?? '';
-  if (!file.startsWith('file:')) return file;
-  if (!filesByUrl.has(file)) filesByUrl.set(file, fileURLToPath(file));
-  return filesByUrl.get(file)!;
+  return file.startsWith('file:') ? fileOfUrl(file) : file;
 }
 
 /** Returns `user` for a frame in the user's code or `ownPackages`, `package` for a dependency, or else undefined. */

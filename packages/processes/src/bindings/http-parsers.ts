@@ -7,6 +7,7 @@
 import { realModule } from '../confinement/modules.ts';
 import { currentGuest } from '../guest/current-guest.ts';
 import type { Guest, GuestHandle } from '../guest/guest.ts';
+import { memoize } from '../memoize.ts';
 import { assumeMembers } from '../node-internals/private-parts.ts';
 
 interface Parser {
@@ -23,7 +24,7 @@ interface FreeList {
 export const parserList: FreeList = realModule('_http_common').parsers;
 assumeMembers('_http_common.parsers', parserList, 'ctor', 'alloc', 'free');
 
-const poolsByGuest = new WeakMap<Guest, ParserPool>();
+const poolOf = memoize((guest: Guest) => new ParserPool(guest), new WeakMap());
 const poolsByParser = new WeakMap<Parser, ParserPool>();
 
 class ParserPool implements GuestHandle {
@@ -50,9 +51,7 @@ class ParserPool implements GuestHandle {
 /** During a run, these replace the methods of Node's global HTTP parser pool, so that each process has its own. */
 export const SIMULATED_PARSER_LIST: Pick<FreeList, 'alloc' | 'free'> = {
   alloc() {
-    const guest = currentGuest();
-    if (!poolsByGuest.has(guest)) poolsByGuest.set(guest, new ParserPool(guest));
-    const pool = poolsByGuest.get(guest)!;
+    const pool = poolOf(currentGuest());
     return pool.unused.pop() ?? pool.create();
   },
   free: (parser) => poolsByParser.get(parser)?.unused.push(parser) !== undefined,

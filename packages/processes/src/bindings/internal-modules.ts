@@ -9,18 +9,13 @@ import process from 'node:process';
 import vm from 'node:vm';
 import { realModule } from '../confinement/modules.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
+import { memoize } from '../memoize.ts';
 import { binding, required } from '../node-internals/private-parts.ts';
-
-interface InternalLoader {
-  readonly requireBuiltin: (id: string) => any;
-  readonly internalBinding: (name: string) => any;
-  readonly primordials: object;
-}
 
 /** The inspector can't return live objects, so it briefly stores its result in this property of `process`. */
 const RESULT = 'barksimScopes';
 
-function readScopes(): readonly { readonly object: object }[] {
+function readScopes(): readonly { readonly object: Record<string, unknown> }[] {
   const session = new (realModule('inspector').Session)();
   const post = (method: string, parameters: object): any => {
     let reply: unknown;
@@ -42,29 +37,20 @@ function readScopes(): readonly { readonly object: object }[] {
   }
 }
 
-let loader: InternalLoader | undefined;
+let loaderScopes: ReturnType<typeof readScopes> | undefined;
 
-function findLoader(): InternalLoader {
-  if (loader !== undefined) return loader;
-  const scopes = outsideOfGuests(readScopes);
-  const find = (name: keyof InternalLoader): any =>
-    required(name, (scopes.find(({ object }) => name in object)?.object as InternalLoader | undefined)?.[name]);
-  loader = {
-    requireBuiltin: find('requireBuiltin'),
-    internalBinding: find('internalBinding'),
-    primordials: find('primordials'),
-  };
-  return loader;
-}
+const findInLoader = memoize((name: 'requireBuiltin' | 'internalBinding' | 'primordials'): any => {
+  loaderScopes ??= outsideOfGuests(readScopes);
+  return required(name, loaderScopes.find(({ object }) => name in object)?.object[name]);
+});
 
 /** Returns one of Node's internal modules, such as `internal/timers`. */
 export function internalModule(id: string): any {
-  const { requireBuiltin } = findLoader();
-  return outsideOfGuests(() => requireBuiltin(id));
+  return outsideOfGuests(() => findInLoader('requireBuiltin')(id));
 }
 
 export function internalBinding(name: string): any {
-  return findLoader().internalBinding(name);
+  return findInLoader('internalBinding')(name);
 }
 
 /** The modules and bindings to inject into a copied internal module, keyed by name. */
@@ -74,18 +60,15 @@ interface Replacements {
 }
 
 const PARAMETERS = ['exports', 'require', 'module', 'process', 'internalBinding', 'primordials'];
-const compiled = new Map<string, Function>();
+const compile = memoize((id: string) =>
+  outsideOfGuests(() => vm.compileFunction(binding('natives', id)[id], PARAMETERS, { filename: `node:${id}` })),
+);
 
 /** Evaluates a fresh copy of one of Node's modules, and returns its exports. It sees the running process's `process`. */
 export function copyInternalModule(id: string, { modules = {}, bindings = {} }: Replacements = {}): any {
-  if (!compiled.has(id)) {
-    const compile = (): Function =>
-      vm.compileFunction(binding('natives', id)[id], PARAMETERS, { filename: `node:${id}` });
-    compiled.set(id, outsideOfGuests(compile));
-  }
   const module = { exports: {} };
   const require = (name: string): unknown => modules[name] ?? internalModule(name);
   const getBinding = (name: string): unknown => bindings[name] ?? internalBinding(name);
-  compiled.get(id)!(module.exports, require, module, process, getBinding, findLoader().primordials);
+  compile(id)(module.exports, require, module, process, getBinding, findInLoader('primordials'));
   return module.exports;
 }

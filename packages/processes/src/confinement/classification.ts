@@ -4,6 +4,7 @@
  */
 import process from 'node:process';
 import { notSimulated, notSimulatedObject, USE_SUBSTITUTE } from '../errors/not-simulated.ts';
+import { memoize } from '../memoize.ts';
 
 /** How each of an object's members is handled, as whitespace-separated lists of names. Constants can be omitted. */
 export interface Classification {
@@ -21,16 +22,13 @@ export function namesIn(list = ''): string[] {
   return list.match(/\S+/g) ?? [];
 }
 
-const classifiedNames = new WeakMap<Classification, ReadonlySet<string>>();
+const classifiedNames = memoize(({ passed, simulated, refused }: Classification) => {
+  return new Set(['constructor', 'prototype', ...[passed, simulated, refused].flatMap((list) => namesIn(list))]);
+}, new WeakMap());
 
 /** Returns the own properties of `owner` that the classification doesn't list. Doesn't invoke getters. */
 export function findUnclassified(owner: object, classification: Classification): string[] {
-  let known = classifiedNames.get(classification);
-  if (known === undefined) {
-    const { passed, simulated, refused } = classification;
-    known = new Set(['constructor', 'prototype', ...[passed, simulated, refused].flatMap((list) => namesIn(list))]);
-    classifiedNames.set(classification, known);
-  }
+  const known = classifiedNames(classification);
   // Tools keep their private state under names such as `__vitest_worker__`. Node.js has no such names.
   return Object.getOwnPropertyNames(owner).filter(
     (name) => !known.has(name) && !name.startsWith('__') && !isConstant(Object.getOwnPropertyDescriptor(owner, name)!),

@@ -1,5 +1,6 @@
 /** Lists which members of Node's built-in modules are passed through, simulated or refused in a simulated process. */
 import { builtinModules, createRequire } from 'node:module';
+import { memoize } from '../memoize.ts';
 import { findDenials, namesIn, refusalOf, type Classification, type Denial } from './classification.ts';
 
 const realRequire = createRequire(import.meta.url);
@@ -260,20 +261,12 @@ export function realModule(name: string): any {
 }
 
 /** Each module's disallowed members. Cached, because recomputing it would also disallow anything a program added. */
-const denialsByModule = new Map<string, readonly Denial[]>();
-
-function denialsOf(name: string): readonly Denial[] {
-  let denials = denialsByModule.get(name);
-  if (denials !== undefined) return denials;
+const denialsOf = memoize((name: string): readonly Denial[] => {
   const classification = MODULES[name]!;
   const { passed, refused, advice } = classification;
-  denials =
-    passed === undefined
-      ? namesIn(refused).map((member) => ({ name: member, advice, isFunction: true }))
-      : findDenials(realModule(name), classification);
-  denialsByModule.set(name, denials);
-  return denials;
-}
+  if (passed !== undefined) return findDenials(realModule(name), classification);
+  return namesIn(refused).map((member) => ({ name: member, advice, isFunction: true }));
+});
 
 /** Replaces disallowed members with stubs that throw. Modifies `module`, which must be the process's own copy. */
 export function denyMembers<Module extends object>(name: string, module: Module): Module {

@@ -13,6 +13,7 @@ import { fileError } from '../errors/system-error.ts';
 import type { GuestMachine } from '../guest/guest-machine.ts';
 import type { Guest } from '../guest/guest.ts';
 import { WORKING_DIRECTORY } from '../guest/project.ts';
+import { memoize } from '../memoize.ts';
 import { isInside } from '../paths/paths.ts';
 import { findChangedEntries, type FileChange } from './file-changes.ts';
 import { fileOfInode, findFileInode, inodeOfFile, TABLE_CELL, type FileType, type Inode, type Table } from './volume-format.ts';
@@ -94,12 +95,7 @@ class SharedFileState {
   readonly listeners = new Set<(change: FileChange) => void>();
 }
 
-const sharedStates = new WeakMap<GuestMachine, SharedFileState>();
-
-export function sharedFileStateOf(machine: GuestMachine): SharedFileState {
-  if (!sharedStates.has(machine)) sharedStates.set(machine, new SharedFileState());
-  return sharedStates.get(machine)!;
-}
+export const sharedFileStateOf = memoize((_machine: GuestMachine) => new SharedFileState(), new WeakMap());
 
 export class Volume {
   readonly #guest: Guest;

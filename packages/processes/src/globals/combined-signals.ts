@@ -5,22 +5,20 @@
 import { getEventListeners } from 'node:events';
 import { findCurrentGuest } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
+import { memoize } from '../memoize.ts';
 
 const realAny = AbortSignal.any.bind(AbortSignal);
-const signalsByGuest = new WeakMap<Guest, AbortSignal[]>();
 
 function removeListeners(signal: AbortSignal): void {
   for (const listener of getEventListeners(signal, 'abort'))
     for (const capture of [false, true]) signal.removeEventListener('abort', listener as () => void, { capture });
 }
 
-function signalsOf(guest: Guest): AbortSignal[] {
-  if (!signalsByGuest.has(guest)) {
-    signalsByGuest.set(guest, []);
-    guest.handles.add({ keepsRunning: false, dispose: () => signalsOf(guest).forEach(removeListeners) });
-  }
-  return signalsByGuest.get(guest)!;
-}
+const signalsOf = memoize((guest: Guest) => {
+  const signals: AbortSignal[] = [];
+  guest.handles.add({ keepsRunning: false, dispose: () => signals.forEach(removeListeners) });
+  return signals;
+}, new WeakMap());
 
 /** Calls `AbortSignal.any`, and remembers the signal so that its listeners can be removed when the process exits. */
 export function combineSignals(signals: AbortSignal[]): AbortSignal {

@@ -4,7 +4,7 @@
  */
 import { notSimulated } from '../errors/not-simulated.ts';
 import { findCurrentGlobals, findCurrentGuest } from '../guest/current-guest.ts';
-import type { GuestProcess } from '../guest/process/process-object.ts';
+import { memoize } from '../memoize.ts';
 
 const { DateTimeFormat } = Intl;
 const DAY_MILLIS = 86_400_000;
@@ -44,10 +44,7 @@ export class TimeZone {
   }
 }
 
-/** Cached time zones, keyed by the value of `TZ`. */
-const zones = new Map<string, TimeZone | undefined>();
-
-function readZone(variable: string): TimeZone | undefined {
+const readZone = memoize((variable: string): TimeZone | undefined => {
   try {
     const zone = new TimeZone(variable.replace(/^:/, ''));
     return zone.id === 'UTC' ? undefined : zone;
@@ -56,15 +53,12 @@ function readZone(variable: string): TimeZone | undefined {
     // As in Node.js, an unknown name means UTC.
     return undefined;
   }
-}
+});
 
 /** Returns the current process's time zone, or undefined for UTC. */
 export function findTimeZone(): TimeZone | undefined {
   // A worker thread has its own copy of the environment, but shares its process's time zone.
-  const process =
-    findCurrentGuest()?.mainThread.process ?? (findCurrentGlobals()?.['process'] as GuestProcess | undefined);
+  const process = findCurrentGuest()?.mainThread.process ?? findCurrentGlobals()?.['process'];
   const variable = process?.env['TZ'];
-  if (variable === undefined) return undefined;
-  if (!zones.has(variable)) zones.set(variable, readZone(String(variable)));
-  return zones.get(variable);
+  return variable === undefined ? undefined : readZone(String(variable));
 }

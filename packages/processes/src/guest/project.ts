@@ -6,6 +6,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { REFUSED } from '@barksim/sim-core';
 import { projectMap } from '../current-project.ts';
+import { memoize } from '../memoize.ts';
 import { overlayOf, toProjectPath, type Build } from '../paths/build-overlay.ts';
 import { standingOf } from '../paths/git-files.ts';
 import { Mounts, type Mount } from '../paths/mounts.ts';
@@ -56,8 +57,6 @@ export class Project {
   readonly #options: ProjectOptions;
   readonly #onHidden: (file: string, remedy: string) => void;
   readonly #reported = new Set<string>();
-  readonly #statuses = new Map<string, fs.Stats | undefined>();
-  readonly #targets = new Map<string, string>();
   /** The most recently read file, cached because programs read files in many chunks. */
   #lastRead: { readonly file: string; readonly bytes: Uint8Array } | undefined = undefined;
   #visibility: Visibility | undefined = undefined;
@@ -106,14 +105,10 @@ export class Project {
   }
 
   /** Returns the stats of the real file at this path, even if git ignores it, or undefined if there is none. */
-  statusOf(file: string): fs.Stats | undefined {
-    if (!this.#statuses.has(file)) {
-      const host = this.#toInput('status', file);
-      const status = outsideOfGuests(() => (fs.existsSync(host) ? fs.statSync(host) : undefined));
-      this.#statuses.set(file, status);
-    }
-    return this.#statuses.get(file);
-  }
+  readonly statusOf = memoize((file: string): fs.Stats | undefined => {
+    const host = this.#toInput('status', file);
+    return outsideOfGuests(() => (fs.existsSync(host) ? fs.statSync(host) : undefined));
+  });
 
   /** Returns part of a real file. The caller must not modify the result. */
   read(file: string, offset: number, length: number): Uint8Array {
@@ -216,14 +211,9 @@ export class Project {
   }
 
   /** Returns the real path of an existing file, with symbolic links resolved. */
-  #targetOf(file: string): string {
-    if (!this.#targets.has(file))
-      this.#targets.set(
-        file,
-        toSimulatedPath(outsideOfGuests(() => fs.realpathSync.native(this.#toInput('target', file)))),
-      );
-    return this.#targets.get(file)!;
-  }
+  readonly #targetOf = memoize((file: string): string =>
+    toSimulatedPath(outsideOfGuests(() => fs.realpathSync.native(this.#toInput('target', file)))),
+  );
 
   #exists(file: string): boolean {
     return (

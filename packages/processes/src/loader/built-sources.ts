@@ -4,6 +4,7 @@ import { SourceMap, type SourceMapping } from 'node:module';
 import path from 'node:path';
 import { unescape } from 'node:querystring';
 import { onRealMachine } from '../guest/current-guest.ts';
+import { memoize } from '../memoize.ts';
 import { toProjectPath } from '../paths/build-overlay.ts';
 import { isBundle, registerBundle } from '../source-positions.ts';
 
@@ -13,20 +14,12 @@ const SCHEME = /^(?:webpack:\/\/(?:@[^/]*\/)?[^/]*\/|turbopack:\/\/\/\[project]\
 /** Registers the file's source map if the file is build output. The map is read when a report first needs it. */
 export function followBuildMap(file: string): void {
   if (toProjectPath(file) === file || isBundle(file)) return;
-  /** Maps the source map's file names to real paths. */
-  const sources = new Map<string, string>();
-  let read: { readonly map: SourceMap | undefined } | undefined;
+  const mapOf = memoize((bundle: string) => onRealMachine(() => readMap(bundle)));
+  const sourceOf = memoize((name: string) => onRealMachine(() => findSource(toProjectPath(file), name)));
   registerBundle(file, (line, column) => {
-    read ??= { map: onRealMachine(() => readMap(file)) };
-    const { originalSource: name, originalLine }: Partial<SourceMapping> =
-      read.map?.findEntry(line - 1, column - 1) ?? {};
-    if (name === undefined) return { file, line };
-    if (!sources.has(name))
-      sources.set(
-        name,
-        onRealMachine(() => findSource(toProjectPath(file), name)),
-      );
-    return { file: sources.get(name)!, line: originalLine! + 1 };
+    const entry: Partial<SourceMapping> = mapOf(file)?.findEntry(line - 1, column - 1) ?? {};
+    if (entry.originalSource === undefined) return { file, line };
+    return { file: sourceOf(entry.originalSource), line: entry.originalLine! + 1 };
   });
 }
 

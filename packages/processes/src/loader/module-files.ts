@@ -9,6 +9,7 @@ import { findChange, hasChanges } from '../files/volume.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
 import { namesTsx, namesTypeScriptLoader, splitNodeOptions } from '../guest/node-options.ts';
+import { memoize } from '../memoize.ts';
 import { noteInput } from '../paths/real-inputs.ts';
 import type { ModuleFormat } from './compile-module.ts';
 import { isTypeScript } from './find-module.ts';
@@ -21,16 +22,11 @@ const ENDINGS = ['', '.js', '.json', '.ts', '/index.js', '/index.json', '/index.
 /** A trailing `.` or `..` always means a directory, even if a sibling file has the same name plus an extension. */
 const DIRECTORY_END = /(?:^|\/)\.\.?$/;
 
-/** The contents of real files, keyed by real path. */
-const sources = projectMap<string, string>();
-
 /** Reads a module from the real disk, at most once per thread. */
-export function readRealModule(real: string): string {
-  let source = sources.get(real);
-  if (source === undefined)
-    sources.set(real, (source = withoutByteOrderMark(outsideOfGuests(() => fs.readFileSync(real, 'utf8')))));
-  return source;
-}
+export const readRealModule = memoize(
+  (real: string) => withoutByteOrderMark(outsideOfGuests(() => fs.readFileSync(real, 'utf8'))),
+  projectMap(),
+);
 
 /** The module files of one process. Paths are simulated paths unless noted otherwise. */
 export class ModuleFiles {

@@ -4,6 +4,7 @@ import path from 'node:path';
 import vm from 'node:vm';
 import { projectMap } from '../current-project.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
+import { memoize } from '../memoize.ts';
 import { compileModule, type ModuleFormat } from './compile-module.ts';
 import { compilerOptionsOf, isTypeScript } from './find-module.ts';
 import { SourceCache } from './source-cache.ts';
@@ -46,16 +47,11 @@ function hasModuleSyntax(source: string): boolean {
   }
 }
 
-const packageTypes = projectMap<string, unknown>();
-
 /** Returns the `type` field of the nearest `package.json`. */
-export function packageTypeOf(directory: string): unknown {
-  if (packageTypes.has(directory)) return packageTypes.get(directory);
+export const packageTypeOf: (directory: string) => unknown = memoize((directory) => {
   const parent = path.dirname(directory);
   if (parent === directory || path.basename(directory) === 'node_modules') return undefined;
   const manifest = path.join(directory, 'package.json');
   if (!fs.existsSync(manifest)) return packageTypeOf(parent);
-  const { type } = JSON.parse(fs.readFileSync(manifest, 'utf8').trim()) as { type?: unknown };
-  packageTypes.set(directory, type);
-  return type;
-}
+  return JSON.parse(fs.readFileSync(manifest, 'utf8').trim()).type;
+}, projectMap());

@@ -1,4 +1,6 @@
 /** Module namespace objects, including ESM/CommonJS interop and `export * from`. */
+import { memoize } from '../memoize.ts';
+
 export type Namespace = Record<string, unknown>;
 
 export function createNamespace(prototype: object | null = null): Namespace {
@@ -16,7 +18,6 @@ function forward(namespace: Namespace, name: string, source: Namespace): void {
 /** A process's module namespaces. */
 export class Namespaces {
   readonly #byExports = new Map<unknown, Namespace>();
-  readonly #required = new Map<Namespace, Namespace>();
   readonly #listed = new Set<Namespace>();
   /** Maps each namespace to the namespaces that re-export it with `export *`. */
   readonly #followers = new Map<Namespace, Namespace[]>();
@@ -49,15 +50,15 @@ export class Namespaces {
   toRequired(namespace: Namespace): unknown {
     if ('module.exports' in namespace) return namespace['module.exports'];
     if (!('default' in namespace) || '__esModule' in namespace) return this.list(namespace);
-    let marked = this.#required.get(namespace);
-    if (marked !== undefined) return marked;
-    marked = Object.defineProperties(createNamespace(), {
+    return this.list(this.#withEsModuleFlag(namespace));
+  }
+
+  readonly #withEsModuleFlag = memoize((namespace: Namespace) =>
+    Object.defineProperties(createNamespace(), {
       ...Object.getOwnPropertyDescriptors(namespace),
       __esModule: { value: true, enumerable: true, configurable: true },
-    });
-    this.#required.set(namespace, marked);
-    return this.list(marked);
-  }
+    }),
+  );
 
   /** Implements `export * from`, which skips the default export and names that the module exports itself. */
   exportAll(namespace: Namespace, other: Namespace): void {

@@ -63,7 +63,7 @@ export class Machine implements GuestMachine {
   runProgram(guest: Guest, prepare: () => void): void {
     guest.globals = createGlobals(guest);
     const builtins: BuiltinModules = new BuiltinModules(guest, () => loader.commonJs.Module);
-    guest.getBuiltin = (name) => builtins.get(name);
+    guest.getBuiltin = builtins.get;
     const loader: ModuleLoader = new ModuleLoader(guest, builtins);
     prepare();
     loader.runMain();

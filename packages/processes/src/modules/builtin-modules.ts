@@ -35,6 +35,7 @@ import type { GuestOptions } from '../guest/guest-options.ts';
 import type { Guest } from '../guest/guest.ts';
 import { INSIDE, type Inside } from '../inside.ts';
 import { isSharedModule } from '../isolation/shared-objects.ts';
+import { memoize } from '../memoize.ts';
 import { createNodeSqlite } from '../sqlite/node-sqlite.ts';
 import { createWorkerThreads } from '../threads/worker-threads.ts';
 import { createAsyncHooks } from './async-hooks.ts';
@@ -55,7 +56,6 @@ const SIMULATOR = 'barksim';
 const COMPLETE_MODULES: ReadonlySet<string> = new Set([INSIDE_MODULE, 'process', 'dns/promises', 'fs/promises']);
 
 export class BuiltinModules {
-  readonly #loaded = new Map<string, unknown>();
   readonly #create: Readonly<Record<string, () => object>>;
   readonly #substitute: GuestOptions['substitute'];
 
@@ -129,10 +129,7 @@ export class BuiltinModules {
   }
 
   /** Returns a built-in module, loading it on first use. `name` must not have the `node:` prefix. */
-  get(name: string): unknown {
-    if (!this.#loaded.has(name)) this.#loaded.set(name, this.#load(name));
-    return this.#loaded.get(name);
-  }
+  readonly get = memoize((name: string): unknown => this.#load(name));
 
   #load(name: string): unknown {
     const substitute = this.#substitute?.(name);

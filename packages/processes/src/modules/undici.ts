@@ -12,6 +12,7 @@ import { finished } from 'node:stream';
 import vm from 'node:vm';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
+import { memoize } from '../memoize.ts';
 
 /** The global classes that come from undici, limited to those that this Node.js version provides. */
 export const UNDICI_CLASSES =
@@ -61,58 +62,41 @@ const VARIABLES = {
 };
 
 interface CompiledFile {
-  readonly file: string;
   readonly evaluate: Function;
-  /** The files that this file has required, keyed by specifier. */
-  readonly required: Map<string, CompiledFile>;
+  /** Compiles a file that this one requires. */
+  readonly resolve: (specifier: string) => CompiledFile;
 }
 
-const compiled = new Map<string, CompiledFile>();
-let entry: CompiledFile | undefined;
-let handlerWrapper: CompiledFile | undefined;
+let entryFile: string | undefined;
 
 /** Compiles one of undici's source files, and caches the result across runs. */
-function compile(specifier: string, importer: string): CompiledFile {
-  return outsideOfGuests(() => {
-    const file = createRequire(importer).resolve(specifier);
-    if (compiled.has(file)) return compiled.get(file)!;
-    const name = path.relative(path.dirname(entry?.file ?? file), file).replaceAll(path.sep, '/');
-    const parameters = ['exports', 'require', 'module', ...Object.keys(VARIABLES)];
-    // This name makes undici look like part of Node.js in stack traces, wherever it's installed.
-    const filename = `node:undici/${name}`;
-    const evaluate = vm.compileFunction(fs.readFileSync(file, 'utf8'), parameters, { filename });
-    compiled.set(file, { file, evaluate, required: new Map() });
-    return compiled.get(file)!;
-  });
-}
+const compile: (file: string) => CompiledFile = memoize((file) => {
+  const name = path.relative(path.dirname(entryFile!), file).replaceAll(path.sep, '/');
+  const parameters = ['exports', 'require', 'module', ...Object.keys(VARIABLES)];
+  // This name makes undici look like part of Node.js in stack traces, wherever it's installed.
+  const filename = `node:undici/${name}`;
+  return {
+    evaluate: vm.compileFunction(fs.readFileSync(file, 'utf8'), parameters, { filename }),
+    resolve: memoize((specifier) => outsideOfGuests(() => compile(createRequire(file).resolve(specifier)))),
+  };
+});
 
-function evaluateUndici({ getBuiltin }: Guest): Undici {
+const undiciOf = memoize(({ getBuiltin }: Guest): Undici => {
   const modules = new Map<CompiledFile, { exports: unknown }>();
-  const load = (each: CompiledFile): unknown => {
-    if (modules.has(each)) return modules.get(each)!.exports;
-    const { file, evaluate, required } = each;
-    const require = (specifier: string): unknown => {
-      if (!specifier.startsWith('.')) return getBuiltin(specifier.replace(/^node:/, ''));
-      if (!required.has(specifier)) required.set(specifier, compile(specifier, file));
-      return load(required.get(specifier)!);
-    };
+  const load = (file: CompiledFile): any => {
+    if (modules.has(file)) return modules.get(file)!.exports;
+    const require = (specifier: string): unknown =>
+      specifier.startsWith('.') ? load(file.resolve(specifier)) : getBuiltin(specifier.replace(/^node:/, ''));
     const module = { exports: {} };
-    modules.set(each, module);
-    evaluate.call(module.exports, module.exports, require, module, ...Object.values(VARIABLES));
+    modules.set(file, module);
+    file.evaluate.call(module.exports, module.exports, require, module, ...Object.values(VARIABLES));
     return module.exports;
   };
-  entry ??= compile(ENTRY, import.meta.url);
-  const wrapper = (handlerWrapper ??= compile('./lib/handler/wrap-handler.js', entry.file));
-  const wrapHandler = (handler: object): object => (load(wrapper) as { wrap(handler: object): object }).wrap(handler);
-  return Object.create(load(entry) as object, { wrapHandler: { value: wrapHandler } }) as Undici;
-}
-
-const copies = new WeakMap<Guest, Undici>();
-
-function undiciOf(guest: Guest): Undici {
-  if (!copies.has(guest)) copies.set(guest, evaluateUndici(guest));
-  return copies.get(guest)!;
-}
+  entryFile ??= outsideOfGuests(() => createRequire(import.meta.url).resolve(ENTRY));
+  const entry = outsideOfGuests(() => compile(entryFile!));
+  const wrapHandler = (handler: object): object => load(entry.resolve('./lib/handler/wrap-handler.js')).wrap(handler);
+  return Object.create(load(entry), { wrapHandler: { value: wrapHandler } });
+}, new WeakMap());
 
 /** Defines the named classes on `target` as getters that load undici on first access. */
 export function defineUndiciClasses(target: object, names: readonly string[], guest: Guest): void {

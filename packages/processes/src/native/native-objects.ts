@@ -9,6 +9,7 @@ import { notSimulated } from '../errors/not-simulated.ts';
 import type { Guest } from '../guest/guest.ts';
 import { rememberHash } from '../guest/password-hashes.ts';
 import { callBackLater } from '../guest/thread-pool.ts';
+import { memoize } from '../memoize.ts';
 import {
   bytesOf,
   pack,
@@ -22,13 +23,12 @@ import { askHelper, releaseSession } from './helper-thread.ts';
 
 const NOTHING: Packed = { kind: 'clone', value: undefined };
 
-const ofGuests = new WeakMap<Guest, NativeObjects>();
+const objectsOf = memoize((guest: Guest) => new NativeObjects(guest), new WeakMap());
 let lastSession = 0;
 
 /** Loads an addon from a real path and returns its exports. If `file` is omitted, returns Node's `crypto.subtle`. */
 export function loadInHelper(guest: Guest, file?: string, isCached = false): any {
-  if (!ofGuests.has(guest)) ofGuests.set(guest, new NativeObjects(guest));
-  return ofGuests.get(guest)!.load(file, isCached);
+  return objectsOf(guest).load(file, isCached);
 }
 
 class NativeObjects {

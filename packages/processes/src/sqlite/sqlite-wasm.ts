@@ -5,6 +5,7 @@
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import { onRealMachine } from '../guest/current-guest.ts';
+import { memoize } from '../memoize.ts';
 
 export type Pointer = number;
 
@@ -24,25 +25,17 @@ function compile(): WebAssembly.Module {
 /** A C function's parameter and result types, such as `ij:i`. `i` is a 32-bit integer and `j` is a 64-bit one. */
 export type Signature = `${string}:${'i' | ''}`;
 
-const wrappers = new Map<Signature, WebAssembly.Module>();
-
 /** Returns a tiny module that turns a JavaScript function into a Wasm one, as required for Wasm function tables. */
-function wrapperFor(signature: Signature): WebAssembly.Module {
-  if (!wrappers.has(signature)) {
-    const sized = (bytes: readonly number[]): number[] => [bytes.length, ...bytes];
-    const types = signature
-      .split(':')
-      .flatMap((list) => sized(Array.from(list, (type) => (type === 'i' ? 0x7f : 0x7e))));
-    const name = sized([...Buffer.from('f')]);
-    const header = [0x00, 0x61, 0x73, 0x6d, 1, 0, 0, 0];
-    const typeSection = [1, ...sized([1, 0x60, ...types])];
-    const importSection = [2, ...sized([1, ...name, ...name, 0, 0])];
-    const exportSection = [7, ...sized([1, ...name, 0, 0])];
-    const bytes = Uint8Array.of(...header, ...typeSection, ...importSection, ...exportSection);
-    wrappers.set(signature, new WebAssembly.Module(bytes));
-  }
-  return wrappers.get(signature)!;
-}
+const wrapperFor = memoize((signature: Signature): WebAssembly.Module => {
+  const sized = (bytes: readonly number[]): number[] => [bytes.length, ...bytes];
+  const types = signature.split(':').flatMap((list) => sized(Array.from(list, (type) => (type === 'i' ? 0x7f : 0x7e))));
+  const name = sized([...Buffer.from('f')]);
+  const header = [0x00, 0x61, 0x73, 0x6d, 1, 0, 0, 0];
+  const typeSection = [1, ...sized([1, 0x60, ...types])];
+  const importSection = [2, ...sized([1, ...name, ...name, 0, 0])];
+  const exportSection = [7, ...sized([1, ...name, 0, 0])];
+  return new WebAssembly.Module(Uint8Array.of(...header, ...typeSection, ...importSection, ...exportSection));
+});
 
 export class SqliteWasm {
   /** SQLite's C API. */

@@ -11,6 +11,7 @@ import type { Micros } from '@barksim/sim-core';
 import { notSimulated, reportRefusal } from '../errors/not-simulated.ts';
 import { findCurrentGuest } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
+import { memoize } from '../memoize.ts';
 import { Pause, takePermissionToPause } from './pauses.ts';
 
 type WaitArguments = [array: Int32Array, index: number, value: number, timeoutMillis?: number];
@@ -34,13 +35,8 @@ const real = {
   waitAsync: Reflect.get(Atomics, 'waitAsync') as (...args: WaitArguments) => object,
 };
 
-/** Each process's waiters in FIFO order, keyed by its main thread. */
-const waitersByProcess = new WeakMap<Guest, Set<Waiter>>();
-
-function waitersOf({ mainThread }: Guest): Set<Waiter> {
-  if (!waitersByProcess.has(mainThread)) waitersByProcess.set(mainThread, new Set());
-  return waitersByProcess.get(mainThread)!;
-}
+/** Returns a process's waiters in FIFO order. */
+const waitersOf = memoize((_mainThread: Guest) => new Set<Waiter>(), new WeakMap());
 
 function cellOf(array: Int32Array, index: number): Uint8Array {
   return new Uint8Array(array.buffer, array.byteOffset + Math.trunc(index || 0) * array.BYTES_PER_ELEMENT, 1);
@@ -63,7 +59,7 @@ function toMicros(timeoutMillis: number | undefined): Micros {
 /** Calls `resume` in a later event, once `Atomics.notify` wakes this array element or the timeout expires. */
 function waitForTask(guest: Guest, cell: Uint8Array, timeoutMicros: Micros, resume: (outcome: Outcome) => void): void {
   const { tasks } = guest.machine;
-  const waiters = waitersOf(guest);
+  const waiters = waitersOf(guest.mainThread);
   const expire = (): void => {
     waiters.delete(waiter);
     resume('timed-out');
@@ -86,7 +82,7 @@ function canRunReactions(guest: Guest): boolean {
 
 function waitInCall(guest: Guest, cell: Uint8Array, timeoutMicros: Micros): Outcome {
   const findEarly = (): (() => void) | undefined => guest.machine.tasks.findEarly(guest.mainThread);
-  const waiters = waitersOf(guest);
+  const waiters = waitersOf(guest.mainThread);
   const waiter = { guest, cell, onNotify() {} };
   const holdsUpOthers = findEarly() !== undefined && !canRunReactions(guest);
   waiters.add(waiter);
@@ -142,7 +138,7 @@ function notify(array: Int32Array, index: number, count = Infinity): number {
   const realCount = real.notify(array, index, count);
   if (guest === null) return realCount;
   const cell = cellOf(array, index);
-  const waiters = waitersOf(guest);
+  const waiters = waitersOf(guest.mainThread);
   const waiting = [...waiters].filter((waiter) => !waiter.guest.isDead && isSameCell(cell, waiter.cell));
   const woken = waiting.slice(0, Math.max(0, count));
   for (const waiter of woken) {

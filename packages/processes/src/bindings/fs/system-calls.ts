@@ -15,6 +15,7 @@ import type { Guest } from '../../guest/guest.ts';
 import { ProcessEnded } from '../../guest/process-ended.ts';
 import { USER_ID } from '../../guest/process/process-credentials.ts';
 import { readInput, writeOutput } from '../../guest/process/standard-streams.ts';
+import { memoize } from '../../memoize.ts';
 import { textOf } from '../../paths/paths.ts';
 import { stackUnlessSkipped } from '../../source-positions.ts';
 
@@ -72,13 +73,7 @@ function bytesOf(view: ArrayBufferView): Uint8Array {
   return new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
 }
 
-const callsByGuest = new WeakMap<Guest, SystemCalls>();
-
-export function systemCallsOf(guest: Guest): SystemCalls {
-  let calls = callsByGuest.get(guest);
-  if (calls === undefined) callsByGuest.set(guest, (calls = new SystemCalls(guest)));
-  return calls;
-}
+export const systemCallsOf = memoize((guest: Guest): SystemCalls => new SystemCalls(guest), new WeakMap());
 
 export class SystemCalls {
   readonly #guest: Guest;

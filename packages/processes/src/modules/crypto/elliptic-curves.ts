@@ -1,19 +1,15 @@
 /** Elliptic curve keys and signatures whose secrets come from the seed. OpenSSL does the point arithmetic. */
 import crypto, { type KeyObject } from 'node:crypto';
+import { memoize } from '../../memoize.ts';
 import { BIT_STRING, contentOf, encode, encodeInteger, OCTET_STRING, partAt, SEQUENCE } from './der.ts';
 import { bitLength, drawBelow, fromBytes, invert, leadingBits, toBytes } from './integers.ts';
 import { toPkcs8 } from './key-objects.ts';
 
-const orders = new Map<string, bigint>();
-
 /** Returns the order of the base point, read from a key with explicit parameters (SEC 1, section C.2). */
-function orderOf(curve: string): bigint {
-  if (!orders.has(curve)) {
-    const { privateKey } = crypto.generateKeyPairSync('ec', { namedCurve: curve, paramEncoding: 'explicit' });
-    orders.set(curve, fromBytes(contentOf(partAt(toPkcs8(privateKey), 1, 1, 4))));
-  }
-  return orders.get(curve)!;
-}
+const orderOf = memoize((curve: string): bigint => {
+  const { privateKey } = crypto.generateKeyPairSync('ec', { namedCurve: curve, paramEncoding: 'explicit' });
+  return fromBytes(contentOf(partAt(toPkcs8(privateKey), 1, 1, 4)));
+});
 
 /** Generates a private key from the seed. */
 export function drawScalar(curve: string): Buffer {
