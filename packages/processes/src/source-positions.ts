@@ -95,12 +95,12 @@ function formatProgramCalls(error: Error, calls: NodeJS.CallSite[]): string {
 
 /** Returns a stack trace of the program's frames, ignoring any custom formatter that the program has installed. */
 export function currentStack(): string {
-  return captureStack(currentStack, formatProgramCalls);
+  return hideCounters(captureStack(currentStack, formatProgramCalls, MAX_FRAMES));
 }
 
 /** Like `currentStack`, but starts at the caller of `callee` and includes frames from Node.js and barksim. */
 export function wholeStackOf(callee: Function): string {
-  return captureStack(callee, formatCalls);
+  return hideCounters(captureStack(callee, formatCalls, MAX_FRAMES));
 }
 
 /** Returns `currentStack()`, or an empty string if the run doesn't need it. */
@@ -108,30 +108,28 @@ export function stackUnlessSkipped({ shortcuts }: RuntimeProbe, shortcut: Shortc
   return shortcuts.maySkip(shortcut) ? '' : currentStack();
 }
 
-function captureStack(callee: Function, format: typeof formatCalls): string {
+function captureStack<Stack>(
+  callee: Function,
+  format: (error: Error, calls: NodeJS.CallSite[]) => Stack,
+  maxFrames: number,
+): Stack {
   const { stackTraceLimit, prepareStackTrace } = Error;
-  Object.assign(Error, { stackTraceLimit: MAX_FRAMES, prepareStackTrace: format });
-  const trace: { stack?: string } = {};
+  Object.assign(Error, { stackTraceLimit: maxFrames, prepareStackTrace: format });
+  const trace: { stack?: Stack } = {};
   Error.captureStackTrace(trace, callee);
   const { stack } = trace;
   Object.assign(Error, { stackTraceLimit, prepareStackTrace });
-  return hideCounters(stack ?? '');
+  return stack!;
 }
 
 /** The number of call sites to capture. It is high so that barksim's own frames don't crowd out the program's. */
-const MAX_CALLS = 100;
+export const MAX_CALLS = 100;
 
 const listCalls = (_error: Error, calls: NodeJS.CallSite[]): NodeJS.CallSite[] => calls;
 
 /** Returns the current process's call sites, innermost first, followed by its async callers. */
 export function currentCalls(): NodeJS.CallSite[] {
-  const { stackTraceLimit, prepareStackTrace } = Error;
-  Object.assign(Error, { stackTraceLimit: MAX_CALLS, prepareStackTrace: listCalls });
-  const trace = { stack: [] as NodeJS.CallSite[] };
-  Error.captureStackTrace(trace, currentCalls);
-  const { stack } = trace;
-  Object.assign(Error, { stackTraceLimit, prepareStackTrace });
-  return callsInProcess(stack);
+  return callsInProcess(captureStack(currentCalls, listCalls, MAX_CALLS));
 }
 
 /** Whether this module is currently capturing a stack trace. */
@@ -236,12 +234,12 @@ export function partsOfError(error: Error, toHost: (file: string) => string): Er
   const ofCause = error.cause instanceof Error ? messageOfError(error.cause) : message;
   const cause = ofCause === message ? '' : `: ${ofCause}`;
   const isImport = String((error as NodeJS.ErrnoException).code).startsWith('ERR_VM_DYNAMIC_IMPORT_CALLBACK_MISSING');
-  const place = placeOfFrame(findCaller(stack, unchanged), unchanged);
+  const place = placeOfFrame(findCaller(stack, unchanged));
   return { message: (isImport ? IMPORT_IN_EVAL : message) + cause, stack, place };
 }
 
 /** Returns a copy of an error with its cause and source line in the message, and real paths in the stack trace. */
-export function withPlace(error: Error, { message: plain, stack, place }: ReturnType<typeof partsOfError>): Error {
+export function withPlace(error: Error, { message: plain, stack, place }: ErrorParts): Error {
   const message = textAt(plain, place);
   // DOMException's getters throw when called on any other object.
   const { name, code } = error as NodeJS.ErrnoException;
@@ -264,27 +262,26 @@ export function placeInStack(stack: string): SourcePlace | undefined {
 
 /** Like `locateCaller`, but for an error's stack trace, which is already source-mapped. */
 export function locateError(stack: string): string | undefined {
-  return describeFrame(findCaller(stack, unchanged), unchanged);
+  return describeFrame(findCaller(stack, unchanged));
 }
 
 /** Like `locateError`, but never returns a line in a dependency. */
 export function locateOwnError(stack: string): string | undefined {
-  const frame = findCaller(stack, unchanged);
-  return frame !== undefined && isOwnFrame(frame, unchanged) ? describeFrame(frame, unchanged) : undefined;
+  return describeFrame(programFrames(stack, unchanged).find(isOwnFrame));
 }
 
 /** Returns the innermost frame in the user's own code, falling back to the innermost one in a dependency. */
 function findCaller(stack: string, toOriginal = mapStack): Frame | undefined {
-  const frames = programFrames(stack);
-  return frames.find((frame) => isOwnFrame(frame, toOriginal)) ?? frames[0];
+  const frames = programFrames(stack, toOriginal);
+  return frames.find(isOwnFrame) ?? frames[0];
 }
 
 /** Whether a frame is in the user's own code. Bundles include dependencies, so check their source maps. */
-function isOwnFrame(frame: Frame, toOriginal: typeof mapStack): boolean {
-  return !isInPackage(isBundle(frame.file) ? sourceOfFrame(frame, toOriginal).file : frame.file);
+function isOwnFrame(frame: Frame): boolean {
+  return !isInPackage(isBundle(frame.file) ? sourceOfFrame(frame).file : frame.file);
 }
 
-function sourceOfFrame({ text }: Frame, toOriginal: typeof mapStack): SourcePlace {
+function sourceOfFrame({ text, toOriginal }: Frame): SourcePlace {
   const [, file, line, column] = FIRST_PLACE.exec(toOriginal(text))!;
   return sourceAt(file!, line!, column!);
 }
@@ -323,24 +320,25 @@ export function packageOf(file: string): string | undefined {
 interface Frame {
   readonly file: string;
   readonly text: string;
+  readonly toOriginal: typeof mapStack;
 }
 
 /** Returns the frames in the program's modules, leaving out Node.js and barksim. */
-function programFrames(stack: string): Frame[] {
+function programFrames(stack: string, toOriginal = mapStack): Frame[] {
   return stack.split('\n').flatMap((text) => {
     const [, file] = FIRST_PLACE.exec(text) ?? [];
-    return file !== undefined && mapsByFile.has(file) ? [{ file, text }] : [];
+    return file !== undefined && mapsByFile.has(file) ? [{ file, text, toOriginal }] : [];
   });
 }
 
-function describeFrame(frame: Frame | undefined, toOriginal = mapStack): string | undefined {
-  const place = placeOfFrame(frame, toOriginal);
+function describeFrame(frame: Frame | undefined): string | undefined {
+  const place = placeOfFrame(frame);
   return place && `${place.file}:${place.line}`;
 }
 
-function placeOfFrame(frame: Frame | undefined, toOriginal = mapStack): SourcePlace | undefined {
+function placeOfFrame(frame: Frame | undefined): SourcePlace | undefined {
   if (frame === undefined) return undefined;
-  const { file, line } = sourceOfFrame(frame, toOriginal);
+  const { file, line } = sourceOfFrame(frame);
   return { file: nameFile(file), line };
 }
 

@@ -1,5 +1,6 @@
 /** Loads a process's `.node` files. Unknown addons are never loaded, because native code could do anything. */
 import path from 'node:path/posix';
+import { codedError } from '../errors/argument-errors.ts';
 import { notSimulated } from '../errors/not-simulated.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
@@ -15,10 +16,7 @@ export function loadAddon(guest: Guest, file: string): unknown {
   const name = packageOf(file)?.replace(/[-/](?:linux|darwin|win32)\w*-.*/, '') ?? path.basename(file);
   const entry = { ...KNOWN_ADDONS, ...guest.options.addons }[name];
   if (entry === undefined) return refuseMembers({}, name);
-  if (entry === 'hide')
-    throw Object.assign(new Error(`the native addon ${name} is hidden in the simulation`), {
-      code: 'ERR_DLOPEN_FAILED',
-    });
+  if (entry === 'hide') throw codedError('ERR_DLOPEN_FAILED', `the native addon ${name} is hidden in the simulation`);
   if (entry !== 'run' && 'imitate' in entry) return entry.imitate(guest);
   const real = outsideOfGuests(() => toHostBinary(guest.project.toHost(file)));
   noteInput('bytes', real);

@@ -30,19 +30,13 @@ function simulate({ init, write }: Compressor): Pick<Compressor, 'init' | 'write
     },
     write(...args) {
       const guest = findCurrentGuest();
-      if (guest === null) {
-        write.apply(this, args);
-        return;
-      }
+      if (guest === null) return write.apply(this, args);
       const { onerror } = this;
       let finish = (): void => callbacks.get(this)!.call(this);
       this.onerror = (...error) => (finish = () => onerror.apply(this, error));
-      callBackLater(
-        guest,
-        () => finish(),
-        () => this.writeSync(...args),
-      );
+      this.writeSync(...args);
       this.onerror = onerror;
+      callBackLater(guest, finish);
     },
   };
 }

@@ -1,7 +1,7 @@
 /** `node:dns`: Node's own functions, which `name-binding.ts` connects to the simulated network. */
 import dns from 'node:dns';
 import { promisify } from 'node:util';
-import { imitateMembers } from '../confinement/imitate.ts';
+import { imitateMembers, imitatePromisify } from '../confinement/imitate.ts';
 import { denyMembers } from '../confinement/modules.ts';
 import type { Guest } from '../guest/guest.ts';
 import { required } from '../node-internals/private-parts.ts';
@@ -31,9 +31,7 @@ export function createLookup(guest: Pick<Guest, 'dnsOrder'>): typeof dns.lookup 
       dns.setDefaultResultOrder(realOrder);
     }
   }
-  // `promisify` reads the names of the results from a symbol.
-  for (const key of Object.getOwnPropertySymbols(dns.lookup))
-    Object.defineProperty(lookup, key, Object.getOwnPropertyDescriptor(dns.lookup, key)!);
+  imitatePromisify(lookup, dns.lookup);
   return lookup as typeof dns.lookup;
 }
 

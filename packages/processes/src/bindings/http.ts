@@ -173,6 +173,12 @@ function findInternal(server: http.Server, description: string): unknown {
   return (server as unknown as ServerInternals)[findSymbol(server, description)];
 }
 
+/** Sends a request without a body, as `get` does. */
+export function endRequest(request: http.ClientRequest): http.ClientRequest {
+  request.end();
+  return request;
+}
+
 export function createHttp(guest: Guest, { module: simulatedNet, simulateServer }: SimulatedNet): typeof http {
   /** Adds our `ServerResponse` class to a server's constructor arguments. */
   const withResponseClass = ([options, listener]: readonly any[]): [any, any] => {
@@ -242,11 +248,7 @@ export function createHttp(guest: Guest, { module: simulatedNet, simulateServer 
     ClientRequest: callableClass(ClientRequest),
     createServer: (...args: any[]) => new Server(...args),
     request,
-    get(...args: [any, any?, any?]) {
-      const sent = request(...args);
-      sent.end();
-      return sent;
-    },
+    get: (...args: [any, any?, any?]) => endRequest(request(...args)),
   };
   return module as unknown as typeof http;
 }

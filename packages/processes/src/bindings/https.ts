@@ -5,6 +5,7 @@ import type net from 'node:net';
 import type tls from 'node:tls';
 import { urlToHttpOptions } from 'node:url';
 import { callableClass } from './callable-class.ts';
+import { endRequest } from './http.ts';
 import { acceptTls, SECURE_SERVER } from './tls.ts';
 
 const PORT = 443;
@@ -48,11 +49,7 @@ export function createHttps(simulatedHttp: typeof http, simulatedTls: typeof tls
     Server: callableClass(Server),
     createServer: (...args: any[]) => new Server(...args),
     request,
-    get(...args: any[]) {
-      const sent = request(...args);
-      sent.end();
-      return sent;
-    },
+    get: (...args: any[]) => endRequest(request(...args)),
   };
   return module as unknown as typeof https;
 }

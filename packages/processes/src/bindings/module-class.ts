@@ -4,7 +4,7 @@
  */
 import RealModule, { builtinModules, isBuiltin, SourceMap } from 'node:module';
 import path from 'node:path/posix';
-import { inspect } from 'node:util';
+import { checkType, invalidValue } from '../errors/argument-errors.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import { textOf } from '../paths/paths.ts';
 
@@ -111,20 +111,16 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
   function createRequire(name: string | URL): Require {
     const text = String(name).startsWith('file:') ? textOf(new URL(name)) : name;
     if (typeof text !== 'string' || !path.isAbsolute(text))
-      throw invalidValue(
-        "The argument 'filename' must be a file URL object, file URL string, or absolute path string. " +
-          `Received ${inspect(name)}`,
-      );
+      throw invalidValue('filename', name, 'must be a file URL object, file URL string, or absolute path string');
     const filename = text.endsWith('/') ? `${text}noop.js` : text;
     return requireOf(Object.assign(new Module(filename), { filename, paths: nodeModulePaths(path.dirname(filename)) }));
   }
 
   Object.assign(Module.prototype, {
     require(this: CommonJsModule, specifier: unknown): unknown {
-      if (specifier === '') throw invalidValue(`The argument 'id' must be a non-empty string. Received ''`);
-      if (typeof specifier === 'string') return Module._load(specifier, this, false);
-      const error = new TypeError(`The "id" argument must be of type string. Received ${typeof specifier}`);
-      throw Object.assign(error, { code: 'ERR_INVALID_ARG_TYPE' });
+      checkType('id', specifier, 'string');
+      if (specifier === '') throw invalidValue('id', specifier, 'must be a non-empty string');
+      return Module._load(specifier, this, false);
     },
     load(this: CommonJsModule, file: string): void {
       this.filename = file;
@@ -202,10 +198,6 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
     createRequire,
     findCached: (file) => Module._cache[file],
   };
-}
-
-function invalidValue(message: string): Error {
-  return Object.assign(new TypeError(message), { code: 'ERR_INVALID_ARG_VALUE' });
 }
 
 function parseJson(text: string, file: string): unknown {

@@ -150,51 +150,39 @@ export function createNet(guest: Guest): SimulatedNet {
     }
   }
 
-  /** Servers that don't share their port with other cluster workers. */
-  const exclusiveServers = new WeakSet<net.Server>();
-  /** Servers that set `reusePort`. They share their port with any process on the machine that also sets it. */
-  const reusingServers = new WeakSet<net.Server>();
-  const listenStacks = new WeakMap<net.Server, string>();
+  /** The options and stack trace of each server's last `listen` call. */
+  const listenCalls = new WeakMap<net.Server, { exclusive: boolean; reusePort: boolean; stack: string }>();
 
   function createListener(server: net.Server, wanted: SharedAddress): ListeningHandle {
-    const member = exclusiveServers.has(server) ? undefined : guest.options.child?.member;
+    const { exclusive, reusePort, stack = '' } = listenCalls.get(server) ?? {};
+    const member = exclusive || reusePort ? undefined : guest.options.child?.member;
     const port = member?.share(server, wanted, () => guest.tcp.choosePort()) ?? wanted.port;
     const { address } = wanted;
     const handle =
       port < 0 ? new ListeningHandle(guest, '::', address!) : new ListeningHandle(guest, address ?? '::', port);
-    handle.sharedBy = reusingServers.has(server) ? guest.machine : member?.ports;
-    handle.stack = listenStacks.get(server) ?? '';
+    // With `reusePort`, the server shares its port with any process on the machine that also sets it.
+    handle.sharedBy = reusePort && HAS_REUSE_PORT ? guest.machine : member?.ports;
+    handle.stack = stack;
     return handle;
   }
 
   function simulateServer<Base extends AnyServer>(base: Base): Base {
     return class extends (base as AnyServer) {
       override listen(...args: any[]): this {
-        if (args[0]?.exclusive || args[0]?.reusePort) exclusiveServers.add(this);
-        else exclusiveServers.delete(this);
-        if (args[0]?.reusePort && HAS_REUSE_PORT) reusingServers.add(this);
-        else reusingServers.delete(this);
-        listenStacks.set(this, stackUnlessSkipped(guest.probe, 'socket-stack'));
+        const { exclusive, reusePort } = args[0] ?? {};
+        listenCalls.set(this, { exclusive, reusePort, stack: stackUnlessSkipped(guest.probe, 'socket-stack') });
         return super.listen(...args);
       }
 
       /** Gives the server a simulated handle before calling Node's `_listen2`, which would create a real one. */
       _listen2(address: string | null, port: number, type: number, backlog: number, fd?: number, flags?: number): void {
         const server = this as any;
-        const listen = (...args: unknown[]): void => (base.prototype as any)._listen2.apply(this, args);
-        if (server._handle) {
-          listen(address, port, type, backlog, fd, flags);
-        } else if (typeof fd === 'number' && fd >= 0) {
-          // In a simulated process, a file descriptor never refers to a socket.
-          server._handle = { listen: () => errnoOf('EINVAL'), close() {} };
-          listen(address, port, type, backlog, fd, flags);
-        } else if (port < 0) {
-          server._handle = createListener(this, { addressType: type, address, port });
-          listen(address, port, type, backlog, fd, flags);
-        } else {
-          server._handle = createListener(this, { addressType: type, address, port });
-          listen(address ?? '::', port, address === null ? 6 : type, backlog, fd, flags);
-        }
+        // In a simulated process, a file descriptor never refers to a socket.
+        if (typeof fd === 'number' && fd >= 0) server._handle ||= { listen: () => errnoOf('EINVAL'), close() {} };
+        const isWildcard = !server._handle && address === null;
+        server._handle ||= createListener(this, { addressType: type, address, port });
+        const where = isWildcard ? ['::', port, 6] : [address, port, type];
+        (base.prototype as any)._listen2.call(this, ...where, backlog, fd, flags);
       }
 
       override emit(event: any, ...args: any[]): boolean {

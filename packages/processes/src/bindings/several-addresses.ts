@@ -45,12 +45,8 @@ export function lookUpAll(attempts: Attempts, lookup: LookupFunction): LookupFun
       if (addresses.length > 1 && allowed.length > 0 && socket.connecting) {
         const connect = (request: PendingRequest, _first: string, port: number): number => {
           for (const { address, family } of allowed.slice(1)) socket.emit('lookup', null, address, family, host);
-          connectInTurn(
-            attempts,
-            handle,
-            request,
-            allowed.map((each) => ({ ...each, port })),
-          );
+          const targets = allowed.map((each) => ({ ...each, port }));
+          connectInTurn(attempts, handle, request, targets);
           return 0;
         };
         Object.assign(handle, { connect, connect6: connect });

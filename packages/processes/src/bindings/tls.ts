@@ -6,7 +6,9 @@ import { X509Certificate } from 'node:crypto';
 import type net from 'node:net';
 import type { Duplex } from 'node:stream';
 import tls from 'node:tls';
+import { bytesOf } from '../bytes.ts';
 import { copyModule } from '../confinement/modules.ts';
+import { codedError } from '../errors/argument-errors.ts';
 import { notSimulated } from '../errors/not-simulated.ts';
 import { currentGuest } from '../guest/current-guest.ts';
 import { callableClass } from './callable-class.ts';
@@ -59,7 +61,7 @@ function createSecureContext(options: Options = {}): tls.SecureContext {
 /** Returns the protocol names in the `ALPNProtocols` option, which may be in wire format. */
 function protocolsOf({ ALPNProtocols: given }: Options): string[] | undefined {
   if (!ArrayBuffer.isView(given)) return given?.map(String);
-  const bytes = Buffer.from(given.buffer, given.byteOffset, given.byteLength);
+  const bytes = bytesOf(given);
   const names: string[] = [];
   for (let at = 0; at < bytes.length; at += 1 + bytes[at]!)
     names.push(bytes.toString('latin1', at + 1, at + 1 + bytes[at]!));
@@ -141,11 +143,8 @@ function startServer(socket: Duplex, options: Options, onSecure?: () => void): v
       const certificate = certificateOf(secureContext ? { secureContext } : options);
       sendHello(socket, { protocols, certificate });
       writes.replay();
-      finishHandshake(
-        socket,
-        { servername, protocols, certificate },
-        options.requestCert === true ? hello.certificate : undefined,
-      );
+      const peerCertificate = options.requestCert === true ? hello.certificate : undefined;
+      finishHandshake(socket, { servername, protocols, certificate }, peerCertificate);
       socket.emit('secure');
       onSecure?.();
       release();
@@ -179,8 +178,7 @@ export function acceptTls(server: net.Server, given: Options): void {
   servers.set(server, { options: { ...given, SNICallback: given.SNICallback ?? SNICallback }, contexts });
   server.on('connection', (socket) => {
     const onError = (error: Error): void => void server.emit('tlsClientError', error, socket);
-    const expire = (): void =>
-      void socket.destroy(Object.assign(new Error('TLS handshake timeout'), { code: 'ERR_TLS_HANDSHAKE_TIMEOUT' }));
+    const expire = (): void => void socket.destroy(codedError('ERR_TLS_HANDSHAKE_TIMEOUT', 'TLS handshake timeout'));
     const timer = currentGuest().timers.setTimer(expire, given.handshakeTimeout ?? HANDSHAKE_TIMEOUT_MILLIS, []);
     socket.on('error', onError).once('close', () => timer.close());
     timer.unref();

@@ -5,11 +5,10 @@
  * We can't use V8's counters because they work per block. They count the statements after a call even if that call
  * threw, and faults often make calls throw.
  */
-import { parse, type Program } from 'acorn';
 import { applyWraps, type Wrap } from '../instrumentation/wraps.ts';
 import { findErrorHandlers } from './error-handlers.ts';
 import type { Locate, Place } from './own-sources.ts';
-import { findStatements, withoutLinking, type Site } from './sites.ts';
+import { findStatements, parseCompiled, type Site } from './sites.ts';
 
 /** The variable through which an instrumented module accesses its `Counters`. */
 const COUNTERS = '__barksim_counters__';
@@ -41,18 +40,12 @@ export interface CountedCode {
 
 /** Instruments a module. Returns undefined if it can't be parsed. */
 export function addCounters(code: string, sourceType: 'module' | 'commonjs', locate: Locate): CountedCode | undefined {
-  let program: Program;
-  try {
-    program = withoutLinking(parse(code, { ecmaVersion: 'latest', sourceType, locations: true }), code);
-  } catch {
-    return undefined;
-  }
+  const program = parseCompiled(code, { sourceType });
+  if (program === undefined) return undefined;
   const places: CountedPlace[] = [];
   const wraps: Wrap[] = [];
-  for (const { form, start, end, named, handler } of [
-    ...findStatements(program),
-    ...findErrorHandlers(program, code),
-  ]) {
+  const sites = [...findStatements(program), ...findErrorHandlers(program, code)];
+  for (const { form, start, end, named, handler } of sites) {
     const place = locate(named.loc!.start.line - 1, named.loc!.start.column);
     if (place === undefined) continue;
     const [before, after] = INSERTIONS[form](places.length);

@@ -5,7 +5,9 @@
  * Programs can send stack traces or function source code over the network, so the counters are hidden from both.
  * Otherwise, collecting coverage would change the run.
  */
+import path from 'node:path';
 import { addCounts, type CodeCoverage } from '@barksim/sim-core';
+import { projectDirectory } from '../current-project.ts';
 import { withoutCounters, type CountedPlace } from './add-counters.ts';
 
 export interface CountedModule {
@@ -82,7 +84,8 @@ function coverageOf(places: readonly CountedPlace[], counts: Float64Array): Code
     if (handler === undefined) lines[line + 1] = Math.max(lines[line + 1] ?? 0, counts[id]!);
     else handlers[`${line + 1}:${column + 1} ${handler}`] = counts[id]!;
   }
-  return files;
+  const nameOf = (file: string): string => path.relative(projectDirectory(), file).replaceAll(path.sep, '/');
+  return Object.fromEntries(Object.entries(files).map(([file, counted]) => [nameOf(file), counted]));
 }
 
 /** Returns the counters of a module for this run. */

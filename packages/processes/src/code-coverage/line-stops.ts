@@ -5,13 +5,13 @@
  *
  * Node's module hooks load this module on its own, so it only imports small files from this package.
  */
-import { parse, type AnyNode, type Function as FunctionNode, type Program } from 'acorn';
+import type { AnyNode, Function as FunctionNode, Program } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import { applyWraps, type Wrap } from '../instrumentation/wraps.ts';
 import { mark } from './add-counters.ts';
 import type { Locate, Place } from './own-sources.ts';
 import { findReadSites } from './read-sites.ts';
-import { entryOf, findStatements, withoutLinking, type Site } from './sites.ts';
+import { entryOf, findStatements, parseCompiled, type Site } from './sites.ts';
 
 export { followMaps, readSourceMap, type Locate } from './own-sources.ts';
 
@@ -73,15 +73,8 @@ const isBody = ({ type }: AnyNode): boolean => type === 'Program' || type.includ
  * Instruments a module so that the debugger can stop at each line. Returns the code unchanged if it can't be parsed.
  */
 export function addLineStops(code: string, options: StopOptions): string {
-  let program: Program;
-  try {
-    const { sourceType } = options;
-    const parsed = parse(code, { ecmaVersion: 'latest', sourceType, locations: true, preserveParens: true });
-    program = withoutLinking(parsed, code);
-  } catch {
-    return code;
-  }
-  return new StopWriter(code, options).write(program);
+  const program = parseCompiled(code, { sourceType: options.sourceType, preserveParens: true });
+  return program === undefined ? code : new StopWriter(code, options).write(program);
 }
 
 class StopWriter {
@@ -229,7 +222,7 @@ class StopWriter {
   #wrapOf(node: AnyNode, before: string, after: string): Wrap {
     // Without a space, a division operator followed by the marker would start a line comment.
     const gap = this.#code[node.start - 1] === '/' ? ' ' : '';
-    return { ...rangeOf(node), before: gap + mark(before), after: mark(after) };
+    return { start: node.start, end: node.end, before: gap + mark(before), after: mark(after) };
   }
 
   #addCall(body: Body, stops: readonly Place[]): void {
@@ -240,12 +233,8 @@ class StopWriter {
     const enter = `const ${CALL}=${TRACKER}.enter(${literalOf(file)},${literalOf(name)},${lines.join()});`;
     const leave = `${TRACKER}.leave(${CALL})`;
     if (body.type === 'Program') {
-      this.#wrap(
-        { start: startOf(body as Program), end: (body as Program).body.at(-1)!.end },
-        `;${enter}`,
-        `;${leave};`,
-      );
-      return;
+      const program = body as Program;
+      return this.#wrap({ start: startOf(program), end: program.body.at(-1)!.end }, `;${enter}`, `;${leave};`);
     }
     const block = (body as FunctionNode).body;
     if (block.type !== 'BlockStatement') return this.#wrap(block, `{${enter}try{return `, `}finally{${leave}}}`);
@@ -293,8 +282,6 @@ class StopWriter {
     }
   }
 }
-
-const rangeOf = ({ start, end }: AnyNode): Pick<Wrap, 'start' | 'end'> => ({ start, end });
 
 /** Returns the position after the directives, such as `'use strict'`. */
 function startOf({ body }: Program): number {

@@ -3,7 +3,6 @@ import fs from 'node:fs';
 import { SourceMap, type SourceMapPayload, type SourceMapping } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { projectDirectory } from '../current-project.ts';
 
 /** barksim's own code, which is excluded by path because a linked package isn't in `node_modules`. */
 export const BARKSIM_DIRECTORY = path.dirname(fileURLToPath(import.meta.url)) + path.sep;
@@ -24,7 +23,7 @@ export interface Place {
 export type Locate = (line: number, column: number) => Place | undefined;
 
 /**
- * Returns a function that maps compiled positions to project-relative source locations, or undefined for third-party or
+ * Returns a function that maps compiled positions to absolute source locations, or undefined for third-party or
  * unmappable modules. `text` is the module before barksim compiled it, and `maps` are the source maps that, applied in
  * order, translate a compiled position to a position in `text`.
  */
@@ -40,13 +39,11 @@ export function locatorOf(
   // A hook, a planted bug or the process itself may have changed the source.
   if (sources === undefined && countLines(text) !== countLines(fs.readFileSync(file, 'utf8'))) return undefined;
   const steps = maps.map((map) => new SourceMap(map));
-  const name = nameOf(file);
   return (line, column) => {
     let place: Place | undefined = { file, line, column };
     for (const step of steps) place &&= follow(step, place);
-    if (sources === undefined) return place && { ...place, file: name };
-    place &&= followMaps(sources)(place.line, place.column);
-    return place && { ...place, file: nameOf(place.file) };
+    if (place === undefined) return undefined;
+    return sources === undefined ? { ...place, file } : followMaps(sources)(place.line, place.column);
   };
 }
 
@@ -108,10 +105,6 @@ export function readSourceMap(file: string, text: string, isWanted: (source: str
 
 function isOwnFile(file: string): boolean {
   return !PACKAGE.test(file) && !file.startsWith(BARKSIM_DIRECTORY) && fs.existsSync(file);
-}
-
-function nameOf(file: string): string {
-  return path.relative(projectDirectory(), file).replaceAll(path.sep, '/');
 }
 
 function countLines(text: string): number {

@@ -1,5 +1,5 @@
 /** Finds where line counters belong in compiled code. */
-import type { AnyNode, Function as FunctionNode, Program } from 'acorn';
+import { parse, type AnyNode, type Function as FunctionNode, type Options, type Program } from 'acorn';
 import { full } from 'acorn-walk';
 
 /** A range of code to instrument with a coverage counter. */
@@ -37,10 +37,15 @@ export function entryOf({ body }: FunctionNode): Site {
   return { form: 'statement', start, end: start, named: body };
 }
 
-/** Returns the program without its generated import and export statements. */
-export function withoutLinking(program: Program, code: string): Program {
-  const body = program.body.filter(({ start }) => !LINKING.test(code.slice(start, start + LINKING_LENGTH)));
-  return { ...program, body };
+/** Parses a module, leaving out generated import and export statements. Returns undefined if the code is invalid. */
+export function parseCompiled(code: string, options: Partial<Options>): Program | undefined {
+  try {
+    const program = parse(code, { ecmaVersion: 'latest', locations: true, ...options });
+    const body = program.body.filter(({ start }) => !LINKING.test(code.slice(start, start + LINKING_LENGTH)));
+    return { ...program, body };
+  } catch {
+    return undefined;
+  }
 }
 
 /** Returns all statements, plus the expression bodies of arrow functions. */

@@ -13,6 +13,12 @@ export function imitate(replacement: Function, original: unknown): Function {
   return result;
 }
 
+/** Copies the symbol from which `promisify` learns the names of a callback's results. */
+export function imitatePromisify(replacement: Function, original: Function): void {
+  for (const key of Object.getOwnPropertySymbols(original))
+    defineProperty(replacement, key, getOwnPropertyDescriptor(original, key)!);
+}
+
 /** Makes overrides enumerable, like most of Node's own methods, so that mixins that use `for...in` still find them. */
 function showOverrides({ prototype }: Function, original: Function): void {
   if (prototype === undefined || prototype === original.prototype) return;

@@ -27,11 +27,10 @@ export function findChangedEntries(
 
 /** Keys entries by directory inode and name, so that moving a directory doesn't count as changing its entries. */
 function entriesOf(names: Readonly<Record<string, number>>): Map<string, FileChange> {
-  return new Map(
-    Object.entries(names).map(([file, inode]) => {
-      const directory = names[path.posix.dirname(file)]!;
-      const name = path.posix.basename(file);
-      return [`${directory}/${name}`, { type: 'rename', name, directory, inode }];
-    }),
-  );
+  const changes = Object.keys(names).map((file) => describeChange('rename', file, names));
+  return new Map(changes.map((change) => [`${change.directory}/${change.name}`, change]));
+}
+
+export function describeChange(type: ChangeType, file: string, names: Readonly<Record<string, number>>): FileChange {
+  return { type, name: path.posix.basename(file), directory: names[path.posix.dirname(file)]!, inode: names[file]! };
 }

@@ -15,7 +15,7 @@ import type { Guest } from '../guest/guest.ts';
 import { WORKING_DIRECTORY } from '../guest/project.ts';
 import { memoize } from '../memoize.ts';
 import { isInside } from '../paths/paths.ts';
-import { findChangedEntries, type FileChange } from './file-changes.ts';
+import { describeChange, findChangedEntries, type FileChange } from './file-changes.ts';
 import { fileOfInode, findFileInode, inodeOfFile, TABLE_CELL, type FileType, type Inode, type Table } from './volume-format.ts';
 
 /** Files occupy whole blocks. */
@@ -37,7 +37,7 @@ interface Place {
 /** How old real files appear to be when a run starts. Their actual timestamps differ between checkouts. */
 const PROJECT_AGE_MILLIS = 24 * 60 * 60 * 1_000;
 
-function timesAt(millis: number): Omit<Inode, 'type' | 'mode'> {
+export function timesAt(millis: number): Omit<Inode, 'type' | 'mode'> {
   return { accessedMillis: millis, modifiedMillis: millis, changedMillis: millis, createdMillis: millis };
 }
 
@@ -147,10 +147,7 @@ export class Volume {
 
   /** Saves the metadata after a link to `inode` was removed. If that was the last link, the inode is deleted too. */
   #saveWithout(syscall: string, name: string, table: Table, inode: number | undefined): void {
-    if (inode === undefined || Object.values(table.names).includes(inode)) {
-      this.#save(syscall, name, table);
-      return;
-    }
+    if (inode === undefined || Object.values(table.names).includes(inode)) return this.#save(syscall, name, table);
     this.#shared.unnamed?.add(inode);
     const { [inode]: _removed, ...inodes } = table.inodes;
     this.#save(syscall, name, { ...table, inodes });
@@ -163,13 +160,8 @@ export class Volume {
   #reportContent(inode: number): void {
     if (this.#shared.listeners.size === 0) return;
     const { names } = this.#table('stat');
-    const own = Object.entries(names).filter(([, each]) => each === inode);
-    this.#report(
-      own.map(([name]) => {
-        const directory = names[path.posix.dirname(name)]!;
-        return { type: 'change', name: path.posix.basename(name), directory, inode };
-      }),
-    );
+    const files = Object.keys(names).filter((file) => names[file] === inode);
+    this.#report(files.map((file) => describeChange('change', file, names)));
   }
 
   #nowMillis(): number {

@@ -2,7 +2,8 @@
 import buffer from 'node:buffer';
 import { imitate } from '../confinement/imitate.ts';
 import { currentGuest } from '../guest/current-guest.ts';
-import { localDateMethods, localDateTimeFormat } from './local-dates.ts';
+import { localDateMethods, withLocalDefaults } from './local-dates.ts';
+import { withArguments } from './locale.ts';
 import { findTimeZone } from './time-zone.ts';
 import { createVirtualDate, wallMillis } from './virtual-date.ts';
 
@@ -19,19 +20,14 @@ export function valueProperties(owner: object, values: object): Property[] {
 /** Replaces `format` and `formatToParts`, which default to the current time. */
 function dateFormatProperties({ prototype }: typeof Intl.DateTimeFormat): Property[] {
   const { get: boundFormat } = Object.getOwnPropertyDescriptor(prototype, 'format')!;
-  const { formatToParts } = prototype;
   const format = {
     get(this: Intl.DateTimeFormat) {
       const original = boundFormat!.call(this) as (date: unknown) => string;
       return (date: unknown = wallMillis()) => original(date);
     },
   };
-  const methods = {
-    formatToParts(this: Intl.DateTimeFormat, date = wallMillis()) {
-      return formatToParts.call(this, date);
-    },
-  };
-  return [[prototype, 'format', format], ...valueProperties(prototype, methods)];
+  const formatToParts = withArguments(prototype.formatToParts, ([date = wallMillis()]) => [date]);
+  return [[prototype, 'format', format], ...valueProperties(prototype, { formatToParts })];
 }
 
 function temporalProperties({ Now, Instant }: any): Property[] {
@@ -54,10 +50,7 @@ function temporalProperties({ Now, Instant }: any): Property[] {
 
 /** Disables finalization callbacks, as the standard allows. They could otherwise run program code after the run. */
 function withoutCallbacks(Registry: FinalizationRegistryConstructor): FinalizationRegistryConstructor {
-  return new Proxy(Registry, {
-    construct: (target, [callback], newTarget) =>
-      Reflect.construct(target, [typeof callback === 'function' ? Function.prototype : callback], newTarget) as object,
-  });
+  return withArguments(Registry, ([callback]) => [typeof callback === 'function' ? Function.prototype : callback]);
 }
 
 /** Returns deterministic versions of built-ins such as `Date` and `Intl`. Skips globals for which `owns` is false. */
@@ -70,7 +63,7 @@ export function languageClocks(global: typeof globalThis, owns: (name: string) =
     },
     Intl(original: typeof Intl) {
       const { prototype } = original.DateTimeFormat;
-      const DateTimeFormat = localDateTimeFormat(original.DateTimeFormat);
+      const DateTimeFormat = withArguments(original.DateTimeFormat, withLocalDefaults);
       return [
         ...dateFormatProperties(original.DateTimeFormat),
         ...valueProperties(original, { DateTimeFormat }),
@@ -87,13 +80,9 @@ export function languageClocks(global: typeof globalThis, owns: (name: string) =
 
 /** Returns replacements for the Node.js classes that record their creation time. */
 export function platformClocks(): Property[] {
-  const File = new Proxy(buffer.File, {
-    construct(target, args, newTarget) {
-      const [parts, name, options] = args;
-      const complete =
-        args.length < 2 ? args : [parts, name, { ...options, lastModified: options?.lastModified ?? wallMillis() }];
-      return Reflect.construct(target, complete, newTarget) as object;
-    },
+  const File = withArguments(buffer.File, (args) => {
+    const [parts, name, options] = args;
+    return args.length < 2 ? args : [parts, name, { ...options, lastModified: options?.lastModified ?? wallMillis() }];
   });
   // We can't intercept the events that Node.js creates internally, so use the time of the first read.
   const stamps = new WeakMap<Event, number>();

@@ -27,71 +27,45 @@ function describeZone(date: Date, zone: TimeZone | undefined): string {
 }
 
 /** Fills in the process's locale and time zone in a formatting function's arguments. */
-function withDefaults([language = LANGUAGE, options]: readonly any[]): unknown[] {
+export function withLocalDefaults([language = LANGUAGE, options]: readonly any[]): unknown[] {
   if (typeof options?.timeZone === 'string') findCurrentGuest()?.machine.dates.namedZones.add(options.timeZone);
   const zone = options?.timeZone === undefined && options !== null ? findTimeZone() : undefined;
   return [language, zone === undefined ? options : Object.create(Object(options), { timeZone: { value: zone.id } })];
 }
 
 const FIELDS = ['Date', 'FullYear', 'Hours', 'Milliseconds', 'Minutes', 'Month', 'Seconds', 'Year'];
+const GETTERS = [...FIELDS.map((field) => `get${field}`), 'getDay', 'toDateString'];
+const SETTERS = FIELDS.map((field) => `set${field}`);
+const FORMATTERS = ['toLocaleDateString', 'toLocaleString', 'toLocaleTimeString'];
 
-/** Wrappers that apply the process's time zone to `Date` methods. The real time zone is always UTC during a run. */
-const WRAPPERS: readonly (readonly [names: readonly string[], wrap: (original: Method) => Method])[] = [
-  [
-    [...FIELDS.map((field) => `get${field}`), 'getDay', 'toDateString'],
-    (original) =>
-      function read() {
-        const zone = findTimeZone();
-        return original.call(zone === undefined ? this : toLocal(this, zone));
-      },
-  ],
-  [
-    FIELDS.map((field) => `set${field}`),
-    (original) =>
-      function write(...args) {
-        const zone = findTimeZone();
-        if (zone === undefined) return original.apply(this, args);
-        return setTime.call(this, zone.fromLocal(original.apply(toLocal(this, zone), args) as number));
-      },
-  ],
-  [
-    ['getTimezoneOffset'],
-    (original) =>
-      function readOffset() {
-        return (original.call(this) as number) - offsetMinutesOf(this, findTimeZone());
-      },
-  ],
-  [
-    ['toString', 'toTimeString'],
-    (original) =>
-      function describe() {
-        const zone = findTimeZone();
-        const text = original.call(zone === undefined ? this : toLocal(this, zone)) as string;
-        return text.replace(/GMT.*/, () => describeZone(this, zone));
-      },
-  ],
-  [
-    ['toLocaleDateString', 'toLocaleString', 'toLocaleTimeString'],
-    (original) =>
-      function format(...args) {
-        return original.apply(this, withDefaults(args));
-      },
-  ],
-];
-
-/** Returns replacements for the local-time methods of a `Date.prototype`. */
+/** Returns a `Date.prototype`'s local-time methods in the process's time zone. The real one is UTC during a run. */
 export function localDateMethods(prototype: Date): Record<string, Method> {
-  const methods = WRAPPERS.flatMap(([names, wrap]) =>
-    names.map((name) => [name, Object.defineProperty(wrap(Reflect.get(prototype, name)), 'name', { value: name })]),
-  );
-  return Object.fromEntries(methods);
-}
-
-export function localDateTimeFormat(original: typeof Intl.DateTimeFormat): typeof Intl.DateTimeFormat {
-  return new Proxy(original, {
-    apply: (target, self, args) => Reflect.apply(target, self, withDefaults(args)) as unknown,
-    construct: (target, args, newTarget) => Reflect.construct(target, withDefaults(args), newTarget) as object,
+  const originals = prototype as unknown as Record<string, Method>;
+  const methods: Record<string, Method> = {};
+  const wrap = (names: readonly string[], call: (original: Method, date: Date, args: unknown[]) => unknown): void => {
+    for (const name of names) {
+      const original = originals[name]!;
+      methods[name] = function (...args) {
+        return call(original, this, args);
+      };
+    }
+  };
+  const read = (original: Method, date: Date): any => {
+    const zone = findTimeZone();
+    return original.call(zone === undefined ? date : toLocal(date, zone));
+  };
+  wrap(GETTERS, read);
+  wrap(SETTERS, (original, date, args) => {
+    const zone = findTimeZone();
+    if (zone === undefined) return original.apply(date, args);
+    return setTime.call(date, zone.fromLocal(original.apply(toLocal(date, zone), args) as number));
   });
+  wrap(['getTimezoneOffset'], (original, date) => Number(original.call(date)) - offsetMinutesOf(date, findTimeZone()));
+  wrap(['toString', 'toTimeString'], (original, date) =>
+    read(original, date).replace(/GMT.*/, () => describeZone(date, findTimeZone())),
+  );
+  wrap(FORMATTERS, (original, date, args) => original.apply(date, withLocalDefaults(args)));
+  return methods;
 }
 
 /** Converts a local time that was parsed as UTC to the correct timestamp. */

@@ -1,47 +1,33 @@
 /** Makes `en-US` the default locale for processes on any machine. `local-dates.ts` does the same for dates. */
 export const LANGUAGE = 'en-US';
 
-type AnyFunction = (...args: any[]) => unknown;
-type AnyClass = new (...args: any[]) => object;
-
-/** Wraps a method so that its locale argument, at index `at`, defaults to `LANGUAGE`. */
-function withLanguage(owner: object, name: string, at = 0): AnyFunction {
-  const original = (owner as Record<string, AnyFunction>)[name]!;
-  return function method(this: unknown, ...args: unknown[]): unknown {
-    while (args.length < at) args.push(undefined);
-    args[at] ??= LANGUAGE;
-    return Reflect.apply(original, this, args);
-  };
-}
-
-function classWithLanguage(original: AnyClass): AnyClass {
+/** Wraps a function or class so that `complete` fills in its arguments. */
+export function withArguments<Original extends Function>(
+  original: Original,
+  complete: (args: any[]) => unknown[],
+): Original {
   return new Proxy(original, {
-    apply: (target, self, [language = LANGUAGE, ...args]) =>
-      Reflect.apply(target as unknown as AnyFunction, self, [language, ...args]) as unknown,
-    construct: (target, [language = LANGUAGE, ...args], newTarget) =>
-      Reflect.construct(target, [language, ...args], newTarget) as object,
+    apply: (target, self, args) => Reflect.apply(target, self, complete(args)),
+    construct: (target, args, newTarget) => Reflect.construct(target, complete(args), newTarget),
   });
 }
 
-const CLASSES = ['Collator', 'ListFormat', 'NumberFormat', 'PluralRules', 'RelativeTimeFormat'];
-
-function methods(owner: object, names: readonly string[], at?: number): [object, Record<string, AnyFunction>] {
-  return [owner, Object.fromEntries(names.map((name) => [name, withLanguage(owner, name, at)]))];
-}
-
-type Replacements = readonly (readonly [owner: object, values: Readonly<Record<string, unknown>>])[];
+/** The built-ins that take a locale, and that argument's index. */
+const LOCALIZED: readonly (readonly [owner: object, names: readonly string[], at: number])[] = [
+  [Intl, ['Collator', 'ListFormat', 'NumberFormat', 'PluralRules', 'RelativeTimeFormat'], 0],
+  [Number.prototype, ['toLocaleString'], 0],
+  [BigInt.prototype, ['toLocaleString'], 0],
+  [String.prototype, ['localeCompare'], 1],
+];
 
 /** Returns versions of the locale-aware built-ins that default to `en-US`, each paired with the object to patch. */
-export function languageReplacements(): Replacements {
+export function languageReplacements(): (readonly [owner: object, values: object])[] {
   if (new Intl.NumberFormat().resolvedOptions().locale === LANGUAGE) return [];
-  const classes = CLASSES.map((name) => [
-    name,
-    classWithLanguage((Intl as unknown as Record<string, AnyClass>)[name]!),
-  ]);
-  return [
-    [Intl, Object.fromEntries(classes)],
-    methods(Number.prototype, ['toLocaleString']),
-    methods(BigInt.prototype, ['toLocaleString']),
-    methods(String.prototype, ['localeCompare'], 1),
-  ];
+  return LOCALIZED.flatMap(([owner, names, at]) => {
+    const complete = (args: unknown[]): unknown[] => {
+      if (args[at] === undefined) args[at] = LANGUAGE;
+      return args;
+    };
+    return names.map((name) => [owner, { [name]: withArguments(Reflect.get(owner, name), complete) }] as const);
+  });
 }

@@ -5,17 +5,7 @@
 import { internalBinding, internalModule } from '../bindings/internal-modules.ts';
 import { findCurrentGuest } from '../guest/current-guest.ts';
 import { required } from '../node-internals/private-parts.ts';
-import {
-  callsInProcess,
-  hideCounters,
-  isCapturingStack,
-  mapFiles,
-  mapStack,
-  ownerOfCall,
-} from '../source-positions.ts';
-
-/** The number of stack frames to capture. It is high so that barksim's own frames don't crowd out the program's. */
-const STACK_TRACE_LIMIT = 100;
+import { callsInProcess, hideCounters, isCapturingStack, mapFiles, mapStack, MAX_CALLS, ownerOfCall } from '../source-positions.ts';
 
 // oxlint-disable-next-line typescript/unbound-method -- does not use `this`
 const { prepareStackTrace: formatLikeNode } = Error;
@@ -69,4 +59,4 @@ function prepareStackTrace(error: Error, calls: NodeJS.CallSite[]): unknown {
 }
 
 /** The values that replace `Error.stackTraceLimit` and `Error.prepareStackTrace` during a run. */
-export const STACK_TRACES = { stackTraceLimit: STACK_TRACE_LIMIT, prepareStackTrace };
+export const STACK_TRACES = { stackTraceLimit: MAX_CALLS, prepareStackTrace };

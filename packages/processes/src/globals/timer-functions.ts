@@ -47,10 +47,7 @@ function wait<Value>(
       const error = new Error('The operation was aborted', { cause: signal?.reason });
       reject(Object.assign(error, { name: 'AbortError', code: 'ABORT_ERR' }));
     };
-    if (signal?.aborted === true) {
-      abort();
-      return;
-    }
+    if (signal?.aborted === true) return abort();
     const timer = start(() => {
       signal?.removeEventListener('abort', onAbort);
       resolve(value);

@@ -10,7 +10,7 @@ import type { Guest } from './guest.ts';
 
 export class GuestStalls {
   readonly #guest: Guest;
-  #heldSends: (() => void)[] = [];
+  readonly #heldSends: (() => void)[] = [];
 
   constructor(guest: Guest) {
     this.#guest = guest;
@@ -29,9 +29,7 @@ export class GuestStalls {
   /** Sends the messages that were delayed while the process was busy. Call this before each event, and on exit. */
   release(): void {
     if (this.#heldSends.length === 0) return;
-    const sends = this.#heldSends;
-    this.#heldSends = [];
-    for (const send of sends) send();
+    for (const send of this.#heldSends.splice(0)) send();
   }
 
   /** Pauses the process for as long as its code spent busy-waiting, if that was 1 ms or more. Call after each event. */

@@ -7,12 +7,11 @@
  */
 import type { Micros, TimerId } from '@barksim/sim-core';
 import TinyQueue from 'tinyqueue';
+import { invalidType } from '../errors/argument-errors.ts';
 import { keepAsyncScope } from './async-scope.ts';
 import type { Guest } from './guest.ts';
 import { MAX_HICCUP_MICROS, TURN_MICROS } from './jitter.ts';
 import { ProcessEnded } from './process-ended.ts';
-
-type Callback = (...args: unknown[]) => unknown;
 
 const MAX_DELAY_MILLIS = 2 ** 31 - 1;
 
@@ -25,12 +24,7 @@ interface Deadline {
   readonly timer: Timeout;
 }
 
-/** Throws the same error as Node.js if the callback isn't a function. */
-function checkCallback(callback: unknown): asserts callback is Callback {
-  if (typeof callback === 'function') return;
-  const error = new TypeError(`The "callback" argument must be of type function. Received ${typeof callback}`);
-  throw Object.assign(error, { code: 'ERR_INVALID_ARG_TYPE' });
-}
+const byDueTime = (left: Deadline, right: Deadline): number => left.atMicros - right.atMicros || left.order - right.order;
 
 /** The timer object returned by `setTimeout` and `setInterval`. */
 export class Timeout {
@@ -131,10 +125,7 @@ export class Immediate {
 
 export class GuestTimers {
   readonly #guest: Guest;
-  readonly #deadlines = new TinyQueue<Deadline>(
-    [],
-    (left, right) => left.atMicros - right.atMicros || left.order - right.order,
-  );
+  readonly #deadlines = new TinyQueue<Deadline>([], byDueTime);
   #immediates: Immediate[] = [];
   readonly #nativeImmediates: (() => void)[] = [];
   /** The event loop phase that ran last, or `start` before the loop's first iteration. */
@@ -165,7 +156,7 @@ export class GuestTimers {
 
   setTimer(callback: unknown, delayMillis: number, args: readonly unknown[], isInterval = false): Timeout {
     if (this.#guest.isDead) throw new ProcessEnded();
-    checkCallback(callback);
+    if (typeof callback !== 'function') throw invalidType('callback', 'of type function', callback);
     if (delayMillis > MAX_DELAY_MILLIS) {
       const text = `${delayMillis} does not fit into a 32-bit signed integer.\nTimeout duration was set to 1.`;
       this.#guest.process.emitWarning(text, 'TimeoutOverflowWarning');
@@ -180,7 +171,7 @@ export class GuestTimers {
 
   setImmediate(callback: unknown, args: readonly unknown[]): Immediate {
     if (this.#guest.isDead) throw new ProcessEnded();
-    checkCallback(callback);
+    if (typeof callback !== 'function') throw invalidType('callback', 'of type function', callback);
     const inScope = keepAsyncScope(this.#guest, 'Immediate');
     const immediate: Immediate = new Immediate(() => inScope(callback, immediate, args));
     this.#immediates.push(immediate);
@@ -321,7 +312,7 @@ export class GuestTimers {
   list(): Timeout[] {
     return this.#deadlines.data
       .filter((deadline) => deadline.timer.deadline === deadline)
-      .sort((left, right) => left.atMicros - right.atMicros || left.order - right.order)
+      .sort(byDueTime)
       .map(({ timer }) => timer);
   }
 

@@ -52,22 +52,8 @@ export class ThreadPool {
   }
 }
 
-/**
- * Runs a job that Node.js would send to the real thread pool. The job runs immediately, but calls back in a later
- * event.
- */
-export function callBackLater<Result>(
-  guest: Guest,
-  callback: (error: Error | null, result?: Result) => void,
-  work: () => Result,
-): void {
-  let complete: () => void;
-  try {
-    const result = work();
-    complete = () => callback(null, result);
-  } catch (error) {
-    complete = () => callback(error as Error);
-  }
+/** Completes a job that Node.js would send to the real thread pool. The caller has already done the work. */
+export function callBackLater(guest: Guest, complete: () => void): void {
   const inScope = keepAsyncScope(guest, 'WORK');
   guest.threadPool.call(() => inScope(complete, undefined, []));
 }

@@ -109,11 +109,8 @@ export function compileModule(
   });
 }
 
-interface Variant {
+interface Variant extends Required<Omit<CompileOptions, 'replace'>> {
   readonly format: ModuleFormat;
-  readonly isRequired: boolean;
-  readonly isTranspiled: boolean;
-  readonly omitsMetadata: boolean;
   readonly isDebugged: boolean;
   /** Whether the user's own code is instrumented for code coverage. */
   readonly isCounted: boolean;
@@ -208,14 +205,7 @@ function compile(file: string, text: string, variant: Variant): CompiledModule {
     if (hasStops) noteMarkedLines(file, (start + code).split(LINE_END));
     const module = counted && { file, lines: (start + code).split(LINE_END), places: counted.places };
     return (importDynamically, functionConstructor) =>
-      create(
-        PAUSES,
-        checkLoop,
-        importDynamically,
-        functionConstructor,
-        module && countersOf(module),
-        runRounds,
-      ) as ModuleFunction;
+      create(PAUSES, checkLoop, importDynamically, functionConstructor, module && countersOf(module), runRounds);
   };
   let instantiate: CompiledModule['instantiate'];
   try {

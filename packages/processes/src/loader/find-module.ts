@@ -27,24 +27,18 @@ const RULES: NapiResolveOptions = {
   },
 };
 
-const OPTIONS = {
-  import: { ...RULES, conditionNames: ['node', 'import'] },
-  // The extensions that Node.js tries come first.
-  require: { ...RULES, conditionNames: ['node', 'require'], extensions: ['.js', '.json', ...EXTENSIONS] },
-  browser: { ...RULES, conditionNames: ['browser', 'import'], mainFields: ['browser', 'module', 'main'] },
-};
+function createResolvers(rules: NapiResolveOptions): Record<'import' | 'require' | 'browser', ResolverFactory> {
+  const create = (own: NapiResolveOptions): ResolverFactory => new ResolverFactory({ ...rules, ...own });
+  return {
+    import: create({ conditionNames: ['node', 'import'] }),
+    // The extensions that Node.js tries come first.
+    require: create({ conditionNames: ['node', 'require'], extensions: ['.js', '.json', ...EXTENSIONS] }),
+    browser: create({ conditionNames: ['browser', 'import'], mainFields: ['browser', 'module', 'main'] }),
+  };
+}
 
-const RESOLVERS = {
-  import: new ResolverFactory(OPTIONS.import),
-  require: new ResolverFactory(OPTIONS.require),
-  browser: new ResolverFactory(OPTIONS.browser),
-};
-
-const WITH_TSCONFIG = {
-  import: new ResolverFactory({ ...OPTIONS.import, tsconfig: 'auto' }),
-  require: new ResolverFactory({ ...OPTIONS.require, tsconfig: 'auto' }),
-  browser: new ResolverFactory({ ...OPTIONS.browser, tsconfig: 'auto' }),
-};
+const RESOLVERS = createResolvers(RULES);
+const WITH_TSCONFIG = createResolvers({ ...RULES, tsconfig: 'auto' });
 
 /** Makes the resolvers look at the disk again. */
 export function clearResolverCaches(): void {

@@ -160,14 +160,11 @@ export class ModuleFiles {
     // A build's entry file can be outside its package.
     const main = options.build === undefined ? options.file : `${options.packageDirectory}/package.json`;
     // A package outside the project might be given the path of a project file.
-    const real =
-      isReal && !project.isWritable(request)
-        ? this.#search(
-            project.toHost(path.isAbsolute(request) ? path.normalize(request) : request),
-            project.toHost(importer),
-            by,
-          )
-        : this.#search(project.toHost(targetOf(request, importer)), main, by);
+    const startsAtImporter = isReal && !project.isWritable(request);
+    const normalized = path.isAbsolute(request) ? path.normalize(request) : request;
+    const real = startsAtImporter
+      ? this.#search(project.toHost(normalized), project.toHost(importer), by)
+      : this.#search(project.toHost(targetOf(request, importer)), main, by);
     if (real === undefined) return undefined;
     return project.mayImport(project.toInside(real), importer) ? this.#note(real) : undefined;
   }

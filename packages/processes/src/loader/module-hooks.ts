@@ -7,6 +7,7 @@
  * them.
  */
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { codedError } from '../errors/argument-errors.ts';
 import { isTypeScript } from './find-module.ts';
 import { chainHooks, type HookResult, type Hooks, type Step } from './hook-chain.ts';
 import type { ResolvedBy } from './resolve-module.ts';
@@ -104,7 +105,7 @@ export class ModuleHooks {
     const load: Step = (url, { format: given } = {}) => {
       if (url.startsWith('data:')) return decodeDataUrl(url);
       if (!/^(?:file|node|barksim):/.test(url))
-        throw withCode('ERR_UNSUPPORTED_ESM_URL_SCHEME', `cannot load ${url}: expected a file:, data: or node: URL`);
+        throw codedError('ERR_UNSUPPORTED_ESM_URL_SCHEME', `cannot load ${url}: expected a file:, data: or node: URL`);
       const { file } = toTarget({ url });
       const format = given ?? this.#formatOf(file);
       const hasSource = format !== 'builtin' && format !== 'addon';
@@ -147,7 +148,7 @@ function withLoaded(target: Target, result: HookResult): Target {
     return { ...target, format: 'commonjs', source: code };
   }
   if (['builtin', 'addon', 'module', 'commonjs'].includes(format)) return { ...target, format, source };
-  throw withCode('ERR_UNKNOWN_MODULE_FORMAT', `Unknown module format: ${result.format} for URL ${urlOf(target)}`);
+  throw codedError('ERR_UNKNOWN_MODULE_FORMAT', `Unknown module format: ${result.format} for URL ${urlOf(target)}`);
 }
 
 function decodeDataUrl(url: string): Omit<HookResult, 'url'> {
@@ -157,8 +158,4 @@ function decodeDataUrl(url: string): Omit<HookResult, 'url'> {
     format: /^(?:text|application)\/javascript$/.test(type) ? 'module' : type.replace('application/', ''),
     source,
   };
-}
-
-function withCode(code: string, message: string): Error {
-  return Object.assign(new Error(message), { code });
 }

@@ -24,9 +24,9 @@ interface EsModule extends Target {
   readonly chain: Chain;
   readonly namespace: Namespace;
   /** Tracks async evaluation. Undefined if the module was loaded with `require`. */
-  evaluation: Evaluation | undefined;
+  evaluation?: Evaluation;
   /** The import that this module is currently waiting for. */
-  awaited: EsModule | undefined;
+  awaited?: EsModule | undefined;
 }
 
 /** An import in the module `importer`. */
@@ -294,13 +294,7 @@ export class ModuleLoader {
   }
 
   #addEsModule(target: Target, chain: Chain): EsModule {
-    const module = {
-      ...target,
-      chain,
-      namespace: createNamespace(),
-      evaluation: undefined,
-      awaited: undefined,
-    };
+    const module = { ...target, chain, namespace: createNamespace() };
     this.#esModules.set(idOf(target), module);
     return module;
   }
@@ -349,17 +343,13 @@ export class ModuleLoader {
     const source = this.#sourceOf(target);
     // Tracing libraries load a wrapper alongside the original file, using the same path plus a query string.
     const isOtherText = target.suffix !== '' && target.source !== undefined && !isTypeScript(real);
-    const { instantiate, named, checks, importCount } = compileModule(
-      isOtherText ? real + target.suffix : real,
-      source,
-      format,
-      {
-        isRequired,
-        isTranspiled: this.#files.isTranspiled(target.file, source),
-        omitsMetadata: this.#files.omitsMetadata,
-        replace: options.replacements?.[real],
-      },
-    );
+    const name = isOtherText ? real + target.suffix : real;
+    const { instantiate, named, checks, importCount } = compileModule(name, source, format, {
+      isRequired,
+      isTranspiled: this.#files.isTranspiled(target.file, source),
+      omitsMetadata: this.#files.omitsMetadata,
+      replace: options.replacements?.[real],
+    });
     followBuildMap(real);
     probe.countWork(EVENTS_PER_MODULE + source.length / CHARACTERS_PER_EVENT);
     for (const name of checks) probe.declareCheck(name);

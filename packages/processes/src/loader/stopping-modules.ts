@@ -1,11 +1,9 @@
 /** Instruments the user's modules so that the debugger can stop at each line. Only the debugger's thread does this. */
 import type { SourceMapPayload } from 'node:module';
-import path from 'node:path';
 import vm from 'node:vm';
 import { hideMarksAlways } from '../code-coverage/counting.ts';
 import { addLineStops, TRACKER, type StopOptions, type StopTracker } from '../code-coverage/line-stops.ts';
-import { locatorOf, type Locate } from '../code-coverage/own-sources.ts';
-import { projectDirectory } from '../current-project.ts';
+import { locatorOf } from '../code-coverage/own-sources.ts';
 
 const IMPORT = /\bimport\s*(?!\s|type\s)([\w$\s,{}*]+?)\s*from\s*['"](.+?)['"]/g;
 const COMPILED_IMPORT = /\b(__vite_ssr_import_\d+__) = (?:await)?\s*__vite_ssr_import__\(['"](.+?)['"]/g;
@@ -33,12 +31,8 @@ interface Module {
 
 /** Adds debugger stops if the module is the user's own code. Unlike code coverage, this includes test files. */
 export function withStops(code: string, { file, text, maps, format }: Module): string {
-  const relative = locatorOf(file, text, maps, true);
-  if (relative === undefined) return code;
-  const locate: Locate = (line, column) => {
-    const place = relative(line, column);
-    return place && { ...place, file: path.resolve(projectDirectory(), place.file) };
-  };
+  const locate = locatorOf(file, text, maps, true);
+  if (locate === undefined) return code;
   const imports = findImports(text, code);
   const options = { sourceType: format, locate, stopsAtTopLevel: true, compiledNamesOf: () => imports };
   return addLineStops(code, { ...options, ...tracking });

@@ -123,7 +123,7 @@ export class Machine implements GuestMachine {
     const { guests, main } = this;
     if (guests.length === 1) return [main];
     if (message.type === 'udp') {
-      const bound = guests.filter(({ udp }) => udp.hasPort(message.port));
+      const bound = guests.filter(({ udp }) => udp.ports.includes(message.port));
       return message.group === undefined ? this.#takeTurn(message.port, bound) : bound;
     }
     const connected = guests.find(({ tcp }) => tcp.hasConnection(from, message));

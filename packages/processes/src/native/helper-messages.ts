@@ -114,8 +114,3 @@ export function unpack(packed: Packed, unpacker: Unpacker): any {
       return unpacker.reference(packed);
   }
 }
-
-/** Returns the bytes of an array or a buffer, without copying them. */
-export function bytesOf(data: ArrayBufferView | ArrayBufferLike): Buffer {
-  return ArrayBuffer.isView(data) ? Buffer.from(data.buffer, data.byteOffset, data.byteLength) : Buffer.from(data);
-}

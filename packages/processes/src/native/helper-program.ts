@@ -3,8 +3,8 @@ import { webcrypto } from 'node:crypto';
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
 import { workerData, type MessagePort } from 'node:worker_threads';
+import { bytesOf } from '../bytes.ts';
 import {
-  bytesOf,
   isCloned,
   pack,
   unpack,

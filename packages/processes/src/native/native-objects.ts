@@ -5,13 +5,13 @@
  * Not modeled: callback return values, callbacks that an addon stores for a later call, and abort signals.
  */
 import { types } from 'node:util';
+import { bytesOf } from '../bytes.ts';
 import { notSimulated } from '../errors/not-simulated.ts';
 import type { Guest } from '../guest/guest.ts';
 import { rememberHash } from '../guest/password-hashes.ts';
 import { callBackLater } from '../guest/thread-pool.ts';
 import { memoize } from '../memoize.ts';
 import {
-  bytesOf,
   pack,
   unpack,
   type Operation,
@@ -126,16 +126,12 @@ class NativeObjects {
     for (const { index, args: packed, isLater } of reply.callbackCalls) {
       const values = this.#unpack(packed) as unknown[];
       const callBack = (): void => void callbacks[index]!(...values);
-      if (isLater) this.#later(callBack);
+      if (isLater) callBackLater(this.#guest, callBack);
       else callBack();
     }
     if (reply.isPromise)
-      return new Promise((resolve, reject) => this.#later(() => (reply.isError ? reject : resolve)(result)));
+      return new Promise((resolve, reject) => callBackLater(this.#guest, () => (reply.isError ? reject : resolve)(result)));
     if (reply.isError) throw result;
     return result;
-  }
-
-  #later(callback: () => void): void {
-    callBackLater(this.#guest, callback, () => undefined);
   }
 }

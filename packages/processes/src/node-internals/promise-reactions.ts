@@ -5,19 +5,6 @@
 import inspector from 'node:inspector';
 import { promiseHooks } from 'node:v8';
 
-let stopWatching: Function | undefined;
-
-/** Calls `onPromise` with each new promise and its parent in the chain. */
-export function watchPromises(
-  onPromise: (promise: Promise<unknown>, parent: Promise<unknown> | undefined) => void,
-): void {
-  stopWatching = promiseHooks.onInit(onPromise);
-}
-
-export function unwatchPromises(): void {
-  stopWatching?.();
-}
-
 /**
  * Watches promise reactions: `then` callbacks, and code that resumes after an `await`. Calls `onReaction` with the
  * reaction's promise when one starts, and with no argument when it ends. Returns a function that stops watching.

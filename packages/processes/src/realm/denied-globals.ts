@@ -3,10 +3,6 @@ import { findDenials, namesIn, refusalOf } from '../confinement/classification.t
 import { GLOBALS } from '../confinement/globals.ts';
 import { findCurrentGlobals } from '../guest/current-guest.ts';
 
-const ADVICE: Readonly<Record<string, string>> = {
-  PerformanceMark: 'use `performance.mark`',
-};
-
 const REFUSED: ReadonlySet<string> = new Set(namesIn(GLOBALS.refused));
 
 /** Replaces unsupported globals with stubs that throw. Returns a function that restores them after the run. */
@@ -14,7 +10,8 @@ export function denyGlobals(): () => void {
   const refusals = new Map<string, unknown>();
   for (const denial of findDenials(globalThis, GLOBALS)) {
     const { name } = denial;
-    refusals.set(name, refusalOf(`the global ${name}`, { ...denial, advice: ADVICE[name] ?? denial.advice }));
+    const advice = name === 'PerformanceMark' ? 'use `performance.mark`' : denial.advice;
+    refusals.set(name, refusalOf(`the global ${name}`, { ...denial, advice }));
   }
   // Make `localStorage` behave as it does in Node.js without `--localstorage-file`.
   if ('localStorage' in globalThis) refusals.set('localStorage', undefined);

@@ -9,6 +9,7 @@ import fs from 'node:fs';
 import { SourceMap } from 'node:module';
 import { performance } from 'node:perf_hooks';
 import process from 'node:process';
+import { promiseHooks } from 'node:v8';
 import type { Realm } from '@barksim/sim-core';
 import { denySharedFunctions } from '../bindings/classified-bindings.ts';
 import { SIMULATED_COMPRESSORS } from '../bindings/compression.ts';
@@ -44,7 +45,6 @@ import { abandonIsolation, checkIsolation, endIsolation, startIsolation } from '
 import { SharedObjects } from '../isolation/shared-objects.ts';
 import { privateKeyReplacement } from '../modules/crypto/key-objects.ts';
 import { OWN_GLOBALS } from '../modules/own-globals.ts';
-import { unwatchPromises, watchPromises } from '../node-internals/promise-reactions.ts';
 import { runTicksAndReactions } from '../node-internals/ticks.ts';
 import { SIMULATED_ATOMICS } from '../threads/atomics.ts';
 import { BroadcastChannel } from '../threads/broadcast-channel.ts';
@@ -85,14 +85,13 @@ function emitWarning(...args: Parameters<Guest['process']['emitWarning']>): void
 const { promises: _promises, ...globalTimers } = TIMER_FUNCTIONS;
 
 const REPLACEMENTS: readonly (readonly [owner: object, values: Readonly<Record<string, unknown>>])[] = [
-  [globalThis, { BroadcastChannel, MessageChannel, MessagePort }],
+  [globalThis, { BroadcastChannel, MessageChannel, MessagePort, structuredClone: cloneInPlace }],
   [Atomics, SIMULATED_ATOMICS],
   [globalThis, { queueMicrotask: queueGuestMicrotask, ...globalTimers }],
   [Error, STACK_TRACES],
   [Math, { random: drawFloat }],
   [performance, { now: () => currentGuest().clock.uptimeMicros / 1_000 }],
   [Buffer, { allocUnsafe: clearing(Buffer.allocUnsafe), allocUnsafeSlow: clearing(Buffer.allocUnsafeSlow) }],
-  [globalThis, { structuredClone: cloneInPlace }],
   [Blob.prototype, { stream: streamBlob }],
   [AbortSignal, { any: combineSignals, timeout: abortAfter }],
   [webcrypto, { getRandomValues: fillWithRandomBytes, randomUUID: drawUuid }],
@@ -155,17 +154,8 @@ function listSimulatedObjects(): Record<string, object> {
 /** The built-in objects that processes might monkey-patch. Listed on first use, as that loads all of Node's classes. */
 let sharedObjects: SharedObjects | undefined;
 
-interface Replaced {
-  readonly owner: object;
-  readonly key: string;
-  /** The property's descriptor before it was patched, or undefined if it wasn't an own property. */
-  readonly original: PropertyDescriptor | undefined;
-}
-
 /** The time zone that barksim's own process uses during a run. Simulated local times are computed relative to it. */
 const TIME_ZONE = 'UTC';
-
-let originalTimeZone: string | undefined;
 
 function setTimeZone(zone: string | undefined): void {
   const { env } = process;
@@ -174,14 +164,12 @@ function setTimeZone(zone: string | undefined): void {
   else env['TZ'] = zone;
 }
 
-/** The properties patched so far. Each is added as it is patched, so an interrupted `install` can be undone too. */
-let replaced: Replaced[] = [];
-let showBarksimFrames: (() => void) | undefined;
-let allowGlobals: (() => void) | undefined;
+/** Undoes the changes made so far. `install` adds to this list as it goes, so it can be undone even if interrupted. */
+const undoSteps: Function[] = [];
 
 function replace(owner: object, key: string, replacement: PropertyDescriptor): void {
   const original = Object.getOwnPropertyDescriptor(owner, key);
-  replaced.push({ owner, key, original });
+  undoSteps.push(() => (original ? Object.defineProperty(owner, key, original) : Reflect.deleteProperty(owner, key)));
   // Changing the attributes would make V8 deoptimize `Math`.
   Object.defineProperty(owner, key, { configurable: true, enumerable: original?.enumerable ?? true, ...replacement });
 }
@@ -212,7 +200,15 @@ function replaceOwnGlobal(name: string): void {
   replace(globalThis, name, accessors);
 }
 
-let otherListeners: readonly (readonly [event: string, listeners: readonly Function[]])[] = [];
+/** Replaces the test runner's listeners, which would report errors in simulated processes as test failures. */
+function replaceListeners(event: any, listener: (...args: any[]) => void): void {
+  const originals = process.listeners(event);
+  undoSteps.push(() => {
+    process.removeAllListeners(event);
+    for (const original of originals) process.on(event, original);
+  });
+  process.removeAllListeners(event).on(event, listener);
+}
 
 const onRejection = (reason: unknown, promise: Promise<unknown>): void =>
   currentGuest().fail(reason, 'unhandledRejection', promise);
@@ -245,24 +241,19 @@ export const processRealm: Realm = {
   endCodeCoverage: endCounting,
 
   install() {
-    originalTimeZone = process.env['TZ'];
+    const originalTimeZone = process.env['TZ'];
     allReplacements ??= collectReplacements();
     sharedObjects ??= new SharedObjects(listSimulatedObjects());
+    undoSteps.push(() => setTimeZone(originalTimeZone));
     setTimeZone(TIME_ZONE);
-    showBarksimFrames = hideBarksimFrames();
-    allowGlobals = denyGlobals();
+    undoSteps.push(hideBarksimFrames());
+    undoSteps.push(denyGlobals());
     for (const [owner, key, property] of allReplacements) replace(owner, key, property);
     for (const name of OWN_GLOBALS) replaceOwnGlobal(name);
     if (hasMarks()) replace(Function.prototype, 'toString', { value: textWithoutCounters });
-    // Remove the test runner's listeners, which would report errors in simulated processes as test failures.
-    otherListeners = ['unhandledRejection', 'uncaughtException'].map((event) => [
-      event,
-      process.listeners(event as any),
-    ]);
-    for (const [event] of otherListeners) process.removeAllListeners(event);
-    process.on('unhandledRejection', onRejection);
-    process.on('uncaughtException', onException);
-    watchPromises(onPromise);
+    replaceListeners('unhandledRejection', onRejection);
+    replaceListeners('uncaughtException', onException);
+    undoSteps.push(promiseHooks.onInit(onPromise));
     startIsolation(sharedObjects);
     // Reapply the process's changes if barksim left the realm mid-event, such as to write a trace or start a thread.
     findGuestOnStack()?.changes.show();
@@ -276,19 +267,7 @@ export const processRealm: Realm = {
 
   remove() {
     endIsolation();
-    unwatchPromises();
-    setTimeZone(originalTimeZone);
-    allowGlobals?.();
-    showBarksimFrames?.();
-    for (const { owner, key, original } of replaced) {
-      if (original === undefined) Reflect.deleteProperty(owner, key);
-      else Object.defineProperty(owner, key, original);
-    }
-    for (const [event, listeners] of otherListeners) {
-      process.removeAllListeners(event);
-      for (const listener of listeners) process.on(event, listener as () => void);
-    }
-    replaced = [];
-    otherListeners = [];
+    for (const undo of undoSteps) undo();
+    undoSteps.length = 0;
   },
 };

@@ -8,44 +8,26 @@ import { describeProperty } from '../isolation/own-changes.ts';
 import { SharedObjects } from '../isolation/shared-objects.ts';
 import { currentStack, locateCall } from '../source-positions.ts';
 
-interface SuspectCalls {
-  readonly module: string;
-  readonly owner: object;
-  readonly names: readonly string[];
-  readonly why: string;
-}
-
-const CALLS: readonly SuspectCalls[] = [
-  {
-    module: 'async_hooks',
-    owner: asyncHooks,
-    names: ['executionAsyncId', 'triggerAsyncId'],
-    why: 'returns ids that depend on earlier runs',
-  },
-  {
-    module: 'url',
-    owner: URL,
-    names: ['createObjectURL'],
-    why: 'uses real randomness',
-  },
+const CALLS = [
+  { module: 'async_hooks', owner: asyncHooks, name: 'executionAsyncId', why: 'returns ids that depend on earlier runs' },
+  { module: 'async_hooks', owner: asyncHooks, name: 'triggerAsyncId', why: 'returns ids that depend on earlier runs' },
+  { module: 'url', owner: URL, name: 'createObjectURL', why: 'uses real randomness' },
 ];
 
 const found = new Set<string>();
-let restore: (() => void)[] = [];
+const restore: (() => void)[] = [];
 
-function watch({ module, owner, names, why }: SuspectCalls): void {
-  for (const name of names) {
-    const original = Object.getOwnPropertyDescriptor(owner, name)!;
-    const watched: unknown = new Proxy(original.value as (...args: unknown[]) => unknown, {
-      apply(target, self, args) {
-        const place = findCurrentGuest() === null ? undefined : locateCall(currentStack());
-        if (place !== undefined) found.add(`${name} from node:${module} ${why} (${place})`);
-        return Reflect.apply(target, self, args);
-      },
-    });
-    Object.defineProperty(owner, name, { ...original, value: watched });
-    restore.push(() => Object.defineProperty(owner, name, original));
-  }
+function watch({ module, owner, name, why }: (typeof CALLS)[number]): void {
+  const original = Object.getOwnPropertyDescriptor(owner, name)!;
+  const watched: unknown = new Proxy(original.value as (...args: unknown[]) => unknown, {
+    apply(target, self, args) {
+      const place = findCurrentGuest() === null ? undefined : locateCall(currentStack());
+      if (place !== undefined) found.add(`${name} from node:${module} ${why} (${place})`);
+      return Reflect.apply(target, self, args);
+    },
+  });
+  Object.defineProperty(owner, name, { ...original, value: watched });
+  restore.push(() => Object.defineProperty(owner, name, original));
 }
 
 let everything: SharedObjects | undefined;
@@ -54,7 +36,7 @@ let everything: SharedObjects | undefined;
 export function startDiagnosis(simulated: Readonly<Record<string, object>>): void {
   everything ??= new SharedObjects(simulated, true);
   for (const shared of everything.all) if (!shared.isUnchangedInDetail()) shared.takeSnapshot();
-  for (const calls of CALLS) watch(calls);
+  for (const call of CALLS) watch(call);
 }
 
 function findSharedChanges(): string[] {
@@ -68,8 +50,7 @@ function findSharedChanges(): string[] {
 
 /** Stops watching, and describes each call or change that could have made the run nondeterministic. */
 export function endDiagnosis(): string[] {
-  for (const undo of restore) undo();
-  restore = [];
+  for (const undo of restore.splice(0)) undo();
   const suspects = [...found, ...findSharedChanges()];
   found.clear();
   return suspects;

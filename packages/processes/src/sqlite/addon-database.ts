@@ -116,13 +116,8 @@ export function createSqliteAddon(guest: Guest): object {
       });
     }
 
-    #describeFunction([
-      name,
-      argumentCount,
-      safeIntegers,
-      deterministic,
-      directOnly,
-    ]: FunctionArguments): FunctionOptions {
+    #describeFunction(described: FunctionArguments): FunctionOptions {
+      const [name, argumentCount, safeIntegers, deterministic, directOnly] = described;
       const hasSafeIntegers = safeIntegers === 2 ? this.#state.hasSafeIntegers : safeIntegers === 1;
       const toSql: FunctionOptions['toSql'] = (result) => {
         const value = toSqlValue(result ?? null);

@@ -1,7 +1,7 @@
 /** Replaces better-sqlite3's native `Statement` class, which the package hands to programs without a wrapper. */
 import type { SqliteValue } from '../guest/guest-listener.ts';
 import type { Connection } from './connection.ts';
-import type { Column, Statement } from './statement.ts';
+import { toRowObject, type Column, type Statement } from './statement.ts';
 import { toSqlValue } from './values.ts';
 
 /** The state that a database shares with its statements. */
@@ -38,8 +38,7 @@ export function fromSql(value: SqliteValue, hasSafeIntegers: boolean): unknown {
 }
 
 const SHAPES = {
-  flat: (values: unknown[], columns: readonly Column[]) =>
-    Object.fromEntries(columns.map(({ name }, at) => [name, values[at]])),
+  flat: toRowObject,
   pluck: (values: unknown[]) => values[0],
   raw: (values: unknown[]) => values,
   expand(values: unknown[], columns: readonly Column[]) {
@@ -114,11 +113,8 @@ export class AddonStatement {
 
   run(...args: unknown[]): object {
     this.#start('write', args);
-    const { connection } = this.#state;
-    const before = connection.totalChanges;
-    this.#whileBusy(() => this.#statement.run());
-    const changes = connection.totalChanges === before ? 0 : Number(connection.changes);
-    return { changes, lastInsertRowid: fromSql(connection.lastInsertRowid, this.#hasSafeIntegers) };
+    const changes = this.#whileBusy(() => this.#statement.run());
+    return { changes, lastInsertRowid: fromSql(this.#state.connection.lastInsertRowid, this.#hasSafeIntegers) };
   }
 
   get(...args: unknown[]): unknown {

@@ -8,6 +8,7 @@ import type { Guest } from '../guest/guest.ts';
 import type { Project } from '../guest/project.ts';
 import { OPEN_READWRITE } from './codes.ts';
 import { Connection, listInMemory } from './connection.ts';
+import { toRowObject } from './statement.ts';
 
 export interface DatabaseCopy {
   /** The database's path, or `memory` for an in-memory database. */
@@ -79,7 +80,7 @@ export function queryCopy<Result>(
     return use((sql) => {
       const statement = connection!.prepare(sql).statement!;
       const { columns } = statement;
-      return Array.from(statement.rows(), (row) => Object.fromEntries(columns.map(({ name }, at) => [name, row[at]!])));
+      return Array.from(statement.rows(), (row) => toRowObject(row, columns));
     });
   } catch (error) {
     if (error instanceof QueryError) return `SQLite failed: ${error.message}`;

@@ -8,7 +8,7 @@ import type { Guest } from '../guest/guest.ts';
 import { fromSql } from './addon-statement.ts';
 import * as code from './codes.ts';
 import { Connection, nameOfResult } from './connection.ts';
-import type { Column, Statement } from './statement.ts';
+import { toRowObject, type Column, type Statement } from './statement.ts';
 import { toSqlValue } from './values.ts';
 
 /** Parameter values, either positional or keyed by name (without the prefix). */
@@ -87,14 +87,8 @@ class LibsqlStatement {
 
   statementRun(bindings: Bindings): object {
     this.#bind(bindings);
-    const before = this.#connection.totalChanges;
-    this.#statement.run();
-    const { totalChanges, changes, lastInsertRowid } = this.#connection;
-    return {
-      changes: totalChanges === before ? 0 : Number(changes),
-      duration: 0,
-      lastInsertRowid: Number(lastInsertRowid),
-    };
+    const changes = this.#statement.run();
+    return { changes, duration: 0, lastInsertRowid: Number(this.#connection.lastInsertRowid) };
   }
 
   statementGet(bindings: Bindings): object | undefined {
@@ -117,7 +111,7 @@ class LibsqlStatement {
   }
 
   #shape(values: unknown[]): object {
-    return this.#isRaw ? values : Object.fromEntries(this.#statement.columns.map(({ name }, at) => [name, values[at]]));
+    return this.#isRaw ? values : toRowObject(values, this.#statement.columns);
   }
 
   /** Binds the parameters. Missing values become NULL, and extra values are ignored. */

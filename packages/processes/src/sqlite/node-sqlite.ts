@@ -37,14 +37,13 @@ function readOpenOptions(guest: Guest, path: string, options: unknown): () => Co
   const isReadOnly = flag('readOnly') ?? false;
   const timeout = readOption(options, 'timeout', 'an integer') ?? 0;
   const allowsDoubleQuotes = flag('enableDoubleQuotedStringLiterals') ?? false;
-  const settings = [
-    [code.DBCONFIG_ENABLE_FKEY, flag('enableForeignKeyConstraints') ?? true],
-    [code.DBCONFIG_DEFENSIVE, flag('defensive') ?? true],
-  ] as const;
+  const hasForeignKeys = flag('enableForeignKeyConstraints') ?? true;
+  const isDefensive = flag('defensive') ?? true;
   if (readOption(options, 'limits', 'an object') !== undefined) refuse('the limits option');
   return () => {
     const connection = connect(guest, path, isReadOnly);
-    for (const [option, isOn] of settings) connection.configure(option, isOn);
+    connection.configure(code.DBCONFIG_ENABLE_FKEY, hasForeignKeys);
+    connection.configure(code.DBCONFIG_DEFENSIVE, isDefensive);
     if (!allowsDoubleQuotes) connection.refuseDoubleQuotedStrings();
     connection.setBusyTimeout(timeout);
     return connection;
@@ -182,7 +181,7 @@ export function createNodeSqlite(guest: Guest): object {
       const job = new Backup(source, from, connect(guest, destination, false), to);
       try {
         for (;;) {
-          await new Promise((resolve) => callBackLater(guest, resolve, () => undefined));
+          await new Promise<void>((resolve) => callBackLater(guest, resolve));
           const progress = job.transfer(rate);
           if (job.isDone) return progress.totalPages;
           onProgress?.(progress);

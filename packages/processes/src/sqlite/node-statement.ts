@@ -4,7 +4,7 @@ import { notSimulated } from '../errors/not-simulated.ts';
 import type { SqliteValue } from '../guest/guest-listener.ts';
 import type { Connection } from './connection.ts';
 import { checkType, fromSql, readOption, stateError, typeError } from './node-conventions.ts';
-import type { Statement } from './statement.ts';
+import { toRowObject, type Column, type Statement } from './statement.ts';
 import { toSqlValue } from './values.ts';
 
 export const STATEMENT_DEFAULTS = {
@@ -126,12 +126,11 @@ export function createStatementClass(): StatementClass {
 }
 
 function* shapeRows(statement: Statement, settings: StatementSettings): Generator<unknown, null> {
-  let names: readonly string[] | undefined;
+  let columns: readonly Column[] | undefined;
   for (const row of statement.rows()) {
     const values = row.map((value) => fromSql(value, settings.readBigInts));
-    names ??= statement.columns.map(({ name }) => name);
-    const entries = names.map((name, at) => [name, values[at]]);
-    yield settings.returnArrays ? values : Object.setPrototypeOf(Object.fromEntries(entries), null);
+    columns ??= statement.columns;
+    yield settings.returnArrays ? values : Object.setPrototypeOf(toRowObject(values, columns), null);
     if (statement.isFinalized) throw stateError('statement has been finalized');
   }
   return null;

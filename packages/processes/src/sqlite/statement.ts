@@ -14,6 +14,11 @@ export interface Column {
   readonly type: string | null;
 }
 
+/** Converts a row to an object that is keyed by column name. */
+export function toRowObject<Value>(values: readonly Value[], columns: readonly Column[]): Record<string, Value> {
+  return Object.fromEntries(columns.map(({ name }, at) => [name, values[at]!]));
+}
+
 export class Statement {
   readonly #connection: Connection;
   readonly #wasm: SqliteWasm;
@@ -115,10 +120,12 @@ export class Statement {
     }
   }
 
-  /** Runs the statement to completion. */
-  run(): void {
+  /** Runs the statement to completion, and returns the number of rows that it changed. */
+  run(): number {
+    const before = this.#connection.totalChanges;
     const rows = this.rows();
     while (rows.next().done !== true);
+    return this.#connection.totalChanges === before ? 0 : Number(this.#connection.changes);
   }
 
   /** Resets the statement and returns SQLite's result code. */

@@ -1,6 +1,6 @@
 /** Converts values to and from SQLite. */
+import { bytesOf } from '../bytes.ts';
 import type { SqliteValue } from '../guest/guest-listener.ts';
-import { bytesOf } from '../native/helper-messages.ts';
 import * as code from './codes.ts';
 import type { Pointer, SqliteWasm } from './sqlite-wasm.ts';
 

@@ -318,11 +318,9 @@ export class TcpConnection {
     switch (segment.type) {
       case 'syn':
         // Our `syn-ack` was lost, so send it again.
-        this.#send({ type: 'syn-ack', ...this.#address, ack: this.#expected });
-        return;
+        return this.#send({ type: 'syn-ack', ...this.#address, ack: this.#expected });
       case 'syn-ack':
-        this.#onSynAck();
-        return;
+        return this.#onSynAck();
       case 'rst':
         // On Linux, a slow reader still receives the data that arrived before the reset.
         if (this.#timers.has('read')) this.#deliver();
@@ -489,7 +487,7 @@ export class TcpConnection {
       this.#send({ type: 'ack', ...this.#address, ack: this.#expected, isProbe: true });
       this.#startTimer('keepalive', intervalMicros);
     } else {
-      this.#send({ type: 'rst', ...this.#address, isRefused: false });
+      this.#send(this.#resetSegment);
       this.#fail('ETIMEDOUT');
     }
   }
@@ -536,10 +534,7 @@ export class TcpConnection {
   /** Closes the connection on behalf of the process. Data in the send buffer is still delivered. */
   close(): void {
     if (this.isClosed) return;
-    if (!this.isOpen || this.#hasUnreadData) {
-      this.reset();
-      return;
-    }
+    if (!this.isOpen || this.#hasUnreadData) return this.reset();
     this.events = undefined;
     this.#unsent = this.#unsent.slice(0, Math.max(0, this.#unsent.length - this.pendingBytes));
     this.#pendingWrites.length = 0;
@@ -551,7 +546,7 @@ export class TcpConnection {
   /** Aborts the connection. The peer gets an error unless the reset is lost. */
   reset(): void {
     if (this.isClosed) return;
-    this.#send({ type: 'rst', ...this.#address, isRefused: false });
+    this.#send(this.#resetSegment);
     this.#forget();
   }
 
@@ -559,7 +554,7 @@ export class TcpConnection {
   abandon(): Segment[] {
     this.isClosed = true;
     if (this.middlebox?.passes(this.#stack.nowMicros) === false) return [];
-    if (this.#hasUnreadData || !this.isOpen) return [{ type: 'rst', ...this.#address, isRefused: false }];
+    if (this.#hasUnreadData || !this.isOpen) return [this.#resetSegment];
     if (this.#hasSentEnd) return [];
     const segments: Segment[] = [];
     const add = (type: 'data' | 'fin', bytes: string): Data => {
@@ -576,7 +571,7 @@ export class TcpConnection {
 
   /** Resets both ends, as if a device between them had dropped the connection. */
   breakBothEnds(): void {
-    this.#send({ type: 'rst', ...this.#address, isRefused: false });
+    this.#send(this.#resetSegment);
     this.#fail('ECONNRESET');
   }
 
@@ -601,6 +596,10 @@ export class TcpConnection {
     return { connection: this.endpoints.id, to: otherSide(this.endpoints.side) };
   }
 
+  get #resetSegment(): Segment {
+    return { type: 'rst', ...this.#address, isRefused: false };
+  }
+
   #send(segment: Segment): void {
     if (this.#passesMiddlebox(segment, true)) this.#stack.owner.send(this.endpoints.peer, segment);
   }
@@ -614,7 +613,7 @@ export class TcpConnection {
       this.#stack.noteLoss(endpoints.peer, isOutgoing);
     }
     if (middlebox.action === 'drop' || type === 'rst') return false;
-    if (!isOutgoing) this.#stack.owner.send(endpoints.peer, { type: 'rst', ...this.#address, isRefused: false });
+    if (!isOutgoing) this.#stack.owner.send(endpoints.peer, this.#resetSegment);
     else if (!middlebox.isSilent && !this.#timers.has('break')) this.#startTimer('break', BREAK_DELAY);
     return false;
   }

@@ -165,17 +165,11 @@ export class TcpStack {
     return from === this.owner.nodeId || (!listener.isLocal && this.owner.probe.newConnections() !== 'refused');
   }
 
-  #accept(from: NodeId, { connection: id, port, clientPort, isToLocalhost }: Syn): void {
-    const connection = this.#open({
-      peer: from,
-      id,
-      side: 'server',
-      localPort: port,
-      remotePort: clientPort,
-      isToLocalhost: isToLocalhost === true,
-    });
+  #accept(peer: NodeId, syn: Syn): void {
+    const { connection: id, port, clientPort, isToLocalhost = false } = syn;
+    const connection = this.#open({ peer, id, side: 'server', localPort: port, remotePort: clientPort, isToLocalhost });
     connection.acceptConnection();
-    if (from !== this.owner.nodeId && this.owner.probe.newConnections() === 'closed') connection.close();
+    if (peer !== this.owner.nodeId && this.owner.probe.newConnections() === 'closed') connection.close();
     else this.owner.enter(() => this.#listeners.get(port)!.accept(connection));
   }
 

@@ -35,7 +35,7 @@ export class UdpStack {
   /** Other nodes that sent datagrams here through `localhost`, keyed by source port, so that replies can reach them. */
   readonly localSenders = new Map<number, NodeId>();
   readonly #owner: UdpOwner;
-  readonly #sockets = new Set<UdpSocket>();
+  readonly sockets = new Set<UdpSocket>();
 
   constructor(owner: UdpOwner) {
     this.#owner = owner;
@@ -43,24 +43,12 @@ export class UdpStack {
 
   /** Whether any process on the machine has bound the port, ignoring sockets with the same `sharedBy`. */
   isBound(port: number, sharedBy?: object): boolean {
-    const sockets = this.#owner.machine.guests.flatMap(({ udp }) => [...udp.#sockets]);
+    const sockets = this.#owner.machine.guests.flatMap(({ udp }) => [...udp.sockets]);
     return sockets.some((socket) => socket.port === port && (sharedBy === undefined || socket.sharedBy !== sharedBy));
   }
 
   get ports(): number[] {
-    return [...this.#sockets].map(({ port }) => port);
-  }
-
-  hasPort(port: number): boolean {
-    return [...this.#sockets].some((socket) => socket.port === port);
-  }
-
-  add(socket: UdpSocket): void {
-    this.#sockets.add(socket);
-  }
-
-  delete(socket: UdpSocket): void {
-    this.#sockets.delete(socket);
+    return [...this.sockets].map(({ port }) => port);
   }
 
   send(to: NodeId, datagram: Datagram): void {
@@ -71,7 +59,7 @@ export class UdpStack {
   receive(from: NodeId, datagram: Datagram): void {
     const { port, fromPort, group, isToLocalhost = false } = datagram;
     if (isToLocalhost) this.localSenders.set(fromPort, from);
-    const receivers = [...this.#sockets].filter(
+    const receivers = [...this.sockets].filter(
       (socket) => socket.port === port && (group === undefined || socket.groups.has(group)),
     );
     if (receivers.length === 0 && group === undefined && (isToLocalhost || from === this.#owner.nodeId))

@@ -68,10 +68,12 @@ function startCall(guest: Guest, call: () => unknown, callBack: CallBack): void 
   });
 }
 
+function toPromise(start: (callBack: CallBack) => void): Promise<any> {
+  return new Promise((resolve, reject) => start((error, result) => (error === null ? resolve(result) : reject(error))));
+}
+
 export function runInThreadPool<Result>(guest: Guest, call: () => Result): Promise<Result> {
-  return new Promise((resolve, reject) =>
-    startCall(guest, call, (error, result) => (error === null ? resolve(result as Result) : reject(error))),
-  );
+  return toPromise((callBack) => startCall(guest, call, callBack));
 }
 
 /** Whether the native function would accept these arguments. */
@@ -130,18 +132,11 @@ function simulate(name: string): Call {
     if (request.context !== undefined) return finishReadFile(guest, args, request.context);
     args[position] = undefined;
     const start = (callBack: CallBack): void => {
-      if (name !== 'fsync' && name !== 'fdatasync') startCall(guest, call, callBack);
-      else
-        startCall(
-          guest,
-          followed(() => calls.syncLater(args[0], callBack)),
-          (error) => error !== null && callBack(error),
-        );
+      if (name !== 'fsync' && name !== 'fdatasync') return startCall(guest, call, callBack);
+      const sync = followed(() => calls.syncLater(args[0], callBack));
+      startCall(guest, sync, (error) => error !== null && callBack(error));
     };
-    if (request === kUsePromises)
-      return new Promise((resolve, reject) =>
-        start((error, result) => (error === null ? resolve(result) : reject(error))),
-      );
+    if (request === kUsePromises) return toPromise(start);
     const inScope = keepAsyncScope(guest, 'FSREQCALLBACK');
     start((error, result) => inScope(request.oncomplete, request, result === undefined ? [error] : [error, result]));
     return undefined;

@@ -5,6 +5,7 @@
  * Assumes that a watcher calls `start` on a native `FSEvent`, and receives changes through its `onchange`.
  */
 import path from 'node:path/posix';
+import { encodeName } from '../../bytes.ts';
 import { notSimulated } from '../../errors/not-simulated.ts';
 import { errnoOf } from '../../errors/system-error.ts';
 import type { ChangeType } from '../../files/file-changes.ts';
@@ -34,11 +35,10 @@ function start(
   if (isRecursive) notSimulated('a recursive watch on a system other than Linux', 'watch each directory')();
   const guest = currentGuest();
   const text = textOf(name);
-  const encode = (changed: string): string | Buffer =>
-    encoding === 'buffer' ? Buffer.from(changed) : Buffer.from(changed).toString(encoding);
+  const nameOf = (changed = path.basename(text)): string | Buffer => encodeName(changed, encoding);
   try {
     const stop = systemCallsOf(guest).watch(text, (type, changed) =>
-      guest.timers.setImmediate(() => this.onchange?.(0, type, encode(changed ?? path.basename(text))), []).unref(),
+      guest.timers.setImmediate(() => this.onchange?.(0, type, nameOf(changed)), []).unref(),
     );
     simulateHandle(this, guest, isPersistent, stop);
     return 0;

@@ -1,5 +1,6 @@
 /** Opens simulated directories. Assumes that `fs.Dir` takes a handle whose `read` returns `[name, type, name, …]`. */
 import fs from 'node:fs';
+import { encodeName } from '../../bytes.ts';
 import { textOf } from '../../paths/paths.ts';
 import { ENTRY_TYPES } from './system-calls.ts';
 
@@ -10,18 +11,14 @@ export function openDirectory(name: fs.PathLike, options?: any): fs.Dir {
   const given = typeof options === 'string' ? { encoding: options } : options;
   const { encoding = 'utf8', recursive = false } = given ?? {};
   const entries = fs.readdirSync(name, { withFileTypes: true, recursive });
-  const encode = (text: string): string | Buffer =>
-    encoding === 'buffer' ? Buffer.from(text) : Buffer.from(text).toString(encoding);
-  let rest: unknown[] | null = entries.flatMap((entry) => [encode(entry.name), typeOf(entry)]);
+  const rest: unknown[] = entries.flatMap((entry) => [encodeName(entry.name, encoding), typeOf(entry)]);
   const finish = (request: { oncomplete: Callback } | undefined, result: unknown): unknown => {
     if (request !== undefined) setImmediate(() => request.oncomplete(null, result));
     return result;
   };
   const handle = {
     read(_encoding: string, _count: number, request?: { oncomplete: Callback }) {
-      const result = rest === null || rest.length === 0 ? null : rest;
-      rest = null;
-      return finish(request, result);
+      return finish(request, rest.length === 0 ? null : rest.splice(0));
     },
     close: (request?: { oncomplete: Callback }) => finish(request, undefined),
   };

@@ -5,10 +5,11 @@
 import { constants } from 'node:fs';
 import path from 'node:path/posix';
 import { DiskError } from '@barksim/sim-core';
+import { bytesOf, encodeName } from '../../bytes.ts';
 import { fileError } from '../../errors/system-error.ts';
 import type { ChangeType, FileChange } from '../../files/file-changes.ts';
 import type { Inode } from '../../files/volume-format.ts';
-import { BLOCK_BYTES, sharedFileStateOf, Volume } from '../../files/volume.ts';
+import { BLOCK_BYTES, sharedFileStateOf, timesAt, Volume } from '../../files/volume.ts';
 import { RESERVED_DESCRIPTORS } from '../../guest/descriptors.ts';
 import type { FileCall, OpenFileListener } from '../../guest/guest-listener.ts';
 import type { Guest } from '../../guest/guest.ts';
@@ -55,23 +56,7 @@ export const ENTRY_TYPES = { file: 1, directory: 2, link: 3, socket: 5, device: 
 
 /** The file descriptors of stdin, stdout and stderr. */
 const STANDARD_STREAMS: ReadonlySet<number> = new Set([0, 1, 2]);
-const STANDARD_STREAM: Inode = {
-  type: 'device',
-  mode: 0o620,
-  accessedMillis: 0,
-  modifiedMillis: 0,
-  changedMillis: 0,
-  createdMillis: 0,
-};
-
-function encode(text: string, encoding: Encoding): string | Buffer {
-  const bytes = Buffer.from(text);
-  return encoding === 'buffer' ? bytes : bytes.toString(encoding);
-}
-
-function bytesOf(view: ArrayBufferView): Uint8Array {
-  return new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
-}
+const STANDARD_STREAM: Inode = { type: 'device', mode: 0o620, ...timesAt(0) };
 
 export const systemCallsOf = memoize((guest: Guest): SystemCalls => new SystemCalls(guest), new WeakMap());
 
@@ -456,12 +441,12 @@ export class SystemCalls {
     this.#begin('readlink', name);
     const inode = this.#volume.inode(this.#volume.inodeOf('readlink', textOf(name), false));
     if (inode?.target === undefined) throw fileError('EINVAL', 'readlink', { path: textOf(name) });
-    return encode(inode.target, encoding);
+    return encodeName(inode.target, encoding);
   }
 
   realpath(name: Path, encoding?: Encoding): string | Buffer {
     this.#begin('realpath', name);
-    return encode(this.#volume.realPath(textOf(name)), encoding);
+    return encodeName(this.#volume.realPath(textOf(name)), encoding);
   }
 
   unlink(name: Path): void {
@@ -514,7 +499,7 @@ export class SystemCalls {
     const name = textOf(prefix) + end;
     this.#begin('mkdtemp', name);
     this.#volume.create('mkdtemp', name, 'directory', 0o700);
-    return encode(name, encoding);
+    return encodeName(name, encoding);
   }
 
   /** Returns the names of a directory's entries, along with their types if `withTypes` is set. */
@@ -522,7 +507,7 @@ export class SystemCalls {
     const text = textOf(name);
     this.#begin('scandir', text);
     const children = this.#volume.list(text);
-    const names = children.map((child) => encode(child, encoding));
+    const names = children.map((child) => encodeName(child, encoding));
     if (!withTypes) return names;
     const types = children.map((child) => {
       const number = this.#volume.inodeOf('lstat', path.join(text, child), false);
@@ -542,13 +527,13 @@ export class SystemCalls {
       const [children, childTypes] = this.readdir(text, 'utf8', true) as [string[], number[]];
       for (const [at, child] of children.entries()) {
         const relative = path.join(directory, child);
-        names.push(encode(withTypes ? child : relative, encoding));
+        names.push(encodeName(withTypes ? child : relative, encoding));
         types.push(childTypes[at]!);
         if (this.internalModuleStat(path.join(text, child)) === 1) directories.push(relative);
       }
       counts.push(children.length);
     }
-    return withTypes ? [names, types, counts, directories.map((each) => encode(each, encoding))] : names;
+    return withTypes ? [names, types, counts, directories.map((each) => encodeName(each, encoding))] : names;
   }
 
   /**

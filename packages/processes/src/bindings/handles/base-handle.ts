@@ -11,11 +11,10 @@ import type { Port } from '../../tcp/segment.ts';
 
 const NativeTcp: { prototype: object } = binding('tcp_wrap', 'TCP').TCP;
 
-/** The object that Node.js passes in to receive a socket's address. */
-export interface AddressOutput {
-  address?: string;
-  port?: Port;
-  family?: string;
+/** Reports an address to Node.js, and returns the status for success. */
+export function writeAddress(output: object, address: string, port: Port): number {
+  Object.assign(output, { address, port, family: address.includes(':') ? 'IPv6' : 'IPv4' });
+  return 0;
 }
 
 /** The methods that all handles share. */

@@ -6,7 +6,7 @@ import { IPV6_PREFIX } from '../../guest/host-names.ts';
 import { keepAliveSettings } from '../../tcp/keep-alive.ts';
 import type { Port } from '../../tcp/segment.ts';
 import type { TcpConnection } from '../../tcp/tcp-connection.ts';
-import type { AddressOutput } from './base-handle.ts';
+import { writeAddress } from './base-handle.ts';
 import { findSocketFile } from './socket-files.ts';
 import { StreamHandle, type PendingRequest, type WriteOutcome } from './stream-handle.ts';
 
@@ -70,10 +70,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
       },
       onError: (code) => {
         this.listener?.onBreak(code);
-        if (this.#connectRequest !== undefined) {
-          this.#completeConnect(errnoOf(code));
-          return;
-        }
+        if (this.#connectRequest !== undefined) return this.#completeConnect(errnoOf(code));
         this.#completeRequests(errnoOf(code));
         this.#endReading(code);
       },
@@ -279,28 +276,23 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     this.#guest.timers.setImmediate(callback, []);
   }
 
-  getsockname(output: AddressOutput): number {
+  getsockname(output: object): number {
     const localPort = this.#connection?.endpoints.localPort ?? this.#localPort;
     return this.#describe(output, this.#guest.nodeId, localPort);
   }
 
-  getpeername(output: AddressOutput): number {
+  getpeername(output: object): number {
     const { peer, remotePort } = this.#connection?.endpoints ?? {};
     return this.#describe(output, peer, this.#isClosed ? undefined : remotePort);
   }
 
-  #describe(output: AddressOutput, node: number | undefined, port: Port | undefined): number {
+  #describe(output: object, node: number | undefined, port: Port | undefined): number {
     if (node === undefined || port === undefined) return errnoOf('ENOTCONN');
     // Unix sockets have no address.
     if (typeof port === 'string' || typeof this.#connection?.endpoints.localPort === 'string') return 0;
     const { nodeId, hostNames } = this.#guest;
     const { peer, isToLocalhost = false } = this.#connection?.endpoints ?? {};
     const isLoopback = peer === nodeId || (isToLocalhost && this.#guest.options.localhost !== undefined);
-    Object.assign(output, {
-      address: isLoopback ? '127.0.0.1' : hostNames.addressOf(node),
-      port,
-      family: 'IPv4',
-    });
-    return 0;
+    return writeAddress(output, isLoopback ? '127.0.0.1' : hostNames.addressOf(node), port);
   }
 }

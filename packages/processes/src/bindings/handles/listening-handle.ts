@@ -2,7 +2,7 @@
 import { errnoOf } from '../../errors/system-error.ts';
 import type { Guest, GuestHandle } from '../../guest/guest.ts';
 import type { Port } from '../../tcp/segment.ts';
-import { BaseHandle, type AddressOutput } from './base-handle.ts';
+import { BaseHandle, writeAddress } from './base-handle.ts';
 import { ConnectionHandle } from './connection-handle.ts';
 import { chmodSocketFile, createSocketFile, findSocketFile, removeSocketFile } from './socket-files.ts';
 
@@ -68,10 +68,8 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
     return typeof existing === 'string' && tcp.isListening(existing) ? existing : createSocketFile(this.#guest, path);
   }
 
-  getsockname(output: AddressOutput): number {
-    const family = this.#address.includes(':') ? 'IPv6' : 'IPv4';
-    Object.assign(output, { address: this.#address, port: this.#port, family });
-    return 0;
+  getsockname(output: object): number {
+    return writeAddress(output, this.#address, this.#port);
   }
 
   /** Applies a Unix socket's `readableAll` and `writableAll` options. */

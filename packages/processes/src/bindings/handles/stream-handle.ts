@@ -1,25 +1,12 @@
 /** The base class for byte stream handles, with the read and write methods that Node's stream code calls. */
+import { bytesOf } from '../../bytes.ts';
 import { binding } from '../../node-internals/private-parts.ts';
 import { BaseHandle } from './base-handle.ts';
 
-interface StreamBinding {
-  /** The array in which Node.js expects the result of the last read or write, at the indexes below. */
-  readonly streamBaseState: Int32Array;
-  readonly kReadBytesOrError: number;
-  readonly kArrayBufferOffset: number;
-  readonly kBytesWritten: number;
-  readonly kLastWriteWasAsync: number;
-}
-
-const { streamBaseState, kReadBytesOrError, kArrayBufferOffset, kBytesWritten, kLastWriteWasAsync } =
-  binding<StreamBinding>(
-    'stream_wrap',
-    'streamBaseState',
-    'kReadBytesOrError',
-    'kArrayBufferOffset',
-    'kBytesWritten',
-    'kLastWriteWasAsync',
-  );
+/** Node.js expects the result of the last read or write in `streamBaseState`, at these indexes. */
+const INDEXES = ['kReadBytesOrError', 'kArrayBufferOffset', 'kBytesWritten', 'kLastWriteWasAsync'];
+const streamBinding = binding('stream_wrap', 'streamBaseState', ...INDEXES);
+const { streamBaseState, kReadBytesOrError, kArrayBufferOffset, kBytesWritten, kLastWriteWasAsync } = streamBinding;
 
 /** An asynchronous request from Node's stream code. */
 export interface PendingRequest {
@@ -57,7 +44,7 @@ export abstract class StreamHandle extends BaseHandle {
   }
 
   writeBuffer(request: PendingRequest | null, bytes: Uint8Array): unknown {
-    return this.#write(request, Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength));
+    return this.#write(request, bytesOf(bytes));
   }
 
   writeUtf8String(request: PendingRequest | null, text: string): unknown {

@@ -1,13 +1,14 @@
 /** The handle of a UDP socket. */
 import { isIP } from 'node:net';
 import type { NodeId } from '@barksim/sim-core';
+import { bytesOf } from '../../bytes.ts';
 import { notSimulated } from '../../errors/not-simulated.ts';
 import { errnoOf } from '../../errors/system-error.ts';
 import type { Guest, GuestHandle } from '../../guest/guest.ts';
 import { isLocalhost } from '../../guest/host-names.ts';
 import { binding } from '../../node-internals/private-parts.ts';
 import type { Datagram, UdpSocket } from '../../udp/udp-stack.ts';
-import { BaseHandle, type AddressOutput } from './base-handle.ts';
+import { BaseHandle, writeAddress } from './base-handle.ts';
 
 const MAX_BYTES = 65_507;
 const BUFFER_BYTES = 212_992;
@@ -63,14 +64,14 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
 
   recvStart(): number {
     this.#isReceiving = true;
-    this.#guest.udp.add(this);
+    this.#guest.udp.sockets.add(this);
     this.#guest.handles.add(this);
     return 0;
   }
 
   recvStop(): number {
     this.#isReceiving = false;
-    this.#guest.udp.delete(this);
+    this.#guest.udp.sockets.delete(this);
     this.#guest.handles.delete(this);
     return 0;
   }
@@ -114,9 +115,7 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
   ): number {
     const { nodeId, udp, hostNames } = this.#guest;
     const target = typeof port === 'number' ? { port, address: address! } : this.#peer!;
-    const bytes = chunks
-      .map(({ buffer, byteOffset, byteLength }) => Buffer.from(buffer, byteOffset, byteLength).toString('latin1'))
-      .join('');
+    const bytes = chunks.map((chunk) => bytesOf(chunk).toString('latin1')).join('');
     if (bytes.length > MAX_BYTES) return errnoOf('EMSGSIZE');
     const isBroadcast = BROADCAST.test(target.address);
     if (isBroadcast && !this.#canBroadcast) return errnoOf('EACCES');
@@ -148,20 +147,14 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
     if (callback !== undefined) this.#guest.timers.setImmediate(() => callback.call(this), []);
   }
 
-  getsockname(output: AddressOutput): number {
+  getsockname(output: object): number {
     if (this.port === 0) return errnoOf('EBADF');
-    Object.assign(output, {
-      address: this.#address,
-      port: this.port,
-      family: this.#address.includes(':') ? 'IPv6' : 'IPv4',
-    });
-    return 0;
+    return writeAddress(output, this.#address, this.port);
   }
 
-  getpeername(output: AddressOutput): number {
+  getpeername(output: object): number {
     if (this.#peer === undefined) return errnoOf('ENOTCONN');
-    Object.assign(output, { ...this.#peer, family: 'IPv4' });
-    return 0;
+    return writeAddress(output, this.#peer.address, this.#peer.port);
   }
 
   addMembership(group: string): number {

@@ -1,13 +1,13 @@
 /** `node:crypto`. All randomness comes from the seed, and thread pool work is computed synchronously. */
 import crypto, { webcrypto } from 'node:crypto';
-import { promisify } from 'node:util';
+import { bytesOf } from '../../bytes.ts';
 import { namesIn } from '../../confinement/classification.ts';
+import { imitatePromisify } from '../../confinement/imitate.ts';
 import { copyModule } from '../../confinement/modules.ts';
 import { drawInt, drawTimedUuid, drawUuid, fillWithRandomBytes } from '../../globals/randomness.ts';
 import type { Guest } from '../../guest/guest.ts';
 import { rememberHash } from '../../guest/password-hashes.ts';
 import { callBackLater } from '../../guest/thread-pool.ts';
-import { bytesOf } from '../../native/helper-messages.ts';
 import { createKeyAgreement } from './key-agreement.ts';
 import { generateKeyPairSync, generateKeySync, generatePrimeSync } from './key-generation.ts';
 import { createSignClass, publicEncrypt, sign } from './signatures.ts';
@@ -81,24 +81,14 @@ function withThreadPool(guest: Guest, name: string): AnyFunction {
       if (ARGUMENT_ERROR.test((error as NodeJS.ErrnoException).code ?? '')) throw error;
       outcome = [error];
     }
-    return callBackLater(
-      guest,
-      () => callback(...outcome),
-      () => undefined,
-    );
+    return callBackLater(guest, () => callback(...outcome));
   };
 }
 
 export function createCrypto(guest: Guest): typeof crypto {
   const asynchronous = Object.fromEntries(ON_THREAD_POOL.map((name) => [name, withThreadPool(guest, name)]));
   const { randomBytes, generateKeyPair } = asynchronous;
-  const generateLater = (type: unknown, options: unknown): Promise<object> =>
-    new Promise((resolve, reject) => {
-      generateKeyPair!(type, options, (error: Error | null, publicKey: unknown, privateKey: unknown) =>
-        error === null ? resolve({ publicKey, privateKey }) : reject(error),
-      );
-    });
-  Object.defineProperty(generateKeyPair, promisify.custom, { value: generateLater });
+  imitatePromisify(generateKeyPair!, crypto.generateKeyPair);
   const Sign = createSignClass();
   const subtle = createSubtle(guest);
   const ofWeb = { subtle, getRandomValues, randomUUID: drawUuid, CryptoKey };

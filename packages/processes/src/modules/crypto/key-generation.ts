@@ -3,9 +3,9 @@
  * supplies the parameters. The template's secret is then replaced with a seeded one.
  */
 import crypto, { type KeyObject } from 'node:crypto';
+import { bytesOf } from '../../bytes.ts';
 import { notSimulated } from '../../errors/not-simulated.ts';
 import { drawBytes } from '../../globals/randomness.ts';
-import { bytesOf } from '../../native/helper-messages.ts';
 import { contentOf, encode, encodeInteger, OCTET_STRING, partAt, SEQUENCE } from './der.ts';
 import { drawCurveKey } from './elliptic-curves.ts';
 import { findPrime, fromBytes, toBytes } from './integers.ts';

@@ -38,20 +38,14 @@ function encryptKey(key: KeyObject, cipherName: string, passphrase: crypto.Binar
   const { keyLength, ivLength } = crypto.getCipherInfo(cipherName)!;
   const salt = drawBytes(16);
   const iv = drawBytes(ivLength!);
-  const cipher = crypto.createCipheriv(
-    cipherName,
-    crypto.pbkdf2Sync(passphrase, salt, ITERATIONS, keyLength, 'sha256'),
-    iv,
-  );
+  const secret = crypto.pbkdf2Sync(passphrase, salt, ITERATIONS, keyLength, 'sha256');
+  const cipher = crypto.createCipheriv(cipherName, secret, iv);
   const [derivation, encryption] = partsOf(partAt(model, 0, 1)) as [Buffer, Buffer];
   const hash = partsOf(partAt(derivation, 1)).at(-1)!;
+  const derivationOptions = encode(SEQUENCE, encode(OCTET_STRING, salt), encodeInteger(BigInt(ITERATIONS)), hash);
   const parameters = encode(
     SEQUENCE,
-    encode(
-      SEQUENCE,
-      partAt(derivation, 0),
-      encode(SEQUENCE, encode(OCTET_STRING, salt), encodeInteger(BigInt(ITERATIONS)), hash),
-    ),
+    encode(SEQUENCE, partAt(derivation, 0), derivationOptions),
     encode(SEQUENCE, partAt(encryption, 0), encode(OCTET_STRING, iv)),
   );
   const encrypted = encode(OCTET_STRING, cipher.update(toPkcs8(key)), cipher.final());
@@ -67,12 +61,8 @@ export function privateKeyReplacement(): readonly [owner: object, values: Readon
     if ((options?.cipher ?? undefined) === undefined) return result;
     if (options.type !== 'pkcs8' || crypto.getCipherInfo(options.cipher)?.mode !== 'cbc')
       notSimulated(`encrypting a key as ${options.type} with ${options.cipher}`, 'use pkcs8 with aes-256-cbc')();
-    const der = encryptKey(
-      this,
-      options.cipher,
-      options.passphrase,
-      original.call(this, { ...options, format: 'der' }),
-    );
+    const model = original.call(this, { ...options, format: 'der' });
+    const der = encryptKey(this, options.cipher, options.passphrase, model);
     if (options.format === 'der') return der;
     const lines = der.toString('base64').match(/.{1,64}/g)!;
     return ['-----BEGIN ENCRYPTED PRIVATE KEY-----', ...lines, '-----END ENCRYPTED PRIVATE KEY-----', ''].join('\n');

@@ -90,13 +90,10 @@ export function encryptWithRsa(key: KeyObject, message: Uint8Array, options: Pad
   const encrypt = (...parts: readonly Uint8Array[]): Buffer =>
     crypto.publicEncrypt({ key, padding: RSA_NO_PADDING }, Buffer.concat(parts));
   if (padding === RSA_NO_PADDING) return encrypt(message);
-  if (padding === RSA_PKCS1_PADDING)
-    return encrypt(
-      Buffer.of(0, 2),
-      drawBytes(room - 3).map((byte) => Math.max(byte, 1)),
-      Buffer.of(0),
-      message,
-    );
+  if (padding === RSA_PKCS1_PADDING) {
+    const nonZeroBytes = drawBytes(room - 3).map((byte) => Math.max(byte, 1));
+    return encrypt(Buffer.of(0, 2), nonZeroBytes, Buffer.of(0), message);
+  }
   const label = digestOf(oaepHash, oaepLabel);
   const seed = drawBytes(label.length);
   const padded = Buffer.concat([label, Buffer.alloc(room - 2 * label.length - 2), Buffer.of(1), message]);

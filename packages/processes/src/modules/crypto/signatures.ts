@@ -4,8 +4,8 @@
  */
 import crypto, { type KeyObject } from 'node:crypto';
 import { callableClass } from '../../bindings/callable-class.ts';
+import { bytesOf } from '../../bytes.ts';
 import { notSimulated } from '../../errors/not-simulated.ts';
-import { bytesOf } from '../../native/helper-messages.ts';
 import { signOnCurve } from './elliptic-curves.ts';
 import { readKey } from './key-objects.ts';
 import { encryptWithRsa, signWithPss } from './rsa.ts';

@@ -5,11 +5,11 @@
  */
 import crypto, { webcrypto } from 'node:crypto';
 import { types } from 'node:util';
+import { bytesOf } from '../../bytes.ts';
 import { namesIn } from '../../confinement/classification.ts';
 import { notSimulated } from '../../errors/not-simulated.ts';
 import { drawBytes } from '../../globals/randomness.ts';
 import type { Guest } from '../../guest/guest.ts';
-import { bytesOf } from '../../native/helper-messages.ts';
 import { loadInHelper } from '../../native/native-objects.ts';
 import { MODEL_RSA_BITS, redrawKey } from './key-generation.ts';
 import { keyObjectOf, toPkcs8 } from './key-objects.ts';
@@ -75,8 +75,7 @@ export function createSubtle(guest: Guest): webcrypto.SubtleCrypto {
     },
 
     async sign(...args) {
-      const algorithm = args[0];
-      const key = args[1] as Key;
+      const [algorithm, key] = args;
       const data = copyData(args[2]);
       const signature = await real('sign', args);
       if (key.type === 'secret') return signature;
@@ -87,8 +86,7 @@ export function createSubtle(guest: Guest): webcrypto.SubtleCrypto {
     },
 
     async encrypt(...args) {
-      const algorithm = args[0];
-      const key = args[1] as Key;
+      const [algorithm, key] = args;
       const data = copyData(args[2]);
       const encrypted = await real('encrypt', args);
       return key.type === 'secret' ? encrypted : encryptWithOaep(algorithm, key, data);
@@ -99,11 +97,8 @@ export function createSubtle(guest: Guest): webcrypto.SubtleCrypto {
       const wrapped = await real('wrapKey', args);
       if (wrappingKey.type === 'secret') return wrapped;
       const exported = await real('exportKey', [format, key]);
-      return encryptWithOaep(
-        algorithm,
-        wrappingKey,
-        Buffer.from(format === 'jwk' ? JSON.stringify(exported) : exported),
-      );
+      const data = Buffer.from(format === 'jwk' ? JSON.stringify(exported) : exported);
+      return encryptWithOaep(algorithm, wrappingKey, data);
     },
   };
   const subtle = Object.create(Object.getPrototypeOf(webcrypto.subtle));

@@ -42,18 +42,11 @@ export async function copyTreeLater(
   }
 }
 
-const SWITCHES = [
-  'dereference',
-  'errorOnExist',
-  'force',
-  'preserveTimestamps',
-  'recursive',
-  'verbatimSymlinks',
-] as const;
+const SWITCHES = ['dereference', 'errorOnExist', 'force', 'preserveTimestamps', 'recursive', 'verbatimSymlinks'];
 
 function checkOptions(options: Options): Options {
   checkType('options', options, 'object');
-  for (const name of SWITCHES) if (name in options) checkType(`options.${name}`, options[name], 'boolean');
+  for (const name of SWITCHES) if (name in options) checkType(`options.${name}`, Reflect.get(options, name), 'boolean');
   if (options.dereference !== true || options.verbatimSymlinks !== true) return options;
   const message = 'Option "dereference" cannot be used in combination with option "verbatimSymlinks"';
   throw codedError('ERR_INCOMPATIBLE_OPTION_PAIR', message, TypeError);

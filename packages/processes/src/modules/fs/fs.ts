@@ -16,13 +16,11 @@ import { copyTree, copyTreeLater } from './copy-tree.ts';
 import { createStatWatching } from './status-watching.ts';
 
 export function createFs(guest: Guest): typeof fs {
-  const later =
-    <Args extends unknown[], Result>(call: (...args: Args) => Result) =>
-    (...args: Args): Promise<Result> =>
-      runInThreadPool(guest, () => call(...args));
+  const opendir = (name: fs.PathLike, options?: object): Promise<fs.Dir> =>
+    runInThreadPool(guest, () => openDirectory(name, options));
   const cp = (source: string | URL, target: string | URL, options?: fs.CopyOptions): Promise<void> =>
     copyTreeLater(guest, source, target, options);
-  const promises = denyMembers('fs/promises', { ...fs.promises, cp, opendir: later(openDirectory) });
+  const promises = denyMembers('fs/promises', { ...fs.promises, cp, opendir });
   imitateMembers(promises, fs.promises);
   const openLater = callbackify(promises.opendir) as (...args: unknown[]) => void;
   const module = copyModule(fs, functionsWithJobs());
