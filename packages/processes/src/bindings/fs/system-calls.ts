@@ -403,7 +403,12 @@ export class SystemCalls {
   }
 
   existsSync(name: Path): boolean {
-    return this.#status('stat', name, false, false) !== undefined;
+    try {
+      return this.#status('stat', name, false, false) !== undefined;
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === 'ELOOP') return false;
+      throw error;
+    }
   }
 
   access(name: Path, given: number | null | undefined): void {

@@ -11,6 +11,9 @@ show(fs.readdirSync('a'), fs.readdirSync('a', { recursive: true }).sort(), fs.st
 show(fs.readdirSync('a', { withFileTypes: true }).map((entry) => [entry.name, entry.isFile(), entry.isSymbolicLink()]));
 show(fs.readFileSync('a/link', 'utf8'), fs.readlinkSync('a/link'), fs.lstatSync('a/link').isSymbolicLink());
 show(fs.existsSync('a/dangling'), fs.statSync('a/none', { throwIfNoEntry: false }), fs.statSync('a').isDirectory());
+fs.symlinkSync('loop', 'loop');
+show(fs.existsSync('loop'));
+fs.unlinkSync('loop');
 attempt(() => fs.rmdirSync('a'));
 attempt(() => fs.mkdirSync('a'));
 attempt(() => fs.unlinkSync('a/b'));
