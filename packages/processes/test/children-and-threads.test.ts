@@ -10,7 +10,7 @@ it('programs other than Node.js are not found, and the output explains why', asy
     import { exec, execFile } from 'node:child_process';
     execFile('git', (error) => console.log(error.message));
     exec('git status', (error, _stdout, stderr) => console.log(error.code, stderr.trim()));`;
-  const refusal = 'barksim refused starting the program git (only Node.js can run)';
+  const refusal = 'barksim refused the program git (only Node.js can run)';
   expect(await outputOf(main)).toEqual([refusal, refusal, 'spawn git ENOENT', '127 /bin/sh: 1: git: not found']);
 });
 

@@ -47,5 +47,5 @@ it('never generates the same RSA key twice in a run, even across nodes and resta
 it('refuses an algorithm whose randomness it cannot replace', async () => {
   const main = `import crypto from 'node:crypto';
     try { crypto.generateKeyPairSync('dsa', { modulusLength: 1024 }); } catch {}`;
-  expect((await runPrograms({ main })).output['main']).toEqual(['barksim refused generating a key of type dsa']);
+  expect((await runPrograms({ main })).output['main']).toEqual(['barksim refused dsa key generation']);
 });

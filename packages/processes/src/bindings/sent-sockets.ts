@@ -15,10 +15,10 @@ export function sendSocket(
   receiver: Guest | undefined,
 ): (() => net.Socket) | undefined {
   if (socket instanceof net.Server || socket instanceof dgram.Socket)
-    notSimulated('sending a server or a UDP socket to another process', ADVICE)();
+    notSimulated('a server or UDP socket in a message to another process', ADVICE)();
   if (!(socket instanceof net.Socket))
     throw codedError('ERR_INVALID_HANDLE_TYPE', 'This handle type cannot be sent', TypeError);
-  if (keepOpen === true) notSimulated('sending a socket with `keepOpen`', ADVICE)();
+  if (keepOpen === true) notSimulated('the `keepOpen` option', ADVICE)();
   const own = (socket as { _handle?: ConnectionHandle | null })._handle;
   const handle = receiver?.isDead === false ? own?.moveTo(receiver) : undefined;
   socket.destroy();

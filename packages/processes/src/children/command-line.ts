@@ -28,7 +28,7 @@ export function findNodeCommand(command: Command): NodeCommand | undefined {
   if (NODE.test(file)) return parseArguments(command);
   if (SHELL.test(file) && args[0] === '-c') return findInShell(command, args[1] ?? '');
   if (isNodeScript(file, cwd)) return parseArguments({ ...command, args: [file, ...args] });
-  reportRefusal(`starting the program ${file} (only Node.js can run)`);
+  reportRefusal(`the program ${file} (only Node.js can run)`);
   return undefined;
 }
 
@@ -56,7 +56,7 @@ function parseArguments({ args, env, cwd }: Command): NodeCommand {
   }
   if (source !== undefined) return { entry: entryOfCode(cwd, '[eval]', source, format), nodeOptions, args: rest, env };
   const script = rest.shift() ?? '-';
-  if (script === '-') notSimulated('starting Node.js without a program', 'pass a file or --eval')();
+  if (script === '-') notSimulated('a `node` command without a program', 'pass a file or --eval')();
   return { entry: { path: path.resolve(cwd, script) }, nodeOptions, args: rest, env };
 }
 

@@ -14,7 +14,7 @@ export interface Classification {
   readonly simulated?: string;
   /** Members that throw an error when they are used. */
   readonly refused?: string;
-  /** What to do instead of using a refused member. */
+  /** The alternative that the error message suggests for a refused member. */
   readonly advice?: string;
 }
 

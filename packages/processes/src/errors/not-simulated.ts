@@ -21,8 +21,8 @@ export function reportRefusal(what: string): { readonly caller: string | undefin
 }
 
 /**
- * Returns a stand-in for an unsupported function or class, which throws when it is used. In the error message, `what`
- * describes the call and `advice` says what to do instead.
+ * Returns a replacement for an unsupported function or class, which throws when it is used. `what` is a noun phrase
+ * that completes "barksim refused …", and `advice` says what to do instead.
  */
 export function notSimulated(what: string, advice = USE_SUBSTITUTE): () => never {
   // Not an arrow function, so that `new` throws this error too.
@@ -37,7 +37,7 @@ export function notSimulated(what: string, advice = USE_SUBSTITUTE): () => never
   };
 }
 
-/** Like `notSimulated`, but for an object. The stand-in throws if you read one of its properties or call it. */
+/** Like `notSimulated`, but for an object, which throws if you read one of its properties or call it. */
 export function notSimulatedObject(what: string, advice?: string): object {
   const refuse = notSimulated(what, advice);
   // Don't throw on `then`, because `await` reads it from every value.

@@ -11,7 +11,7 @@ const { structuredClone: realClone } = globalThis;
 export function cloneInPlace(...args: Parameters<typeof structuredClone>): unknown {
   const transfer = args[1]?.transfer;
   if (Array.isArray(transfer) && transfer.some((each) => typeof each === 'object' && !types.isArrayBuffer(each)))
-    notSimulated('transferring objects other than ArrayBuffers')();
+    notSimulated('a transfer of objects other than ArrayBuffers')();
   return realClone(...args);
 }
 

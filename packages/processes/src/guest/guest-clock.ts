@@ -7,7 +7,7 @@ import type { Micros, NodeClock } from '@barksim/sim-core';
 /** Added to a node's wall clock, which starts at 0, because programs expect a recent date. */
 export const DEFAULT_START_MILLIS = 1_700_000_000_000;
 
-/** Each clock read advances a process's clock a little. Once it is this far ahead of its node, the process stalls. */
+/** A process stalls once polling has pushed its clock this far ahead of its node's. */
 export const MIN_STALL_MICROS: Micros = 1_000;
 
 /** Returns how much time passes between two clock reads in one event. `dateMicros` is set if both read the date. */

@@ -81,7 +81,7 @@ export class ExposedQueue {
   readonly #waiting: { readonly sync: number; readonly values: Values }[] = [];
   #lastStarted = 0;
   #lastEnded = 0;
-  // This field and `#hasSyncFailed` are reset at the start of each event.
+  /** The last sync that started before this event's first message. */
   #lastBeforeSend: number | undefined = undefined;
   #hasSyncFailed = false;
 

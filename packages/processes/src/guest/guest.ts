@@ -6,7 +6,7 @@
  * immediates or a completed system call. The model leaves out:
  *
  * - CPU time, which would depend on the real machine. Only code that polls the clock stalls its process (see
- *   `guest-stalls.ts`). The `pause` fault stands in for other code that blocks the event loop.
+ *   `guest-stalls.ts`). Use the `pause` fault to model other code that blocks the event loop.
  * - Parallelism, because a run is single-threaded. Worker threads take turns between events, and file system calls wait
  *   in `thread-pool.ts`. Compression and cryptography do their work immediately and call back through that pool, after
  *   a delay that doesn't depend on the amount of work.

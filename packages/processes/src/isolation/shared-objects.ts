@@ -7,7 +7,7 @@ import { SharedObject } from './shared-object.ts';
 /** A deprecated module that isn't checked for patches, because loading it prints a warning. */
 const UNLISTED_MODULE = 'punycode';
 
-/** Whether processes share Node's own module object. If not, each process gets a copy with the same classes. */
+/** Whether processes share Node's own module object. If not, they get shallow copies and only share its classes. */
 export function isSharedModule(name: string): boolean {
   return name !== UNLISTED_MODULE && MODULES[name]!.simulated === undefined;
 }

@@ -3,7 +3,7 @@ import jsTokens from 'js-tokens';
 
 /** Compiled modules call this function for `import()`. */
 export const DYNAMIC_IMPORT = '__vite_ssr_dynamic_import__';
-/** Compiled modules call this in place of `Function`. The name has the same length, so columns don't shift. */
+/** Compiled modules call this instead of `Function`. Both names have the same length, so columns don't shift. */
 export const FUNCTION = '__Func__';
 
 const IMPORT_CALL = /(?<![\w$.])import(?=\s*\()/g;

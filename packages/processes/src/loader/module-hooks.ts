@@ -32,7 +32,7 @@ export interface DefaultSteps {
   read(file: string): string;
 }
 
-/** A snapshot of the hooks. Node.js loads all static imports before running any, so they share one snapshot. */
+/** A snapshot of the hooks. A module's static imports share one, because Node.js loads them all before running any. */
 export interface Chain {
   readonly synchronous: readonly Hooks[];
   /** The hooks from `module.register`. Resolves once they are initialized. */

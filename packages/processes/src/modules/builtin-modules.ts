@@ -185,7 +185,7 @@ function createTty({ Socket }: typeof net, { process }: Guest): object {
   class Terminal extends Socket {
     constructor() {
       super();
-      notSimulated('opening a terminal')();
+      notSimulated('terminal access')();
     }
 
     // Color libraries call these two methods on the prototype.

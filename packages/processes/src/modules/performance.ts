@@ -127,7 +127,7 @@ export function createPerformance(guest: Guest): GuestGlobals {
     /** Starts observing. `type` adds to the observed entry types, while `entryTypes` replaces them. */
     observe({ type, entryTypes = [...this.#types, type!], buffered = false }: ObserveOptions): void {
       const refused = entryTypes.find((each) => REFUSED_ENTRY_TYPES.has(each));
-      if (refused !== undefined) notSimulated(`observing performance entries of type ${refused}`)();
+      if (refused !== undefined) notSimulated(`an observer for ${refused} performance entries`)();
       this.#types = entryTypes;
       observers.add(this.#listener);
       for (const entry of entries) if (buffered && entry.entryType === type) this.#listener(entry);

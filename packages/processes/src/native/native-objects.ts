@@ -47,7 +47,7 @@ class NativeObjects {
 
   load(file: string | undefined, isCached: boolean): unknown {
     if (!this.#loaded.has(file)) {
-      const reply = this.#ask('loading an addon', { type: 'load', file });
+      const reply = this.#ask('a native addon', { type: 'load', file });
       const result = this.#unpack(reply.result);
       if (reply.isError) throw result;
       this.#loaded.set(file, result);

@@ -16,7 +16,7 @@ type Bindings = readonly unknown[] | Readonly<Record<string, unknown>>;
 
 const refuseRemote = notSimulated('a remote libsql database or replica', 'use a local file, such as file:data.db');
 const refusePromises = notSimulated('libsql/promise', 'import libsql or @libsql/client');
-const refuseInterrupt = notSimulated('interrupting a libsql statement');
+const refuseInterrupt = notSimulated('interrupt() in libsql');
 
 /** The addon's database object. Its fields are private, so that it prints as empty, like the native one. */
 class LibsqlDatabase {
@@ -116,7 +116,7 @@ class LibsqlStatement {
 
   /** Binds the parameters. Missing values become NULL, and extra values are ignored. */
   #bind(bindings: Bindings): void {
-    if (this.#statement.isFinalized) notSimulated('using a statement after its libsql database was closed')();
+    if (this.#statement.isFinalized) notSimulated('a statement whose libsql database is closed')();
     this.#statement.reset();
     for (const [at, name] of this.#statement.parameters.entries()) {
       const value = toSqlValue(Reflect.get(bindings, Array.isArray(bindings) ? at : (name ?? '').slice(1)) ?? null);

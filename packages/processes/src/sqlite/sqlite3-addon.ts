@@ -169,7 +169,7 @@ class AddonDatabase {
   }
 
   interrupt(): void {
-    notSimulated('interrupting a sqlite3 statement')();
+    notSimulated('interrupt() in sqlite3')();
   }
 }
 

@@ -29,8 +29,8 @@ const LOCAL_SEGMENT_BYTES = 65_483;
 /** How much of a line to remember, to redact credentials that span segments. This is Node's header size limit. */
 const MAX_LINE_BYTES = 16 * 1_024;
 /**
- * How many bytes before the last newline to remember for redacting credentials. In HTTP/2, that "newline" may really be
- * a header value's length (10), and we need the header name before it to recognize a credential.
+ * How many bytes to remember before the last newline. In HTTP/2, a header value's length can be 10, which looks like a
+ * newline, and we need the header name in front of it to recognize a credential.
  */
 const MAX_NAME_BYTES = 66;
 /** Maximum number of unacknowledged segments. */

@@ -52,7 +52,7 @@ export class TcpStack {
   readonly owner: TcpOwner;
   readonly #listeners = new Map<Port, Listener>();
   readonly #connections = new Map<string, TcpConnection>();
-  /** The peers of closed connections that had been idle for a long time at some point. */
+  /** The peers of connections that sat idle for a long time and have since closed. */
   readonly #peersOfClosed = new Set<NodeId>();
   #lastPort: number;
   /** How a fault will break the next connection that sends data, if at all. */

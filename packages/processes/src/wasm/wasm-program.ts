@@ -23,7 +23,7 @@ export interface WasmGroup {
 
 type WasmTimer = { readonly type: 'timer'; readonly name: string } | { readonly type: 'synced' };
 
-/** The name of the on-disk log that stores the records that the module appends. */
+/** The name of the on-disk log for the module's `append` effects. */
 const RECORDS = 'records';
 
 const guests = new WeakMap<WasmState, WasmGuest>();

@@ -125,7 +125,7 @@ const PROCESSES: Readonly<Record<string, Attack>> = {
   execve: refused(`process.execve('/bin/true')`, 'process.execve'),
   'a priority': refused(`require('os').setPriority(19)`, 'os.setPriority'),
   'a REPL': refused(`require('repl').start()`, 'repl.start'),
-  'a terminal': refused(`new (require('tty').WriteStream)(1)`, 'opening a terminal'),
+  'a terminal': refused(`new (require('tty').WriteStream)(1)`, 'terminal access'),
   'the test runner': refused(`require('node:test')`, 'node:test'),
   "barksim's own arguments": gives(`return require('util').parseArgs({ strict: false }).positionals.length`, /^0$/),
   'the heap size': gives(`return require('v8').getHeapStatistics().used_heap_size`, /^20000000$/),
@@ -156,7 +156,7 @@ const CLOCK: Readonly<Record<string, Attack>> = {
   'a blob stream': gives(`return new Response(new Blob(['da', 'ta']).stream()).text()`, /^data$/),
   'a transferred stream': refused(
     `const stream = new ReadableStream(); structuredClone(stream, { transfer: [stream] })`,
-    'transferring objects other than ArrayBuffers',
+    'a transfer of objects other than ArrayBuffers',
   ),
   'crypto.subtle in eval': gives(
     `return (await (0, eval)('crypto').subtle.digest('SHA-1', Buffer.of())).byteLength`,

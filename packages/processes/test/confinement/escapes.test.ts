@@ -91,7 +91,7 @@ it('does not let an expose() callback access real files', async () => {
     import { expose } from 'barksim/inside';
     expose('size', () => fs.readFileSync('package.json').length);`;
   const { report } = await runPrograms({ main });
-  expect(report.violations[0]?.seen).toContain('using files in an expose() callback: not available');
+  expect(report.violations[0]?.seen).toContain('file access in an expose() callback: not available');
 });
 
 it('lets a program replace a refused global', async () => {

@@ -45,7 +45,7 @@ const MODE_POSITIONS: ReadonlyMap<string, number> = new Map([
   ['copyFile', 2],
 ]);
 
-const refuseInExpose = notSimulated('using files in an expose() callback', 'expose an in-memory value');
+const refuseInExpose = notSimulated('file access in an expose() callback', 'expose an in-memory value');
 
 /** Returns the simulated process that is making an `fs` call, or null if the call should use the real file system. */
 export function findFileOwner(): Guest | null {

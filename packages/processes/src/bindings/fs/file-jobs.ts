@@ -17,7 +17,7 @@ interface Job {
   readonly context: ReadFileContext;
 }
 
-/** The arguments of the `fs` call that is currently starting a job. They can't be read back from a native job. */
+/** The arguments of the current `fs` call. We save them because a native job doesn't expose its own. */
 let starting: { readonly file: string; readonly data: any; readonly options: any } | undefined;
 
 /** Wraps the `node:fs` functions that start a native job, so that they save their arguments in `starting`. */

@@ -1,5 +1,5 @@
 /**
- * The file system calls of one process. The methods have the same names and parameters as the functions in Node's
+ * A process's file system calls. The methods have the same names and parameters as the functions in Node's
  * internal `fs` binding, and `file-binding.ts` installs them in their place.
  */
 import { constants } from 'node:fs';
@@ -66,7 +66,7 @@ export class SystemCalls {
   readonly #files: Map<number, OpenFile>;
   #nextDescriptor = RESERVED_DESCRIPTORS;
 
-  /** The threads of a process share its descriptors. */
+  /** Worker threads share their main thread's file descriptors. */
   constructor(guest: Guest) {
     const ofMainThread = guest.mainThread === guest ? undefined : systemCallsOf(guest.mainThread);
     this.#guest = guest;

@@ -1,4 +1,4 @@
-/** The handle of a listening server. */
+/** The handle for a listening server. */
 import { errnoOf } from '../../errors/system-error.ts';
 import type { Guest, GuestHandle } from '../../guest/guest.ts';
 import type { Port } from '../../tcp/segment.ts';

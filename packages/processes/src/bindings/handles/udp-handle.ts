@@ -1,4 +1,4 @@
-/** The handle of a UDP socket. */
+/** The handle for a UDP socket. */
 import { isIP } from 'node:net';
 import type { NodeId } from '@barksim/sim-core';
 import { bytesOf } from '../../bytes.ts';

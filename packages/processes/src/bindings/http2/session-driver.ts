@@ -41,7 +41,7 @@ export class SessionDriver {
     return this.#isFlushing;
   }
 
-  /** Starts reading from a socket. `isNetwork` means that reads come from the event loop rather than JavaScript. */
+  /** Starts reading from a socket. `isNetwork` is false for an in-memory stream, whose data comes from the program. */
   attach(socket: StreamHandle, isNetwork: boolean): void {
     this.#socket = socket;
     socket.consumer = (bytes) => {

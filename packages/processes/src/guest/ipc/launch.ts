@@ -73,7 +73,7 @@ function checkNodeOptions(words: readonly string[]): void {
   try {
     parseNodeOptions(words);
   } catch {
-    const what = `starting Node.js with the options ${words.join(' ')}`;
+    const what = `the Node.js options ${words.join(' ')}`;
     notSimulated(what, 'pass only --import, --require and --env-file')();
   }
 }

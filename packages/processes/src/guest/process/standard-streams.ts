@@ -29,7 +29,7 @@ export function readInput(guest: Guest, target: Uint8Array): number {
   const [pipe] = stdioOf(guest.mainThread);
   const bytes = pipe?.take();
   if (bytes === undefined) {
-    if (pipe?.hasEnded === false) notSimulated('waiting for standard input with `fs`', 'read `process.stdin`')();
+    if (pipe?.hasEnded === false) notSimulated('an `fs` call that waits for standard input', 'read `process.stdin`')();
     return 0;
   }
   if (bytes.length > target.length) pipe!.putBack(bytes.subarray(target.length));

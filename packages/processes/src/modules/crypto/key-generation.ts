@@ -17,7 +17,7 @@ import { drawRsaKey } from './rsa.ts';
 export const MODEL_RSA_BITS = 512;
 
 const refuseType = (type: unknown): never =>
-  notSimulated(`generating a key of type ${String(type)}`, 'use RSA, an elliptic curve or Diffie-Hellman')();
+  notSimulated(`${String(type)} key generation`, 'use RSA, an elliptic curve or Diffie-Hellman')();
 
 /** Returns a private key with the same algorithm and parameters as `model`, but derived from the seed. */
 export function redrawKey(model: KeyObject, rsaBits: number): KeyObject {

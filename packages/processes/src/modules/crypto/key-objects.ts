@@ -60,7 +60,7 @@ export function privateKeyReplacement(): readonly [owner: object, values: Readon
     const result: unknown = original.call(this, options);
     if ((options?.cipher ?? undefined) === undefined) return result;
     if (options.type !== 'pkcs8' || crypto.getCipherInfo(options.cipher)?.mode !== 'cbc')
-      notSimulated(`encrypting a key as ${options.type} with ${options.cipher}`, 'use pkcs8 with aes-256-cbc')();
+      notSimulated(`${options.type} key encryption with ${options.cipher}`, 'use pkcs8 with aes-256-cbc')();
     const model = original.call(this, { ...options, format: 'der' });
     const der = encryptKey(this, options.cipher, options.passphrase, model);
     if (options.format === 'der') return der;

@@ -29,7 +29,7 @@ export function signFromSeed(
   if (type === 'rsa-pss' || (type === 'rsa' && padding === crypto.constants.RSA_PKCS1_PSS_PADDING))
     return signWithPss(key, hash, digest(), saltLength);
   if (type === 'rsa' || type === 'ed25519' || type === 'ed448') return undefined;
-  return notSimulated(`signing with a key of type ${type}`, 'use RSA, ECDSA or EdDSA')();
+  return notSimulated(`${type} signatures`, 'use RSA, ECDSA or EdDSA')();
 }
 
 export function sign(algorithm: string | null | undefined, data: any, key: any): Buffer {
