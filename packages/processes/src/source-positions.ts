@@ -39,7 +39,6 @@ export interface Position {
   readonly column: number;
 }
 
-/** Returns the position in the original file. */
 export function locateOriginal(file: string, compiled: Position): Position {
   let position = compiled;
   for (const map of mapsByFile.get(file) ?? []) {
@@ -132,7 +131,6 @@ export function currentCalls(): NodeJS.CallSite[] {
   return callsInProcess(captureStack(currentCalls, listCalls, MAX_CALLS));
 }
 
-/** Whether this module is currently capturing a stack trace. */
 export function isCapturingStack(): boolean {
   const { prepareStackTrace: format } = Error;
   return format === formatCalls || format === formatProgramCalls || format === listCalls;
@@ -312,7 +310,6 @@ export function findCallingPackage(stack: string): string | undefined {
   return packageOf(programFrames(stack)[0]?.file ?? '');
 }
 
-/** Returns the name of the installed package that contains this file. */
 export function packageOf(file: string): string | undefined {
   return /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)\//.exec(file)?.[1];
 }

@@ -9,7 +9,6 @@ import { createSqliteAddon } from '../sqlite/addon-database.ts';
 import { createLibsqlAddon } from '../sqlite/libsql-addon.ts';
 import { createSqlite3Addon } from '../sqlite/sqlite3-addon.ts';
 
-/** Wraps one of an addon's functions. */
 type Adapter = (original: (...args: any[]) => any, ...args: any[]) => unknown;
 
 export type AddonEntry =

@@ -13,7 +13,6 @@ export interface Command {
   readonly cwd: string;
 }
 
-/** A parsed Node.js command line. */
 export interface NodeCommand extends Pick<Command, 'args' | 'env'> {
   readonly entry: Entry;
   readonly nodeOptions: readonly string[];

@@ -68,7 +68,6 @@ export function startCounting(): void {
   loaded = new Map();
 }
 
-/** Stops counting and returns the run's code coverage. */
 export function endCounting(): CodeCoverage {
   const modules = [...(loaded ?? [])];
   loaded = undefined;
@@ -88,7 +87,6 @@ function coverageOf(places: readonly CountedPlace[], counts: Float64Array): Code
   return Object.fromEntries(Object.entries(files).map(([file, counted]) => [nameOf(file), counted]));
 }
 
-/** Returns the counters of a module for this run. */
 export function countersOf(module: CountedModule): Counters {
   if (!loaded!.has(module)) loaded!.set(module, new Counters(module.places.length));
   noteMarkedLines(module.file, module.lines);

@@ -49,7 +49,6 @@ export interface Denial {
 
 const UNCLASSIFIED = `barksim does not know whether it is safe on Node.js ${process.versions.node}: ${USE_SUBSTITUTE}`;
 
-/** Returns the members of `owner` that are refused or unclassified. */
 export function findDenials(owner: object, classification: Classification): Denial[] {
   const deny = (name: string, advice: string | undefined): Denial => {
     const property = Object.getOwnPropertyDescriptor(owner, name)!;

@@ -34,7 +34,6 @@ export function outOfRange(name: string, range: string, value: unknown): Error {
 
 type Type = 'array' | 'boolean' | 'function' | 'number' | 'object' | 'string';
 
-/** Throws ERR_INVALID_ARG_TYPE unless the value is of the given type. */
 export function checkType(name: string, value: unknown, type: Type): void {
   const basicType = value === null ? 'null' : typeof value;
   const actual = Array.isArray(value) ? 'array' : basicType;

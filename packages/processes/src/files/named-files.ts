@@ -33,7 +33,6 @@ export function filesOf({ cells, files }: DiskImage): NamedFile[] {
   });
 }
 
-/** Maps the paths of regular files to their inode numbers. */
 function inodesByPath(table: Table | undefined): Map<string, number> {
   return new Map(Object.entries(table?.names ?? {}).filter(([path]) => findFileInode(table, path) !== undefined));
 }

@@ -261,7 +261,6 @@ export class Volume {
     return inode;
   }
 
-  /** Returns the path with all symbolic links resolved. */
   realPath(name: string): string {
     const place = this.#locate('realpath', name, this.#table('realpath', name));
     if (place.inode === undefined) throw fileError('ENOENT', 'realpath', { path: name });
@@ -389,7 +388,6 @@ export class Volume {
     return [...new Set([...packageNames, ...names])].sort();
   }
 
-  /** Changes a file's permissions or timestamps. */
   setAttributes(syscall: string, number: number, attributes: Partial<Inode>): void {
     if (number < 0) throw fileError('EROFS', syscall);
     const table = this.#table(syscall);

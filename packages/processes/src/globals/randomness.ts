@@ -13,7 +13,6 @@ export function drawInt(min: number, max: number): number {
   return min + Math.floor(drawFloat() * (max - min));
 }
 
-/** Fills a typed array or an ArrayBuffer, and returns it. */
 export function fillWithRandomBytes<T extends ArrayBufferView | ArrayBuffer>(target: T): T {
   const guest = currentGuest();
   const bytes = ArrayBuffer.isView(target)

@@ -58,5 +58,4 @@ function prepareStackTrace(error: Error, calls: NodeJS.CallSite[]): unknown {
   return mapFiles(String(formatLikeNode(error, [])) + frames, (file) => guest.project.toInside(file));
 }
 
-/** The values that replace `Error.stackTraceLimit` and `Error.prepareStackTrace` during a run. */
 export const STACK_TRACES = { stackTraceLimit: MAX_CALLS, prepareStackTrace };

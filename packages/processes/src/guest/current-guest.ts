@@ -35,7 +35,6 @@ export function isExposing(): boolean {
   return exposing !== null;
 }
 
-/** Returns the globals of the process whose code is running. */
 export function findCurrentGlobals(): GuestGlobals | undefined {
   return (current ?? exposing)?.globals;
 }
@@ -69,7 +68,6 @@ export function outsideOfGuests<Result>(body: () => Result): Result {
   }
 }
 
-/** Returns the process whose code is running. */
 export function currentGuest(): Guest {
   if (current === null) {
     throw new Error(

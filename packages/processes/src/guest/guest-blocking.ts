@@ -19,7 +19,6 @@ export class GuestBlocking {
     return this.isBlocked || this.#parked.length > 0;
   }
 
-  /** Queues an event until the thread is unblocked. */
   park(event: () => void): void {
     this.#parked.push(event);
   }

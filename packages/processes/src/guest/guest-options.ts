@@ -32,13 +32,11 @@ export interface GuestOptions extends ProjectOptions, NodeSettings {
   readonly localhost?: ReadonlyMap<number, number> | undefined;
   /** The settings for the other nodes that run this program, keyed by node id. */
   readonly byNode?: ReadonlyMap<number, NodeSettings>;
-  /** The maximum number of open files and sockets. */
   readonly maxDescriptors?: number | undefined;
   /** Creates a listener each time the process, or one of its children or threads, starts. */
   readonly createListener?: (guest: Guest) => GuestListener;
   /** Whether `Guest.topLevelCalls` tracks the promises that the program file creates. */
   readonly watchesTopLevelCalls?: boolean;
-  /** Additional programs to run on the same simulated machine. */
   readonly sidecars?: readonly GuestOptions[];
   /** Only set for child processes and worker threads. In that case, `file` is still the parent's program. */
   readonly child?: ChildOptions;

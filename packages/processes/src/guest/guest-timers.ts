@@ -95,7 +95,6 @@ export class Timeout {
   }
 }
 
-/** The object returned by `setImmediate`. */
 export class Immediate {
   run: (() => void) | null;
   #isReferenced = true;
@@ -135,7 +134,6 @@ export class GuestTimers {
   /** Number of armed timers that keep the process running. */
   #referencedCount = 0;
   #lastOrder = 0;
-  /** The timer whose callback is currently running. */
   #running: Timeout | undefined = undefined;
   #hostTimer: TimerId = 0;
   #hostDeadlineMicros: Micros = Infinity;

@@ -114,7 +114,6 @@ export class Guest {
   readonly onEnd: (() => void)[] = [];
   /** Undefined while the process is running. */
   exitCode: number | undefined = undefined;
-  /** The signal that killed the process, if any. */
   signal: string | undefined = undefined;
   /** If set, receives uncaught errors instead of the `uncaughtException` listeners. */
   captureException: ((error: unknown) => void) | undefined = undefined;

@@ -7,7 +7,6 @@ const LOOPBACK = /^(?:127\.|::1$|::ffff:127\.)/;
 /** Matches the wildcard addresses. */
 const UNSPECIFIED = /^(?:0\.0\.0\.0|::)$/;
 
-/** Whether this address refers to the local machine. */
 export function isLocalhost(address: string): boolean {
   return LOOPBACK.test(address) || UNSPECIFIED.test(address);
 }
@@ -55,7 +54,6 @@ export class HostNames {
     return ofNodes.map((address) => IPV6_PREFIX + address.replaceAll('.', ':'));
   }
 
-  /** Returns the host name of an address, or undefined if there is no such host. */
   nameOf(address: string): string | undefined {
     return LOOPBACK.test(address) ? 'localhost' : this.#guest.options.hostNames[this.nodeAt(address) ?? -1];
   }
@@ -71,7 +69,6 @@ export class HostNames {
     return LOOPBACK.test(address) && this.nodeAtLocalPort(address, port) !== this.#guest.nodeId;
   }
 
-  /** Returns the node with this address, or undefined if there is none. */
   nodeAt(address: string): NodeId | undefined {
     if (isLocalhost(address)) return this.#guest.nodeId;
     const [, plain, changes, network, host] = /^(?:::ffff:)?(10\.(\d+)\.(\d+)\.(\d+))$/.exec(address) ?? [];

@@ -3,7 +3,6 @@ import { HEADER_BYTES, type Frame as WireFrame } from '@barksim/wire/http2';
 
 export const NO_BYTES: Buffer = Buffer.alloc(0);
 
-/** A frame whose payload is a buffer. */
 export type Frame = WireFrame<Buffer>;
 
 export function encodeFrame({ type, flags, streamId, payload }: Frame): Buffer {

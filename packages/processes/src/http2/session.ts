@@ -39,7 +39,6 @@ export type Limits = Readonly<typeof DEFAULT_LIMITS>;
 /** The role of a header block within its stream. `other` means trailers. */
 export type FieldsKind = 'request' | 'response' | 'pushed response' | 'other';
 
-/** Why a session cannot continue. */
 export type Failure = 'protocol' | 'flow control' | 'preface' | 'invalid frames';
 
 /** Callbacks through which an HTTP/2 session notifies Node's `http2`. They can safely call back into the session. */

@@ -110,7 +110,6 @@ export function startIsolation(sharedObjects: SharedObjects): void {
   originalSettings = SETTINGS.map((setting) => setting.read());
 }
 
-/** Restores the shared objects to their original state. */
 export function endIsolation(): void {
   shown?.hide();
   undoLeaks();

@@ -41,7 +41,6 @@ function bare<Bare extends object>(object: Bare): Bare {
   return object;
 }
 
-/** A snapshot of keys and their values. */
 class Values {
   readonly #keys: PropertyKey[] = [];
   readonly #values: unknown[] = [];
@@ -142,7 +141,6 @@ export class SharedObject {
     );
   }
 
-  /** Returns the keys whose properties differ from the snapshot. */
   findChangedKeys(): PropertyKey[] {
     const changed: PropertyKey[] = [];
     const keys = ownKeys(this.object);

@@ -60,7 +60,6 @@ export interface CompileOptions {
   readonly isTranspiled?: boolean;
   /** Whether to omit decorator metadata even if `tsconfig.json` sets `emitDecoratorMetadata`. */
   readonly omitsMetadata?: boolean;
-  /** Strings to replace in the file. */
   readonly replace?: Readonly<Record<string, string>> | undefined;
 }
 

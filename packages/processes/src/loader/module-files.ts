@@ -30,7 +30,6 @@ export const readRealModule = memoize(
 
 /** The module files of one process. Paths are simulated paths unless noted otherwise. */
 export class ModuleFiles {
-  /** Whether to omit decorator type metadata, regardless of `tsconfig.json`. */
   readonly omitsMetadata: boolean;
   readonly #guest: Guest;
   /** Real files that `resolve` has returned. They can be resolved again, even if they're outside the project. */
@@ -66,7 +65,6 @@ export class ModuleFiles {
     return formatOf(real, source) === 'module' && !source.includes('import.meta');
   }
 
-  /** Returns the program's entry file. */
   findMain(): string {
     const { file, child } = this.#guest.options;
     if (child === undefined) return this.#note(this.#search(file, file, 'import') ?? file);

@@ -29,7 +29,6 @@ interface EsModule extends Target {
   awaited?: EsModule | undefined;
 }
 
-/** An import in the module `importer`. */
 interface Import {
   readonly specifier: string;
   readonly importer: Target;

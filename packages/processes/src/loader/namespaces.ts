@@ -15,7 +15,6 @@ function forward(namespace: Namespace, name: string, source: Namespace): void {
   Object.defineProperty(namespace, name, { enumerable: true, configurable: true, get: () => source[name] });
 }
 
-/** A process's module namespaces. */
 export class Namespaces {
   readonly #byExports = new Map<unknown, Namespace>();
   readonly #listed = new Set<Namespace>();

@@ -74,7 +74,6 @@ export function findDevice(state: ProcessState): Device | undefined {
   return machines.get(state)?.main.device;
 }
 
-/** Schedules an event to be emitted on a running node's `process` object. */
 export function emitInProcess(state: ProcessState, event: string): void {
   const { tasks, main } = machines.get(state)!;
   tasks.wake(main, () => main.enter(() => main.process.emit(event)));

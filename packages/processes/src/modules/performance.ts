@@ -44,7 +44,6 @@ const NODE_TIMING = {
   idleTime: 0,
 };
 
-/** Creates a process's `performance` object and `PerformanceObserver` class. */
 export function createPerformance(guest: Guest): GuestGlobals {
   const timeOrigin = guest.clock.wallMicros() / 1_000;
   const now = (): number => guest.clock.uptimeMicros / 1_000;

@@ -10,7 +10,6 @@ export interface DatabaseState {
   readonly log: ((sql: string) => void) | null;
   /** Whether a statement is running. Used to reject re-entrant calls from user-defined SQL functions. */
   isBusy: boolean;
-  /** The number of open iterators. */
   iteratorCount: number;
   /** Whether writes are allowed while an iterator is open. */
   isUnsafe: boolean;

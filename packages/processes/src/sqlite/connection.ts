@@ -10,7 +10,6 @@ import { VirtualFileSystem, type OpenFile } from './virtual-file-system.ts';
 interface Library {
   readonly wasm: SqliteWasm;
   readonly system: VirtualFileSystem;
-  /** The connections to in-memory databases. */
   readonly inMemory: Map<Connection, Guest>;
 }
 
@@ -25,7 +24,6 @@ export function libraryOf({ machine }: Guest): Library {
   return libraries.get(machine)!;
 }
 
-/** Returns a machine's open connections to in-memory databases. */
 export function listInMemory(machine: GuestMachine): Connection[] {
   return [...(libraries.get(machine)?.inMemory ?? [])].flatMap(([connection, { isDead }]) =>
     connection.isOpen && !isDead ? connection : [],
@@ -221,7 +219,6 @@ export class Connection {
     this.check(wasm.withCopy(schema, (name) => wasm.c.sqlite3_deserialize(handle, name, at, length, length, flags)));
   }
 
-  /** Finalizes all statements and closes the connection. */
   close(): void {
     for (const statement of this.statements) statement.finalize();
     this.isOpen = false;

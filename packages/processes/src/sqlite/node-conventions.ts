@@ -14,7 +14,6 @@ interface Types {
   'an object': Readonly<Record<string, unknown>>;
 }
 
-/** Returns the value, or throws if it has the wrong type. */
 export function checkType<Type extends keyof Types>(name: string, value: unknown, type: Type): Types[Type] {
   const isRight = type === 'an integer' ? Number.isInteger(value) : value !== null && type.endsWith(` ${typeof value}`);
   if (!isRight) throw typeError(`The "${name}" argument must be ${type}.`);

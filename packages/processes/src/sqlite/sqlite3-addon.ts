@@ -301,7 +301,6 @@ export function createSqlite3Addon(guest: Guest): object {
   };
 }
 
-/** Removes and returns the last argument if it is a function. */
 function takeCallback(args: unknown[]): Callback | undefined {
   return typeof args.at(-1) === 'function' ? (args.pop() as Callback) : undefined;
 }

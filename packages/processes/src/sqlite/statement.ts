@@ -128,7 +128,6 @@ export class Statement {
     return this.#connection.totalChanges === before ? 0 : Number(this.#connection.changes);
   }
 
-  /** Resets the statement and returns SQLite's result code. */
   reset(): number {
     return this.#wasm.c.sqlite3_reset(this.#handle);
   }

@@ -11,9 +11,7 @@ export interface FunctionOptions {
   readonly argumentCount: number;
   readonly deterministic: boolean;
   readonly directOnly: boolean;
-  /** Converts a SQLite argument to a JavaScript value. */
   fromSql(value: SqliteValue): unknown;
-  /** Converts the function's return value to a SQLite value. */
   toSql(value: unknown): SqliteValue;
 }
 

@@ -25,7 +25,6 @@ export class Middlebox {
     if (wasKnown) this.onForget?.();
   }
 
-  /** Returns the time since the last segment. */
   idleMicros(nowMicros: Micros): Micros {
     return nowMicros - (this.#lastSegmentMicros ?? nowMicros);
   }

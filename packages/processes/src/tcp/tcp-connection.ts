@@ -462,7 +462,6 @@ export class TcpConnection {
     else this.#onAckDue();
   }
 
-  /** Sets or reschedules the interceptor's timer. */
   setInterceptorTimer(delay: Micros): void {
     this.#stopTimer('call');
     this.#startTimer('call', delay);

@@ -40,7 +40,6 @@ export class MessagePort extends EventEmitter {
   #isReferenced: boolean | undefined = undefined;
   #isStarted = false;
   #onmessage: Listener | null = null;
-  /** The ports that arrived with the current message. */
   #arrivedPorts: readonly MessagePort[] = [];
   readonly #handle = Object.defineProperty(
     { keepsRunning: false, dispose: () => this.#end?.outbox.end() },

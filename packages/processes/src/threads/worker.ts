@@ -29,7 +29,6 @@ export interface ThreadOptions {
 
 const optionsByThread = new WeakMap<Guest, ThreadOptions>();
 
-/** Returns a worker thread's options, or undefined for a main thread. */
 export function findThreadOptions(guest: Guest): ThreadOptions | undefined {
   return optionsByThread.get(guest);
 }

@@ -13,7 +13,6 @@ export interface Datagram extends Typed {
   readonly bytes: string;
 }
 
-/** A socket that is bound to a port. */
 export interface UdpSocket {
   readonly port: number;
   /** Sockets in different processes can share a port if their `sharedBy` is the same object. */

@@ -54,7 +54,6 @@ const TYPE_BITS = {
 /** The types of directory entries in Node's binding. */
 export const ENTRY_TYPES = { file: 1, directory: 2, link: 3, socket: 5, device: 6 } as const;
 
-/** The file descriptors of stdin, stdout and stderr. */
 const STANDARD_STREAMS: ReadonlySet<number> = new Set([0, 1, 2]);
 const STANDARD_STREAM: Inode = { type: 'device', mode: 0o620, ...timesAt(0) };
 
@@ -436,7 +435,6 @@ export class SystemCalls {
     this.#volume.create('symlink', textOf(name), 'link', 0o777, textOf(target));
   }
 
-  /** Creates a Unix socket file. */
   bind(name: string): undefined {
     this.#begin('bind', name);
     this.#volume.create('bind', name, 'socket', 0o777 & ~this.#guest.mainThread.umask);

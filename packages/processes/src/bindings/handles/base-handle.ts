@@ -17,7 +17,6 @@ export function writeAddress(output: object, address: string, port: Port): numbe
   return 0;
 }
 
-/** The methods that all handles share. */
 export class BaseHandle {
   #isReferenced = true;
 

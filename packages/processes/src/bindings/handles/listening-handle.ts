@@ -18,7 +18,6 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
   readonly hasDescriptor = true;
   /** Identifies the group of processes that share the port, if any. */
   sharedBy: object | undefined = undefined;
-  /** The stack trace of the `listen` call. */
   stack = '';
   readonly #guest: Guest;
   readonly #address: string;

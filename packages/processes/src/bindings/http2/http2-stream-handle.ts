@@ -13,7 +13,6 @@ import type { SessionDriver } from './session-driver.ts';
 /** Headers as Node.js passes them: one string in which each field is a name, NUL, a value, NUL and a flags byte. */
 export type PackedFields = readonly [text: string, count: number];
 
-/** Option flags for requests and responses. */
 const HAS_NO_BODY = 1;
 const EXPECTS_TRAILERS = 2;
 

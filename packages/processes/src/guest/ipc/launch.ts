@@ -22,7 +22,6 @@ export function entryOfCode(directory: string, name: string, source: string, for
   return { path: path.join(directory, name + extension), source };
 }
 
-/** Options that only apply to child processes and worker threads. */
 export interface ChildOptions {
   readonly parent: Guest;
   readonly entry: Entry;

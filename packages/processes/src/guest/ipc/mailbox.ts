@@ -76,7 +76,6 @@ export class Mailbox<Item> {
   }
 }
 
-/** One end of a bidirectional channel. */
 export interface ChannelEnd<Item> {
   readonly inbox: Mailbox<Item>;
   readonly outbox: Mailbox<Item>;

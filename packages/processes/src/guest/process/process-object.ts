@@ -105,7 +105,6 @@ export function createProcess(guest: Guest): GuestProcess {
   }) as unknown as GuestProcess;
 }
 
-/** Returns the script's entry in `argv`, if it has one. */
 function listScript({ options: { file, child }, project }: Guest): string[] {
   if (child === undefined) return [project.toInside(file)];
   if (child.entry.source === undefined) return [child.entry.path];

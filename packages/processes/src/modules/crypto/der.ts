@@ -6,7 +6,6 @@ export const BIT_STRING = 0x03;
 export const OCTET_STRING = 0x04;
 export const SEQUENCE = 0x30;
 
-/** Encodes an element with the given tag and contents. */
 export function encode(tag: number, ...contents: readonly Uint8Array[]): Buffer {
   const content = Buffer.concat(contents);
   const length = toBytes(BigInt(content.length));
@@ -31,7 +30,6 @@ export function contentOf(element: Buffer): Buffer {
   return element.subarray(...locate(element));
 }
 
-/** Returns an element's children. */
 export function partsOf(element: Buffer): Buffer[] {
   const parts: Buffer[] = [];
   for (let rest = contentOf(element); rest.length > 0; rest = rest.subarray(parts.at(-1)!.length))

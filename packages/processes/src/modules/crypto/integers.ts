@@ -12,7 +12,6 @@ export function toBytes(value: bigint, length = Math.ceil(bitLength(value) / 8))
   return Buffer.from(value.toString(16).padStart(2 * length, '0'), 'hex');
 }
 
-/** Returns the leftmost `bits` bits as an integer. */
 export function leadingBits(bytes: Uint8Array, bits: number): bigint {
   return fromBytes(bytes) >> BigInt(Math.max(0, 8 * bytes.length - bits));
 }
