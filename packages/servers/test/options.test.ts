@@ -18,7 +18,9 @@ import {
 describe('postgresServer', () => {
   it.each<[object, string | RegExp]>([
     [{ databse: 'shop' }, 'did you mean database?'],
-    [{ version: 14 }, 'invalid version 14 of PostgreSQL: expected one of 15, 16, 17, 18'],
+    [{ version: 14 }, '`version` in postgresServer() is 14; expected one of 15, 16, 17, 18'],
+    [{ failures: { stal: 0.1 } }, 'did you mean stall?'],
+    [{ failures: { delay: 10 } }, 'expected a probability from 0 to 1'],
     [
       { sql: 'create table item (name text);' },
       '`sql` in postgresServer() is "create table item (name text);"; expected paths',
@@ -29,8 +31,8 @@ describe('postgresServer', () => {
       '`migrate` in postgresServer() is "prisma migrate deploy"; expected a command',
     ],
     [{ always: { paid: () => true } }, '`always.paid` in postgresServer() is a function; expected a SQL query'],
-    [{ settings: { Listen_Addresses: '*' } }, 'the setting listen_addresses cannot be changed'],
-    [{ settings: { 'data-directory': '/var/lib/postgresql' } }, 'the setting data_directory cannot be changed'],
+    [{ settings: { Listen_Addresses: '*' } }, `"Listen_Addresses"; expected a setting that isn't controlled`],
+    [{ settings: { 'data-directory': '/var/lib/postgresql' } }, `"data-directory"; expected a setting that isn't controlled`],
   ])('refuses the options %j', (options, message) => {
     expect(() => postgresServer(options as PostgresOptions)).toThrow(message);
   });
@@ -38,7 +40,7 @@ describe('postgresServer', () => {
 
 describe('etcdServer', () => {
   it.each([
-    [{ settings: { 'data-dir': '/var/lib/etcd' } }, 'the setting data-dir cannot be changed'],
+    [{ settings: { 'data-dir': '/var/lib/etcd' } }, `"data-dir"; expected a setting that isn't controlled`],
     [{ settings: ['--debug'] }, 'expected values by name'],
     [{ members: 3 }, /members/],
   ])('refuses the options %j', (options, message) => {
@@ -64,7 +66,7 @@ describe('linuxServer', () => {
 describe('replication', () => {
   it.each([
     ['expected true or false', () => redisServer({ replication: 1 as never })],
-    ['appendonly cannot be changed', () => redisServer({ settings: { appendonly: 'no' } })],
+    [`"appendonly"; expected a setting that isn't controlled`, () => redisServer({ settings: { appendonly: 'no' } })],
     ['the name of a group', () => redisSentinel('redis://redis')],
     ['`replication: true` too', () => postgresServer({ settings: { synchronous_standby_names: '*' } })],
   ])('an invalid option throws an error containing "%s"', (message, create) => {
@@ -120,8 +122,8 @@ it.each<[keyof typeof DEFINITIONS, object, string]>([
     "unknown option 'migrate.sql' in mongoServer(); expected one of command, inputs",
   ],
   ['mongoServer', { always: { paid: 1 } }, '`always.paid` in mongoServer() is 1; expected a query, as a string'],
-  ['mysqlServer', { settings: { port: 1 } }, 'the setting port cannot be changed'],
-  ['natsServer', { settings: { cluster: {} } }, 'the setting cluster cannot be changed'],
+  ['mysqlServer', { settings: { port: 1 } }, `"port"; expected a setting that isn't controlled`],
+  ['natsServer', { settings: { cluster: {} } }, `"cluster"; expected a setting that isn't controlled`],
   [
     'redisServer',
     { settings: { save: [] } },

@@ -1,18 +1,9 @@
 /** Code shared by etcd and NATS. A group's nodes start without data and form a cluster on their own. */
-import path from 'node:path';
 import { digestOf } from '@barksim/processes';
 import { type NodeProcess, type ReplicatedProgram } from '@barksim/services/internal';
 import { SECOND } from '@barksim/sim-core';
-import * as s from '@barksim/sim-core/schema';
-import { SERVER_OPTIONS } from '../images/database-options.ts';
 import type { PortOptions } from '../process/listen.ts';
-import { refuseFixedSettings } from '../supervised/fixed-settings.ts';
-import {
-  checkInstallationOptions,
-  findInstallation,
-  type InstallationOptions,
-  type Product,
-} from '../supervised/installation.ts';
+import { findInstallation, type InstallationOptions, type Product } from '../supervised/installation.ts';
 import type { NodeLaunch, ServerPlace, ServerSetup } from '../supervised/launch.ts';
 import type { CreateProtocol } from '../relay/protocol.ts';
 import { realServer } from '../relay/real-server.ts';
@@ -22,18 +13,15 @@ export interface ClusterOptions extends Partial<PortOptions>, Pick<InstallationO
   readonly settings?: object;
 }
 
-export interface ClusterRecipe {
+interface ClusterRecipe {
   readonly product: Product;
   /** The port that clients connect to. */
   readonly port: number;
-  /** Settings that users can't change, because the simulation depends on them. */
-  readonly fixedSettings: readonly string[];
   /** Returns the checks that must pass, in order, before the member can serve clients. */
   healthChecksOf(place: ServerPlace): HealthCheck[];
   forNode(place: ServerPlace): NodeLaunch;
 }
 
-export const CLUSTER_OPTIONS = s.object<ClusterOptions>({ ...SERVER_OPTIONS, settings: s.anObject('values by name') });
 /** The TCP keep-alive time. This is Go's default, since etcd and NATS are both written in Go. */
 const KEEP_ALIVE_MILLIS = 15_000;
 const HEAD_START_MICROS = 5 * SECOND;
@@ -43,15 +31,13 @@ const WITH_MAJORITY: ReplicatedProgram = {
 };
 
 /** Defines a cluster member. Relative paths are resolved against `base`. */
-export function clusterServer(recipe: ClusterRecipe, options: ClusterOptions, base: string): NodeProcess {
+export function clusterServer(options: ClusterOptions, base: string, recipe: ClusterRecipe): NodeProcess {
   const { product, port, forNode } = recipe;
   const { binary, failures, settings = {} } = options;
-  checkInstallationOptions(product, options);
-  refuseFixedSettings(settings, recipe.fixedSettings);
   const setup: ServerSetup = {
     digest: digestOf(product.name, port, binary, settings),
     prepare() {
-      const installation = findInstallation(product, { ...(binary && { binary: path.resolve(base, binary) }) });
+      const installation = findInstallation(product, options, base);
       return { launch: { installation, args: [], port }, image: new Map() };
     },
     forNode,

@@ -1,11 +1,11 @@
 /** Runs a real etcd cluster. */
-import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services';
-import { checkArguments, rememberCaller } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
+import { defineServer } from '../process/define-server.ts';
 import type { Product } from '../supervised/installation.ts';
 import type { NodeLaunch, ServerPlace } from '../supervised/launch.ts';
-import { CLUSTER_OPTIONS, clusterServer, type ClusterOptions, type ClusterRecipe } from './cluster-server.ts';
+import { SERVER_OPTIONS, settingsExcept } from '../supervised/server-options.ts';
+import { clusterServer, type ClusterOptions } from './cluster-server.ts';
 
 export interface EtcdOptions extends ClusterOptions {
   /** etcd flags without the leading dashes, such as `{ 'snapshot-count': 10 }`. */
@@ -35,6 +35,8 @@ const FIXED_FLAGS: Readonly<Record<string, (place: ServerPlace, port: number) =>
   'initial-cluster': ({ peers }) => peers.map((peer) => `${peer}=http://${peer}:${PEER_PORT}`).join(','),
 };
 
+const SETTINGS = settingsExcept(Object.keys(FIXED_FLAGS), "{ 'snapshot-count': 10 }");
+
 /**
  * Runs a real etcd server, on port 2379 by default. All nodes in the group form one cluster. Requires Linux with etcd
  * installed.
@@ -45,18 +47,15 @@ const FIXED_FLAGS: Readonly<Record<string, (place: ServerPlace, port: number) =>
  * const nodes = { etcd: [3, etcdServer({ settings: { 'snapshot-count': 10 } })] };
  */
 export function etcdServer(options: EtcdOptions = {}): NodeProcess {
-  const base = baseDirectoryOf(etcdServer);
-  return checkArguments(rememberCaller(etcdServer), () => {
-    s.checkOptions(options, CLUSTER_OPTIONS, 'etcdServer()');
+  return defineServer(etcdServer, ({ base }) => {
+    s.checkOptions(options, s.object<EtcdOptions>({ ...SERVER_OPTIONS, settings: SETTINGS }), 'etcdServer()');
     const { port = 2379, settings = {} } = options;
-    const recipe: ClusterRecipe = {
+    return clusterServer(options, base, {
       product: ETCD,
       port,
-      fixedSettings: Object.keys(FIXED_FLAGS),
       healthChecksOf: () => [{ port, path: '/health' }],
       forNode: (place) => launchMember(place, port, settings),
-    };
-    return clusterServer(recipe, options, base);
+    });
   });
 }
 

@@ -1,11 +1,11 @@
 /** Runs a real NATS cluster with JetStream. */
-import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services';
-import { checkArguments, rememberCaller } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
+import { defineServer } from '../process/define-server.ts';
 import type { Product } from '../supervised/installation.ts';
 import type { NodeLaunch, ServerPlace } from '../supervised/launch.ts';
-import { CLUSTER_OPTIONS, clusterServer, type ClusterOptions, type ClusterRecipe } from './cluster-server.ts';
+import { SERVER_OPTIONS, settingsExcept } from '../supervised/server-options.ts';
+import { clusterServer, type ClusterOptions } from './cluster-server.ts';
 import type { HealthCheck } from './health-probe.ts';
 
 export interface NatsOptions extends ClusterOptions {
@@ -27,6 +27,7 @@ const ROUTE_PORT = 6222;
 const MONITORING_PORT = 8222;
 const CONFIGURATION_FILE = 'nats.conf';
 const FIXED_SETTINGS = ['server_name', 'host', 'port', 'listen', 'http', 'http_port', 'store_dir', 'cluster'];
+const SETTINGS = settingsExcept(FIXED_SETTINGS, '{ max_payload: 4096 }', s.anything);
 
 /**
  * Runs a real NATS server with JetStream, on port 4222 by default. All nodes in the group form one cluster. Requires
@@ -38,18 +39,11 @@ const FIXED_SETTINGS = ['server_name', 'host', 'port', 'listen', 'http', 'http_p
  * const nodes = { nats: [3, natsServer({ settings: { max_payload: 4096 } })] };
  */
 export function natsServer(options: NatsOptions = {}): NodeProcess {
-  const base = baseDirectoryOf(natsServer);
-  return checkArguments(rememberCaller(natsServer), () => {
-    s.checkOptions(options, CLUSTER_OPTIONS, 'natsServer()');
+  return defineServer(natsServer, ({ base }) => {
+    s.checkOptions(options, s.object<NatsOptions>({ ...SERVER_OPTIONS, settings: SETTINGS }), 'natsServer()');
     const { port = 4222, settings = {} } = options;
-    const recipe: ClusterRecipe = {
-      product: NATS,
-      port,
-      fixedSettings: FIXED_SETTINGS,
-      healthChecksOf,
-      forNode: (place) => launchMember(place, port, settings),
-    };
-    return clusterServer(recipe, options, base);
+    const forNode = (place: ServerPlace): NodeLaunch => launchMember(place, port, settings);
+    return clusterServer(options, base, { product: NATS, port, healthChecksOf, forNode });
   });
 }
 

@@ -53,8 +53,7 @@ export function describeDatabase(recipe: ImageRecipe, options: DatabaseOptions, 
   for (const directory of envDirectories) declareEnvFiles(directory);
   const command = migrate && [migrate.command, migrate.stopAfter, migrate.env, migrate.cwd, migrate.sql];
   const digest = digestOf(product.name, version, binary, port, user, database, command, settings, contents, data);
-  const findServer = (): Installation =>
-    findInstallation(product, { ...options, ...(binary && { binary: path.resolve(base, binary) }) });
+  const findServer = (): Installation => findInstallation(product, options, base);
   let sources: string | undefined;
   const digestOnce = (): string | undefined =>
     (sources ??= migrate && digestSources({ ...sourcesOf(migrate, base), command: '', databases: [] }));

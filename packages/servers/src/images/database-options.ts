@@ -1,10 +1,9 @@
 /** Options shared by all databases. */
-import path from 'node:path';
-import { ENVIRONMENT, findFile } from '@barksim/processes';
-import { isAwaitedRowsFile } from '@barksim/services/internal';
+import { ENVIRONMENT } from '@barksim/processes';
 import * as s from '@barksim/sim-core/schema';
 import type { PortOptions } from '../process/listen.ts';
 import type { InstallationOptions } from '../supervised/installation.ts';
+import { SERVER_OPTIONS } from '../supervised/server-options.ts';
 
 /** Paths are relative to the nearest directory with a `package.json` above the file that defines the server. */
 export interface DatabaseOptions extends Partial<PortOptions>, InstallationOptions {
@@ -49,8 +48,6 @@ export interface Migration {
   readonly sql?: string;
 }
 
-export const SERVER_OPTIONS = { port: s.port, failures: s.anObject(), binary: s.nonBlank('a path') };
-
 /** The options that migrations and build steps share. */
 export const COMMAND_OPTIONS = {
   command: s.nonBlank('a shell command'),
@@ -69,32 +66,17 @@ const CHECKS = s.recordOf(
   "queries by name, such as { 'no debt': 'select * from account where balance < 0' }",
 );
 
-export const DATABASE_OPTIONS: s.Entries<DatabaseOptions> = {
+export const DATABASE_OPTIONS = {
   ...SERVER_OPTIONS,
-  version: s.anything,
   user: s.nonBlank('a name'),
   database: s.nonBlank('a name'),
   migrate: s.object(MIGRATION, MIGRATION_DETAILS),
-  settings: s.anObject('values by name, such as { max_connections: 20 }'),
 };
 
-export const SQL_OPTIONS: s.Entries<SqlOptions> = {
+export const SQL_OPTIONS = {
   ...DATABASE_OPTIONS,
   migrate: s.object<Migration>({ ...MIGRATION, sql: s.nonBlank('a path') }, MIGRATION_DETAILS),
   sql: s.orList(s.matching(/^[^;\n(]+$/, "paths, such as 'db/schema.sql'")),
   always: CHECKS,
   eventually: CHECKS,
 };
-
-/** Throws if a path in the options does not exist. */
-export function findDatabaseFiles({ sql = [], migrate }: Pick<SqlOptions, 'sql' | 'migrate'>, base: string): void {
-  for (const name of [sql].flat()) findRowsFile('SQL file', name, base);
-  for (const name of migrate?.inputs ?? []) findFile('migration input', name, base);
-  if (migrate?.sql !== undefined) findFile('SQL file', migrate.sql, base);
-  if (migrate?.cwd !== undefined) findFile('migration directory', migrate.cwd, base);
-}
-
-/** Throws if a file in `sql` or `documents` does not exist, unless `barksim record` is about to write it. */
-export function findRowsFile(what: string, name: string, base: string): void {
-  if (!isAwaitedRowsFile(path.resolve(base, name))) findFile(what, name, base);
-}

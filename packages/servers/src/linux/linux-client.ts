@@ -1,11 +1,12 @@
 /** Runs a Linux program as a cluster's client. The program prints its history as Jepsen-style JSON events. */
 import { stub, type DeviceHost, type NodeProcess } from '@barksim/services/internal';
-import { checkArguments, ScenarioError, type Micros, type OperationId } from '@barksim/sim-core';
+import { ScenarioError, type Micros, type OperationId } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
+import { defineServer } from '../process/define-server.ts';
 import { NO_PORT } from '../supervised/launch.ts';
 import { realServer } from '../relay/real-server.ts';
 import { parseObject } from './json-lines.ts';
-import { callerOf, describeProgram, PROGRAM_OPTIONS, type LinuxProgramOptions } from './linux-program.ts';
+import { describeProgram, PROGRAM_OPTIONS, type LinuxProgramOptions } from './linux-program.ts';
 import { checkAssertion } from './sdk-assertions.ts';
 
 const EXAMPLE = '{"process":1,"type":"invoke","f":"write","value":7}';
@@ -24,8 +25,7 @@ const EXAMPLE = '{"process":1,"type":"invoke","f":"write","value":7}';
  * const client = linuxClient({ command: './driver', args: ({ hosts }) => hosts['kv']! });
  */
 export function linuxClient(options: LinuxProgramOptions): NodeProcess {
-  const caller = callerOf(linuxClient);
-  return checkArguments(caller.locate, () => {
+  return defineServer(linuxClient, (caller) => {
     s.checkOptions(options, s.object(PROGRAM_OPTIONS, { required: ['command'] }), 'linuxClient()');
     const describe = describeProgram(options, { port: NO_PORT }, caller);
     return stub(

@@ -1,9 +1,10 @@
 /** Validates the options for a user's Linux program, and finds its files on this machine. */
 import path from 'node:path';
-import { ARGUMENTS, baseDirectoryOf, digestOf, ENVIRONMENT, findFile, type Environment } from '@barksim/processes';
-import { checkArguments, rememberCaller, ScenarioError } from '@barksim/sim-core';
+import { ARGUMENTS, digestOf, ENVIRONMENT, findFile, type Environment } from '@barksim/processes';
+import { checkArguments, ScenarioError } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
 import * as s from '@barksim/sim-core/schema';
+import type { Caller } from '../process/define-server.ts';
 import { findAccessProblem, type Installation } from '../supervised/installation.ts';
 import type { Launch, NodeLaunch, ServerPlace, ServerSetup } from '../supervised/launch.ts';
 import { hashOfFile, isFile, isProjectFile, openRepository } from '../supervised/project-files.ts';
@@ -35,17 +36,6 @@ export const PROGRAM_OPTIONS: s.Entries<LinuxProgramOptions> = {
 };
 /** Debian installs some servers in these folders, which aren't on a regular user's PATH. */
 const SERVER_FOLDERS = ['/usr/local/sbin', '/usr/sbin'];
-
-/** The place in the user's code that defines a program. */
-export interface Caller {
-  /** The base folder for relative paths. */
-  readonly base: string;
-  readonly locate: () => string | undefined;
-}
-
-export function callerOf(callee: Function): Caller {
-  return { base: baseDirectoryOf(callee), locate: rememberCaller(callee) };
-}
 
 /** Returns a factory for the program's `ServerSetup`. Throws ContractError if a relative `command` doesn't exist. */
 export function describeProgram(

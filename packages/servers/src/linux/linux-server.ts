@@ -3,12 +3,13 @@ import { stripVTControlCharacters } from 'node:util';
 import type { Duration } from '@barksim/authoring';
 import { DURATION, toMicros } from '@barksim/authoring/internal';
 import type { DeviceHost, NodeProcess, ProcessOptions } from '@barksim/services/internal';
-import { checkArguments, ScenarioError, SECOND } from '@barksim/sim-core';
+import { ScenarioError, SECOND } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
+import { defineServer } from '../process/define-server.ts';
 import type { CreateProtocol } from '../relay/protocol.ts';
 import { realServer } from '../relay/real-server.ts';
 import { Agreements } from './agreements.ts';
-import { callerOf, describeProgram, PROGRAM_OPTIONS, type LinuxProgramOptions } from './linux-program.ts';
+import { describeProgram, PROGRAM_OPTIONS, type LinuxProgramOptions } from './linux-program.ts';
 import { RaftLines, type ReadRaftView } from './raft-lines.ts';
 import { checkAssertion } from './sdk-assertions.ts';
 
@@ -64,8 +65,7 @@ const OPTIONS = s.object<LinuxServerOptions>(
  * const cache = linuxServer({ command: 'memcached', args: ['--listen=0.0.0.0'], port: 11211 });
  */
 export function linuxServer(options: LinuxServerOptions): NodeProcess {
-  const caller = callerOf(linuxServer);
-  return checkArguments(caller.locate, () => {
+  return defineServer(linuxServer, (caller) => {
     s.checkOptions(options, OPTIONS, 'linuxServer()');
     const { port, onError, stagger } = options;
     return realServer({

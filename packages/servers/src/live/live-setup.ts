@@ -8,7 +8,6 @@ export interface LiveDatabaseSetup {
   readonly kind: 'postgres' | 'mysql' | 'mongo';
   readonly port: number;
   readonly database: string;
-  /** The user name. Only set for MongoDB, which checks passwords. */
   readonly user?: string | undefined;
   readonly password?: string | undefined;
   /** Builds the initial data, skipping the given `sql` or `documents` files, which must be absolute paths. */

@@ -1,21 +1,16 @@
 /** Runs a scenario's MongoDB query checks. */
+import { withoutGuards } from '@barksim/sim-core/internal';
 import { describeResult, documentsOf, errorOf, type BsonDocument } from '@barksim/wire/mongo';
 import type { CheckAnswer, CheckQuery } from '../sessions/query-checks.ts';
 import { ONE_BATCH, type Monitor } from './monitor.ts';
-import type { MongoChecks } from './options.ts';
 import { listCollections, listFields } from './query-names.ts';
 import { parseQuery, type Aggregation } from './shell-query.ts';
 
 /** Error codes for a shutdown, a step-down, a killed query or a dropped collection. */
 const UNAVAILABLE = new Set([91, 134, 175, 189, 246, 10_107, 11_600, 11_601, 11_602, 13_435, 13_436]);
 
-/** Parses each check's MongoDB query. Throws ContractError if one is invalid. */
-export function checkQueriesOf(checks: MongoChecks = {}): Record<string, CheckQuery<Aggregation>> {
-  return Object.fromEntries(Object.entries(checks).map(([name, text]) => [name, checkQueryOf(text)]));
-}
-
-function checkQueryOf(text: string): CheckQuery<Aggregation> {
-  const query = parseQuery(text);
+export function parseCheck(text: string): CheckQuery<Aggregation> {
+  const query = withoutGuards(() => parseQuery(text));
   const words = new Set([query.aggregate.toLowerCase(), ...text.toLowerCase().match(/[a-z_]\w*/g)!]);
   const expected = `no documents from: ${text.trim().replaceAll(/\s+/g, ' ')}`;
   return { query, expected, about: { type: 'query', names: [...words] } };

@@ -52,7 +52,7 @@ export class MongoProtocol implements Protocol {
   readonly #transactions = new Map<string | undefined, MongoSession>();
   #nextSweepMicros: Micros = 0;
 
-  constructor(server: WatchedMongo, link: ServerLink, host: DeviceHost, previous: Protocol | undefined) {
+  constructor(server: WatchedMongo, link: ServerLink, host: DeviceHost, previous?: Protocol) {
     this.#database = server.database;
     this.#link = link;
     this.#host = host;

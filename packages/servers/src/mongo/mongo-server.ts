@@ -1,19 +1,33 @@
-import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services/internal';
-import { checkArguments, rememberCaller } from '@barksim/sim-core';
-import { withoutGuards } from '@barksim/sim-core/internal';
-import { findDatabaseFiles, findRowsFile } from '../images/database-options.ts';
-import { withoutSkipped, type LiveSetup } from '../live/live-setup.ts';
-import { checkInstallationOptions } from '../supervised/installation.ts';
-import { realServer } from '../relay/real-server.ts';
-import { withDatabaseProperties } from '../sessions/properties.ts';
+import { ContractError } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
+import { DATABASE_OPTIONS } from '../images/database-options.ts';
+import { defineServer } from '../process/define-server.ts';
+import { databaseServer } from '../sessions/database-server.ts';
 import { looksLikeMongoQuery } from '../sessions/query-languages.ts';
+import { settingsExcept, versionOf } from '../supervised/server-options.ts';
 import { MONGO } from './launch.ts';
-import { checkQueriesOf } from './mongo-checks.ts';
-import { MongoProtocol, type WatchedMongo } from './mongo-protocol.ts';
+import { parseCheck } from './mongo-checks.ts';
+import { MongoProtocol } from './mongo-protocol.ts';
 import { NAMES_EXIST } from './names-exist.ts';
-import { checkMongoOptions, withDefaults, type MongoOptions } from './options.ts';
+import { DEFAULTS, type MongoOptions } from './options.ts';
 import { describeMongo } from './setup.ts';
+
+const CHECKS = s.recordOf(
+  s.nonBlank('a query, as a string'),
+  "queries by name, such as { 'no debt': 'db.accounts.find({ balance: { $lt: 0 } })' }",
+);
+
+const OPTIONS = s.object<MongoOptions>({
+  ...DATABASE_OPTIONS,
+  password: s.nonBlank('a non-empty string'),
+  replicaSet: s.byValue((name) => (name === false ? s.anything : s.nonBlank('a name, or false'))),
+  documents: s.orList(s.nonBlank("paths, such as 'sim/documents.json'")),
+  version: versionOf(MONGO),
+  settings: settingsExcept([], '{ ttlMonitorSleepSecs: 1 }'),
+  always: CHECKS,
+  eventually: CHECKS,
+});
 
 /**
  * Runs a real MongoDB 7 or 8 server on virtual time, on port 27017 by default. It is a single-member replica set, so
@@ -30,35 +44,18 @@ import { describeMongo } from './setup.ts';
  * });
  */
 export function mongoServer(options: MongoOptions = {}): NodeProcess {
-  const base = baseDirectoryOf(mongoServer);
-  const locate = rememberCaller(mongoServer);
-  const checks = checkArguments(locate, () => {
-    checkMongoOptions(options);
-    checkInstallationOptions(MONGO, options);
-    findDatabaseFiles(options, base);
-    for (const name of [options.documents ?? []].flat()) findRowsFile('documents file', name, base);
-    const { always, eventually } = options;
-    return withoutGuards(() => ({ always: checkQueriesOf(always), eventually: checkQueriesOf(eventually) }));
+  return defineServer(mongoServer, (caller) => {
+    s.checkOptions(options, OPTIONS, 'mongoServer()');
+    if ((options.user === undefined) !== (options.password === undefined))
+      throw new ContractError('mongoServer() has only one of `user` and `password`: expected both, as in your URL');
+    const isReplicaSet = options.replicaSet !== false;
+    const server = databaseServer(options, caller, {
+      kind: 'mongo',
+      defaults: DEFAULTS,
+      language: { isQuery: looksLikeMongoQuery, parseCheck },
+      describe: describeMongo,
+      createProtocol: (checked, ...boot) => new MongoProtocol({ ...checked, isReplicaSet }, ...boot),
+    });
+    return Object.assign(server, { endRules: [...server.endRules, NAMES_EXIST] });
   });
-  const { port, failures = {}, database, user, password, replicaSet } = withDefaults(options);
-  const watched: WatchedMongo = { ...checks, database, isReplicaSet: replicaSet !== false, locate };
-  const server = realServer({
-    listening: { port, failures },
-    describe: () => describeMongo(options, base),
-    createProtocol: (link, host, previous) => new MongoProtocol(watched, link, host, previous),
-    protocolOptions: watched,
-    isQuery: looksLikeMongoQuery,
-    isDatabase: true,
-  });
-  const live: LiveSetup = {
-    kind: 'mongo',
-    port,
-    database,
-    user,
-    password,
-    prepare: (skipped) =>
-      describeMongo({ ...options, documents: withoutSkipped(options.documents, base, skipped) }, base).prepare(),
-  };
-  const checked = withDatabaseProperties(server, watched);
-  return Object.assign(checked, { live, endRules: [...checked.endRules, NAMES_EXIST] });
 }

@@ -1,7 +1,5 @@
 /** Options for `mongoServer`. */
-import { ContractError } from '@barksim/sim-core';
-import * as s from '@barksim/sim-core/schema';
-import { DATABASE_OPTIONS, type DatabaseOptions } from '../images/database-options.ts';
+import type { DatabaseOptions } from '../images/database-options.ts';
 
 /** Queries in `mongosh` syntax, keyed by property name. A property holds if its query returns no documents. */
 export type MongoChecks = Readonly<Record<string, string>>;
@@ -30,31 +28,9 @@ export interface MongoOptions extends DatabaseOptions {
   readonly eventually?: MongoChecks;
 }
 
-const DEFAULTS = { port: 27017, database: 'test', replicaSet: 'rs0' };
+export const DEFAULTS = { port: 27017, database: 'test', replicaSet: 'rs0' };
 
 export type CompleteOptions = MongoOptions & Required<Pick<MongoOptions, keyof typeof DEFAULTS>>;
-
-const CHECKS = s.recordOf(
-  s.nonBlank('a query, as a string'),
-  "queries by name, such as { 'no debt': 'db.accounts.find({ balance: { $lt: 0 } })' }",
-);
-
-const OPTIONS = s.object<MongoOptions>({
-  ...DATABASE_OPTIONS,
-  password: s.nonBlank('a non-empty string'),
-  replicaSet: s.byValue((name) => (name === false ? s.anything : s.nonBlank('a name, or false'))),
-  documents: s.orList(s.nonBlank("paths, such as 'sim/documents.json'")),
-  settings: s.anObject('values by name, such as { ttlMonitorSleepSecs: 1 }'),
-  always: CHECKS,
-  eventually: CHECKS,
-});
-
-/** Throws ContractError if an option is unknown or has the wrong type. */
-export function checkMongoOptions(options: MongoOptions): void {
-  s.checkOptions(options, OPTIONS, 'mongoServer()');
-  if ((options.user === undefined) !== (options.password === undefined))
-    throw new ContractError('mongoServer() has only one of `user` and `password`: expected both, as in your URL');
-}
 
 export function withDefaults(options: MongoOptions): CompleteOptions {
   const { port = DEFAULTS.port, database = DEFAULTS.database, replicaSet = DEFAULTS.replicaSet } = options;

@@ -2,10 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { ScenarioError } from '@barksim/sim-core';
-import { refuseFixedSettings } from '../supervised/fixed-settings.ts';
 import { installCommand, type Installation, type Product } from '../supervised/installation.ts';
 import type { Launch } from '../supervised/launch.ts';
-import { DEFAULT_PORT, type MysqlOptions } from './options.ts';
+import { DEFAULTS, type MysqlOptions } from './options.ts';
 
 type Settings = NonNullable<MysqlOptions['settings']>;
 
@@ -38,9 +37,10 @@ const FIXED: Settings = {
   // Keep this off, or we couldn't tell from a lock timeout error whether the transaction was rolled back.
   innodb_rollback_on_timeout: false,
 };
+export const FIXED_SETTINGS = [...Object.keys(FIXED), 'port'];
 
 /** Defaults that speed up startup and keep the server idle between queries. */
-const DEFAULTS: Settings = {
+const TUNING: Settings = {
   character_set_server: 'utf8mb4',
   // This is MySQL's default. Without the binary log, other sessions see a commit before it is synced.
   log_bin: 'binlog',
@@ -61,13 +61,13 @@ const DEFAULTS: Settings = {
   innodb_sync_spin_loops: 1,
 };
 
-const MARIADB_DEFAULTS: Settings = {
+const MARIADB_TUNING: Settings = {
   ssl: false,
   aria_pagecache_buffer_size: '1M',
   innodb_temp_data_file_path: 'ibtmp1:3M:autoextend',
 };
 
-const MYSQL_DEFAULTS: Settings = {
+const MYSQL_TUNING: Settings = {
   tls_version: '',
   mysqlx: 'OFF',
   innodb_log_writer_threads: false,
@@ -112,19 +112,14 @@ export function toolOf({ name, major, binary }: Installation, tool: string): str
   );
 }
 
-/** Throws ContractError if the user tries to change a fixed setting. */
-export function checkSettings(settings: Settings = {}): void {
-  refuseFixedSettings(settings, [...Object.keys(FIXED), 'port']);
-}
-
 /** Converts settings to command-line arguments. `--no-defaults` keeps this machine's `my.cnf` from being read. */
 export function argumentsOf(settings: Settings): string[] {
   const spell = (value: Settings[string]): string => String(typeof value === 'boolean' ? Number(value) : value);
   return ['--no-defaults', ...Object.entries(settings).map(([name, value]) => `--${name}=${spell(value)}`)];
 }
 
-export function launchOf(installation: Installation, { settings, port = DEFAULT_PORT }: MysqlOptions = {}): Launch {
-  const defaults = { ...DEFAULTS, ...(isMariaDb(installation) ? MARIADB_DEFAULTS : MYSQL_DEFAULTS) };
+export function launchOf(installation: Installation, { settings, port = DEFAULTS.port }: MysqlOptions = {}): Launch {
+  const defaults = { ...TUNING, ...(isMariaDb(installation) ? MARIADB_TUNING : MYSQL_TUNING) };
   return {
     installation,
     args: argumentsOf({ ...fileSettingsOf(installation), ...defaults, ...settings, ...FIXED, port }),

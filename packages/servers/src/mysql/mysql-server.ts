@@ -1,17 +1,24 @@
-import { checkArguments, rememberCaller } from '@barksim/sim-core';
-import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services/internal';
-import { findDatabaseFiles } from '../images/database-options.ts';
-import { withoutSkipped, type LiveSetup } from '../live/live-setup.ts';
-import { checkInstallationOptions } from '../supervised/installation.ts';
-import { sqlServer } from '../sessions/sql/sql-server.ts';
+import * as s from '@barksim/sim-core/schema';
+import { SQL_OPTIONS } from '../images/database-options.ts';
+import { defineServer } from '../process/define-server.ts';
+import { databaseServer } from '../sessions/database-server.ts';
+import { SQL } from '../sessions/sql/sql-checks.ts';
+import { SqlProtocol } from '../sessions/sql/sql-protocol.ts';
+import { settingsExcept, versionOf } from '../supervised/server-options.ts';
 import { MYSQL_DIALECT } from './dialect.ts';
-import { checkSettings, MYSQL } from './launch.ts';
-import { checkMysqlOptions, DEFAULT_DATABASE, DEFAULT_PORT, type MysqlOptions } from './options.ts';
+import { FIXED_SETTINGS, MYSQL } from './launch.ts';
+import { DEFAULTS, type MysqlOptions } from './options.ts';
 import { describeMysql } from './setup.ts';
 
 /** How long a connection is idle before keepalive probes start. Linux's default of two hours would outlast a run. */
 const KEEP_ALIVE_MILLIS = 10_000;
+
+const OPTIONS = s.object<MysqlOptions>({
+  ...SQL_OPTIONS,
+  version: versionOf(MYSQL),
+  settings: settingsExcept(FIXED_SETTINGS, '{ max_connections: 20 }'),
+});
 
 /**
  * Runs a real MariaDB or MySQL server on virtual time, on port 3306 by default. The `root` user can connect with any
@@ -31,27 +38,15 @@ const KEEP_ALIVE_MILLIS = 10_000;
  * });
  */
 export function mysqlServer(options: MysqlOptions = {}): NodeProcess {
-  const base = baseDirectoryOf(mysqlServer);
-  const locate = rememberCaller(mysqlServer);
-  checkArguments(locate, () => {
-    checkMysqlOptions(options);
-    checkInstallationOptions(MYSQL, options);
-    checkSettings(options.settings);
-    findDatabaseFiles(options, base);
+  return defineServer(mysqlServer, (caller) => {
+    s.checkOptions(options, OPTIONS, 'mysqlServer()');
+    return databaseServer(options, caller, {
+      kind: 'mysql',
+      defaults: DEFAULTS,
+      keepAliveMillis: KEEP_ALIVE_MILLIS,
+      language: SQL,
+      describe: describeMysql,
+      createProtocol: (checked, ...boot) => new SqlProtocol({ ...checked, dialect: MYSQL_DIALECT }, ...boot),
+    });
   });
-  const { port = DEFAULT_PORT, failures = {}, database = DEFAULT_DATABASE, always, eventually } = options;
-  const server = sqlServer({
-    dialect: MYSQL_DIALECT,
-    listening: { port, failures, keepAliveMillis: KEEP_ALIVE_MILLIS },
-    describe: () => describeMysql(options, base),
-    checks: { database, always, eventually, locate },
-  });
-  const live: LiveSetup = {
-    kind: 'mysql',
-    port,
-    database,
-    prepare: (skipped) =>
-      describeMysql({ ...options, sql: withoutSkipped(options.sql, base, skipped) }, base).prepare(),
-  };
-  return Object.assign(server, { live });
 }

@@ -1,6 +1,5 @@
 /** Options for `mysqlServer`. */
-import * as s from '@barksim/sim-core/schema';
-import { SQL_OPTIONS, type SqlOptions } from '../images/database-options.ts';
+import type { SqlOptions } from '../images/database-options.ts';
 
 /** Paths are relative to the nearest directory with a `package.json` above the file that calls `mysqlServer`. */
 export interface MysqlOptions extends SqlOptions {
@@ -14,12 +13,6 @@ export interface MysqlOptions extends SqlOptions {
   readonly settings?: Readonly<Record<string, string | number | boolean>>;
 }
 
-export const DEFAULT_PORT = 3306;
-export const DEFAULT_DATABASE = 'test';
+export const DEFAULTS = { port: 3306, database: 'test' };
 /** The user for barksim's own sessions. */
 export const ADMINISTRATOR = 'barksim';
-
-/** Throws ContractError if an option is unknown or invalid. */
-export function checkMysqlOptions(options: MysqlOptions): void {
-  s.checkOptions(options, s.object<MysqlOptions>(SQL_OPTIONS), 'mysqlServer()');
-}

@@ -12,18 +12,18 @@ import { runSelfTest } from '../supervised/self-test.ts';
 import { runTool } from '../supervised/standalone-server.ts';
 import { quoteName, quoteText } from './dialect.ts';
 import { argumentsOf, fileSettingsOf, isMariaDb, launchOf, productOf, toolOf } from './launch.ts';
-import { ADMINISTRATOR, DEFAULT_DATABASE, DEFAULT_PORT, type MysqlOptions } from './options.ts';
+import { ADMINISTRATOR, DEFAULTS, type MysqlOptions } from './options.ts';
 
 const SELF_TEST = "select now(6), rand(), uuid(), connection_id(), sleep(20); select concat('aw', 'ake'), sysdate(6)";
 
 /** Describes how to build and launch a MariaDB or MySQL server. Paths in `options` are relative to `base`. */
 export function describeMysql(options: MysqlOptions, base: string): ServerSetup {
-  const { user = 'root', database = DEFAULT_DATABASE } = options;
+  const { user = 'root', database = DEFAULTS.database } = options;
   const [before, after] = listSqlAroundCommand(base, options);
   const recipe: ImageRecipe = {
     product: productOf(options.version),
     builder: new URL('../../dist/mysql/main.js', import.meta.url),
-    port: options.port ?? DEFAULT_PORT,
+    port: options.port ?? DEFAULTS.port,
     variables: variablesOf(user, database),
     files: [...before, ...after],
     launchOf: (installation) => launchOf(installation, options),

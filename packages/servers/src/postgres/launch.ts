@@ -1,9 +1,8 @@
 /** How to find and launch PostgreSQL. */
 import { ContractError } from '@barksim/sim-core';
-import { refuseFixedSettings } from '../supervised/fixed-settings.ts';
 import type { Installation, Product } from '../supervised/installation.ts';
 import type { Launch } from '../supervised/launch.ts';
-import type { PostgresOptions } from './options.ts';
+import { DEFAULTS, type PostgresOptions } from './options.ts';
 
 type Settings = NonNullable<PostgresOptions['settings']>;
 
@@ -33,9 +32,10 @@ const FIXED: Settings = {
 
 /** Settings that users can't pass, because they point to files on the host or barksim sets them elsewhere. */
 const FORBIDDEN = ['port', 'data_directory', 'config_file', 'hba_file', 'ident_file', 'external_pid_file', 'io_method'];
+export const FIXED_SETTINGS = [...Object.keys(FIXED), ...FORBIDDEN];
 
 /** Defaults that speed up startup and keep the server idle between queries. */
-const DEFAULTS: Settings = {
+const TUNING: Settings = {
   shared_buffers: '16MB',
   max_wal_size: '1GB',
   max_files_per_process: 100,
@@ -53,22 +53,18 @@ const DEFAULTS: Settings = {
 const DEFAULT_KEEP_ALIVE_SECONDS = 10;
 const LINUX_KEEP_ALIVE_SECONDS = 7_200;
 
-/** Throws ContractError if the user tries to change a fixed setting. */
-export function checkSettings(settings: Settings = {}): void {
-  refuseFixedSettings(settings, [...Object.keys(FIXED), ...FORBIDDEN]);
-  if (!Number.isInteger(settings['tcp_keepalives_idle'] ?? 0))
-    throw new ContractError('invalid setting tcp_keepalives_idle: expected a number of seconds');
-}
-
+/** Throws ContractError if `tcp_keepalives_idle` is invalid. */
 export function keepAliveMillisOf(settings: Settings = {}): number {
-  return 1_000 * (Number(settings['tcp_keepalives_idle'] ?? DEFAULT_KEEP_ALIVE_SECONDS) || LINUX_KEEP_ALIVE_SECONDS);
+  const seconds = settings['tcp_keepalives_idle'] ?? DEFAULT_KEEP_ALIVE_SECONDS;
+  if (Number.isInteger(seconds)) return 1_000 * (Number(seconds) || LINUX_KEEP_ALIVE_SECONDS);
+  throw new ContractError('invalid setting tcp_keepalives_idle: expected a number of seconds');
 }
 
-export function launchOf(installation: Installation, { settings, port = 5432 }: PostgresOptions = {}): Launch {
+export function launchOf(installation: Installation, { settings, port = DEFAULTS.port }: PostgresOptions = {}): Launch {
   // Only a run's initial primary waits for standbys. There are no standbys during a migration.
   const { synchronous_standby_names: _awaited, ...sharedSettings } = settings ?? {};
   const all = {
-    ...DEFAULTS,
+    ...TUNING,
     ...sharedSettings,
     ...FIXED,
     port,

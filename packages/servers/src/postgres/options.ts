@@ -1,7 +1,5 @@
 /** Options for `postgresServer`. */
-import { ContractError } from '@barksim/sim-core';
-import * as s from '@barksim/sim-core/schema';
-import { SQL_OPTIONS, type SqlOptions } from '../images/database-options.ts';
+import type { SqlOptions } from '../images/database-options.ts';
 
 /** Paths are relative to the nearest directory with a `package.json` above the file that calls `postgresServer`. */
 export interface PostgresOptions extends SqlOptions {
@@ -22,16 +20,4 @@ export interface PostgresOptions extends SqlOptions {
   readonly replication?: boolean;
 }
 
-const OPTIONS = s.object<PostgresOptions>({
-  ...SQL_OPTIONS,
-  schema: s.nonBlank('a name'),
-  tls: s.trueOrFalse,
-  replication: s.trueOrFalse,
-});
-
-/** Throws ContractError if an option is unknown or has the wrong type. */
-export function checkPostgresOptions(options: PostgresOptions): void {
-  s.checkOptions(options, OPTIONS, 'postgresServer()');
-  if (options.settings?.['synchronous_standby_names'] && options.replication !== true)
-    throw new ContractError('each commit would wait for `synchronous_standby_names`: expected `replication: true` too');
-}
+export const DEFAULTS = { port: 5432, database: 'postgres' };

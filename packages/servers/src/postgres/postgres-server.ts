@@ -1,16 +1,26 @@
-import { checkArguments, rememberCaller } from '@barksim/sim-core';
-import { baseDirectoryOf } from '@barksim/processes';
+import { ContractError } from '@barksim/sim-core';
 import type { NodeProcess } from '@barksim/services/internal';
-import { findDatabaseFiles } from '../images/database-options.ts';
-import { withoutSkipped, type LiveSetup } from '../live/live-setup.ts';
-import { checkInstallationOptions } from '../supervised/installation.ts';
+import * as s from '@barksim/sim-core/schema';
+import { SQL_OPTIONS } from '../images/database-options.ts';
+import { defineServer } from '../process/define-server.ts';
+import { databaseServer } from '../sessions/database-server.ts';
+import { SQL } from '../sessions/sql/sql-checks.ts';
 import { SqlProtocol } from '../sessions/sql/sql-protocol.ts';
-import { sqlServer } from '../sessions/sql/sql-server.ts';
+import { settingsExcept, versionOf } from '../supervised/server-options.ts';
 import { POSTGRES_DIALECT } from './dialect.ts';
-import { checkSettings, keepAliveMillisOf, POSTGRES } from './launch.ts';
-import { checkPostgresOptions, type PostgresOptions } from './options.ts';
+import { FIXED_SETTINGS, keepAliveMillisOf, POSTGRES } from './launch.ts';
+import { DEFAULTS, type PostgresOptions } from './options.ts';
 import { describeReplicatedPostgres, REPLICATED_POSTGRES, ReplicatedPostgresProtocol } from './replication.ts';
 import { describePostgres } from './setup.ts';
+
+const OPTIONS = s.object<PostgresOptions>({
+  ...SQL_OPTIONS,
+  version: versionOf(POSTGRES),
+  settings: settingsExcept(FIXED_SETTINGS, '{ max_connections: 20 }'),
+  schema: s.nonBlank('a name'),
+  tls: s.trueOrFalse,
+  replication: s.trueOrFalse,
+});
 
 /**
  * Runs a real PostgreSQL server (15 to 18) on virtual time, on port 5432 by default. The `postgres` user can connect
@@ -28,31 +38,21 @@ import { describePostgres } from './setup.ts';
  * });
  */
 export function postgresServer(options: PostgresOptions = {}): NodeProcess {
-  const base = baseDirectoryOf(postgresServer);
-  const locate = rememberCaller(postgresServer);
-  checkArguments(locate, () => {
-    checkPostgresOptions(options);
-    checkInstallationOptions(POSTGRES, options);
-    checkSettings(options.settings);
-    findDatabaseFiles(options, base);
+  return defineServer(postgresServer, (caller) => {
+    s.checkOptions(options, OPTIONS, 'postgresServer()');
+    const { settings, replication } = options;
+    if (settings?.['synchronous_standby_names'] && !replication)
+      throw new ContractError('commits would wait for `synchronous_standby_names`: expected `replication: true` too');
+    const Protocol = replication ? ReplicatedPostgresProtocol : SqlProtocol;
+    const server = databaseServer(options, caller, {
+      kind: 'postgres',
+      defaults: DEFAULTS,
+      keepAliveMillis: keepAliveMillisOf(settings),
+      offersTls: options.tls,
+      language: SQL,
+      describe: replication ? describeReplicatedPostgres : describePostgres,
+      createProtocol: (checked, ...boot) => new Protocol({ ...checked, dialect: POSTGRES_DIALECT }, ...boot),
+    });
+    return Object.assign(server, replication ? REPLICATED_POSTGRES : {});
   });
-  const { port = 5432, failures = {}, database = 'postgres', always, eventually } = options;
-  const [describe, Protocol] = options.replication
-    ? [describeReplicatedPostgres, ReplicatedPostgresProtocol]
-    : [describePostgres, SqlProtocol];
-  const server = sqlServer({
-    dialect: POSTGRES_DIALECT,
-    Protocol,
-    listening: { port, failures, keepAliveMillis: keepAliveMillisOf(options.settings), offersTls: options.tls },
-    describe: () => describe(options, base),
-    checks: { database, always, eventually, locate },
-  });
-  const live: LiveSetup = {
-    kind: 'postgres',
-    port,
-    database,
-    prepare: (skipped) =>
-      describePostgres({ ...options, sql: withoutSkipped(options.sql, base, skipped) }, base).prepare(),
-  };
-  return Object.assign(server, { live }, options.replication ? REPLICATED_POSTGRES : {});
 }

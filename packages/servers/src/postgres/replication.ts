@@ -15,7 +15,7 @@ import type { ServerLink } from '../supervised/server-link.ts';
 import { watchOf } from '../sessions/database-watch.ts';
 import { Monitor } from '../sessions/sql/monitor.ts';
 import { SqlProtocol, type SqlServer } from '../sessions/sql/sql-protocol.ts';
-import type { PostgresOptions } from './options.ts';
+import { DEFAULTS, type PostgresOptions } from './options.ts';
 import { describePostgres } from './setup.ts';
 
 /** The file for replication settings. Unlike command-line arguments, it can be overridden with `alter system`. */
@@ -38,7 +38,7 @@ export function describeReplicatedPostgres(options: PostgresOptions, base: strin
   return {
     ...setup,
     digest: digestOf(setup.digest, CONFIG),
-    forNode: (place) => launchOfNode(place, options.port ?? 5432, String(awaited)),
+    forNode: (place) => launchOfNode(place, options.port ?? DEFAULTS.port, String(awaited)),
   };
 }
 
@@ -74,7 +74,6 @@ export class ReplicatedPostgresProtocol extends SqlProtocol {
   readonly #host: DeviceHost;
   readonly #monitor: Monitor;
   readonly #link: ServerLink;
-  readonly #port: number;
   #nextRoleMicros: Micros = 0;
   /** The node that this standby replicates from. */
   #followed: string;
@@ -83,11 +82,10 @@ export class ReplicatedPostgresProtocol extends SqlProtocol {
   /** The standby's WAL position in bytes. It is only tracked during a failover. */
   #logPosition = -1;
 
-  constructor(server: SqlServer, link: ServerLink, host: DeviceHost, previous: Protocol | undefined) {
+  constructor(server: SqlServer, link: ServerLink, host: DeviceHost, previous?: Protocol) {
     super(server, link, host, previous);
     this.#host = host;
     this.#link = link;
-    this.#port = server.port;
     this.#monitor = new Monitor(server.dialect, link, server.database);
     this.#followed = previous instanceof ReplicatedPostgresProtocol ? previous.#followed : host.place.peers[0]!;
     this.watch.isPromoted = watchOf(previous)?.isPromoted ?? false;
@@ -154,7 +152,7 @@ export class ReplicatedPostgresProtocol extends SqlProtocol {
   #follow(primary: string): void {
     const run = (sql: string): boolean =>
       this.#monitor.ask(sql, (isDone) => this.#link.runUntil(isDone, ROLE_INTERVAL)) !== undefined;
-    const change = `alter system set primary_conninfo = '${conninfoOf(primary, this.#port)}'`;
+    const change = `alter system set primary_conninfo = '${conninfoOf(primary, this.#link.port)}'`;
     if (!run(change) || !run('select pg_reload_conf()')) return;
     this.#followed = primary;
     this.#orphanedMicros = undefined;

@@ -11,7 +11,7 @@ import { runSelfTest } from '../supervised/self-test.ts';
 import { runTool } from '../supervised/standalone-server.ts';
 import type { ServerSetup } from '../supervised/launch.ts';
 import { launchOf, POSTGRES } from './launch.ts';
-import type { PostgresOptions } from './options.ts';
+import { DEFAULTS, type PostgresOptions } from './options.ts';
 
 const INITDB_OPTIONS = [
   '--pgdata=/data',
@@ -35,7 +35,7 @@ export function describePostgres(options: PostgresOptions, base: string): Server
   const recipe: ImageRecipe = {
     product: POSTGRES,
     builder: new URL('../../dist/postgres/main.js', import.meta.url),
-    port: options.port ?? 5432,
+    port: options.port ?? DEFAULTS.port,
     variables: variablesOf(options),
     files: withIncludes(base, sqlFiles.flat()),
     data: options.schema,

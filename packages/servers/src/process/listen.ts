@@ -1,10 +1,21 @@
 /** Accepts connections and injects the failures that all servers support. */
 import net from 'node:net';
-import { occurs, type ServerFailures } from './failures.ts';
 import { offerTls } from './postgres-tls.ts';
 
 const REFUSAL_MILLIS = 1_000;
 const MAX_DELAY_MILLIS = 2_000;
+
+/** The probability of each failure, from 0 (never) to 1 (always). The run's seed decides when they occur. */
+export interface ServerFailures {
+  /** The fraction of connections that the server resets immediately. It then refuses connections for one second. */
+  readonly refuse?: number;
+  /** The fraction of replies that stall. The connection stays open, but the server sends nothing more on it. */
+  readonly stall?: number;
+  /** The fraction of replies that are delayed by up to two seconds. */
+  readonly delay?: number;
+  /** The fraction of replies that are cut short. The server then closes the connection. */
+  readonly truncate?: number;
+}
 
 export interface PortOptions {
   readonly port: number;
@@ -78,6 +89,10 @@ export class Connection {
     const socket = this.#socket;
     if (socket.allowHalfOpen && socket.writableFinished) socket.resetAndDestroy();
   }
+}
+
+function occurs(share = 0): boolean {
+  return share > 0 && Math.random() < share;
 }
 
 /** Starts a server that creates a session for each connection. */

@@ -1,5 +1,4 @@
 /** How to find and launch Redis. */
-import path from 'node:path';
 import { digestOf } from '@barksim/processes';
 import { cached } from '../supervised/cache.ts';
 import { nameOfImage, packImage, type Image } from '../supervised/image.ts';
@@ -35,10 +34,7 @@ export function describeRedis(
   return {
     digest: digestOf('redis', port, args, version, binary),
     prepare() {
-      const installation = findInstallation(REDIS, {
-        ...choice,
-        ...(binary && { binary: path.resolve(base, binary) }),
-      });
+      const installation = findInstallation(REDIS, choice, base);
       const basic = ['--port', String(port), '--bind', '0.0.0.0', '--protected-mode', 'no', ...WITHOUT_KERNEL_TEST];
       // The cache entry only records that this binary passed the self-test.
       cached(nameOfImage('redis', installation), () => {

@@ -57,7 +57,7 @@ export function query(link: ServerLink, text: string): string[] {
 }
 
 /** Sends inline commands on a new connection, and returns the replies that come without any virtual time passing. */
-function ask(link: ServerLink, text: string): RedisValue[] {
+export function ask(link: ServerLink, text: string): RedisValue[] {
   let reply = '';
   const connection = link.connect({ onData: (bytes) => void (reply += bytes), onClose() {} });
   link.send(connection, Buffer.from(`${text}\r\n`).toString('latin1'));

@@ -2,13 +2,12 @@ import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services';
 import { checkArguments, rememberCaller } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
-import { SERVER_OPTIONS } from '../images/database-options.ts';
 import type { LiveSetup } from '../live/live-setup.ts';
 import type { PortOptions } from '../process/listen.ts';
 import { looksLikeRedisCommand } from '../sessions/query-languages.ts';
-import { refuseFixedSettings } from '../supervised/fixed-settings.ts';
-import { checkInstallationOptions, type InstallationOptions } from '../supervised/installation.ts';
+import type { InstallationOptions } from '../supervised/installation.ts';
 import { realServer } from '../relay/real-server.ts';
+import { SERVER_OPTIONS, settingsExcept, versionOf } from '../supervised/server-options.ts';
 import { describeRedis, REDIS } from './launch.ts';
 import { createProtocol } from './redis-protocol.ts';
 import { followRole, withReplicas, type WatchedRedis } from './replication.ts';
@@ -22,18 +21,15 @@ export interface RedisOptions extends Partial<PortOptions>, InstallationOptions 
   readonly settings?: Readonly<Record<string, string | number | boolean>>;
 }
 
+const FIXED_SETTINGS = ['port', 'bind', 'dir', 'daemonize', 'requirepass', 'appendonly', 'appendfsync', 'replicaof'];
 const OPTIONS = s.object<RedisOptions>({
   ...SERVER_OPTIONS,
-  version: s.anything,
+  version: versionOf(REDIS),
   persistence: s.oneOf(['always', 'everysec', 'never']),
   replication: s.trueOrFalse,
-  settings: s.recordOf(
-    s.satisfying((value) => ['string', 'number', 'boolean'].includes(typeof value), 'a string, number or boolean'),
-    "values by name, such as { maxmemory: '10mb' }",
-  ),
+  settings: settingsExcept(FIXED_SETTINGS, "{ maxmemory: '10mb' }"),
 });
 
-const FIXED_SETTINGS = ['port', 'bind', 'dir', 'daemonize', 'requirepass', 'appendonly', 'appendfsync', 'replicaof'];
 /** Redis's default for `tcp-keepalive`. */
 const KEEP_ALIVE_MILLIS = 300_000;
 
@@ -47,7 +43,7 @@ const KEEP_ALIVE_MILLIS = 300_000;
  * const nodes = { redis: redisServer({ persistence: 'everysec' }) };
  */
 export function redisServer(options: RedisOptions = {}): NodeProcess {
-  checkArguments(rememberCaller(redisServer), () => checkOptions(options));
+  checkArguments(rememberCaller(redisServer), () => s.checkOptions(options, OPTIONS, 'redisServer()'));
   const { port = 6379, failures = {}, replication = false } = options;
   const setup = describeRedis(options, baseDirectoryOf(redisServer), port, argumentsOf(options));
   const server = realServer({
@@ -66,12 +62,6 @@ function describeForSentinels({ settings = {} }: RedisOptions): WatchedRedis {
   const isPromotable = Number(settings['replica-priority'] ?? settings['slave-priority'] ?? 1) > 0;
   const awaited = Number(settings['min-replicas-to-write'] ?? settings['min-slaves-to-write'] ?? 0);
   return { minSizeForFailover: isPromotable ? awaited + 2 : Infinity };
-}
-
-function checkOptions(options: RedisOptions): void {
-  s.checkOptions(options, OPTIONS, 'redisServer()');
-  checkInstallationOptions(REDIS, options);
-  refuseFixedSettings(options.settings ?? {}, FIXED_SETTINGS);
 }
 
 function argumentsOf({ persistence = 'always', settings }: RedisOptions): string[] {

@@ -1,10 +1,10 @@
 /** Runs a Redis group as a primary with replicas. */
 import { digestOf } from '@barksim/processes';
 import { type DeviceHost } from '@barksim/services/internal';
-import { ValueSplitter } from '@barksim/wire';
 import type { ServerPlace, ServerSetup } from '../supervised/launch.ts';
 import type { Protocol } from '../relay/protocol.ts';
 import type { ServerLink } from '../supervised/server-link.ts';
+import { ask } from './redis-protocol.ts';
 
 /** Redis saves its role in this file, so the role survives a crash. */
 const CONFIG = 'redis.conf';
@@ -80,10 +80,7 @@ export function followRole(protocol: Protocol, link: ServerLink, host: DeviceHos
 
 /** Returns the server's role, or undefined if the server is busy. */
 function askRole(link: ServerLink, host: DeviceHost): Role | undefined {
-  let reply = '';
-  const connection = link.connect({ onData: (bytes) => void (reply += bytes), onClose() {} });
-  link.send(connection, 'ROLE\r\nQUIT\r\n');
-  const [name, address, , state] = new ValueSplitter().add(reply)[0]?.items?.map(({ text }) => text) ?? [];
+  const [name, address, , state] = ask(link, 'ROLE\r\nQUIT')[0]?.items?.map(({ text }) => text) ?? [];
   if (name === undefined) return undefined;
   if (name === 'master') return { primary: undefined, isInSync: true };
   return { primary: host.nameOf(address!) ?? address, isInSync: state === 'connected' };

@@ -3,10 +3,11 @@ import { isLostMember, type DeviceHost, type NodeProcess, type ReplicatedProgram
 import { checkArguments, ContractError, rememberCaller, ScenarioError } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
 import { looksLikeRedisCommand } from '../sessions/query-languages.ts';
-import { checkInstallationOptions, type InstallationOptions } from '../supervised/installation.ts';
+import type { InstallationOptions } from '../supervised/installation.ts';
 import type { ServerPlace, ServerSetup } from '../supervised/launch.ts';
 import { findRelay, realServer } from '../relay/real-server.ts';
 import type { ServerLink } from '../supervised/server-link.ts';
+import { versionOf } from '../supervised/server-options.ts';
 import { describeRedis, REDIS } from './launch.ts';
 import { query } from './redis-protocol.ts';
 import { withConfigFile, type ReplicatedProtocol, type WatchedRedis } from './replication.ts';
@@ -33,7 +34,7 @@ const OPTIONS = s.object<SentinelOptions>({
   port: s.port,
   name: s.matching(/^[\w.-]+$/, "a word, such as 'mymaster'"),
   settings: s.anObject("values by name, such as { 'down-after-milliseconds': 5000 }"),
-  version: s.anything,
+  version: versionOf(REDIS),
   binary: s.nonBlank('a path'),
 });
 
@@ -56,7 +57,6 @@ export function redisSentinel(target: string, options: SentinelOptions = {}): No
   const locate = rememberCaller(redisSentinel);
   const watched = checkArguments(locate, () => {
     s.checkOptions(options, OPTIONS, 'redisSentinel()');
-    checkInstallationOptions(REDIS, options);
     return parseTarget(target);
   });
   const { port = 26_379 } = options;

@@ -3,7 +3,8 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { ContractError, ScenarioError } from '@barksim/sim-core';
+import { ScenarioError } from '@barksim/sim-core';
+import { isFile } from './project-files.ts';
 import { SERVER_USER } from './server-directory.ts';
 import { quoteLines } from './server-error.ts';
 
@@ -53,23 +54,15 @@ const CONDA_FOLDER = '.barksim';
 /** How many lines of output to show if the executable fails to run. */
 const SHOWN_LINES = 5;
 
-/** Throws ContractError if an option is invalid. */
-export function checkInstallationOptions({ name, versions }: Product, { version }: InstallationOptions): void {
-  if (version !== undefined && !versions.includes(version))
-    throw new ContractError(
-      `invalid version ${JSON.stringify(version)} of ${name}: expected one of ${versions.join(', ')}`,
-    );
-}
-
 /** Finds a server's executable on this machine. Throws ScenarioError if no suitable version is installed. */
-export function findInstallation(product: Product, options: InstallationOptions): Installation {
+export function findInstallation(product: Product, options: InstallationOptions, base = '.'): Installation {
   const { name, variable, packages } = product;
   const program = product.programs.join(' or ');
   if (process.platform !== 'linux')
     refuse(`the real ${name} runs only on Linux. Use a dev container: \`npx barksim init --devcontainer\` sets one up`);
   const versions = options.version === undefined ? product.versions : [options.version];
   const wanted = `${name} ${versions.length === 1 ? versions[0] : `${versions[0]} to ${versions.at(-1)}`}`;
-  const given = options.binary ?? (process.env[variable] || undefined);
+  const given = options.binary ? path.resolve(base, options.binary) : process.env[variable] || undefined;
   const onPath = (process.env['PATH'] ?? '').split(path.delimiter);
   const usual = versions.toReversed().flatMap((version) => product.foldersOf(version));
   const folders = new Set([...onPath, ...usual, ...condaFolders(packages, versions)]);
@@ -118,8 +111,6 @@ function condaCommand(name: string | undefined, version?: number): string {
 
 /** Lists the candidate executables at `place`, which may be a file or a folder. */
 function listPrograms({ programs }: Product, place: string): string[] {
-  // `statSync` throws for a folder on the PATH that this user can't access.
-  const isFile = (file: string): boolean => fs.existsSync(file) && fs.statSync(file).isFile();
   return [place, ...programs.map((program) => path.join(place, program))].filter(isFile);
 }
 

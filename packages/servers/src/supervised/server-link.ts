@@ -44,6 +44,7 @@ const BOOT_SPREAD_MICROS: Micros = 20 * MILLISECOND;
 const NULL_RECEIVER: Receiver = { onData() {}, onClose() {} };
 
 export class ServerLink {
+  readonly port: number;
   /** The monotonic time at which the server's next timer fires and `tick` must be called, or null if there is none. */
   wakeMicros: Micros | null = null;
   exit: ServerExit | undefined = undefined;
@@ -65,12 +66,12 @@ export class ServerLink {
 
   constructor(options: LinkOptions) {
     this.#options = options;
+    this.port = options.port;
   }
 
   /** Whether the server has begun to listen on its main port. */
   get isListening(): boolean {
-    const { port } = this.#options;
-    return port === NO_PORT || this.ports.has(port) || this.udpPorts.has(port);
+    return this.port === NO_PORT || this.ports.has(this.port) || this.udpPorts.has(this.port);
   }
 
   /** The monotonic time of the last request. */
@@ -106,7 +107,7 @@ export class ServerLink {
   }
 
   /** Opens a connection and returns its number. By default, the peer is the node itself. */
-  connect(receiver: Receiver, port = this.#options.port, peer = this.#localPeer()): number {
+  connect(receiver: Receiver, port = this.port, peer = this.#localPeer()): number {
     const connection = this.#connectionCount;
     this.#connectionCount += 1;
     this.#receivers.set(connection, receiver);

@@ -34,5 +34,6 @@ it.each([
   const setup = scriptedSetup(() => (request) => ({ listens: [6379], ...pong(request) }));
   const spy = vi.spyOn(launch, 'describeRedis').mockReturnValue(setup);
   onTestFinished(() => spy.mockRestore());
-  expect(await printedBy(CLIENT, redisServer({ failures: { [failure]: 1 } }), 6379)).toEqual([seen]);
+  const failures = failure === 'no failure' ? {} : { [failure]: 1 };
+  expect(await printedBy(CLIENT, redisServer({ failures }), 6379)).toEqual([seen]);
 });

@@ -6,7 +6,7 @@ import type { ExplainFailure } from '../../src/images/migration-protocol.ts';
 import type { SqlOptions } from '../../src/index.ts';
 import { POSTGRES_DIALECT as dialect } from '../../src/postgres/dialect.ts';
 import { POSTGRES_MIGRATION } from '../../src/postgres/migration-protocol.ts';
-import { checkQueriesOf } from '../../src/sessions/sql/sql-checks.ts';
+import { SQL } from '../../src/sessions/sql/sql-checks.ts';
 import { SqlProtocol } from '../../src/sessions/sql/sql-protocol.ts';
 import { recordingHost } from '../scripted/recording-host.ts';
 import { encodeResult, postgresScript, type Result } from '../scripted/scripted-postgres.ts';
@@ -17,6 +17,9 @@ const CHECK = 'select id from debt';
 const always = { 'no debt': CHECK };
 const errorOf = (code: string): Result => ({ code, message: 'no' });
 
+const checkQueriesOf = (checks: SqlOptions['always'] = {}) =>
+  Object.fromEntries(Object.entries(checks).map(([name, text]) => [name, SQL.parseCheck(text)]));
+
 /** `results` maps a substring of a statement to the server's result. */
 function start(options: SqlOptions = {}, previous?: SqlProtocol) {
   const results: Record<string, Result | 'waits' | undefined> = {};
@@ -26,7 +29,7 @@ function start(options: SqlOptions = {}, previous?: SqlProtocol) {
   const { host, node } = recordingHost();
   const checks = { always: checkQueriesOf(options.always), eventually: checkQueriesOf(options.eventually) };
   const protocol = new SqlProtocol(
-    { ...checks, dialect, port: 5432, database: 'postgres', locate: () => undefined },
+    { ...checks, dialect, database: 'postgres', locate: () => undefined },
     link,
     host,
     previous,

@@ -1,24 +1,16 @@
 /** A scenario's SQL checks. */
-import {
-  aboutQuery,
-  describeRows,
-  describeSqlError,
-  describeStatement,
-  firstRowsOf,
-  type SqlBatch,
-} from '@barksim/wire';
-import type { CheckAnswer, CheckQuery } from '../query-checks.ts';
+import { aboutQuery, describeRows, describeSqlError, describeStatement, firstRowsOf, looksLikeSql, type SqlBatch } from '@barksim/wire';
+import type { QueryLanguage } from '../database-server.ts';
+import type { CheckAnswer } from '../query-checks.ts';
 import type { Dialect } from './dialect.ts';
 
-/** Converts the `always` or `eventually` option to check queries. */
-export function checkQueriesOf(queries: Readonly<Record<string, string>> = {}): Record<string, CheckQuery<string>> {
-  return Object.fromEntries(
-    Object.entries(queries).map(([name, query]) => {
-      const expected = `no rows from: ${describeStatement({ text: query, values: [] })}`;
-      return [name, { query, expected, about: aboutQuery(query) }];
-    }),
-  );
-}
+export const SQL: QueryLanguage<string> = {
+  isQuery: looksLikeSql,
+  parseCheck(query) {
+    const expected = `no rows from: ${describeStatement({ text: query, values: [] })}`;
+    return { query, expected, about: aboutQuery(query) };
+  },
+};
 
 /** Interprets the reply to a check's query. */
 export function answerOf(batch: SqlBatch | undefined, dialect: Pick<Dialect, 'causeOf'>): CheckAnswer {

@@ -15,7 +15,6 @@ import { readTables } from './tables.ts';
 
 export interface SqlServer extends CheckedServer<string> {
   readonly dialect: Dialect;
-  readonly port: number;
 }
 
 export class SqlProtocol implements Protocol {
@@ -41,7 +40,7 @@ export class SqlProtocol implements Protocol {
   readonly #wrongLogins = new Set<string>();
   #hasNewStatement = false;
 
-  constructor(server: SqlServer, link: ServerLink, host: DeviceHost, previous: Protocol | undefined) {
+  constructor(server: SqlServer, link: ServerLink, host: DeviceHost, previous?: Protocol) {
     const { dialect, database } = server;
     this.refusal = dialect.refusal;
     this.stopSignal = dialect.stopSignal;
