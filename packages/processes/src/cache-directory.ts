@@ -93,10 +93,10 @@ function listOwnFiles(directory: string, ownName: RegExp): CachedFile[] {
 }
 
 /** Runs cache maintenance that can fail harmlessly, for example on a read-only disk or in a race between processes. */
-export function ignoringErrors(tidy: () => void): void {
+export function ignoringErrors<Result>(action: () => Result): Result | undefined {
   try {
-    tidy();
+    return action();
   } catch {
-    // Ignore the error. The next run will try again.
+    return undefined;
   }
 }

@@ -1,5 +1,4 @@
 /** `cachedBuild` builds the files that a process needs, such as a Next.js server or a SQLite database. */
-import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import {
@@ -17,6 +16,7 @@ import { withoutGuards } from '@barksim/sim-core/internal';
 import * as s from '@barksim/sim-core/schema';
 import { COMMAND_OPTIONS } from '../images/database-options.ts';
 import { digestSources } from '../images/inputs.ts';
+import { runJob } from '../images/job-process.ts';
 import { openCache } from '../supervised/cache.ts';
 import type { BuildJob, BuildStep, PlacedStep } from './build-step.ts';
 import { linkProject, readOutputs, removeOutputs } from './outputs.ts';
@@ -87,7 +87,7 @@ function build(steps: readonly PlacedStep[], packageDirectory: string): BuildOut
   for (const step of steps) {
     const place = { step, root, packageDirectory, earlier };
     const target = path.join(cache, `build-${digestOf(FORMAT, process.version, place, digestSources(step))}`);
-    earlier = readOutputs(target) ?? runJob({ ...place, target });
+    earlier = readOutputs(target) ?? runBuilder({ ...place, target });
     markUsed(target);
   }
   removeOldBuilds(cache);
@@ -95,23 +95,10 @@ function build(steps: readonly PlacedStep[], packageDirectory: string): BuildOut
   return earlier!;
 }
 
-/**
- * Runs the builder under a lock, because several workers may need the same build at the same time. Linux releases the
- * lock even if the builder is killed.
- */
-function runJob(job: BuildJob): BuildOutputs {
+function runBuilder(job: BuildJob): BuildOutputs {
   fs.mkdirSync(job.target, { recursive: true });
-  const builder = new URL('../../dist/builds/main.js', import.meta.url);
-  const start = `import(${JSON.stringify(builder)}).then(({ default: main }) => main())`;
-  const { status, signal, error, output } = spawnSync('flock', [job.target, process.execPath, '-e', start], {
-    input: JSON.stringify({ job, parent: process.pid }),
-    // Errors use a separate pipe, because modules loaded through NODE_OPTIONS may print to stdout.
-    stdio: ['pipe', 'ignore', 'inherit', 'pipe'],
-  });
-  const outputs = readOutputs(job.target);
-  if (outputs !== undefined) return outputs;
-  const problem = String(output?.[3] ?? '') || `the build exited with ${error?.message ?? signal ?? status}`;
-  throw new ScenarioError(problem, undefined);
+  runJob('the build', new URL('../../dist/builds/main.js', import.meta.url), job, job.target);
+  return readOutputs(job.target)!;
 }
 
 function removeOldBuilds(cache: string): void {

@@ -1,26 +1,21 @@
-/** The program that runs one build step. It reads its job from stdin and writes any error to a pipe. */
-import { spawn } from 'node:child_process';
+/** The program that runs one build step. */
 import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
-import { json } from 'node:stream/consumers';
 import { createDatabase } from '@barksim/processes';
 import { declareEnvFiles, listVisibleEnvFiles } from '@barksim/processes/env-files';
-import { maskText } from '@barksim/wire';
-import { confineCommand, killTree, searchPathOf } from '../confinement/confine-command.ts';
+import { confineCommand, searchPathOf } from '../confinement/confine-command.ts';
 import { ProjectCopy, withWorkspace } from '../confinement/project-copy.ts';
 import { describeOutput } from '../images/command-output.ts';
 import { describeHidden, hiddenFrom } from '../images/inputs.ts';
+import { serveJob } from '../images/job-process.ts';
+import { NOTICE_SECONDS, RunningCommand } from '../images/running-command.ts';
 import { listSqlFiles, extractSql } from '../images/sql-files.ts';
-import { isRunning } from '../supervised/server-directory.ts';
 import type { BuildJob } from './build-step.ts';
 import { findActions, prepareNext, removeLeftovers, withStableIds } from './next.ts';
 import { readOutputs, restoreOutputs, storeOutputs, watchChanges } from './outputs.ts';
 import { describeProgress, describeStart, findLastSeconds, saveDuration } from './progress.ts';
 
-const ERROR_FD = 3;
-const PARENT_CHECK_MILLIS = 500;
-const NOTICE_SECONDS = 20;
 /** How long a build may go without output. This catches watchers and servers, but allows for slow compilers. */
 const MAX_SILENT_SECONDS = 900;
 const DEFAULT_VARIABLES = {
@@ -33,6 +28,8 @@ const DEFAULT_VARIABLES = {
 };
 
 async function build(job: BuildJob): Promise<void> {
+  // Another worker may have finished the same build while this one waited for the lock.
+  if (readOutputs(job.target) !== undefined) return;
   const { step, root, packageDirectory, earlier } = job;
   const lastSeconds = findLastSeconds(job);
   if (step.command !== undefined) console.error(describeStart(step.command, lastSeconds));
@@ -74,40 +71,15 @@ async function runCommand(copy: ProjectCopy, { step }: BuildJob, lastSeconds?: n
     BARKSIM_CONFINE_MODE: 'record',
     BARKSIM_CONFINE_SOCKET: directory,
   };
-  const child = spawn('/bin/sh', ['-c', step.command!], { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
-  const stop = (): void => killTree(child.pid!);
-  process.prependOnceListener('exit', stop);
-  let output = '';
-  let silentSeconds = 0;
-  for (const stream of [child.stdout, child.stderr])
-    stream.on('data', (bytes) => {
-      output += bytes;
-      silentSeconds = 0;
-    });
-  const watch = setInterval(() => {
-    silentSeconds += NOTICE_SECONDS;
-    console.error(describeProgress(lastSeconds));
-    if (silentSeconds >= MAX_SILENT_SECONDS) stop();
-  }, NOTICE_SECONDS * 1_000);
-  const [status, signal] = await once(child, 'exit');
-  clearInterval(watch);
-  process.off('exit', stop);
-  if (status === 0) return;
-  const outcome =
-    silentSeconds >= MAX_SILENT_SECONDS
-      ? `has been silent for ${silentSeconds} s and has not exited`
-      : `failed with ${signal ?? `exit status ${status}`}`;
+  const command = new RunningCommand({ args: ['/bin/sh', '-c', step.command!] }, { cwd, env });
+  const failure = await command.wait('exit', (seconds) => {
+    if (seconds % NOTICE_SECONDS === 0) console.error(describeProgress(lastSeconds));
+    if (command.silentSeconds < MAX_SILENT_SECONDS) return undefined;
+    return `has been silent for ${MAX_SILENT_SECONDS} s and has not exited`;
+  });
+  if (failure === undefined) return;
   const limits = `A build cannot use the network or a database server.${describeHidden(step, 'inputs')}`;
-  throw new Error(`\`${step.command}\` ${outcome}. ${limits}${describeOutput(output)}`);
+  throw new Error(`\`${step.command}\` ${failure}. ${limits}${describeOutput(command.output)}`);
 }
 
-/** Runs the build job from stdin. This isn't top-level code, because other bundled modules may import this one. */
-export default async function main(): Promise<void> {
-  const { job, parent } = (await json(process.stdin)) as { job: BuildJob; parent: number };
-  setInterval(() => isRunning(parent) || process.exit(1), PARENT_CHECK_MILLIS).unref();
-  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(1));
-  if (readOutputs(job.target) === undefined)
-    await build(job).catch((error: Error) => fs.writeFileSync(ERROR_FD, maskText(error.message)));
-  // Exit explicitly, because a daemon started by the command may still hold the pipes open.
-  process.exit();
-}
+export default (): Promise<void> => serveJob(build);

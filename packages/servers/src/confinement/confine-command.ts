@@ -101,15 +101,3 @@ export function searchPathOf(directory: string): string {
   const others = parent === directory ? process.env['PATH'] : searchPathOf(parent);
   return [path.join(directory, 'node_modules', '.bin'), others].join(path.delimiter);
 }
-
-/** Kills a process and its descendants. We avoid a separate process group, which wouldn't receive Ctrl-C. */
-export function killTree(pid: number): void {
-  try {
-    const list = `/proc/${pid}/task/${pid}/children`;
-    const children = fs.existsSync(list) ? fs.readFileSync(list, 'utf8') : '';
-    process.kill(pid, 'SIGKILL');
-    for (const child of children.match(/\d+/g) ?? []) killTree(Number(child));
-  } catch {
-    // The process has already exited.
-  }
-}

@@ -1,31 +1,25 @@
 /** Builds a database image (its initial data directory) by running the user's migrations on an empty server. */
-import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
-import v8 from 'node:v8';
 import { declareEnvFiles } from '@barksim/processes/env-files';
 import { digestOf } from '@barksim/processes';
-import { ScenarioError } from '@barksim/sim-core';
 import { announcePreparation } from '@barksim/sim-core/internal';
 import { digestSources, type Sources } from './inputs.ts';
 import { cached } from '../supervised/cache.ts';
 import { nameOfImage, packImage, unpackImage, type Image } from '../supervised/image.ts';
 import { findInstallation, type Installation, type Product } from '../supervised/installation.ts';
-import type { Launch } from '../supervised/launch.ts';
-import { ServerError } from '../supervised/server-error.ts';
-import type { ServerSetup } from '../supervised/launch.ts';
-import type { MigrationJob, MigrationResult, MigrationStep } from './migration.ts';
+import type { Launch, ServerSetup } from '../supervised/launch.ts';
+import { runJob } from './job-process.ts';
+import type { MigrationJob, MigrationStep } from './migration.ts';
 import type { DatabaseOptions, Migration } from './database-options.ts';
 import { listFiles } from './sql-files.ts';
 
 /** Describes how to build a database server's initial data directory. */
 export interface ImageRecipe {
   readonly product: Product;
-  /** The program that calls `buildImage`. */
+  /** The module whose default export calls `buildImage`. */
   readonly builder: URL;
-  /** The server's port in the scenario. */
   readonly port: number;
   /** Environment variables, such as `DATABASE_URL`, that point migration commands to `127.0.0.1:MIGRATION_PORT`. */
   readonly variables: Readonly<Record<string, string>>;
@@ -68,8 +62,8 @@ export function describeDatabase(recipe: ImageRecipe, options: DatabaseOptions, 
         announcePreparation(`building the ${installation.name} image (only needed once for these options)`);
         const emptyImage = cached(name(), () => packImage(recipe.initialize(installation)));
         const steps = recipe.listSteps(installation, migrate === undefined ? [] : [stepOf(migrate, base)]);
-        const job = { launch, emptyImage, directory: base, envDirectories, port, variables, data, steps };
-        return runMigration(recipe.builder, job);
+        const job = { launch, emptyImage, directory: base, envDirectories, variables, data, steps };
+        return runJob('the database setup', recipe.builder, job satisfies MigrationJob);
       });
       return { launch, image: unpackImage(packed), imageDigest: createHash('sha256').update(packed).digest('hex') };
     },
@@ -103,18 +97,4 @@ function stepOf(migrate: Migration, base: string): MigrationStep {
   const { command, env, stopAfter } = migrate;
   const sources = sourcesOf(migrate, base);
   return { name: `\`${command}\``, args: ['/bin/sh', '-c', command], env, sources, stopAfter };
-}
-
-/** Runs the migrations and returns the packed data directory. Uses a child process so that it can be synchronous. */
-function runMigration(builder: URL, job: MigrationJob): Buffer {
-  const { status, signal, output } = spawnSync(process.execPath, [fileURLToPath(builder)], {
-    input: v8.serialize(job),
-    // The result uses a separate pipe, because modules loaded through NODE_OPTIONS may print to stdout.
-    stdio: ['pipe', 'ignore', 'inherit', 'pipe'],
-    maxBuffer: Infinity,
-  });
-  if (status !== 0) throw new ScenarioError(`the database setup exited with ${signal ?? status}`, undefined);
-  const result = v8.deserialize(output[3]!) as MigrationResult;
-  if ('image' in result) return result.image;
-  throw result.isServerError ? new ServerError(result.problem) : new ScenarioError(result.problem, undefined);
 }

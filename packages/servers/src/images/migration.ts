@@ -2,26 +2,41 @@
  * Runs migration commands against a real database server and saves its data directory. The server runs on virtual time,
  * so rows inserted by a migration predate the start of a run and have the same random values on every machine.
  */
-import { spawn } from 'node:child_process';
+import type { SpawnOptions } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
-import { buffer } from 'node:stream/consumers';
-import v8 from 'node:v8';
 import { declareEnvFiles, listVisibleEnvFiles } from '@barksim/processes/env-files';
 import { MILLISECOND } from '@barksim/sim-core';
 import { maskText } from '@barksim/wire';
-import { confineCommand, killTree, searchPathOf } from '../confinement/confine-command.ts';
+import { confineCommand, searchPathOf } from '../confinement/confine-command.ts';
 import { ProjectCopy } from '../confinement/project-copy.ts';
-import { LiveServer } from '../live/live-server.ts';
+import { LiveServer, type Tap } from '../live/live-server.ts';
 import { packImage, unpackImage } from '../supervised/image.ts';
 import type { Launch } from '../supervised/launch.ts';
 import { inheritedVariables } from '../supervised/server-directory.ts';
-import { ServerError } from '../supervised/server-error.ts';
 import { describeOutput, describeWait } from './command-output.ts';
 import { describeHidden, hiddenFrom, type Sources } from './inputs.ts';
-import type { ExplainFailure, MigrationProtocol } from './migration-protocol.ts';
+import { serveJob } from './job-process.ts';
+import { NOTICE_SECONDS, RunningCommand, type Command } from './running-command.ts';
+
+/** Database-specific hooks for running migrations. Errors thrown by `begin` and `end` are shown to the user. */
+export interface MigrationProtocol<Data = unknown> {
+  /** Tracks one connection. Calls `onReply` after each request, passing `explain` if the request failed. */
+  readonly follow: (onReply: (explain?: ExplainFailure) => void) => Required<Pick<Tap, 'describeRunning'>> & Tap;
+  /** Terminates TLS if the client uses it, and calls `serve` with the plaintext socket. */
+  readonly decrypt?: ((client: net.Socket, serve: (plain: net.Socket) => void) => unknown) | undefined;
+  /** Runs before any migration command or SQL file. */
+  begin?(server: LiveServer, data: Data): void;
+  /** Runs after all migration commands and SQL files. */
+  end?(server: LiveServer, data: Data): void;
+  /** The signal that shuts the server down cleanly, even with open connections. */
+  readonly stopSignal: 'SIGINT' | 'SIGTERM';
+}
+
+/** Describes a failed database request, with a leading space. It can omit anything already shown in `output`. */
+export type ExplainFailure = (output: string) => string;
 
 export interface MigrationJob<Data = unknown> {
   readonly launch: Launch;
@@ -31,30 +46,18 @@ export interface MigrationJob<Data = unknown> {
   readonly directory: string;
   /** Directories whose `.env` files the commands may read. Their values are masked in the output. */
   readonly envDirectories: readonly string[];
-  /** The server's port in the scenario. */
-  readonly port: number;
   /** Environment variables that point the commands to the server. */
   readonly variables: Readonly<Record<string, string>>;
   readonly data: Data;
   readonly steps: readonly MigrationStep[];
 }
 
-export type MigrationResult =
-  | { readonly image: Buffer }
-  | { readonly problem: string; readonly isServerError: boolean };
-
-export interface MigrationStep {
+export interface MigrationStep extends Command {
   readonly name: string;
-  /** The program and its arguments. */
-  readonly args: readonly string[];
   /** Environment variables that override the defaults. */
   readonly env?: Readonly<Record<string, string>> | undefined;
-  /** Data to write to stdin. Default: none. */
-  readonly input?: string | Uint8Array;
   /** The project files to copy to the temporary folder where the command runs. Only set for the user's own command. */
   readonly sources?: Sources;
-  /** Once the command prints this string, it is killed and counts as successful. */
-  readonly stopAfter?: string | undefined;
 }
 
 /** The server being migrated, and the socket that migration commands connect to. */
@@ -66,8 +69,6 @@ interface Target extends Pick<MigrationProtocol, 'follow' | 'decrypt'> {
 /** A placeholder port, which `native/confine/migration.c` redirects to the server. */
 export const MIGRATION_PORT = '1';
 const SOCKET = 'migration';
-const PARENT_CHECK_MILLIS = 500;
-const RESULT_FD = 3;
 /** How long a command may leave its connections idle before it is killed. It probably forgot to close its pool. */
 const MAX_IDLE_SECONDS = 40;
 /** How long a command may go without output while it is disconnected or waiting for a statement to finish. */
@@ -77,31 +78,17 @@ const MAX_SILENT_SECONDS = 300;
  * startup and may keep polling the database, so an idle timeout wouldn't stop it.
  */
 const MAX_SERVICE_SECONDS = 300;
-/** The interval between notices that we are still waiting for `stopAfter`. */
-const NOTICE_SECONDS = 20;
 /** The shell's exit status for "command not found". */
 const NOT_FOUND = 127;
 const ONLY_COPY = ' It can only write to $TMPDIR and to a copy of the project. Installed packages are read-only.';
 
-/** The image builder's entry point. It reads its job from stdin and writes the result to a pipe. */
-export async function buildImage<Data>(protocol: MigrationProtocol<Data>): Promise<void> {
-  // Exit if the parent is killed, since the signal may not reach this process. Exiting also stops the server.
-  const parent = process.ppid;
-  setInterval(() => process.ppid === parent || process.exit(1), PARENT_CHECK_MILLIS).unref();
-  const job = v8.deserialize(await buffer(process.stdin)) as MigrationJob<Data>;
-  for (const directory of job.envDirectories) declareEnvFiles(directory, listVisibleEnvFiles(directory));
-  const result = await migrate(job, protocol).then(
-    (image): MigrationResult => ({ image }),
-    (error: Error): MigrationResult => ({
-      problem: maskText(error.message),
-      isServerError: error instanceof ServerError,
-    }),
-  );
-  fs.writeFileSync(RESULT_FD, v8.serialize(result));
+export function buildImage<Data>(protocol: MigrationProtocol<Data>): Promise<void> {
+  return serveJob((job: MigrationJob<Data>) => migrate(job, protocol));
 }
 
-/** Runs all steps and returns the packed image. Rejects with a user-facing message. */
+/** Runs all steps and returns the packed image. */
 async function migrate<Data>(job: MigrationJob<Data>, protocol: MigrationProtocol<Data>): Promise<Buffer> {
+  for (const directory of job.envDirectories) declareEnvFiles(directory, listVisibleEnvFiles(directory));
   const server = new LiveServer({ launch: job.launch, image: unpackImage(job.emptyImage) }, 'virtual');
   // Socket paths are limited to 107 bytes, and the directory's path may be longer.
   const shortPath = `/proc/${process.pid}/fd/${fs.openSync(server.directory, 'r')}`;
@@ -126,13 +113,13 @@ async function runConfined(step: MigrationStep, job: MigrationJob, target: Targe
   try {
     copy?.addEnvFiles(original);
     const cwd = copy?.pathOf(original) ?? original;
-    const own = { ...environmentOf(job, cwd), PWD: cwd, ...step.env };
+    const own = { ...inheritedVariables(), PATH: searchPathOf(cwd), ...job.variables, PWD: cwd, ...step.env };
     const writable = copy === undefined ? [] : [copy.directory];
     const env = {
       ...confineCommand(own, { directory, project: original, writable, isUserCommand }),
       BARKSIM_CONFINE_MODE: 'migrate',
       BARKSIM_CONFINE_SOCKET: path.join(directory, SOCKET),
-      BARKSIM_CONFINE_PORT: String(job.port),
+      BARKSIM_CONFINE_PORT: String(job.launch.port),
       BARKSIM_CONFINE_ANCESTOR: String(process.pid),
     };
     await runStep(step, target, { cwd, env });
@@ -141,49 +128,17 @@ async function runConfined(step: MigrationStep, job: MigrationJob, target: Targe
   }
 }
 
-function environmentOf({ variables }: MigrationJob, directory: string): NodeJS.ProcessEnv {
-  return { ...inheritedVariables(), PATH: searchPathOf(directory), ...variables };
-}
-
-async function runStep(
-  { name, args: [program, ...args], input, sources, stopAfter }: MigrationStep,
-  { server, listener, follow, decrypt = (client, serve) => serve(client) }: Target,
-  options: { readonly cwd: string; readonly env: NodeJS.ProcessEnv },
-): Promise<void> {
+async function runStep(step: MigrationStep, target: Target, options: SpawnOptions): Promise<void> {
+  const { name, sources, stopAfter } = step;
+  const { server, listener, follow, decrypt = (client, serve) => serve(client) } = target;
   const until = stopAfter === undefined ? '' : ` until it prints ${JSON.stringify(stopAfter)}`;
   if (sources !== undefined)
     printNotice(`Running ${name}${until}. barksim caches the result until the server options or your files change.`);
-  const child = spawn(program!, args, options);
-  // A failing command may exit before it has read all its input.
-  child.stdin.on('error', () => {}).end(input);
-  const stop = (): void => {
-    for (const stream of [child.stdout, child.stderr]) stream.destroy();
-    killTree(child.pid!);
-  };
-  // Stop the command when this process exits, which also happens if barksim is killed.
-  process.once('exit', stop);
-  let output = '';
-  let silentSeconds = 0;
-  let seconds = 0;
-  let stall: string | undefined;
+  const command = new RunningCommand(step, options);
   let explainLastFailure: ExplainFailure | undefined;
-  const watch = setInterval(() => {
-    silentSeconds += 1;
-    seconds += 1;
-    stall ??= stopAfter === undefined ? describeStall(server, silentSeconds) : describeMissingText(stopAfter, seconds);
-    if (stall !== undefined) stop();
-    else if (stopAfter !== undefined && seconds % NOTICE_SECONDS === 0) printNotice(describeWait(stopAfter, output));
-  }, 1_000);
-  const isDone = (): boolean => stopAfter !== undefined && output.includes(stopAfter);
-  for (const stream of [child.stdout, child.stderr])
-    stream.on('data', (bytes) => {
-      output += bytes;
-      silentSeconds = 0;
-      if (isDone()) stop();
-    });
   const onReply = (explain?: ExplainFailure): void => {
     server.passTime(MILLISECOND);
-    silentSeconds = 0;
+    command.silentSeconds = 0;
     if (explain !== undefined) explainLastFailure = explain;
   };
   let hasConnected = false;
@@ -191,22 +146,24 @@ async function runStep(
     hasConnected = true;
     decrypt(client, (plain) => server.serve(plain, follow(onReply)));
   });
-  server.onError = stop;
-  const [status, signal] = await once(child, 'close').finally(() => {
-    clearInterval(watch);
-    process.off('exit', stop);
+  server.onError = command.stop;
+  const failure = await command.wait('close', (seconds) => {
+    if (stopAfter === undefined) return describeStall(server, command.silentSeconds);
+    if (seconds % NOTICE_SECONDS === 0) printNotice(describeWait(stopAfter, command.output));
+    return describeMissingText(stopAfter, seconds);
   });
   server.check();
-  if ((status === 0 || isDone()) && hasConnected) return;
+  if (failure === undefined && hasConnected) return;
+  const { output, stall, child } = command;
   const shownOutput = describeOutput(output);
   const details = (explainLastFailure?.(shownOutput) ?? '') + shownOutput;
   if (stall !== undefined) throw new Error(`${name} ${stall}.${details}`);
-  const outcome = status === 0 || isDone() ? 'exited' : `failed with ${signal ?? `exit status ${status}`}`;
-  const advice = hasConnected || status === NOT_FOUND ? '' : ` without connecting to the database. ${adviseOn(output)}`;
+  const hasOtherCause = hasConnected || child.exitCode === NOT_FOUND;
+  const advice = hasOtherCause ? '' : ` without connecting to the database. ${adviseOn(output)}`;
   const limit = /EACCES: |Permission denied/.test(output) ? ONLY_COPY : '';
   const lacksFile = sources !== undefined && /ENOENT|MODULE_NOT_FOUND|Cannot find module|No such file/.test(output);
   const hidden = lacksFile ? describeHidden(sources, 'migrate.inputs') : '';
-  throw new Error(`${name} ${outcome}${advice}.${limit}${hidden}${details}`);
+  throw new Error(`${name} ${failure ?? 'exited'}${advice}.${limit}${hidden}${details}`);
 }
 
 function printNotice(text: string): void {

@@ -10,7 +10,7 @@ import type { Installation } from '../supervised/installation.ts';
 import type { ServerSetup } from '../supervised/launch.ts';
 import { runSelfTest } from '../supervised/self-test.ts';
 import { launchOf, MONGO } from './launch.ts';
-import type { ImageContent } from './migration-protocol.ts';
+import type { ImageContent } from './main.ts';
 import { withDefaults, type MongoOptions } from './options.ts';
 
 /** Commands that test whether the server is deterministic. Their replies contain the time, an ObjectId and a UUID. */

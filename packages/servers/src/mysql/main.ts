@@ -1,5 +1,5 @@
 /** The entry point for building the data directory that a MariaDB or MySQL server starts each run with. */
-import { buildImage } from '../images/migration.ts';
+import { buildImage, type MigrationProtocol } from '../images/migration.ts';
 import type { LiveServer } from '../live/live-server.ts';
 import { followMigration } from '../sessions/sql/follow-migration.ts';
 import { Administrator } from './administrator.ts';
@@ -12,13 +12,13 @@ const ADVICE: Readonly<Record<string, string>> = {
   1273: ' MySQL and MariaDB have different collations: choose the server with the `version` option.',
 };
 
-await buildImage({
+const MYSQL_MIGRATION: MigrationProtocol = {
   follow: followMigration(MYSQL_DIALECT, ({ code }) => ADVICE[code]),
   // The login waits until the server is ready.
   begin: (server) => void new Administrator(server),
   end: clearPasswords,
   stopSignal: 'SIGTERM',
-});
+};
 
 /** Clears the passwords of accounts created by migrations, because barksim strips the password from every login. */
 function clearPasswords(server: LiveServer): void {
@@ -27,3 +27,5 @@ function clearPasswords(server: LiveServer): void {
   for (const [user, host] of administrator.run<[string, string]>(accounts))
     administrator.attempt(`alter user ${quoteText(user)}@${quoteText(host)} identified by ''`);
 }
+
+export default (): Promise<void> => buildImage(MYSQL_MIGRATION);

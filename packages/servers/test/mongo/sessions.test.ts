@@ -5,7 +5,7 @@ import { encodeMessage, readMessage, type BsonDocument } from '@barksim/wire/mon
 import { mongoServer, type MongoOptions } from '../../src/index.ts';
 import type { LiveServer } from '../../src/live/live-server.ts';
 import { renamingMember } from '../../src/mongo/member-name.ts';
-import { MONGO_MIGRATION } from '../../src/mongo/migration-protocol.ts';
+import { MONGO_MIGRATION } from '../../src/mongo/main.ts';
 import type { MongoProtocol } from '../../src/mongo/mongo-protocol.ts';
 import { parseQuery } from '../../src/mongo/shell-query.ts';
 import { recipeOf } from '../scripted/recipe-of.ts';

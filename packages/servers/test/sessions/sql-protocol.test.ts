@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
 import { encodeLogin, encodeMessage } from '@barksim/wire/postgres';
-import type { ExplainFailure } from '../../src/images/migration-protocol.ts';
+import type { ExplainFailure } from '../../src/images/migration.ts';
 import type { SqlOptions } from '../../src/index.ts';
 import { POSTGRES_DIALECT as dialect } from '../../src/postgres/dialect.ts';
-import { POSTGRES_MIGRATION } from '../../src/postgres/migration-protocol.ts';
+import { POSTGRES_MIGRATION } from '../../src/postgres/main.ts';
 import { SQL } from '../../src/sessions/sql/sql-checks.ts';
 import { SqlProtocol } from '../../src/sessions/sql/sql-protocol.ts';
 import { recordingHost } from '../scripted/recording-host.ts';

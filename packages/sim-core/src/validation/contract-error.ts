@@ -37,7 +37,7 @@ export class ScenarioError extends ContractError {
   readonly problem: string;
 
   /** `place` is a source location, such as `shop.sim.ts:12`. */
-  constructor(problem: string, place: string | undefined) {
+  constructor(problem: string, place?: string) {
     super(place === undefined ? problem : `${problem} (${place})`);
     this.problem = problem;
   }

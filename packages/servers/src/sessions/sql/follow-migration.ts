@@ -1,6 +1,6 @@
 /** Tracks a migration's SQL statements in order to explain failures. */
 import type { SqlBatch, SqlError } from '@barksim/wire';
-import type { MigrationProtocol } from '../../images/migration-protocol.ts';
+import type { MigrationProtocol } from '../../images/migration.ts';
 import type { Dialect } from './dialect.ts';
 import { adviseOnLogin, describeBatch } from './sql-client-session.ts';
 
