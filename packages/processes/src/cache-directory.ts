@@ -92,7 +92,7 @@ function listOwnFiles(directory: string, ownName: RegExp): CachedFile[] {
   return files;
 }
 
-/** Runs cache maintenance that can fail harmlessly, for example on a read-only disk or in a race between processes. */
+/** Runs an action that can fail harmlessly, for example on a read-only disk. Returns undefined if it throws. */
 export function ignoringErrors<Result>(action: () => Result): Result | undefined {
   try {
     return action();

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
+import { ignoringErrors } from '@barksim/processes';
 import { withWorkspace, type ProjectCopy } from '../confinement/project-copy.ts';
 
 export interface ServerAction {
@@ -119,11 +120,7 @@ function hashOf(text: string): string {
 }
 
 function findNext(app: string): string | undefined {
-  try {
-    return path.dirname(createRequire(`${app}/`).resolve('next/package.json'));
-  } catch {
-    return undefined;
-  }
+  return ignoringErrors(() => path.dirname(createRequire(`${app}/`).resolve('next/package.json')));
 }
 
 /** Returns the path and source code of every module in the workspace. */

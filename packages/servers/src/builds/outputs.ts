@@ -3,13 +3,7 @@ import { isUtf8 } from 'node:buffer';
 import fs from 'node:fs';
 import path from 'node:path';
 import { threadId } from 'node:worker_threads';
-import {
-  foldersAboveOutputs,
-  ignoringErrors,
-  WORKING_DIRECTORY,
-  WORKSPACE,
-  type BuildOutputs,
-} from '@barksim/processes';
+import { foldersAboveOutputs, ignoringErrors, WORKING_DIRECTORY, WORKSPACE, type BuildOutputs } from '@barksim/processes';
 import { CACHES, isSqliteFile, listNames, SQLITE_SUFFIXES, type ProjectCopy } from '../confinement/project-copy.ts';
 import { removeTree } from '../supervised/server-directory.ts';
 import type { BuildJob } from './build-step.ts';
@@ -21,14 +15,8 @@ type Edit = (text: string) => string;
 
 /** Reads the build in a cache folder. Returns undefined if the build is missing or incomplete. */
 export function readOutputs(target: string): BuildOutputs | undefined {
-  try {
-    return {
-      ...JSON.parse(fs.readFileSync(path.join(target, MANIFEST), 'utf8')),
-      mirror: path.join(target, 'project'),
-    };
-  } catch {
-    return undefined;
-  }
+  const manifest = ignoringErrors(() => JSON.parse(fs.readFileSync(path.join(target, MANIFEST), 'utf8')));
+  return manifest && { ...manifest, mirror: path.join(target, 'project') };
 }
 
 /** Removes a build, manifest first, so that a half-removed build is never mistaken for a complete one. */

@@ -57,7 +57,7 @@ export function throughShell(command: readonly string[], env: NodeJS.ProcessEnv)
   const { status } = spawnSync('/bin/sh', ['-c', 'command -v -- "$0"', command[0]!], { cwd: env['PWD'], env });
   if (status === 0) return ['/bin/sh', '-c', 'exec "$@"', 'barksim', ...command];
   const expected = 'expected a program on the PATH or a path, with its arguments listed separately';
-  throw new ScenarioError(`unknown command '${command[0]}': ${expected}`, undefined);
+  throw new ScenarioError(`unknown command '${command[0]}': ${expected}`);
 }
 
 /**
@@ -78,7 +78,7 @@ function checkMachine(env: NodeJS.ProcessEnv): void {
     ? `${explainLandlock(Number(stdout))}. \`barksim record\` and the \`migrate\` option ` +
       'need Landlock, but the `sql` option does not'
     : `its sandbox library cannot be loaded from ${os.tmpdir()}. Set TMPDIR to a folder that allows executables`;
-  throw new ScenarioError(`barksim cannot sandbox the command because ${reason}`, undefined);
+  throw new ScenarioError(`barksim cannot sandbox the command because ${reason}`);
 }
 
 function explainLandlock(errno: number): string {

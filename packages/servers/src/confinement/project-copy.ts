@@ -6,6 +6,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { ignoringErrors, isInside, toSimulatedPath } from '@barksim/processes';
+import { readStart } from '../supervised/project-files.ts';
 import {
   createServerDirectory,
   inTemporaryFolder,
@@ -223,25 +224,13 @@ export function withWorkspace(folder: string): string[] {
 
 function isWorkspace(folder: string): boolean {
   if (fs.existsSync(path.join(folder, 'pnpm-workspace.yaml'))) return true;
-  try {
-    return 'workspaces' in JSON.parse(fs.readFileSync(path.join(folder, 'package.json'), 'utf8'));
-  } catch {
-    return false;
-  }
+  const manifest = ignoringErrors(() => JSON.parse(fs.readFileSync(path.join(folder, 'package.json'), 'utf8')));
+  return manifest?.workspaces !== undefined;
 }
 
 /** Whether the file is a SQLite database or one of its sidecar files. */
 export function isSqliteFile(file: string): boolean {
-  const database = file.replace(/-(?:wal|shm|journal)$/, '');
-  if (fs.statSync(database, { throwIfNoEntry: false })?.isFile() !== true) return false;
-  const descriptor = fs.openSync(database, 'r');
-  const start = Buffer.alloc(16);
-  try {
-    fs.readSync(descriptor, start);
-    return start.toString() === SQLITE_HEADER;
-  } finally {
-    fs.closeSync(descriptor);
-  }
+  return readStart(file.replace(/-(?:wal|shm|journal)$/, '')).startsWith(SQLITE_HEADER);
 }
 
 /** Returns a file's ancestor folders, nearest first. */
@@ -252,19 +241,11 @@ function foldersAbove(file: string): string[] {
 
 /** Whether a path exists. Unlike `existsSync`, this is also true for a dangling symlink. */
 function isPresent(file: string): boolean {
-  try {
-    return fs.lstatSync(file, { throwIfNoEntry: false }) !== undefined;
-  } catch {
-    return false;
-  }
+  return ignoringErrors(() => fs.lstatSync(file, { throwIfNoEntry: false })) !== undefined;
 }
 
 export function listNames(folder: string): string[] {
-  try {
-    return fs.readdirSync(folder);
-  } catch {
-    return [];
-  }
+  return ignoringErrors(() => fs.readdirSync(folder)) ?? [];
 }
 
 /** Rewrites paths in a command's output to point to the user's original files. Handles copies of copies too. */

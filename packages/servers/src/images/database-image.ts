@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { declareEnvFiles } from '@barksim/processes/env-files';
-import { digestOf } from '@barksim/processes';
+import { digestOf, ignoringErrors } from '@barksim/processes';
 import { announcePreparation } from '@barksim/sim-core/internal';
 import { digestSources, type Sources } from './inputs.ts';
 import { cached } from '../supervised/cache.ts';
@@ -53,7 +53,7 @@ export function describeDatabase(recipe: ImageRecipe, options: DatabaseOptions, 
     (sources ??= migrate && digestSources({ ...sourcesOf(migrate, base), command: '', databases: [] }));
   return {
     digest,
-    sources: migrate !== undefined && succeeds(findServer) ? digestOnce() : undefined,
+    sources: migrate && ignoringErrors(findServer) && digestOnce(),
     prepare() {
       const installation = findServer();
       const launch = recipe.launchOf(installation);
@@ -76,15 +76,6 @@ function listEnvDirectories(base: string, migrate: Migration | undefined): strin
   const inputFolders = (migrate?.inputs ?? []).map((input) => (isDirectory(input) ? input : path.dirname(input)));
   const names = ['.', migrate?.cwd ?? '.', ...inputFolders];
   return [...new Set(names.map((name) => path.resolve(base, name)))];
-}
-
-function succeeds(action: () => unknown): boolean {
-  try {
-    action();
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 function sourcesOf({ cwd = '.', inputs }: Migration, directory: string): Sources {

@@ -66,9 +66,7 @@ export function listSqlFiles(base: string, name: string): string[] {
   if (hasMigrations) return files.sort();
   if (files.length > 0) return inFlywayOrder(files);
   throw new ScenarioError(
-    `the directory ${name} has no .sql files: if your migrations are code, use \`migrate\``,
-    undefined,
-  );
+    `the directory ${name} has no .sql files: if your migrations are code, use \`migrate\``);
 }
 
 function isPrismaFile(file: string): boolean {

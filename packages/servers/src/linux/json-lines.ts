@@ -3,15 +3,12 @@
  * large for a number becomes `{ $integer: digits }`.
  */
 import { parseExactJson } from '@barksim/checkers/internal';
+import { ignoringErrors } from '@barksim/processes';
 
 /** Parses a line as a JSON object. Returns undefined for anything else. */
 export function parseObject(line: string): Record<string, any> | undefined {
   if (!line.trimStart().startsWith('{')) return undefined;
-  try {
-    return parseExactJson(line, keepDigits) as Record<string, any>;
-  } catch {
-    return undefined;
-  }
+  return ignoringErrors(() => parseExactJson(line, keepDigits) as Record<string, any>);
 }
 
 function keepDigits(literal: string): unknown {

@@ -85,9 +85,7 @@ function protocolOf({ agree = {}, stagger, raftView }: LinuxServerOptions): Crea
   return (_link, host, _previous, run) => {
     if (host.place.index * staggerMicros > MAX_DELAY_MICROS)
       throw new ScenarioError(
-        `\`stagger\` starts ${host.name} too late: expected at most 9 s for all nodes`,
-        undefined,
-      );
+        `\`stagger\` starts ${host.name} too late: expected at most 9 s for all nodes`);
     const checkAgreement = agreements.watch(host, run);
     const raftLines = new RaftLines(host, raftView);
     return {

@@ -18,7 +18,7 @@ export class RaftLines {
   /** Throws ScenarioError if `readView` is set but the scenario doesn't use `raftKit`. */
   constructor(host: DeviceHost, readView: ReadRaftView | undefined) {
     if (readView !== undefined && !host.hasKit)
-      throw new ScenarioError(`\`raftView\` has no effect without the Raft kit. ${adviseKit(host)}`, undefined);
+      throw new ScenarioError(`\`raftView\` has no effect without the Raft kit. ${adviseKit(host)}`);
     this.#host = host;
     this.#readView = readView;
   }
@@ -50,9 +50,7 @@ export class RaftLines {
       return this.#readView?.(line, this.#view) ?? undefined;
     } catch (error) {
       throw new ScenarioError(
-        `\`raftView\` threw ${String(error)} on this line from ${this.#host.name}: ${line}`,
-        undefined,
-      );
+        `\`raftView\` threw ${String(error)} on this line from ${this.#host.name}: ${line}`);
     }
   }
 
@@ -69,9 +67,7 @@ export class RaftLines {
       if (!this.#host.probe.isUndisturbed()) return undefined;
       throw new ScenarioError(
         `${this.#host.name} prints "barksim-raft ${json}": expected one JSON object on the rest of the line, ` +
-          'such as barksim-raft {"term":1,"role":"leader"}',
-        undefined,
-      );
+          'such as barksim-raft {"term":1,"role":"leader"}');
     }
   }
 }

@@ -51,7 +51,7 @@ export function maelstromScenario(options: MaelstromOptions): Scenario {
   const workload = WORKLOADS[options.workload]!;
   const { name, program, nodeCount = workload.nodeCount, faults = nodeCount > 1 ? ['partition'] : [] } = options;
   if (nodeCount === 1 && faults.includes('partition'))
-    throw new ScenarioError('cannot partition a single node: increase --nodes or choose other --faults', undefined);
+    throw new ScenarioError('cannot partition a single node: increase --nodes or choose other --faults');
   const loadMicros = options.loadMicros ?? workload.loadMicros ?? 10 * SECOND;
   const settlingMicros = workload.finalRead === undefined ? 0 : SETTLING_MICROS;
   const node = programNode(() => setupOf(program), workload.introduce);

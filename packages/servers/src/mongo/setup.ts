@@ -57,6 +57,6 @@ function readDocuments(base: string, file: string): ImageContent['collections'] 
     });
   } catch (error) {
     const expected = 'Extended JSON, such as { "accounts": [{ "balance": 100 }] }';
-    throw new ScenarioError(`cannot read ${file}: ${(error as Error).message}. Expected ${expected}`, undefined);
+    throw new ScenarioError(`cannot read ${file}: ${(error as Error).message}. Expected ${expected}`);
   }
 }

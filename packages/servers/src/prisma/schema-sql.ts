@@ -21,9 +21,7 @@ export function translateSchema(base: string, files: readonly string[]): string 
   });
   if (status === 0) return stdout;
   throw new ScenarioError(
-    `cannot create tables from ${files.join(', ')}:\n${stripVTControlCharacters(stderr).trim()}`,
-    undefined,
-  );
+    `cannot create tables from ${files.join(', ')}:\n${stripVTControlCharacters(stderr).trim()}`);
 }
 
 /** Returns the path of the engine's `package.json`, relative to `base`. */
@@ -36,8 +34,6 @@ function findEngine(base: string, file: string): string {
     return createRequire(path.resolve(base, file)).resolve(`${SCHEMA_ENGINE}/schema_engine_bg`);
   } catch {
     throw new ScenarioError(
-      `${file} needs the package ${SCHEMA_ENGINE}: install it, or use your migrations folder instead`,
-      undefined,
-    );
+      `${file} needs the package ${SCHEMA_ENGINE}: install it, or use your migrations folder instead`);
   }
 }

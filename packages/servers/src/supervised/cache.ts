@@ -56,18 +56,14 @@ function inCache<Result>(directory: string, use: () => Result): Result {
 
 function unusableCache(directory: string, reason: string): ScenarioError {
   const remedy = 'set BARKSIM_CACHE to a writable folder that you own';
-  return new ScenarioError(`cannot use the cache ${directory} (${reason}): ${remedy}`, undefined);
+  return new ScenarioError(`cannot use the cache ${directory} (${reason}): ${remedy}`);
 }
 
 /** Reads a cache file and verifies its checksum. Returns undefined if it is missing, unreadable or corrupt. */
 function readIntact(file: string): Buffer | undefined {
-  try {
-    const bytes = fs.readFileSync(file);
-    const content = bytes.subarray(0, -CHECKSUM_BYTES);
-    return checksumOf(content).equals(bytes.subarray(-CHECKSUM_BYTES)) ? content : undefined;
-  } catch {
-    return undefined;
-  }
+  const bytes = ignoringErrors(() => fs.readFileSync(file)) ?? Buffer.alloc(0);
+  const content = bytes.subarray(0, -CHECKSUM_BYTES);
+  return checksumOf(content).equals(bytes.subarray(-CHECKSUM_BYTES)) ? content : undefined;
 }
 
 /** Stores a file and returns its final contents. If several workers build it concurrently, the first one wins. */

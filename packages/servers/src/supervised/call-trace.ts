@@ -49,7 +49,7 @@ export class CallTrace {
       fs.appendFileSync(this.#file, lines);
     } catch (error) {
       const remedy = 'set BARKSIM_TRACE_CALLS to a folder that you can write to';
-      throw new ScenarioError(`cannot write a trace (${(error as Error).message}): ${remedy}`, undefined);
+      throw new ScenarioError(`cannot write a trace (${(error as Error).message}): ${remedy}`);
     }
   }
 }

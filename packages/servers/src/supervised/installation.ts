@@ -157,5 +157,5 @@ function examine(product: Product, file: string): Installation | string | undefi
 }
 
 function refuse(problem: string): never {
-  throw new ScenarioError(problem, undefined);
+  throw new ScenarioError(problem);
 }

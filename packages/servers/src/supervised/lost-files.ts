@@ -1,9 +1,9 @@
 /** Reports temporary files wiped by a restart, to explain data loss in a server that keeps its data in `/tmp`. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { ignoringErrors } from '@barksim/processes';
 import type { DeviceHost } from '@barksim/services/internal';
 import { REPORT_FILE } from './launch.ts';
-import { isSystemError } from './server-error.ts';
 import type { LostFiles } from './supervisor-messages.ts';
 
 const MAX_PATHS = 12;
@@ -42,14 +42,10 @@ export function reportLostFiles(host: DeviceHost, { paths, hasData }: LostFiles)
 
 /** Lists files recursively, skipping symlinks and unreadable folders. */
 function listFiles(root: string, folder: string): string[] {
-  try {
-    return fs.readdirSync(root + folder, { withFileTypes: true }).flatMap((entry) => {
-      const file = `${folder}/${entry.name}`;
-      if (entry.isDirectory()) return listFiles(root, file);
-      return entry.isFile() ? [file] : [];
-    });
-  } catch (error) {
-    if (isSystemError(error)) return [];
-    throw error;
-  }
+  const entries = ignoringErrors(() => fs.readdirSync(root + folder, { withFileTypes: true })) ?? [];
+  return entries.flatMap((entry) => {
+    const file = `${folder}/${entry.name}`;
+    if (entry.isDirectory()) return listFiles(root, file);
+    return entry.isFile() ? [file] : [];
+  });
 }

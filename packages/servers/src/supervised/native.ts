@@ -69,7 +69,7 @@ const built = projectMap<Part, Buffer>();
 export function findSupervisor(): Buffer {
   if (process.platform === 'linux' && process.arch in LINKERS) return find(SUPERVISOR);
   const remedy = 'Use a dev container: `npx barksim init --devcontainer` sets one up';
-  throw new ScenarioError(`real servers run only on Linux, on x86-64 and arm64. ${remedy}`, undefined);
+  throw new ScenarioError(`real servers run only on Linux, on x86-64 and arm64. ${remedy}`);
 }
 
 /** Compiles the supervisor with extra compiler options, such as sanitizer flags. */
@@ -138,7 +138,5 @@ function runCompiler(compiler: string, args: readonly string[], cwd: string): vo
   const problem = error === undefined ? `${compiler} failed:\n${stderr.trim()}\n` : `${compiler} is not installed. `;
   const command = installCommand({ apt: 'gcc libc6-dev', dnf: 'gcc', conda: 'gcc' });
   throw new ScenarioError(
-    `barksim must compile a C helper to run real servers, but ${problem}Install a compiler: ${command}`,
-    undefined,
-  );
+    `barksim must compile a C helper to run real servers, but ${problem}Install a compiler: ${command}`);
 }

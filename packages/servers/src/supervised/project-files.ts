@@ -67,14 +67,12 @@ export function hasChangedFile(project: string, hashes: FileHashes): boolean {
 
 /** Hashes a file named in an untrusted failure file. Zero-size files aren't read, since those in `/proc` may block. */
 function hashIfReadable(project: string, file: string): string | undefined {
-  try {
+  return ignoringErrors(() => {
     if (!isProjectFile(project, file)) return undefined;
     if (HIDDEN_SETTINGS.test(file) && standingOf(file, path.dirname(file)) !== 'kept') return undefined;
     const { size } = fs.statSync(file);
     return size === 0 || size > MAX_BYTES ? String(size) : hashOfFile(file);
-  } catch {
-    return undefined;
-  }
+  });
 }
 
 export function isProjectFile(project: string, file: string): boolean {
@@ -82,18 +80,24 @@ export function isProjectFile(project: string, file: string): boolean {
 }
 
 export function isFile(file: string): boolean {
-  return fs.existsSync(file) && fs.statSync(file).isFile();
+  return ignoringErrors(() => fs.statSync(file, { throwIfNoEntry: false }))?.isFile() === true;
 }
 
 /** Whether a file is a script that starts with `#!/usr/bin/env`, and so finds its interpreter on the PATH. */
 export function isEnvScript(file: string): boolean {
+  return /^#!\s*\S*\/env\s/.test(readStart(file));
+}
+
+/** Returns enough bytes to recognize a file's format. They are all zero unless it is a readable, regular file. */
+export function readStart(file: string): string {
   const start = Buffer.alloc(32);
   ignoringErrors(() => {
+    if (!isFile(file)) return;
     const descriptor = fs.openSync(file, 'r');
     fs.readSync(descriptor, start);
     fs.closeSync(descriptor);
   });
-  return /^#!\s*\S*\/env\s/.test(start.toString());
+  return start.toString();
 }
 
 export function hashOfFile(file: string): string {

@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { ignoringErrors } from '@barksim/processes';
 import { ScenarioError } from '@barksim/sim-core';
 import { isDiskFull, isSystemError, ServerError } from './server-error.ts';
 
@@ -79,7 +80,7 @@ export function inTemporaryFolder<Result>(use: () => Result): Result {
     if (isDiskFull(error) || isNearlyFull()) throw fullTemporaryFolder();
     if (!isSystemError(error)) throw error;
     const problem = `cannot use the temporary folder ${os.tmpdir()} (${error.message})`;
-    throw new ScenarioError(`${problem}: set TMPDIR to a folder that you can write to`, undefined);
+    throw new ScenarioError(`${problem}: set TMPDIR to a folder that you can write to`);
   }
 }
 
@@ -101,11 +102,8 @@ function removeStaleDirectories(): void {
     const directory = path.join(os.tmpdir(), name);
     // Check the pipe too, because a process in another container doesn't appear to be running.
     if (pid === undefined || isRunning(Number(pid)) || hasReader(path.join(directory, REQUESTS))) continue;
-    try {
-      removeTree(directory);
-    } catch {
-      // The directory belongs to another user.
-    }
+    // The directory may belong to another user.
+    ignoringErrors(() => removeTree(directory));
   }
 }
 

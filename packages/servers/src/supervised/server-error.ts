@@ -38,7 +38,7 @@ export function failureOf(problem: string, log: string, refusedCalls: ReadonlySe
 
 /** Returns the error for a server that cannot be started. `problem` should end with a suggested fix. */
 export function unstartable(problem: string, log: string, refusedCalls: ReadonlySet<string>): ScenarioError {
-  return new ScenarioError(maskText(failureOf(problem, log, refusedCalls).message), undefined);
+  return new ScenarioError(maskText(failureOf(problem, log, refusedCalls).message));
 }
 
 /** Returns the error for a server that exits in its first boot, before any fault. */
@@ -53,7 +53,7 @@ export function startFailureOf(name: string, { code, log }: ServerExit, refusedC
 export function onlyLoopback(name: string, port: number): ScenarioError {
   const problem =
     `${name} listens on 127.0.0.1:${port}, which no other node can reach, ` + 'because each node is a separate machine';
-  return new ScenarioError(`${problem}. Make it listen on 0.0.0.0, and give it the names of its peers`, undefined);
+  return new ScenarioError(`${problem}. Make it listen on 0.0.0.0, and give it the names of its peers`);
 }
 
 export function isSignalCode(code: number): boolean {

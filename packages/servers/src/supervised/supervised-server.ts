@@ -7,7 +7,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { HIDDEN_SETTINGS, isInside, noteInput } from '@barksim/processes';
+import { HIDDEN_SETTINGS, ignoringErrors, isInside, noteInput } from '@barksim/processes';
 import { listVisibleEnvFiles } from '@barksim/processes/env-files';
 import { LastOutput } from '@barksim/services/internal';
 import { ScenarioError } from '@barksim/sim-core';
@@ -54,12 +54,10 @@ export class SupervisedServer {
   readonly #listedFolders = new Set<string>();
   readonly #name: string;
   readonly #image: Image;
-  readonly #repository: string | undefined;
+  readonly #launch: Launch;
   readonly #hiddenFiles: ReadonlySet<string>;
   /** The git-ignored files that are hidden from the server. */
   readonly #ignoredFiles: readonly string[];
-  readonly #searchesDefaultPath: boolean;
-  readonly #showsOutput: boolean;
   readonly #output = new GrowingFile();
   readonly #reports = new GrowingFile();
   readonly #descriptors: Descriptors;
@@ -74,17 +72,15 @@ export class SupervisedServer {
   /** Starts the supervisor with the given options. The server itself doesn't start until the `boot` request. */
   constructor(launch: Launch, image: Image, options: readonly string[] = []) {
     const supervisor = findSupervisor();
-    this.#repository = launch.repository;
+    this.#launch = launch;
     const { hidden, shown, ignored } = listLocalFiles(launch);
     for (const file of shown.filter((each) => ignored.includes(each)))
       announcePreparation(`using ${file} (not in git, so it may be stale: build it before each test, including in CI)`);
     this.#hiddenFiles = new Set(hidden);
     this.#ignoredFiles = ignored.filter((file) => this.#hiddenFiles.has(file));
-    this.#searchesDefaultPath = launch.env?.['PATH'] === undefined && isEnvScript(launch.installation.binary);
     this.directory = createServerDirectory();
     this.#name = launch.installation.name;
     this.#image = image;
-    this.#showsOutput = launch.showsOutput === true;
     try {
       this.#descriptors = inTemporaryFolder(() => {
         restoreImage(this.#data, image);
@@ -99,7 +95,7 @@ export class SupervisedServer {
   }
 
   get #visibilityOptions(): string[] {
-    const shown = this.#repository === undefined ? [] : listVisibleEnvFiles(this.#repository);
+    const shown = this.#launch.repository === undefined ? [] : listVisibleEnvFiles(this.#launch.repository);
     return [...[...this.#hiddenFiles].map((file) => ['--hide', file]), ...shown.map((file) => ['--show', file])].flat();
   }
 
@@ -125,7 +121,7 @@ export class SupervisedServer {
    */
   exchange(request: ServerRequest): ServerReply {
     this.isUsable = false;
-    const lostFiles = request.operation === 'boot' && this.#showsOutput ? this.#findLostFiles() : undefined;
+    const lostFiles = request.operation === 'boot' && this.#launch.showsOutput ? this.#findLostFiles() : undefined;
     if (request.operation === 'boot') {
       fs.ftruncateSync(this.#descriptors.log);
       this.#output.rewind();
@@ -134,13 +130,10 @@ export class SupervisedServer {
       this.#lastInput = undefined;
     }
     if (request.operation === 'send') this.#lastInput = request.bytes;
-    try {
-      fs.writeFileSync(this.#descriptors.requests, encodeRequest(request));
-    } catch {
-      // The supervisor has exited. Its last record may say why.
-    }
+    // If the supervisor has exited, its last record may say why.
+    ignoringErrors(() => fs.writeFileSync(this.#descriptors.requests, encodeRequest(request)));
     const reply = this.#readReply();
-    if (this.#showsOutput && reply.exit !== undefined) this.#explainExit(reply.exit.code);
+    if (this.#launch.showsOutput && reply.exit !== undefined) this.#explainExit(reply.exit.code);
     if (lostFiles !== undefined) reply.lostFiles = lostFiles;
     if (request.restoresImage === true) inTemporaryFolder(() => restoreImage(this.#data, this.#image));
     this.isUsable = true;
@@ -154,7 +147,7 @@ export class SupervisedServer {
   #explainExit(code: number): void {
     if (code === 0 || isSignalCode(code)) return;
     for (const file of this.#ignoredFiles) if (this.#listedFolders.has(path.dirname(file))) announceHidden(file);
-    if (!this.#searchesDefaultPath) return;
+    if (this.#launch.env?.['PATH'] !== undefined || !isEnvScript(this.#launch.installation.binary)) return;
     const remedy = 'if it needs a virtual environment or another interpreter, set PATH in `env`';
     announcePreparation(`${this.#name} runs with the PATH ${SERVER_ENVIRONMENT.PATH}, not your shell's (${remedy})`);
   }
@@ -209,14 +202,14 @@ export class SupervisedServer {
     // Report the crash now. Otherwise the server would keep running, and its clients would be blamed for the errors.
     if (crashSignal !== undefined && reply.exit === undefined)
       this.fail(`failed: one of its processes crashed with signal ${crashSignal}`);
-    if (this.#showsOutput && (hasPrinted || reply.exit !== undefined)) this.#addOutput(reply);
+    if (this.#launch.showsOutput && (hasPrinted || reply.exit !== undefined)) this.#addOutput(reply);
     return reply;
   }
 
   /** Records a file that the server accessed, so that changing it invalidates cached results. */
   #noteRead({ value, bytes }: SupervisorRecord): void {
     const file = Buffer.from(bytes, 'latin1').toString();
-    const repository = this.#repository;
+    const { repository } = this.#launch;
     if (repository !== undefined && isInside(file, repository)) noteInput('standing', file, repository);
     if (this.#hiddenFiles.has(file)) return announceHidden(file);
     const isListing = value === 1;
@@ -284,7 +277,7 @@ function forbidden(what: string): ScenarioError {
   const problem = `real servers need ptrace and seccomp, but this machine forbids ${what}`;
   const causes = 'This is usually caused by a debugger, strace, CPU emulation, or kernel.yama.ptrace_scope above 1';
   const remedy = 'A container may need `--cap-add SYS_PTRACE`. Failure files still replay here';
-  return new ScenarioError(`${problem}. ${causes}. ${remedy}`, undefined);
+  return new ScenarioError(`${problem}. ${causes}. ${remedy}`);
 }
 
 function describeSpin({ value: millis, bytes: place }: SupervisorRecord, lastInput: string | undefined): string {
@@ -301,7 +294,7 @@ function installSupervisor(directory: string, supervisor: Buffer): void {
   const script = `mkfifo ${REQUESTS} ${REPLIES} && cat > supervisor && chmod 755 supervisor`;
   const options = { cwd: directory, env: SERVER_ENVIRONMENT, input: supervisor };
   const { status, error, stderr } = spawnSync('/bin/sh', ['-c', script], options);
-  if (status !== 0) throw error ?? new ScenarioError(`cannot prepare ${directory}: ${stderr}`, undefined);
+  if (status !== 0) throw error ?? new ScenarioError(`cannot prepare ${directory}: ${stderr}`);
 }
 
 /** The file descriptors that stay open in barksim's own process. */
@@ -329,7 +322,7 @@ function startSupervisor(
   if (child.pid !== undefined) return kept;
   for (const descriptor of Object.values(kept)) fs.closeSync(descriptor);
   const remedy = `set TMPDIR to a folder that allows executables${'uid' in SERVER_USER ? ' for the user nobody' : ''}`;
-  throw new ScenarioError(`cannot start a program in the temporary folder ${os.tmpdir()}: ${remedy}`, undefined);
+  throw new ScenarioError(`cannot start a program in the temporary folder ${os.tmpdir()}: ${remedy}`);
 }
 
 /** Prefixes `LD_*` variables to hide them from the supervisor's dynamic linker. The prefix must match `protocol.h`. */

@@ -67,7 +67,7 @@ it.each([
   ['primary', 0, { slackMicros: 0, isServing: false, isRead: true }],
   ['standby', 1, { slackMicros: SECOND, isServing: true, isRead: false }],
 ])('treats an idle %s according to its role, and does not track sessions from peers', (_role, index, expected) => {
-  const { link, requests } = scriptedLink(postgresScript());
+  const { link, requests } = scriptedLink(postgresScript(), { port: 5432 });
   const { createProtocol } = recipeOf(() => postgresServer({ replication: true }));
   const protocol = createProtocol(
     link,
