@@ -4,7 +4,7 @@ export { findActions, withStableIds, type ServerActions } from './builds/next.ts
 export { restoreOutputs } from './builds/outputs.ts';
 export { confineCommand, throughShell } from './confinement/confine-command.ts';
 export { isSqliteFile, ProjectCopy } from './confinement/project-copy.ts';
-export { LiveServer, wallMillis } from './live/live-server.ts';
+export { LiveServer } from './live/live-server.ts';
 export type { LiveDatabaseSetup, LiveRedisSetup, LiveSetup } from './live/live-setup.ts';
 export { offerLiveTls } from './live/live-tls.ts';
 export { MAELSTROM_FAULTS, MAELSTROM_WORKLOADS, maelstromScenario } from './maelstrom/maelstrom-scenario.ts';
@@ -20,3 +20,4 @@ export type { LiveSmtpSetup } from './smtp/smtp-server.ts';
 export { addNodeLaunch, type PreparedServer } from './supervised/launch.ts';
 export { createServerDirectory, inheritedVariables, removeTree } from './supervised/server-directory.ts';
 export { ServerError } from './supervised/server-error.ts';
+export { wallMillis } from './supervised/standalone-server.ts';

@@ -105,7 +105,7 @@ class Life {
       }),
       identity: place,
       port: NO_PORT,
-      standardOutput: { onData: (bytes) => this.#read(bytes), onClose() {} },
+      standardOutput: { onData: (bytes) => this.#read(bytes) },
     });
   }
 

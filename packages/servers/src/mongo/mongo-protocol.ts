@@ -11,8 +11,8 @@ import {
   type BsonDocument,
   type MongoCommand,
 } from '@barksim/wire/mongo';
-import type { Protocol, Session } from '../relay/protocol.ts';
-import type { ServerLink } from '../supervised/server-link.ts';
+import type { Protocol } from '../relay/protocol.ts';
+import type { ServerLink, Tap } from '../supervised/server-link.ts';
 import { DatabaseWatch } from '../sessions/database-watch.ts';
 import { QueryChecks, type CheckedServer } from '../sessions/query-checks.ts';
 import { readCollections, rowOf } from './collections.ts';
@@ -82,7 +82,7 @@ export class MongoProtocol implements Protocol {
     return this.watch.isServing;
   }
 
-  openSession(client: string): Session {
+  openSession(client: string): Tap {
     const own = this.#addSession(client);
     const running = new Map<MongoCommand, MongoSession>();
     let isClosed = false;
@@ -101,11 +101,11 @@ export class MongoProtocol implements Protocol {
       onSecret: (value) => this.#host.probe.noteSecret(value),
     });
     return {
-      onInput: (bytes) => {
+      fromClient: (bytes) => {
         // A command that was in flight when the server closed the connection never runs.
         if (!isClosed) conversation.fromClient(bytes);
       },
-      onData: (bytes) => conversation.fromServer(bytes),
+      fromServer: (bytes) => conversation.fromServer(bytes),
       adaptOutput: renamingMember(this.#host.name),
       onClose: () => {
         isClosed = true;

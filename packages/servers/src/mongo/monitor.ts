@@ -23,7 +23,7 @@ export interface MonitorOptions {
 
 /** Runs a command on a new connection, so that earlier commands can't delay it. Ignores the reply. */
 export function sendCommand(link: ServerLink, database: string, command: BsonDocument): void {
-  const connection = link.connect({ onData: () => link.close(connection), onClose() {} });
+  const connection = link.connect({ onData: () => link.close(connection) });
   link.send(connection, encodeMessage({ ...command, $db: database }));
 }
 

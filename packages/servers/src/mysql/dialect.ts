@@ -44,7 +44,10 @@ next_id < ${IDS_PER_RANGE} as is_unshifted from (${COUNTERS}) n)
 
 export const MYSQL_DIALECT: Dialect<MysqlConversation> = {
   follow: (events) => new MysqlConversation(events),
-  createLoginFilter: () => new PasswordRemover(),
+  createLoginFilter() {
+    const remover = new PasswordRemover();
+    return { adaptInput: (bytes) => remover.filter(bytes), adaptOutput: (bytes) => remover.filterReply(bytes) };
+  },
   encodeLogin: (database, { greeting }) => [
     encodeLogin(ADMINISTRATOR, greeting!.method),
     encodeQuery(`${MONITOR_SETTINGS}; use ${quoteName(database)}`),

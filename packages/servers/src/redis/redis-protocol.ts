@@ -59,7 +59,7 @@ export function query(link: ServerLink, text: string): string[] {
 /** Sends inline commands on a new connection, and returns the replies that come without any virtual time passing. */
 export function ask(link: ServerLink, text: string): RedisValue[] {
   let reply = '';
-  const connection = link.connect({ onData: (bytes) => void (reply += bytes), onClose() {} });
+  const connection = link.connect({ onData: (bytes) => void (reply += bytes) });
   link.send(connection, Buffer.from(`${text}\r\n`).toString('latin1'));
   return new ValueSplitter().add(reply);
 }

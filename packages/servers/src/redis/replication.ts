@@ -63,7 +63,7 @@ export function followRole(protocol: Protocol, link: ServerLink, host: DeviceHos
     },
     openSession: (client) => ({
       ...protocol.openSession?.(client),
-      onInput: (bytes) => void (mayHaveChanged ||= CHANGES_ROLE.test(bytes)),
+      fromClient: (bytes) => void (mayHaveChanged ||= CHANGES_ROLE.test(bytes)),
     }),
     afterInput() {
       const current = mayHaveChanged ? askRole(link, host) : undefined;

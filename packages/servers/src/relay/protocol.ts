@@ -1,18 +1,7 @@
 /** Hooks that let barksim follow a particular server's wire protocol. They only see the client-facing port. */
 import type { DataSource, DeviceHost } from '@barksim/services/internal';
 import type { Micros } from '@barksim/sim-core';
-import type { ServerLink } from '../supervised/server-link.ts';
-
-/** Observes the bytes on one connection. */
-export interface Session {
-  onData?(bytes: string): void;
-  onClose?(): void;
-  onInput?(bytes: string): void;
-  /** Rewrites the client's bytes after `onInput` has seen them. */
-  adaptInput?(bytes: string): string;
-  /** Rewrites the server's bytes after `onData` has seen them. */
-  adaptOutput?(bytes: string): string;
-}
+import type { ServerLink, Tap } from '../supervised/server-link.ts';
 
 export interface Protocol extends Partial<DataSource> {
   /** The maximum duration of a simulated `fsync`. Default: 1 ms. */
@@ -51,9 +40,9 @@ export interface Protocol extends Partial<DataSource> {
   /** Whether a client is waiting for a reply. If not, `slow-commits` is reported as having no effect. Default: true. */
   isServing?(): boolean;
   /** Starts tracking a connection from the node named `client`. */
-  openSession?(client: string): Session;
+  openSession?(client: string): Tap;
   /** Ends a client's session. By default, the relay just closes the connection. */
-  terminateSession?(connection: number, session?: Session): void;
+  terminateSession?(connection: number, session?: Tap): void;
   /** Runs after the booted server handles network input or a timer. Returns the monotonic time to call it again. */
   afterInput?(isTick: boolean): Micros | undefined;
   /** Called with each output line. Returns true to keep the line out of the node's log. */

@@ -13,11 +13,11 @@ import { reportLostFiles } from '../supervised/lost-files.ts';
 import type { Endpoint, RelayAction, RelayInput } from '../supervised/relay-contract.ts';
 import { ServerDisk } from '../supervised/server-disk.ts';
 import { onlyLoopback, startFailureOf } from '../supervised/server-error.ts';
-import { ServerLink, type Receiver } from '../supervised/server-link.ts';
+import { ServerLink, type Receiver, type Tap } from '../supervised/server-link.ts';
 import { SupervisedRecording } from '../supervised/server-recording.ts';
 import type { ServerClock, ServerExit, ServerReply, ServerRequest } from '../supervised/supervisor-messages.ts';
 import { JoinAttempts } from './join-attempts.ts';
-import type { CreateProtocol, Protocol, Session } from './protocol.ts';
+import type { CreateProtocol, Protocol } from './protocol.ts';
 import { MomentLog } from './server-moments.ts';
 import { ThreadFaults } from './thread-faults.ts';
 
@@ -39,7 +39,7 @@ interface Socket {
   readonly connection: number;
   /** Whether the socket was accepted on the client-facing port. */
   readonly isClient: boolean;
-  readonly session?: Session | undefined;
+  readonly session?: Tap | undefined;
 }
 
 export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, RelayAction[]>, DataSource {
@@ -355,13 +355,13 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     if (known !== undefined) this.#link.establish(known.connection);
   }
 
-  #receiverOf(socket: number, session?: Session): Receiver {
+  #receiverOf(socket: number, session?: Tap): Receiver {
     return {
       onData: (bytes, connection) => {
         // This is the only way for a program that never reads to learn that its peer is gone.
         if (this.#closedSockets.delete(socket)) this.#link.reset(connection);
         this.moments.noteOutput(this.#sockets.get(socket)?.isClient === true, bytes);
-        session?.onData?.(bytes);
+        session?.fromServer?.(bytes);
         this.#actions.push({ type: 'send', socket, bytes: session?.adaptOutput?.(bytes) ?? bytes });
       },
       onClose: () => {
@@ -377,7 +377,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     const known = this.#sockets.get(socket);
     if (known === undefined) return;
     if (known.isClient) this.#joins.noteClient();
-    known.session?.onInput?.(bytes);
+    known.session?.fromClient?.(bytes);
     this.#link.send(known.connection, known.session?.adaptInput?.(bytes) ?? bytes);
   }
 

@@ -8,13 +8,10 @@ import { StandaloneServer } from './standalone-server.ts';
 const DURATION_MICROS = 30 * SECOND;
 
 /**
- * The raw requests that test a server's determinism. They must make it return the time and random values, sleep for 20
- * seconds, and then reply `awake`.
+ * Sends `test` to two servers. It must make them return the time and random values, sleep for 20 seconds, and then
+ * reply `awake`. Throws ScenarioError if the replies differ or the server doesn't follow the virtual clock.
  */
-export type SelfTest = string;
-
-/** Runs the test twice. Throws ScenarioError if the replies differ or the server doesn't follow the virtual clock. */
-export function runSelfTest(launch: Launch, image: Image, test: SelfTest): void {
+export function runSelfTest(launch: Launch, image: Image, test: string): void {
   const first = record(launch, image, test);
   const second = record(launch, image, test);
   if (first === second && first.includes('awake')) return;
@@ -24,12 +21,12 @@ export function runSelfTest(launch: Launch, image: Image, test: SelfTest): void 
     `${name} (${binary}) ${problem}, so barksim cannot use it. Install the build from your Linux distribution`);
 }
 
-function record(launch: Launch, image: Image, test: SelfTest): string {
-  const server = new StandaloneServer(launch, image);
+function record(launch: Launch, image: Image, test: string): string {
+  const server = new StandaloneServer({ launch, image });
   const { link } = server;
   const log: unknown[] = [];
   try {
-    link.send(link.connect({ onData: (bytes) => log.push(link.nowMicros, bytes), onClose() {} }), test);
+    link.send(link.connect({ onData: (bytes) => log.push(link.nowMicros, bytes) }), test);
     link.runUntil(() => false, DURATION_MICROS);
     return JSON.stringify(log);
   } finally {

@@ -20,7 +20,22 @@ type Order = Pick<ServerRequest, 'operation' | 'connection' | 'argument' | 'byte
 /** Receives a connection's output. Requests made from these callbacks are queued behind the current request. */
 export interface Receiver {
   onData(bytes: string, connection: number): void;
-  onClose(): void;
+  onClose?(): void;
+}
+
+/** Observes the bytes on one connection before they are delivered. */
+export interface Tap {
+  /** Called with the client's bytes before they are forwarded. It may send its own requests to the server first. */
+  fromClient?(bytes: string): void;
+  /** Rewrites the client's bytes before they reach the server. */
+  adaptInput?(bytes: string): string;
+  fromServer?(bytes: string): void;
+  /** Rewrites the server's bytes before they reach the client. */
+  adaptOutput?(bytes: string): string;
+  /** Called when the server closes the connection. */
+  onClose?(): void;
+  /** Describes the request, login or greeting that the client is waiting on. Only migrations use this. */
+  describeRunning?(): string | undefined;
 }
 
 export interface LinkOptions {
@@ -41,7 +56,7 @@ export interface LinkOptions {
 /** The source ports for barksim's own connections. */
 const LOCAL_PORTS = { first: 20_000, count: 10_000 };
 const BOOT_SPREAD_MICROS: Micros = 20 * MILLISECOND;
-const NULL_RECEIVER: Receiver = { onData() {}, onClose() {} };
+const NULL_RECEIVER: Receiver = { onData() {} };
 
 export class ServerLink {
   readonly port: number;
@@ -194,7 +209,7 @@ export class ServerLink {
     for (const { connection, bytes, isClosed } of outputs) {
       const receiver = this.#receivers.get(connection);
       if (bytes !== '') receiver?.onData(bytes, connection);
-      if (isClosed && this.#receivers.delete(connection)) receiver!.onClose();
+      if (isClosed && this.#receivers.delete(connection)) receiver!.onClose?.();
     }
   }
 

@@ -1,9 +1,9 @@
-/** Runs a real server, such as PostgreSQL, outside any simulation. Its clock only moves when the caller advances it. */
+/** Runs a real server, such as PostgreSQL, outside any simulation. */
 import { DEFAULT_START_MILLIS } from '@barksim/processes';
 import { HOUR, MILLISECOND, SECOND, type Micros } from '@barksim/sim-core';
 import type { Image } from './image.ts';
 import type { Installation } from './installation.ts';
-import type { Launch } from './launch.ts';
+import type { PreparedServer } from './launch.ts';
 import { startFailureOf } from './server-error.ts';
 import { ServerLink } from './server-link.ts';
 import { SupervisedServer } from './supervised-server.ts';
@@ -17,41 +17,50 @@ const TIMEOUT_MICROS = 120 * SECOND;
 const TOOL_PROCESSOR_MILLIS = 600_000;
 const IDENTITY: Identity = { name: 'server', addresses: { server: '10.0.0.1' } };
 
-interface StandaloneOptions {
-  readonly seed?: number;
-  /** Returns the wall-clock time. By default, the clock starts an hour before the date at which runs begin. */
-  readonly readWallMicros?: () => number;
-}
+/**
+ * With `wall`, the server uses this machine's time. With `virtual`, its clock only advances on `passTime` and while a
+ * client is waiting, so the same requests always produce the same files.
+ */
+export type LiveClock = 'wall' | 'virtual';
 
 /**
- * A real server outside any simulation. Throws ScenarioError if it doesn't start, and ServerError if it fails later.
+ * The server's random seed for migrations (`virtual`) and for `barksim record` (`wall`). They differ so that the server
+ * doesn't generate the same random ids in both.
  */
+const SEEDS: Readonly<Record<LiveClock, number>> = { virtual: 0, wall: 1 };
+
+export function wallMillis(): number {
+  return performance.timeOrigin + performance.now();
+}
+
+/** Throws ScenarioError if the server doesn't start, and ServerError if it fails later. The caller must close it. */
 export class StandaloneServer {
   readonly link: ServerLink;
+  protected readonly clock: LiveClock;
   readonly #server: SupervisedServer;
   readonly #name: string;
-  /**
-   * Whether the server has sent any data. Until then, an exit counts as a startup failure, even if it was listening.
-   */
+  /** Until the server has sent data, an exit counts as a startup failure, even if it was listening. */
   #hasReplied = false;
   #nowMicros: Micros = 0;
+  #wallMicros = Math.round(wallMillis() * MILLISECOND);
 
   /** Boots the server, and runs it until it listens on its main port. */
-  constructor(launch: Launch, image: Image, { seed = 0, readWallMicros }: StandaloneOptions = {}) {
+  constructor({ launch, image }: PreparedServer, clock: LiveClock = 'virtual') {
+    this.clock = clock;
     this.#server = new SupervisedServer(launch, image);
     this.#name = launch.installation.name;
     this.link = new ServerLink({
       exchange: (request) => this.#exchange(request),
       readClock: () => ({
         monotonicMicros: this.#nowMicros,
-        wallMicros: readWallMicros?.() ?? START_MICROS + this.#nowMicros,
+        wallMicros: clock === 'wall' ? this.#wallMicros : START_MICROS + this.#nowMicros,
         syncMicros: 0,
       }),
       identity: IDENTITY,
       port: launch.port,
     });
     try {
-      this.link.boot(seed);
+      this.link.boot(SEEDS[clock]);
       if (!this.link.runUntil(() => this.link.isListening, TIMEOUT_MICROS))
         this.#server.failToStart(
           `does not start: it never listens on port ${launch.port}. Check its options in the scenario`,
@@ -62,7 +71,7 @@ export class StandaloneServer {
     }
   }
 
-  /** The server's temporary directory. The caller may put its own files there too. */
+  /** The directory containing the server's `log` file. The caller may put its own files there too. */
   get directory(): string {
     return this.#server.directory;
   }
@@ -73,8 +82,9 @@ export class StandaloneServer {
   }
 
   /** Runs the server until `isDone` returns true. On timeout, throws with the server's name followed by `problem`. */
-  waitUntil(isDone: () => boolean, problem: string): void {
+  waitUntil(isDone: () => boolean, problem = 'has stopped replying'): void {
     if (!this.link.runUntil(isDone, TIMEOUT_MICROS)) this.#server.fail(problem);
+    this.followWallClock();
   }
 
   /** Shuts the server down and returns its data directory as an image. */
@@ -89,18 +99,19 @@ export class StandaloneServer {
     this.#server.closeAndWait();
   }
 
+  protected followWallClock(): void {
+    if (this.clock !== 'wall') return;
+    const earlierMicros = this.#wallMicros;
+    this.#wallMicros = Math.round(wallMillis() * MILLISECOND);
+    this.passTime(this.#wallMicros - earlierMicros);
+  }
+
   #exchange(request: ServerRequest): ServerReply {
     const reply = this.#server.exchange(request);
     this.#hasReplied ||= reply.outputs.some(({ bytes }) => bytes !== '');
-    const hasFailed = (reply.exit?.code ?? 0) !== 0;
-    if (hasFailed && !this.#hasReplied)
-      throw startFailureOf(
-        this.#name,
-        reply.exit!,
-        new Set([...this.link.refusedCalls, ...(reply.refusedCalls ?? [])]),
-      );
-    if (hasFailed) this.#server.fail('failed');
-    return reply;
+    if (reply.exit === undefined || reply.exit.code === 0) return reply;
+    if (this.#hasReplied) this.#server.fail('failed');
+    throw startFailureOf(this.#name, reply.exit, new Set([...this.link.refusedCalls, ...(reply.refusedCalls ?? [])]));
   }
 }
 

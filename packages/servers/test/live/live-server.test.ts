@@ -5,10 +5,11 @@ import path from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { DEFAULT_START_MILLIS } from '@barksim/processes';
 import { HOUR, SECOND } from '@barksim/sim-core';
-import { LiveServer, type LiveClock, type Tap } from '../../src/live/live-server.ts';
+import { LiveServer } from '../../src/live/live-server.ts';
 import { withoutSkipped } from '../../src/live/live-setup.ts';
 import { runSelfTest } from '../../src/supervised/self-test.ts';
-import { runTool } from '../../src/supervised/standalone-server.ts';
+import type { Tap } from '../../src/supervised/server-link.ts';
+import { runTool, type LiveClock } from '../../src/supervised/standalone-server.ts';
 import { answering, INSTALLATION, output, scriptedSetup, type Script } from '../scripted/scripted-server.ts';
 
 const exit = (code: number) => ({ exit: { code, log: '' } });

@@ -30,7 +30,7 @@ function connect() {
 
 it('aborts the transaction of a terminated session while barksim waits for another reply', () => {
   const { protocol, connection, session, sent } = connect();
-  session.onInput!(encodeMessage(BEGIN));
+  session.fromClient!(encodeMessage(BEGIN));
   expect(protocol.readTables()).toContain('no reply');
   protocol.terminateSession(connection);
   expect(sent.at(-1)).toEqual({ killSessions: [LSID], $db: 'admin' });
@@ -39,14 +39,14 @@ it('aborts the transaction of a terminated session while barksim waits for anoth
 it('does not begin a transaction for a command that arrives after the server has closed its connection', () => {
   const { protocol, session } = connect();
   session.onClose!();
-  session.onInput!(encodeMessage(BEGIN));
+  session.fromClient!(encodeMessage(BEGIN));
   expect(protocol.watch.sessions.size).toBe(0);
 });
 
 it('lets timers fire late only while no command is running', () => {
   const { protocol, session } = connect();
-  session.onInput!(encodeMessage(FIND));
+  session.fromClient!(encodeMessage(FIND));
   expect(protocol.timerSlackMicros).toBe(0);
-  session.onData!(encodeMessage({ ok: 1 }));
+  session.fromServer!(encodeMessage({ ok: 1 }));
   expect(protocol.timerSlackMicros).toBeGreaterThan(0);
 });

@@ -35,8 +35,8 @@ function start(
   const protocol = recipeOf(() => mongoServer(options)).createProtocol(link, host, undefined, {}) as MongoProtocol;
   const session = protocol.openSession('app');
   const run = (command: BsonDocument, reply: BsonDocument = { ok: 1 }, $db = 'test'): void => {
-    session.onInput!(encodeMessage({ ...command, $db }));
-    session.onData!(encodeMessage(reply));
+    session.fromClient!(encodeMessage({ ...command, $db }));
+    session.fromServer!(encodeMessage(reply));
     protocol.afterInput();
   };
   return { protocol, link, node, asked, run };

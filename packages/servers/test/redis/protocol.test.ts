@@ -124,7 +124,7 @@ describe('replication', () => {
     protocol.isReady!();
     const become = (role: string[]): unknown[] => {
       server.role = role;
-      protocol.openSession!('sentinel').onInput!('REPLICAOF');
+      protocol.openSession!('sentinel').fromClient!('REPLICAOF');
       protocol.afterInput!(false);
       return [protocol.isReplica(), protocol.readTables!(0), node.notes.splice(0), node.coverage.splice(0)];
     };

@@ -3,7 +3,7 @@ import type { IdVariant } from '@barksim/services/internal';
 import type { Micros } from '@barksim/sim-core';
 import type { ConversationEvents, SqlBatch, SqlConversation, SqlError, SqlStatement } from '@barksim/wire';
 import type { Protocol } from '../../relay/protocol.ts';
-import type { ServerLink } from '../../supervised/server-link.ts';
+import type { ServerLink, Tap } from '../../supervised/server-link.ts';
 import type { Transaction } from '../client-session.ts';
 import type { ErrorCause } from '../query-checks.ts';
 
@@ -11,13 +11,6 @@ import type { ErrorCause } from '../query-checks.ts';
 export interface Asker {
   /** Runs a query. Returns undefined if there is no immediate reply, for example because a table is locked. */
   ask(sql: string): SqlBatch | undefined;
-}
-
-export interface LoginFilter {
-  /** Rewrites the client's bytes before they reach the server. */
-  filter(bytes: string): string;
-  /** Rewrites the server's bytes before they reach the client. */
-  filterReply(bytes: string): string;
 }
 
 export interface SessionState {
@@ -42,7 +35,7 @@ export interface Dialect<Conversation extends SqlConversation = SqlConversation>
 > {
   follow(events: ConversationEvents): Conversation;
   /** Creates a filter that rewrites one connection's login messages, so that any password is accepted. */
-  createLoginFilter?(): LoginFilter;
+  createLoginFilter?(): Pick<Tap, 'adaptInput' | 'adaptOutput'>;
   /** Whether the server has finished booting. By default, it is ready as soon as it listens. */
   isReady?(monitor: Asker): boolean;
   /** Returns the messages that log in barksim's own session, which must be read-only and never block clients. */

@@ -2,7 +2,7 @@
 import type { SqlBatch, SqlError } from '@barksim/wire';
 import type { MigrationProtocol } from '../../images/migration.ts';
 import type { Dialect } from './dialect.ts';
-import { adviseOnLogin, describeBatch } from './sql-client-session.ts';
+import { adviseOnLogin, describeBatch, tapOf } from './sql-client-session.ts';
 
 /** Watches a migration's connections for SQL errors. `adviseOn` returns any known fix, with a leading space. */
 export function followMigration(
@@ -16,12 +16,8 @@ export function followMigration(
   return (onReply) => {
     const onBatch = (batch: SqlBatch): void => onReply(batch.error && ((output) => explainFailure(batch, output)));
     const conversation = dialect.follow({ onBatch });
-    const login = dialect.createLoginFilter?.();
     return {
-      adaptInput: (bytes) => login?.filter(bytes) ?? bytes,
-      adaptOutput: (bytes) => login?.filterReply(bytes) ?? bytes,
-      fromClient: (bytes) => conversation.fromClient(bytes),
-      fromServer: (bytes) => conversation.fromServer(bytes),
+      ...tapOf(conversation, dialect),
       onClose() {
         // After a fatal error, the server does not end the batch.
         const error = conversation.pending[0]?.error;

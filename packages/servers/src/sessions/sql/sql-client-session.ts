@@ -14,9 +14,9 @@ import {
   type SqlSession,
   type SqlStatement,
 } from '@barksim/wire';
-import type { Session } from '../../relay/protocol.ts';
+import type { Tap } from '../../supervised/server-link.ts';
 import { ClientSession, type BatchEnd, type SessionEvents } from '../client-session.ts';
-import type { Dialect, LoginFilter } from './dialect.ts';
+import type { Dialect } from './dialect.ts';
 
 export interface SqlSessionEvents extends SessionEvents {
   onStatement(statement: SqlStatement, database: string | undefined): void;
@@ -26,22 +26,21 @@ export interface SqlSessionEvents extends SessionEvents {
   onWrongLogin(advice: string): void;
 }
 
-export class SqlClientSession extends ClientSession<SqlBatch> implements Session {
+export class SqlClientSession extends ClientSession<SqlBatch> {
   /**
    * The sessions that this transaction last had a lock conflict with, for deadlock reports. We save them because MySQL
    * only reports a deadlock after the rollback, when the conflict is already gone.
    */
   rivals: readonly SqlSession[] = [];
+  readonly tap: Tap;
   readonly #dialect: Dialect;
   readonly #events: SqlSessionEvents;
   readonly #conversation: SqlConversation;
-  readonly #loginFilter: LoginFilter | undefined;
 
   constructor(client: string, host: DeviceHost, events: SqlSessionEvents, dialect: Dialect) {
     super(client, host, events);
     this.#dialect = dialect;
     this.#events = events;
-    this.#loginFilter = dialect.createLoginFilter?.();
     this.#conversation = dialect.follow({
       onStatement: (statement, batch) => {
         events.onStatement(statement, this.#conversation.database);
@@ -56,6 +55,7 @@ export class SqlClientSession extends ClientSession<SqlBatch> implements Session
       // Register secrets for masking here, because the packet is traced before the client reads it.
       onSecret: (value) => host.probe.noteSecret(value),
     });
+    this.tap = { ...tapOf(this.#conversation, dialect), onClose: () => this.#onClose() };
   }
 
   get pid(): number | undefined {
@@ -71,23 +71,7 @@ export class SqlClientSession extends ClientSession<SqlBatch> implements Session
     return { id: batch.id, sql: sqlOf(batch) };
   }
 
-  onInput(bytes: string): void {
-    this.#conversation.fromClient(bytes);
-  }
-
-  adaptInput(bytes: string): string {
-    return this.#loginFilter?.filter(bytes) ?? bytes;
-  }
-
-  onData(bytes: string): void {
-    this.#conversation.fromServer(bytes);
-  }
-
-  adaptOutput(bytes: string): string {
-    return this.#loginFilter?.filterReply(bytes) ?? bytes;
-  }
-
-  onClose(): void {
+  #onClose(): void {
     const { user, pending } = this.#conversation;
     // MySQL also sends an error to a client that has only probed the port.
     const error = user === undefined ? undefined : pending[0]?.error;
@@ -96,6 +80,14 @@ export class SqlClientSession extends ClientSession<SqlBatch> implements Session
     this.#events.onWrongLogin(advice);
     this.close();
   }
+}
+
+export function tapOf(conversation: SqlConversation, dialect: Dialect): Tap {
+  return {
+    ...dialect.createLoginFilter?.(),
+    fromClient: (bytes) => conversation.fromClient(bytes),
+    fromServer: (bytes) => conversation.fromServer(bytes),
+  };
 }
 
 /** Returns advice if the error means that the login used an unknown user or database. */

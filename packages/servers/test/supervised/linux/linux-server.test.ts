@@ -123,7 +123,7 @@ describe('a Linux program', SLOW, () => {
   it('causes a usage error if it fails to start outside a run, even after it starts listening', () => {
     const installation = { name: 'It', major: 0, binary: '/bin/sh', identity: '' };
     const args = ['-c', '"$0" 7000 & sleep 2; exit 1', command];
-    const server = new StandaloneServer({ installation, args, port: 7000 }, new Map());
+    const server = new StandaloneServer({ launch: { installation, args, port: 7000 }, image: new Map() });
     onTestFinished(() => server.close());
     expect(() => server.waitUntil(() => false, 'is silent')).toThrow(ScenarioError);
   });
