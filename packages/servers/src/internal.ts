@@ -15,7 +15,7 @@ export { quoteName as quoteMysqlName, quoteText as quoteMysqlText } from './mysq
 export { createUser as createMysqlUser } from './mysql/setup.ts';
 export { quoteName as quotePostgresName } from './postgres/setup.ts';
 export { SCHEMA_ENGINE } from './prisma/schema-sql.ts';
-export type { Mail } from './smtp/mail.ts';
+export type { Mail } from './smtp/contract.ts';
 export type { LiveSmtpSetup } from './smtp/smtp-server.ts';
 export { addNodeLaunch, type PreparedServer } from './supervised/launch.ts';
 export { createServerDirectory, inheritedVariables, removeTree } from './supervised/server-directory.ts';

@@ -34,6 +34,12 @@ export function readUnsigned(bytes: string, start: number, length: number): numb
   return value;
 }
 
+/** Reads a 32-bit little-endian integer. */
+export function readInt32(bytes: string, at: number): number {
+  const byte = (offset: number): number => bytes.charCodeAt(at + offset) << (8 * offset);
+  return byte(0) | byte(1) | byte(2) | byte(3);
+}
+
 /** Encodes a 32-bit big-endian integer. */
 export function encodeWord(value: number): string {
   return String.fromCharCode(value >>> 24, (value >>> 16) & 255, (value >>> 8) & 255, value & 255);

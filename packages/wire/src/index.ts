@@ -1,5 +1,5 @@
 /** Parses HTTP, HTTP/2, PostgreSQL, MySQL, MongoDB and Redis traffic into typed calls, and masks credentials. */
-export { shownBytes } from './bytes.ts';
+export { readInt32, shownBytes } from './bytes.ts';
 export {
   ACTION_HEADER,
   fileKind,

@@ -7,7 +7,7 @@ import { findInstallation, type InstallationOptions, type Product } from '../sup
 import type { NodeLaunch, ServerPlace, ServerSetup } from '../supervised/launch.ts';
 import type { CreateProtocol } from '../relay/protocol.ts';
 import { realServer } from '../relay/real-server.ts';
-import { HealthProbe, type HealthCheck } from './health-probe.ts';
+import { healthProbe, type HealthCheck } from './health-probe.ts';
 
 export interface ClusterOptions extends Partial<PortOptions>, Pick<InstallationOptions, 'binary'> {
   readonly settings?: object;
@@ -54,9 +54,9 @@ export function clusterServer(options: ClusterOptions, base: string, recipe: Clu
 function waitingForCluster({ healthChecksOf }: ClusterRecipe): CreateProtocol {
   return (link, { place }, previous) => {
     if (previous !== undefined) return {};
-    const probes = healthChecksOf(place).map((check) => new HealthProbe(link, check));
+    const probes = healthChecksOf(place).map((check) => healthProbe(link, check));
     return {
-      isReady: () => probes.every((probe) => probe.poll()),
+      isReady: () => probes.every((poll) => poll()),
       headStartMicros: place.peers.length === 1 ? HEAD_START_MICROS : 0,
     };
   };

@@ -12,36 +12,21 @@ export interface HealthCheck {
 
 const RETRY_MICROS = 100 * MILLISECOND;
 
-export class HealthProbe {
-  readonly #link: ServerLink;
-  readonly #check: HealthCheck;
-  #hasPassed = false;
+/** Returns a function that sends a request if one is due, and says whether the check has passed. */
+export function healthProbe(link: ServerLink, { port, path, accepts }: HealthCheck): () => boolean {
+  const request = `GET ${path} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n`;
+  let hasPassed = false;
   /** When the next request is due, or Infinity while one is in progress. */
-  #nextMicros: Micros = -Infinity;
-
-  constructor(link: ServerLink, check: HealthCheck) {
-    this.#link = link;
-    this.#check = check;
-  }
-
-  /** Sends a request if one is due. Returns whether the check has passed. */
-  poll(): boolean {
-    if (!this.#hasPassed && this.#link.nowMicros >= this.#nextMicros) this.#ask();
-    return this.#hasPassed;
-  }
-
-  #ask(): void {
-    const link = this.#link;
+  let nextMicros: Micros = -Infinity;
+  return () => {
+    if (hasPassed || link.nowMicros < nextMicros) return hasPassed;
     let reply = '';
-    this.#nextMicros = Infinity;
-    const receiver = {
-      onData: (bytes: string): void => void (reply += bytes),
-      onClose: (): void => {
-        this.#hasPassed = reply.startsWith('HTTP/1.1 200 ') && (this.#check.accepts?.(reply) ?? true);
-        this.#nextMicros = link.nowMicros + RETRY_MICROS;
-      },
+    nextMicros = Infinity;
+    const onClose = (): void => {
+      hasPassed = reply.startsWith('HTTP/1.1 200 ') && (accepts?.(reply) ?? true);
+      nextMicros = link.nowMicros + RETRY_MICROS;
     };
-    const request = `GET ${this.#check.path} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n`;
-    link.send(link.connect(receiver, this.#check.port), request);
-  }
+    link.send(link.connect({ onData: (bytes) => void (reply += bytes), onClose }, port), request);
+    return hasPassed;
+  };
 }

@@ -7,7 +7,7 @@ import { ignoringErrors } from '@barksim/processes';
 export interface Command {
   /** The program and its arguments. */
   readonly args: readonly string[];
-  readonly input?: string | Uint8Array;
+  readonly input?: string | Uint8Array | undefined;
   /** Once the command prints this string, it is killed and counts as successful. */
   readonly stopAfter?: string | undefined;
 }

@@ -10,9 +10,9 @@ import { withoutGuards } from '@barksim/sim-core/internal';
 import { formatJson, parseObject } from '../linux/json-lines.ts';
 import { checkAssertion } from '../linux/sdk-assertions.ts';
 import { NO_PORT, STANDARD_STREAMS, type ServerPlace, type ServerSetup } from '../supervised/launch.ts';
-import { preparedOnce } from '../relay/real-server.ts';
+import { lazySetup } from '../relay/real-server.ts';
 import { EVENTS_PER_BOOT } from '../relay/relay.ts';
-import { ServerDisk } from '../supervised/server-disk.ts';
+import { withDiskFaults } from '../supervised/server-disk.ts';
 import { quoteLines, unstartable } from '../supervised/server-error.ts';
 import { ServerLink } from '../supervised/server-link.ts';
 import { SupervisedRecording } from '../supervised/server-recording.ts';
@@ -46,8 +46,7 @@ const KIND: NodeKind<ProgramState> = {
 };
 
 export function programNode(describe: () => ServerSetup, introduce: Introduce = () => []): PlacedProgram {
-  let setup: ServerSetup | undefined;
-  const findSetup = (): ServerSetup => (setup ??= preparedOnce(withoutGuards(describe)));
+  const findSetup = lazySetup(describe);
   return {
     nodeKind: KIND,
     messageTypes: ['message'],
@@ -95,9 +94,9 @@ class Life {
     this.#nodeNames = nodeNames;
     this.#clients = place.hosts['c']!;
     const recording = SupervisedRecording.open(this.#probe, setup, place);
-    const disk = new ServerDisk((request) => withoutGuards(() => recording.exchange(request)), this.#probe);
+    const exchange = withDiskFaults((request) => withoutGuards(() => recording.exchange(request)), this.#probe);
     this.#link = new ServerLink({
-      exchange: (request) => this.#noteLog(disk.exchange(request)),
+      exchange: (request) => this.#noteLog(exchange(request)),
       readClock: () => ({
         monotonicMicros: host.clock.monotonic(),
         wallMicros: DEFAULT_START_MILLIS * MILLISECOND + host.clock.wall(),

@@ -90,9 +90,7 @@ function listSteps(
   });
   const stepOf = (file: string): MigrationStep => {
     const input = extractSql(base, file);
-    return input === undefined
-      ? { name: file, args: [...psql, '--file', file] }
-      : { name: file, args: [...psql, '--file', '-'], input };
+    return { name: file, args: [...psql, '--file', input === undefined ? file : '-'], input };
   };
   const [before, after] = sqlFiles;
   const setup: MigrationStep[] = [];

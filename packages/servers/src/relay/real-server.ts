@@ -16,7 +16,7 @@ export interface Recipe extends Pick<ProcessOptions, 'onError'>, Pick<NodeKind, 
   readonly listening: ListenOptions;
   /** Describes how to launch the server. It is called lazily, so commands that only list scenarios skip it. */
   readonly describe: () => ServerSetup;
-  readonly createProtocol?: CreateProtocol;
+  readonly createProtocol: CreateProtocol;
   /** The options that `createProtocol` depends on. Changing them invalidates cached results. */
   readonly protocolOptions?: unknown;
   /** Whether a string typed in the debugger looks like a query for this server. Required for `Protocol.query`. */
@@ -34,15 +34,13 @@ const UNSUPPORTED_FAULTS = [
   'dns-failure',
 ];
 
-type Traits = Pick<Recipe, 'isQuery' | 'isDatabase' | 'isBlackBox'>;
-
-/** A cache of `NodeKind` objects, so that servers with equal `Traits` share one. */
-const kinds: { readonly traits: Traits; readonly kind: NodeKind<ProcessState> }[] = [];
+/** Servers whose recipes agree on these fields share one `NodeKind`. */
+const TRAITS = ['isQuery', 'isDatabase', 'isBlackBox'] as const;
+const kinds = new Map<Recipe, NodeKind<ProcessState>>();
 
 export function realServer(recipe: Recipe): NodeProcess {
-  const { listening, describe, createProtocol = () => ({}), protocolOptions, onError } = recipe;
-  let setup: ServerSetup | undefined;
-  const findSetup = (): ServerSetup => (setup ??= preparedOnce(withoutGuards(describe)));
+  const { listening, describe, createProtocol, protocolOptions, onError } = recipe;
+  const findSetup = lazySetup(describe);
   const server = deviceProcess(
     new URL('../../dist/supervised/main.js', import.meta.url),
     { env: { [SETTINGS_VARIABLE]: JSON.stringify(listening) }, ...(onError && { onError }) },
@@ -60,10 +58,11 @@ export function realServer(recipe: Recipe): NodeProcess {
   });
 }
 
-/** Memoizes `prepare`, which starts a program and unpacks several megabytes even if the image is cached. */
-export function preparedOnce(setup: ServerSetup): ServerSetup {
+/** Memoizes `describe` and `prepare`, which starts a program and unpacks megabytes even if the image is cached. */
+export function lazySetup(describe: () => ServerSetup): () => ServerSetup {
+  let setup: ServerSetup | undefined;
   let prepared: PreparedServer | undefined;
-  return { ...setup, prepare: () => (prepared ??= setup.prepare()) };
+  return () => ({ ...(setup ??= withoutGuards(describe)), prepare: () => (prepared ??= setup!.prepare()) });
 }
 
 /** Returns the `Relay` that connects a node to its real server, or undefined if the node doesn't run one. */
@@ -72,21 +71,13 @@ export function findRelay(state: ProcessState): Relay | undefined {
   return device instanceof Relay ? device : undefined;
 }
 
-function findKind(
-  base: NodeKind<ProcessState>,
-  { isQuery, isDatabase = false, isBlackBox = false }: Traits,
-): NodeKind<ProcessState> {
-  const known = kinds.find(
-    ({ traits }) => traits.isQuery === isQuery && traits.isDatabase === isDatabase && traits.isBlackBox === isBlackBox,
-  );
-  if (known !== undefined) return known.kind;
-  const traits = { isDatabase, isBlackBox, ...(isQuery && { isQuery }) };
-  const kind = createKind(base, traits);
-  kinds.push({ traits, kind });
-  return kind;
+function findKind(base: NodeKind<ProcessState>, recipe: Recipe): NodeKind<ProcessState> {
+  const known = [...kinds.keys()].find((other) => TRAITS.every((trait) => other[trait] === recipe[trait]));
+  if (known === undefined) kinds.set(recipe, createKind(base, recipe));
+  return kinds.get(known ?? recipe)!;
 }
 
-function createKind(base: NodeKind<ProcessState>, { isQuery, isDatabase, isBlackBox }: Traits): NodeKind<ProcessState> {
+function createKind(base: NodeKind<ProcessState>, { isQuery, isDatabase, isBlackBox }: Recipe): NodeKind<ProcessState> {
   const query = (state: ProcessState, text: string): string[] => findRelay(state)!.query(text);
   const statusOf = (state: ProcessState): ServiceStatus => ({
     ...(base.inspector.statusOf!(state) as ServiceStatus),

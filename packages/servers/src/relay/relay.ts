@@ -11,7 +11,7 @@ import { MILLISECOND, SECOND, SeededStreams, type Micros, type RandomStream } fr
 import type { ServerSetup } from '../supervised/launch.ts';
 import { reportLostFiles } from '../supervised/lost-files.ts';
 import type { Endpoint, RelayAction, RelayInput } from '../supervised/relay-contract.ts';
-import { ServerDisk } from '../supervised/server-disk.ts';
+import { withDiskFaults } from '../supervised/server-disk.ts';
 import { onlyLoopback, startFailureOf } from '../supervised/server-error.ts';
 import { ServerLink, type Receiver, type Tap } from '../supervised/server-link.ts';
 import { SupervisedRecording } from '../supervised/server-recording.ts';
@@ -19,7 +19,7 @@ import type { ServerClock, ServerExit, ServerReply, ServerRequest } from '../sup
 import { JoinAttempts } from './join-attempts.ts';
 import type { CreateProtocol, Protocol } from './protocol.ts';
 import { MomentLog } from './server-moments.ts';
-import { ThreadFaults } from './thread-faults.ts';
+import { withThreadFaults } from './thread-faults.ts';
 
 /** The cost of real server operations, as the number of simulation events that would take the same time. */
 export const EVENTS_PER_BOOT = 200;
@@ -48,7 +48,6 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   readonly #host: DeviceHost;
   readonly #port: number;
   readonly #recording: SupervisedRecording;
-  readonly #threads: ThreadFaults;
   readonly #link: ServerLink;
   /** Whether this is the node's first boot, not counting boots in which it exited because its peers weren't up. */
   readonly #isFirstBoot: boolean;
@@ -97,13 +96,13 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     this.#host = host;
     this.#port = port;
     this.#recording = SupervisedRecording.open(host.probe, setup, host.place);
-    const disk = new ServerDisk((request) => this.#askServer(request), host.probe);
+    const disk = withDiskFaults((request) => this.#askServer(request), host.probe);
     this.#bootSeed = host.random.next() >>> 0;
     const streams = new SeededStreams(String(this.#bootSeed));
     this.#syncRandom = streams.stream('syncs');
-    this.#threads = new ThreadFaults((request) => disk.exchange(request), host.probe, streams.stream('batches'));
+    const exchange = withThreadFaults(disk, host.probe, streams.stream('batches'));
     this.#link = new ServerLink({
-      exchange: (request) => this.#exchange(request),
+      exchange: (request) => this.#onReply(request, exchange(request)),
       readClock: () => this.#readClock(),
       connectOut: (connection, peer) => this.#connectOut(connection, peer),
       identity: { name: host.name, addresses: host.listAddresses() },
@@ -396,9 +395,8 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     this.#sockets.delete(socket);
   }
 
-  #exchange(request: ServerRequest): ServerReply {
+  #onReply(request: ServerRequest, reply: ServerReply): ServerReply {
     const { probe } = this.#host;
-    const reply = this.#threads.exchange(request);
     if (reply.printed !== undefined) this.#print(reply.printed);
     for (const lines of [reply.printed, reply.reported])
       lines?.match(/.+/g)?.forEach((line) => this.protocol.onLine?.(line));

@@ -2,17 +2,18 @@
 import http from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { callbackify } from 'node:util';
+import type { DataSource } from '@barksim/services/internal';
 import PostalMime from 'postal-mime';
 import { SMTPServer, type SMTPServerSession } from 'smtp-server';
-import { offerTables } from '../process/offer-tables.ts';
-import type { Mail } from './mail.ts';
-import { DEFAULT_SMTP_PORT, MAILS_PORT, type SmtpOptions } from './contract.ts';
+import { DEFAULT_SMTP_PORT, MAILS_PORT, type Mail, type SmtpOptions } from './contract.ts';
 
 export function startSmtp(options: SmtpOptions): void {
   const mails: Mail[] = [];
   createServer(options, (mail) => mails.push(mail)).listen(options.port ?? DEFAULT_SMTP_PORT);
   serveMails(mails);
-  offerTables(() => ({ mails: mails.map((mail) => ({ ...mail })) }));
+  // barksim reads this to compare runs.
+  const data: DataSource = { readTables: () => ({ mails: mails.map((mail) => ({ ...mail })) }) };
+  Reflect.set(process, Symbol.for('barksim.data'), data);
 }
 
 export function createServer(

@@ -3,8 +3,7 @@ import { stub, type NodeProcess } from '@barksim/services/internal';
 import { checkArguments, ContractError, rememberCaller } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
 import { serverProcess } from '../process/server-process.ts';
-import { DEFAULT_SMTP_PORT, MAILS_PORT, type SmtpOptions } from './contract.ts';
-import type { Mail } from './mail.ts';
+import { DEFAULT_SMTP_PORT, MAILS_PORT, type Mail, type SmtpOptions } from './contract.ts';
 
 /** Describes how to start the mail server for real clients. This is stored in the node's `live` field. */
 export interface LiveSmtpSetup {

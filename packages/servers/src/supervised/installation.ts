@@ -59,7 +59,7 @@ export function findInstallation(product: Product, options: InstallationOptions,
   const { name, variable, packages } = product;
   const program = product.programs.join(' or ');
   if (process.platform !== 'linux')
-    refuse(`the real ${name} runs only on Linux. Use a dev container: \`npx barksim init --devcontainer\` sets one up`);
+    throw new ScenarioError(`the real ${name} runs only on Linux. Use a dev container: \`npx barksim init --devcontainer\` sets one up`);
   const versions = options.version === undefined ? product.versions : [options.version];
   const wanted = `${name} ${versions.length === 1 ? versions[0] : `${versions[0]} to ${versions.at(-1)}`}`;
   const given = options.binary ? path.resolve(base, options.binary) : process.env[variable] || undefined;
@@ -75,16 +75,16 @@ export function findInstallation(product: Product, options: InstallationOptions,
     else if (found !== undefined) others.add(found.name);
   }
   if (unusable !== undefined && (given !== undefined || others.size === 0))
-    refuse(`the scenario needs ${wanted}, but ${unusable}`);
+    throw new ScenarioError(`the scenario needs ${wanted}, but ${unusable}`);
   const but = others.size === 0 ? '' : `, but ${[...others].join(' and ')}`;
   if (given !== undefined) {
     const source = options.binary === undefined ? variable : 'the option `binary`';
-    refuse(`${source} is ${given}, which is not ${wanted}${but}: expected the path to ${program}`);
+    throw new ScenarioError(`${source} is ${given}, which is not ${wanted}${but}: expected the path to ${program}`);
   }
   const how = others.size === 0 ? installCommand(packages) : condaCommand(packages.conda, options.version);
   const remedy = `Install it: ${how}. If it is installed elsewhere, set ${variable} to the path of ${program}`;
   const installed = but && `${but} ${others.size === 1 ? 'is' : 'are'}`;
-  return refuse(`the scenario needs ${wanted}, which is not installed${installed}. ${remedy}`);
+  throw new ScenarioError(`the scenario needs ${wanted}, which is not installed${installed}. ${remedy}`);
 }
 
 export function installCommand({ apt, dnf, conda }: PackageNames): string {
@@ -154,8 +154,4 @@ function examine(product: Product, file: string): Installation | string | undefi
   }
   const major = Number.parseInt(name.split(' ').at(-1)!);
   return { name, major, binary, identity: `${binary} ${fs.statSync(binary).size} ${stdout}` };
-}
-
-function refuse(problem: string): never {
-  throw new ScenarioError(problem);
 }

@@ -1,35 +1,25 @@
 /** Connects a real server's data directory to its node's simulated disk. See `native/supervisor/disk/journal.h`. */
 import type { RuntimeProbe } from '@barksim/sim-core';
-import type { ExternalFiles, ExternalSyncs } from '@barksim/sim-core/internal';
+import type { ExternalFiles } from '@barksim/sim-core/internal';
 import type { Exchange } from './server-link.ts';
-import { NO_CLOCK, type ServerReply, type ServerRequest } from './supervisor-messages.ts';
+import { NO_CLOCK } from './supervisor-messages.ts';
 
 /** Applies simulated disk faults, including power loss, to a real server's files during one boot. */
-export class ServerDisk {
-  readonly #exchange: Exchange;
-  readonly #probe: RuntimeProbe;
-  readonly #syncs: ExternalSyncs;
-
-  constructor(exchange: Exchange, probe: RuntimeProbe) {
-    this.#exchange = exchange;
-    this.#probe = probe;
-    this.#syncs = probe.attachFiles(filesBehind(exchange));
-  }
-
-  /** Sends a request, applying disk faults to any syncs that it starts. */
-  exchange(request: ServerRequest): ServerReply {
-    const syncLies = this.#syncs.drawLie();
+export function withDiskFaults(exchange: Exchange, probe: RuntimeProbe): Exchange {
+  const syncs = probe.attachFiles(filesBehind(exchange));
+  return (request) => {
+    const syncLies = syncs.drawLie();
     // Syncs are instant during boot.
     const isInstant = request.syncMicros === 0;
-    const extraMicros = isInstant ? 0 : this.#syncs.extraSyncMicros;
-    const heldMicros = isInstant ? 0 : this.#syncs.heldSyncMicros;
+    const extraMicros = isInstant ? 0 : syncs.extraSyncMicros;
+    const heldMicros = isInstant ? 0 : syncs.heldSyncMicros;
     const syncMicros = request.syncMicros + extraMicros + heldMicros;
     const isAffected = syncLies || syncMicros !== request.syncMicros;
-    const reply = this.#exchange(isAffected ? { ...request, syncMicros, ...(syncLies && { syncLies }) } : request);
-    if (reply.hasSynced && syncLies) this.#probe.sometimes('effect/sync-lies');
-    if (reply.hasSynced && extraMicros > 0) this.#probe.sometimes('effect/slow-disk');
+    const reply = exchange(isAffected ? { ...request, syncMicros, ...(syncLies && { syncLies }) } : request);
+    if (reply.hasSynced && syncLies) probe.sometimes('effect/sync-lies');
+    if (reply.hasSynced && extraMicros > 0) probe.sometimes('effect/slow-disk');
     return reply;
-  }
+  };
 }
 
 function filesBehind(exchange: Exchange): ExternalFiles {

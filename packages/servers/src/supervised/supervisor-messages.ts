@@ -1,5 +1,6 @@
 /** Encodes requests to the supervisor and decodes its replies. This must match `native/supervisor/protocol.h`. */
 import { HOUR, MINUTE, type Micros, type UnsyncedChange } from '@barksim/sim-core';
+import { readInt32 } from '@barksim/wire';
 import type { Datagram, Endpoint } from './relay-contract.ts';
 
 /** The request types, in the order of `enum operation` in protocol.h. `boot` first kills any running server. */
@@ -191,12 +192,6 @@ export function readRecord(record: string): SupervisorRecord {
     value: readInt32(record, 12) * 2 ** 32 + (readInt32(record, 8) >>> 0),
     bytes: record.slice(RECORD_BYTES),
   };
-}
-
-/** Reads a little-endian integer. */
-function readInt32(bytes: string, at: number): number {
-  const byte = (offset: number): number => bytes.charCodeAt(at + offset) << (8 * offset);
-  return byte(0) | byte(1) | byte(2) | byte(3);
 }
 
 /** Adds a record to the reply. Ignores records that are only supervisor diagnostics. */

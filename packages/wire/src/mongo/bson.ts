@@ -2,7 +2,7 @@
  * Converts between BSON (bsonspec.org) and Extended JSON, in which an ObjectId is `{ $oid: '…' }`. We avoid the `bson`
  * package because it would add 180 kB to every command and page, and it generates random numbers on import.
  */
-import { decodeUtf8, encodeUtf8, fromHex, toArray, toHex } from '../bytes.ts';
+import { decodeUtf8, encodeUtf8, fromHex, readInt32, toArray, toHex } from '../bytes.ts';
 
 export type BsonValue = null | boolean | number | string | readonly BsonValue[] | BsonDocument;
 
@@ -58,11 +58,6 @@ export function asText(value: BsonValue | undefined): string {
 /** Converts a number or a `$numberLong` to a number. Returns 0 for anything else. */
 export function asNumber(value: BsonValue | undefined): number {
   return typeof value === 'number' ? value : Number(asText(asDocument(value)['$numberLong']));
-}
-
-export function readInt32(bytes: string, at: number): number {
-  const byte = (offset: number): number => bytes.charCodeAt(at + offset) << (8 * offset);
-  return byte(0) | byte(1) | byte(2) | byte(3);
 }
 
 export function encodeInt32(value: number): string {

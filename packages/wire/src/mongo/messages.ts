@@ -1,5 +1,6 @@
 /** MongoDB messages (see "MongoDB Wire Protocol" in the manual). Compression is not supported. */
-import { BsonReader, encodeDocument, encodeInt32, readInt32, type BsonDocument } from './bson.ts';
+import { readInt32 } from '../bytes.ts';
+import { BsonReader, encodeDocument, encodeInt32, type BsonDocument } from './bson.ts';
 
 export interface MongoMessage {
   readonly id: number;
