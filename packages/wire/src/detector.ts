@@ -27,39 +27,36 @@ export const PROTOCOLS: readonly Protocol[] = [
  * Detects the protocol from one side's first write. Returns undefined for an unrecognized server greeting. An
  * unrecognized client write falls back to `TEXT`, so that faults can still target it.
  */
-export function detectInWrite(bytes: string, from: Side, protocols: readonly Protocol[]): Protocol | undefined {
-  if (from === 'server') return protocols.find((protocol) => protocol.isGreeting?.(bytes));
-  return protocols.find((protocol) => protocol.isStart?.(bytes)) ?? TEXT;
+export function detectInWrite(bytes: string, from: Side): Protocol | undefined {
+  if (from === 'server') return PROTOCOLS.find((protocol) => protocol.isGreeting?.(bytes));
+  return PROTOCOLS.find((protocol) => protocol.isStart?.(bytes)) ?? TEXT;
 }
 
 /**
  * Detects the protocol from one side's first packets. Returns undefined if more bytes are needed, since a reset can
  * truncate a write anywhere. Reading may begin mid-connection, so either side may appear to be the client.
  */
-export function detectInPackets(bytes: string, from: Side, protocols: readonly Protocol[]): Protocol | undefined {
-  if (protocols.some((protocol) => protocol.isCutStart?.(bytes, from))) return undefined;
-  return detectInWrite(bytes, 'server', protocols) ?? detectInWrite(bytes, 'client', protocols);
+export function detectInPackets(bytes: string, from: Side): Protocol | undefined {
+  if (PROTOCOLS.some((protocol) => protocol.isCutStart?.(bytes, from))) return undefined;
+  return detectInWrite(bytes, 'server') ?? detectInWrite(bytes, 'client');
 }
 
-export function detectUpgrade(upgrade: string, protocols: readonly Protocol[]): Protocol {
-  return protocols.find((protocol) => protocol.upgrade === upgrade.toLowerCase()) ?? TEXT;
+export function detectUpgrade(upgrade: string): Protocol {
+  return PROTOCOLS.find((protocol) => protocol.upgrade === upgrade.toLowerCase()) ?? TEXT;
 }
 
 /** Returns a label, such as `POST /orders`, for the first request or response that starts in a packet. */
 export function namePacket(bytes: string): string | undefined {
-  return firstText(PROTOCOLS, (protocol) => protocol.nameStart?.(bytes));
+  return firstText((protocol) => protocol.nameStart?.(bytes));
 }
 
 /** Summarizes a packet's requests, statements, commands or results on one line. Other text is returned as is. */
-export function summarizePacket(bytes: string, to: Side = 'server', protocols = PROTOCOLS): string {
-  return firstText(protocols, (protocol) => protocol.summarize?.(bytes, to)) ?? shownBytes(bytes);
+export function summarizePacket(bytes: string, to: Side = 'server'): string {
+  return firstText((protocol) => protocol.summarize?.(bytes, to)) ?? shownBytes(bytes);
 }
 
-function firstText(
-  protocols: readonly Protocol[],
-  read: (protocol: Protocol) => string | undefined,
-): string | undefined {
-  for (const protocol of protocols) {
+function firstText(read: (protocol: Protocol) => string | undefined): string | undefined {
+  for (const protocol of PROTOCOLS) {
     const text = read(protocol);
     if (text !== undefined && text !== '') return text;
   }

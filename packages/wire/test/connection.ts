@@ -1,6 +1,8 @@
 /** Feeds bytes to a reader and formats the resulting events as lines. */
+import { onTestFinished } from 'vitest';
 import type { CallEvent } from '../src/calls/call.ts';
 import { ConnectionReader, type Reading } from '../src/connections/connection-reader.ts';
+import { PROTOCOLS } from '../src/detector.ts';
 import type { Protocol } from '../src/protocol.ts';
 
 /** Bytes from the client or server, or the end of the connection. */
@@ -9,11 +11,16 @@ export type Step = readonly [from: 'client' | 'server' | 'end', bytes: string];
 export interface FeedOptions {
   /** The size of the chunks in which bytes are delivered. */
   readonly pieceBytes?: number;
-  readonly protocols?: readonly Protocol[];
 }
 
-export function eventsOf(steps: readonly Step[], { pieceBytes = Infinity, protocols }: FeedOptions = {}): CallEvent[] {
-  const reader = new ConnectionReader({ server: 'peer', keepsBodies: true }, protocols);
+/** Adds a protocol to the registry for the rest of the test. */
+export function register(protocol: Protocol): void {
+  (PROTOCOLS as Protocol[]).push(protocol);
+  onTestFinished(() => void (PROTOCOLS as Protocol[]).pop());
+}
+
+export function eventsOf(steps: readonly Step[], { pieceBytes = Infinity }: FeedOptions = {}): CallEvent[] {
+  const reader = new ConnectionReader({ server: 'peer', keepsBodies: true });
   const readings: Reading[] = [];
   for (const [from, bytes] of steps) {
     if (from === 'end') readings.push(...reader.end(bytes));

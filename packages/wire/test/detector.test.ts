@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { fileKind, graphQlOperation, httpKind } from '../src/calls/call-kinds.ts';
 import { CLOSED, type Call } from '../src/calls/call.ts';
 import { TLS_HELLO_START } from '../src/connections/connection-reader.ts';
-import { namePacket, PROTOCOLS, summarizePacket } from '../src/detector.ts';
+import { namePacket, summarizePacket } from '../src/detector.ts';
 import { encodeMessage } from '../src/postgres/messages.ts';
 import type { Protocol } from '../src/protocol.ts';
-import { linesOf, type Step } from './connection.ts';
+import { linesOf, register, type Step } from './connection.ts';
 
 describe('a new protocol', () => {
   /** A client asks `?name`, and the server replies `=value`. */
@@ -29,7 +29,6 @@ describe('a new protocol', () => {
       };
     },
   };
-  const protocols = [...PROTOCOLS, LOOKUP];
   const steps: Step[] = [
     ['client', '?a'],
     ['client', '?b'],
@@ -42,23 +41,25 @@ describe('a new protocol', () => {
   });
 
   it('is parsed into calls once it is registered', () => {
-    expect(linesOf(steps, { protocols })).toEqual([
+    register(LOOKUP);
+    expect(linesOf(steps)).toEqual([
       'lookup to peer: look up a',
       'lookup to peer: look up b',
       'reply look up a -> 1',
       'break look up b -> connection closed!',
     ]);
-    expect(summarizePacket('?a', 'server', protocols)).toBe('look up a');
+    expect(summarizePacket('?a')).toBe('look up a');
   });
 
   it('is also detected after a TLS handshake and inside a tunnel', () => {
+    register(LOOKUP);
     const before: Step[] = [
       ['client', 'CONNECT peer:7 HTTP/1.1\r\n\r\n'],
       ['server', 'HTTP/1.1 200 OK\r\n\r\n'],
       ['client', `${TLS_HELLO_START}{}\n`],
       ['server', `${TLS_HELLO_START}{}\n`],
     ];
-    expect(linesOf([...before, ...steps], { protocols }).slice(2)).toEqual(linesOf(steps, { protocols }));
+    expect(linesOf([...before, ...steps]).slice(2)).toEqual(linesOf(steps));
   });
 });
 

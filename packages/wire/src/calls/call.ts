@@ -62,3 +62,7 @@ export type CallEvent =
   | { readonly type: 'transaction'; readonly call: Call; readonly id: string }
   /** A statement or row contains this value in a sensitive column, such as `password`. */
   | { readonly type: 'secret'; readonly value: string };
+
+export function brokenCall(call: Call, outcome: string): CallEvent {
+  return { type: 'break', call, describe: () => ({ outcome, isFailed: true }) };
+}

@@ -1,7 +1,7 @@
 /** Parses a connection's traffic into calls. Because it works on raw bytes, it supports any client library. */
 import type { CallEvent } from '../calls/call.ts';
 import { MAX_KEPT_BYTES } from '../calls/shown.ts';
-import { detectInWrite, detectUpgrade, PROTOCOLS } from '../detector.ts';
+import { detectInWrite, detectUpgrade } from '../detector.ts';
 import type { Protocol, ProtocolReader, ReadConnection, ReadOptions } from '../protocol.ts';
 
 /**
@@ -22,7 +22,6 @@ export interface Reading {
  * events. It returns none for a TLS handshake, and two if the protocol changes partway through a chunk.
  */
 export class ConnectionReader {
-  readonly #protocols: readonly Protocol[];
   readonly #connection: ReadConnection;
   #current: { readonly protocol: Protocol; readonly reader: ProtocolReader } | undefined = undefined;
   #readings: { readonly protocol: Protocol | undefined; readonly events: CallEvent[] }[] = [];
@@ -32,12 +31,11 @@ export class ConnectionReader {
   #awaitsHello = false;
   #hasEnded = false;
 
-  constructor(options: ReadOptions, protocols: readonly Protocol[] = PROTOCOLS) {
-    this.#protocols = protocols;
+  constructor(options: ReadOptions) {
     this.#connection = {
       options,
       emit: (event) => void this.#readings.at(-1)!.events.push(event),
-      switchProtocol: (upgrade) => this.#use(upgrade === undefined ? undefined : detectUpgrade(upgrade, protocols)),
+      switchProtocol: (upgrade) => this.#use(upgrade === undefined ? undefined : detectUpgrade(upgrade)),
       passOn: (bytes) => this.#readFromServer(bytes),
     };
   }
@@ -71,7 +69,7 @@ export class ConnectionReader {
   }
 
   #readFromClient(bytes: string): void {
-    if (this.#current === undefined) this.#use(detectInWrite(bytes, 'client', this.#protocols));
+    if (this.#current === undefined) this.#use(detectInWrite(bytes, 'client'));
     const reader = this.#beginReading()!;
     const greeting = this.#greeting;
     this.#greeting = '';
@@ -81,7 +79,7 @@ export class ConnectionReader {
 
   #readFromServer(bytes: string): void {
     if (this.#current === undefined && this.#greeting === '')
-      this.#use(detectInWrite(bytes, 'server', this.#protocols));
+      this.#use(detectInWrite(bytes, 'server'));
     const reader = this.#beginReading();
     if (reader !== undefined) reader.fromServer(bytes);
     else if (this.#greeting.length < MAX_KEPT_BYTES) this.#greeting += bytes;

@@ -1,15 +1,14 @@
 /** Reassembles a connection's traffic into complete messages, for checks that inspect message content. */
-import { detectInPackets, detectUpgrade, PROTOCOLS } from '../detector.ts';
+import { detectInPackets, detectUpgrade } from '../detector.ts';
 import type { Splitter } from '../framer.ts';
 import type { Payload, PayloadConnection, PayloadHandlers, Protocol, Side } from '../protocol.ts';
 import { TLS_HELLO_START } from './connection-reader.ts';
 
 export class PayloadReader {
   readonly #createSplitter: () => Splitter;
-  readonly #protocols: readonly Protocol[];
   readonly #connection: PayloadConnection = {
     emit: (payload) => void this.#found.push(payload),
-    switchProtocol: (upgrade) => this.#use(upgrade === undefined ? undefined : detectUpgrade(upgrade, this.#protocols)),
+    switchProtocol: (upgrade) => this.#use(upgrade === undefined ? undefined : detectUpgrade(upgrade)),
     passOn: (bytes) => this.#read('server', bytes),
   };
   #handlers: PayloadHandlers | undefined = undefined;
@@ -18,9 +17,8 @@ export class PayloadReader {
   #found: Payload[] = [];
 
   /** `createSplitter` finds the message boundaries in protocols other than HTTP, HTTP/2 and WebSocket. */
-  constructor(createSplitter: () => Splitter, protocols: readonly Protocol[] = PROTOCOLS) {
+  constructor(createSplitter: () => Splitter) {
     this.#createSplitter = createSplitter;
-    this.#protocols = protocols;
   }
 
   /** Returns the messages that these bytes complete. */
@@ -42,7 +40,7 @@ export class PayloadReader {
     if (this.#handlers !== undefined) return this.#handlers[from](bytes);
     const start = this.#start;
     start[from] += bytes;
-    this.#use(detectInPackets(start[from], from, this.#protocols));
+    this.#use(detectInPackets(start[from], from));
     if (this.#handlers === undefined) return;
     this.#start = { client: '', server: '' };
     for (const side of ['client', 'server'] as const) if (start[side] !== '') this.#read(side, start[side]);

@@ -82,10 +82,8 @@ export class Mask {
       ...values.filter((span) => !this.#environments.has(text.slice(...span))),
     ];
     if (spans.length === 0) return text;
-    return withStars(
-      text,
-      spans.filter((span) => !isPublic(text.slice(...span))),
-    );
+    const hidden = spans.filter((span) => !isPublic(text.slice(...span)));
+    return withStars(text, hidden);
   }
 
   isSecretField(name: string): boolean {

@@ -1,11 +1,11 @@
 /** Parses MongoDB traffic into calls such as `update accounts to db`, skipping heartbeats and unacknowledged writes. */
-import type { Call } from '../calls/call.ts';
+import { brokenCall, type Call } from '../calls/call.ts';
 import type { ShownReply, ShownRequest } from '../calls/shown.ts';
 import { Framer } from '../framer.ts';
 import type { Protocol, ProtocolReader, ReadConnection, Side } from '../protocol.ts';
 import { asNumber, type BsonDocument } from './bson.ts';
 import { countResult, describeCommand, describeMongoError, describeResult, formatCommand } from './command-text.ts';
-import { commandOf, documentsOf, errorOf, type MongoCommand } from './command.ts';
+import { commandOf, documentsOf, errorOf, type MongoCommand, type MongoError } from './command.ts';
 import { MongoConversation } from './conversation.ts';
 import { formatValue, LONG } from './document-text.ts';
 import { findMessageEnd, isMongoStart, readMessage } from './messages.ts';
@@ -18,56 +18,40 @@ export const MONGO: Protocol = {
   replies: 'each',
   timeoutAdvice: 'Give the client a timeout, such as `socketTimeoutMS` in its URL',
   isStart: isMongoStart,
-  createReader: (connection) => new MongoReader(connection),
+  createReader,
   summarize,
 };
 
-class MongoReader implements ProtocolReader {
-  readonly #connection: ReadConnection;
-  readonly #open = new Map<MongoCommand, Call>();
-  readonly #conversation = new MongoConversation({
-    onCommand: (command) => this.#onCommand(command),
-    onReply: (command, reply) => this.#onReply(command, reply),
-    onSecret: (value) => this.#connection.emit({ type: 'secret', value }),
+function createReader({ options, emit }: ReadConnection): ProtocolReader {
+  const open = new Map<MongoCommand, Call>();
+  /** The error, if the login failed. */
+  let refusal: MongoError | undefined;
+  const conversation = new MongoConversation({
+    onCommand(command) {
+      const call = createCall(command, options.server);
+      open.set(command, call);
+      emit({ type: 'call', call });
+    },
+    onReply(command, reply) {
+      const call = open.get(command);
+      if (call === undefined) return;
+      open.delete(command);
+      if (command.role === 'login') refusal = errorOf(reply);
+      // The transaction may have started on another connection, so use this command's id, which the server also knows.
+      if (command.transaction !== undefined) emit({ type: 'transaction', call, id: command.id });
+      emit({ type: 'reply', call, describe: () => describeReply(reply) });
+    },
+    onSecret: (value) => emit({ type: 'secret', value }),
   });
-  /** The error message, if the login failed. */
-  #refusal: string | undefined = undefined;
-
-  constructor(connection: ReadConnection) {
-    this.#connection = connection;
-  }
-
-  fromClient(bytes: string): void {
-    this.#conversation.fromClient(bytes);
-  }
-
-  fromServer(bytes: string): void {
-    this.#conversation.fromServer(bytes);
-  }
-
-  end(cause: string): void {
-    if (this.#refusal !== undefined) this.#connection.emit({ type: 'refusal', reason: this.#refusal });
-    for (const call of this.#open.values())
-      this.#connection.emit({ type: 'break', call, describe: () => ({ outcome: cause, isFailed: true }) });
-    this.#open.clear();
-  }
-
-  #onCommand(command: MongoCommand): void {
-    const call = createCall(command, this.#connection.options.server);
-    this.#open.set(command, call);
-    this.#connection.emit({ type: 'call', call });
-  }
-
-  #onReply(command: MongoCommand, reply: BsonDocument): void {
-    const call = this.#open.get(command);
-    if (call === undefined) return;
-    this.#open.delete(command);
-    const error = errorOf(reply);
-    if (command.role === 'login') this.#refusal = error && describeMongoError(error);
-    // The transaction may have started on another connection, so use this command's id, which the server also knows.
-    if (command.transaction !== undefined) this.#connection.emit({ type: 'transaction', call, id: command.id });
-    this.#connection.emit({ type: 'reply', call, describe: () => describeReply(reply) });
-  }
+  return {
+    fromClient: (bytes) => conversation.fromClient(bytes),
+    fromServer: (bytes) => conversation.fromServer(bytes),
+    end(cause) {
+      if (refusal !== undefined) emit({ type: 'refusal', reason: describeMongoError(refusal) });
+      for (const call of open.values()) emit(brokenCall(call, cause));
+      open.clear();
+    },
+  };
 }
 
 function createCall(command: MongoCommand, server: string): Call {

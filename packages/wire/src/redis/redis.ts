@@ -1,5 +1,5 @@
 /** Parses Redis traffic into one call per command, matching up the replies by their order. */
-import type { Call } from '../calls/call.ts';
+import { brokenCall, type Call } from '../calls/call.ts';
 import { MAX_OUTCOME_LENGTH, type ShownReply } from '../calls/shown.ts';
 import type { Protocol, ProtocolReader, ReadConnection, Side } from '../protocol.ts';
 import { describeCommand, describeReply, nameCommand } from './command-text.ts';
@@ -58,7 +58,7 @@ class RedisReader implements ProtocolReader {
 
   end(cause: string): void {
     for (const { call } of this.#open.splice(0))
-      this.#connection.emit({ type: 'break', call, describe: () => ({ outcome: cause, isFailed: true }) });
+      this.#connection.emit(brokenCall(call, cause));
   }
 
   #onValue(value: RedisValue): void {

@@ -1,7 +1,7 @@
 /**
  * Turns a SQL connection's traffic into calls that are named after their statements, such as `UPDATE account to db`.
  */
-import type { Call } from '../calls/call.ts';
+import { brokenCall, type Call } from '../calls/call.ts';
 import type { ShownReply } from '../calls/shown.ts';
 import type { ProtocolReader, ReadConnection } from '../protocol.ts';
 import { describeSqlError, quoteValue } from '../sql/statement-text.ts';
@@ -43,13 +43,9 @@ export class SqlReader implements ProtocolReader {
 
   end(cause: string): void {
     for (const [{ error, statements }, calls] of this.#open) {
-      if (error !== undefined && statements.length === 0)
-        this.#connection.emit({ type: 'refusal', reason: describeSqlError(error) });
-      const describe = (): ShownReply => ({
-        outcome: error === undefined ? cause : describeSqlError(error),
-        isFailed: true,
-      });
-      for (const call of calls) this.#connection.emit({ type: 'break', call, describe });
+      const reason = error === undefined ? cause : describeSqlError(error);
+      if (error !== undefined && statements.length === 0) this.#connection.emit({ type: 'refusal', reason });
+      for (const call of calls) this.#connection.emit(brokenCall(call, reason));
     }
     this.#open.clear();
   }

@@ -1,6 +1,6 @@
 /** The fallback for unknown protocols. Each write is treated as a call, and the server's next bytes as its reply. */
 import { shownBytes } from '../bytes.ts';
-import type { Call } from '../calls/call.ts';
+import { brokenCall, type Call } from '../calls/call.ts';
 import {
   keptContent,
   MAX_KEPT_BYTES,
@@ -21,7 +21,7 @@ const MAX_BYTES = 512;
 export const TEXT: Protocol = {
   name: 'other',
   replies: 'unknown',
-  createReader: (connection) => new TextReader(connection),
+  createReader,
 };
 
 /** Returns a request's kind, such as `PUB to nats`, or `data to db` for a binary request. */
@@ -31,37 +31,23 @@ export function textKind(server: string, bytes: string): string {
   return `${type} to ${server}`;
 }
 
-class TextReader implements ProtocolReader {
-  readonly #connection: ReadConnection;
-  #unanswered: Call | undefined = undefined;
-
-  constructor(connection: ReadConnection) {
-    this.#connection = connection;
-  }
-
-  fromClient(bytes: string): void {
-    const call = { kind: textKind(this.#connection.options.server, bytes), describe: () => describeRequest(bytes) };
-    this.#unanswered = call;
-    this.#connection.emit({ type: 'call', call });
-  }
-
-  fromServer(bytes: string): void {
-    const call = this.#unanswered;
-    this.#unanswered = undefined;
-    if (call === undefined) this.#connection.emit({ type: 'push', describe: () => contentOf(bytes).body.trim() });
-    else this.#connection.emit({ type: 'reply', call, describe: () => describeReply(bytes) });
-  }
-
-  /** Fails the pending call only on a socket error, because a clean close is normal after a one-way message. */
-  end(cause: string): void {
-    const call = this.#unanswered;
-    if (call === undefined || !/^E[A-Z]+$/.test(cause)) return;
-    this.#connection.emit({
-      type: 'break',
-      call,
-      describe: () => ({ outcome: `sent, then ${cause}`, isFailed: true }),
-    });
-  }
+function createReader({ options, emit }: ReadConnection): ProtocolReader {
+  let unanswered: Call | undefined;
+  return {
+    fromClient(bytes) {
+      unanswered = { kind: textKind(options.server, bytes), describe: () => describeRequest(bytes) };
+      emit({ type: 'call', call: unanswered });
+    },
+    fromServer(bytes) {
+      if (unanswered === undefined) emit({ type: 'push', describe: () => contentOf(bytes).body.trim() });
+      else emit({ type: 'reply', call: unanswered, describe: () => describeReply(bytes) });
+      unanswered = undefined;
+    },
+    end(cause) {
+      // Only a socket error fails the call, because a clean close is normal after a one-way message.
+      if (unanswered !== undefined && /^E[A-Z]+$/.test(cause)) emit(brokenCall(unanswered, `sent, then ${cause}`));
+    },
+  };
 }
 
 function contentOf(bytes: string): CallContent {

@@ -12,34 +12,26 @@ export const WEBSOCKET: Protocol = {
   name: 'other',
   replies: 'unknown',
   upgrade: 'websocket',
-  createReader: (connection) => new WebSocketReader(connection),
+  createReader,
   readPayloads: (connection) => ({ client: readMessages(connection), server: readMessages(connection) }),
 };
 
-class WebSocketReader implements ProtocolReader {
-  readonly #connection: ReadConnection;
-  readonly #sent = new Framer(findFrameEnd);
-  readonly #received = new Framer(findFrameEnd);
-
-  constructor(connection: ReadConnection) {
-    this.#connection = connection;
-  }
-
-  fromClient(bytes: string): void {
-    const kind = `data to ${this.#connection.options.server}`;
-    for (const frame of this.#sent.split(bytes).map(readFrame))
-      this.#connection.emit({ type: 'call', call: { kind, describe: () => describeRequest(frame) } });
-  }
-
-  fromServer(bytes: string): void {
-    for (const frame of this.#received.split(bytes).map(readFrame))
-      this.#connection.emit({ type: 'push', describe: () => describeFrame(frame) });
-  }
-
-  end(cause: string): void {
-    if (cause !== GIVEN_UP)
-      this.#connection.emit({ type: 'push', describe: () => `the end of the WebSocket: ${cause}` });
-  }
+function createReader({ options, emit }: ReadConnection): ProtocolReader {
+  const sent = new Framer(findFrameEnd);
+  const received = new Framer(findFrameEnd);
+  return {
+    fromClient(bytes) {
+      for (const frame of sent.split(bytes).map(readFrame))
+        emit({ type: 'call', call: { kind: `data to ${options.server}`, describe: () => describeRequest(frame) } });
+    },
+    fromServer(bytes) {
+      for (const frame of received.split(bytes).map(readFrame))
+        emit({ type: 'push', describe: () => describeFrame(frame) });
+    },
+    end(cause) {
+      if (cause !== GIVEN_UP) emit({ type: 'push', describe: () => `the end of the WebSocket: ${cause}` });
+    },
+  };
 }
 
 /** Reassembles fragmented messages, skipping control frames (RFC 6455, section 5.4). */

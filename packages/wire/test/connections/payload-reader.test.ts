@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { JsonSplitter } from '../../src/connections/json-splitter.ts';
 import { PayloadReader } from '../../src/connections/payload-reader.ts';
-import { PROTOCOLS } from '../../src/detector.ts';
 import type { Protocol } from '../../src/protocol.ts';
+import { register } from '../connection.ts';
 
 const newReader = () => new PayloadReader(() => new JsonSplitter(() => expect.unreachable()));
 const JSON_TEXT = `{"text":"}\\"${'x'.repeat(109)}"}`;
@@ -68,6 +68,7 @@ it('detects a newly registered protocol even if its first message is split', () 
     createReader: () => expect.unreachable(),
     readPayloads: ({ emit }) => ({ client: (bytes) => emit({ type: 'tcp', bytes: bytes.slice(2) }), server() {} }),
   };
-  const reader = new PayloadReader(() => expect.unreachable(), [...PROTOCOLS, shouting]);
+  register(shouting);
+  const reader = new PayloadReader(() => expect.unreachable());
   expect(['!', '!hi'].flatMap((bytes) => reader.read('client', bytes))).toEqual([{ type: 'tcp', bytes: 'hi' }]);
 });
