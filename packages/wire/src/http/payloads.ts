@@ -8,12 +8,14 @@ const SWITCHING_PROTOCOLS = 101;
 /** Emits a payload for each message, except for requests that have neither a body nor a query string. */
 export function readPayloads({ emit, switchProtocol, passOn }: PayloadConnection): PayloadHandlers {
   const open: { type: 'http'; path: string; bytes: string }[] = [];
+  const headRequests = new WeakSet<object>();
   let newest: (typeof open)[number];
   let reply = { status: 0, bytes: '' };
   let replyHead = '';
   const requests = new MessageReader('request', {
     onHead(_status, head) {
       open.push((newest = { type: 'http', path: head.split(' ')[1] ?? '', bytes: '' }));
+      if (head.startsWith('HEAD ')) headRequests.add(newest);
       return true;
     },
     onBody: (bytes) => void (newest.bytes += bytes),
@@ -23,7 +25,7 @@ export function readPayloads({ emit, switchProtocol, passOn }: PayloadConnection
     onHead(status, head) {
       reply = { status, bytes: '' };
       replyHead = head;
-      return true;
+      return !headRequests.has(open[0]!);
     },
     onBody: (bytes) => void (reply.bytes += bytes),
     onRest: (bytes) => (reply.status === SWITCHING_PROTOCOLS ? passOn(bytes) : void (reply.bytes += bytes)),

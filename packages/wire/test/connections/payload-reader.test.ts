@@ -23,6 +23,13 @@ it.each([
   expect(found.map(({ bytes }) => bytes)).toEqual([JSON_TEXT, JSON_TEXT]);
 });
 
+it('expects no body in the response to a HEAD request', () => {
+  const reader = newReader();
+  const head = 'HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\n';
+  reader.read('client', 'HEAD /a HTTP/1.1\r\n\r\nGET /b HTTP/1.1\r\n\r\n');
+  expect(reader.read('server', `${head}${head}{}`).map(({ bytes }) => bytes)).toEqual(['', '{}']);
+});
+
 it('pairs an HTTP response with its request', () => {
   const reader = newReader();
   const [request] = reader.read('client', 'POST /vote HTTP/1.1\r\ncontent-length: 2\r\n\r\n{}');
