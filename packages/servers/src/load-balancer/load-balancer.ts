@@ -31,7 +31,7 @@ export function loadBalancer(target: string, options: LoadBalancerOptions = {}):
       );
   });
   const program = new URL('../../dist/load-balancer/main.js', import.meta.url);
-  const settings: LoadBalancerSettings = { group: group!, groupPort: Number(groupPort), port: 80, ...options };
+  const settings: LoadBalancerSettings = { group: group!, groupPort: Number(groupPort), port: options.port ?? 80 };
   return serverProcess(program, ({ hosts }) => {
     const known = [...new Set(Object.entries(hosts).flat(2))];
     checkArguments(locate, () => checkName(settings.group, known, `group '${group}' in loadBalancer()`));

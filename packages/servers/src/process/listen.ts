@@ -46,6 +46,7 @@ export class Connection {
   readonly #socket: net.Socket;
   readonly #failures: ServerFailures;
   #isStalled = false;
+  #isClosing = false;
   /** A delayed reply, followed by the replies queued behind it. */
   readonly #waiting: Buffer[] = [];
 
@@ -72,16 +73,22 @@ export class Connection {
       this.#socket.end(bytes.subarray(0, bytes.length / 2));
     } else if (occurs(this.#failures.delay)) {
       this.#waiting.push(bytes);
-      setTimeout(() => this.#socket.write(Buffer.concat(this.#waiting.splice(0))), Math.random() * MAX_DELAY_MILLIS);
+      setTimeout(() => this.#sendWaiting(), Math.random() * MAX_DELAY_MILLIS);
     } else {
       this.#socket.write(bytes);
     }
   }
 
-  /** Closes the connection after flushing the replies already written. */
+  #sendWaiting(): void {
+    this.#socket.write(Buffer.concat(this.#waiting.splice(0)));
+    if (this.#isClosing) this.close();
+  }
+
+  /** Closes the connection once all replies have been sent, including delayed ones. */
   close(): void {
+    this.#isClosing = true;
     if (this.#socket.connecting) this.#socket.destroy();
-    else this.#socket.end();
+    else if (this.#waiting.length === 0) this.#socket.end();
   }
 
   /** Resets a connection that we have already half-closed, to tell a peer that keeps sending that nobody is reading. */

@@ -95,3 +95,11 @@ it("lists the writable folders, and refuses a user's command if the library does
     'its sandbox library cannot be loaded',
   );
 });
+
+it('fails if the disk fills up while it copies packages', () => {
+  const project = writeFiles({ 'node_modules/next/index.js': '', cp: '#!/bin/sh\necho No space left on device >&2' });
+  fs.chmodSync(path.join(project, 'cp'), 0o755);
+  vi.stubEnv('PATH', `${project}:${process.env['PATH']}`);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect(() => copyOf(project, 'any')).toThrow('is full');
+});

@@ -3,7 +3,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { redisServer } from '../../src/index.ts';
 import * as launch from '../../src/redis/launch.ts';
 import { printedBy } from '../run-client.ts';
-import { answering, scriptedSetup } from '../scripted/scripted-server.ts';
+import { answering, output, scriptedSetup } from '../scripted/scripted-server.ts';
 
 const CLIENT = `
   import net from 'node:net';
@@ -36,4 +36,14 @@ it.each([
   onTestFinished(() => spy.mockRestore());
   const failures = failure === 'no failure' ? {} : { [failure]: 1 };
   expect(await printedBy(CLIENT, redisServer({ failures }), 6379)).toEqual([seen]);
+});
+
+it('delivers a delayed reply even if the server has closed the connection', async () => {
+  const setup = scriptedSetup(() => ({ operation, connection }) => ({
+    listens: [6379],
+    ...(operation === 'send' && output(connection!, '+OK\r\n', true)),
+  }));
+  const spy = vi.spyOn(launch, 'describeRedis').mockReturnValue(setup);
+  onTestFinished(() => spy.mockRestore());
+  expect(await printedBy(CLIENT, redisServer({ failures: { delay: 1 } }), 6379)).toEqual(['+OK late']);
 });
