@@ -17,17 +17,10 @@ export function saveDuration(job: BuildJob): void {
 /** Returns the duration of the latest build in the cache with the same command and folder. */
 export function findLastSeconds(job: BuildJob): number | undefined {
   const cache = path.dirname(job.target);
-  let seconds = 0;
-  let latestMillis = 0;
-  for (const name of listNames(cache))
-    ignoringErrors(() => {
-      const file = path.join(cache, name, timingNameOf(job));
-      const { mtimeMs } = fs.statSync(file);
-      if (mtimeMs <= latestMillis) return;
-      seconds = Number(fs.readFileSync(file, 'utf8'));
-      latestMillis = mtimeMs;
-    });
-  return seconds || undefined;
+  const files = listNames(cache).map((name) => path.join(cache, name, timingNameOf(job)));
+  const millisOf = (file: string): number => ignoringErrors(() => fs.statSync(file).mtimeMs) ?? 0;
+  const [latest] = files.sort((left, right) => millisOf(right) - millisOf(left));
+  return ignoringErrors(() => Number(fs.readFileSync(latest!, 'utf8')));
 }
 
 export function describeStart(command: string, lastSeconds: number | undefined): string {

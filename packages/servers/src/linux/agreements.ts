@@ -11,10 +11,7 @@ interface Claim {
 
 export class Agreements {
   readonly #patterns: readonly (readonly [name: string, pattern: RegExp])[];
-  /**
-   * The first output line that captured each `key`. Later lines with that key must capture the same `value` or, if
-   * there is none, come from the same node. Keyed by run, then by node group, check name and `key`.
-   */
+  /** Keyed by run, then by node group, check name and `key`. */
   readonly #claims = new WeakMap<object, Map<string, Claim>>();
 
   /** Throws ContractError unless each pattern's named capture groups are `key` and, optionally, `value`. */

@@ -11,8 +11,8 @@ import {
   type BsonDocument,
   type MongoCommand,
 } from '@barksim/wire/mongo';
-import type { Protocol } from '../relay/protocol.ts';
-import type { ServerLink, Tap } from '../supervised/server-link.ts';
+import type { Protocol, Session } from '../relay/protocol.ts';
+import type { ServerLink } from '../supervised/server-link.ts';
 import { DatabaseWatch } from '../sessions/database-watch.ts';
 import { QueryChecks, type CheckedServer } from '../sessions/query-checks.ts';
 import { readCollections, rowOf } from './collections.ts';
@@ -82,7 +82,7 @@ export class MongoProtocol implements Protocol {
     return this.watch.isServing;
   }
 
-  openSession(client: string): Tap {
+  openSession(client: string): Session {
     const own = this.#addSession(client);
     const running = new Map<MongoCommand, MongoSession>();
     let isClosed = false;
@@ -107,6 +107,7 @@ export class MongoProtocol implements Protocol {
       },
       fromServer: (bytes) => conversation.fromServer(bytes),
       adaptOutput: renamingMember(this.#host.name),
+      terminate: (connection) => this.#terminate(connection),
       onClose: () => {
         isClosed = true;
         for (const [command, session] of running) session.end(command, undefined);
@@ -116,7 +117,7 @@ export class MongoProtocol implements Protocol {
     };
   }
 
-  terminateSession(connection: number): void {
+  #terminate(connection: number): void {
     const killSessions = Array.from(this.#transactions.values(), ({ opening }) => opening!.body['lsid'] ?? null);
     this.#link.close(connection);
     if (killSessions.length > 0) sendCommand(this.#link, 'admin', { killSessions });

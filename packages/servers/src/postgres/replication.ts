@@ -9,9 +9,9 @@ import {
 } from '@barksim/services/internal';
 import { SECOND, type Micros } from '@barksim/sim-core';
 import type { NodeLaunch, ServerPlace, ServerSetup } from '../supervised/launch.ts';
-import type { Protocol } from '../relay/protocol.ts';
+import type { Protocol, Session } from '../relay/protocol.ts';
 import { findRelay } from '../relay/real-server.ts';
-import type { ServerLink, Tap } from '../supervised/server-link.ts';
+import type { ServerLink } from '../supervised/server-link.ts';
 import { watchOf } from '../sessions/database-watch.ts';
 import { Monitor } from '../sessions/sql/monitor.ts';
 import { SqlProtocol, type SqlServer } from '../sessions/sql/sql-protocol.ts';
@@ -20,8 +20,6 @@ import { describePostgres } from './setup.ts';
 
 /** The file for replication settings. Unlike command-line arguments, it can be overridden with `alter system`. */
 const CONFIG = 'replication.conf';
-/** Replication connections aren't tracked, since they carry no statements to report or check. */
-const REPLICATION_SESSION: Tap = {};
 /** How often a standby's role is polled. A promotion may finish after the statement that requested it. */
 const ROLE_INTERVAL: Micros = SECOND;
 /** How long barksim waits before promoting a standby, so that the user's own failover logic can act first. */
@@ -105,8 +103,10 @@ export class ReplicatedPostgresProtocol extends SqlProtocol {
     return this.#isStandby || super.isServing();
   }
 
-  override openSession(client: string): Tap {
-    return this.#host.place.peers.includes(client) ? REPLICATION_SESSION : super.openSession(client);
+  override openSession(client: string): Session {
+    if (!this.#host.place.peers.includes(client)) return super.openSession(client);
+    // Replication connections aren't tracked, since they carry no statements to report or check.
+    return { terminate: (connection) => this.#link.signal('SIGTERM', connection) };
   }
 
   override afterInput(isTick: boolean): Micros | undefined {

@@ -3,6 +3,11 @@ import type { DataSource, DeviceHost } from '@barksim/services/internal';
 import type { Micros } from '@barksim/sim-core';
 import type { ServerLink, Tap } from '../supervised/server-link.ts';
 
+export interface Session extends Tap {
+  /** Ends the session for a `terminated-sessions` fault. By default, the relay just closes the connection. */
+  terminate?(connection: number): void;
+}
+
 export interface Protocol extends Partial<DataSource> {
   /** The maximum duration of a simulated `fsync`. Default: 1 ms. */
   readonly maxSyncMicros?: Micros;
@@ -40,9 +45,7 @@ export interface Protocol extends Partial<DataSource> {
   /** Whether a client is waiting for a reply. If not, `slow-commits` is reported as having no effect. Default: true. */
   isServing?(): boolean;
   /** Starts tracking a connection from the node named `client`. */
-  openSession?(client: string): Tap;
-  /** Ends a client's session. By default, the relay just closes the connection. */
-  terminateSession?(connection: number, session?: Tap): void;
+  openSession?(client: string): Session;
   /** Runs after the booted server handles network input or a timer. Returns the monotonic time to call it again. */
   afterInput?(isTick: boolean): Micros | undefined;
   /** Called with each output line. Returns true to keep the line out of the node's log. */
@@ -54,9 +57,9 @@ export interface Protocol extends Partial<DataSource> {
 }
 
 /** Creates the hooks for one boot. `previous` is from the node's last boot, and `run` identifies the current run. */
-export type CreateProtocol<P extends Protocol = Protocol> = (
+export type CreateProtocol = (
   link: ServerLink,
   host: DeviceHost,
   previous: Protocol | undefined,
   run: object,
-) => P;
+) => Protocol;

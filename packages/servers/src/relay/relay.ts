@@ -13,11 +13,11 @@ import { reportLostFiles } from '../supervised/lost-files.ts';
 import type { Endpoint, RelayAction, RelayInput } from '../supervised/relay-contract.ts';
 import { withDiskFaults } from '../supervised/server-disk.ts';
 import { onlyLoopback, startFailureOf } from '../supervised/server-error.ts';
-import { ServerLink, type Receiver, type Tap } from '../supervised/server-link.ts';
+import { ServerLink, type Receiver } from '../supervised/server-link.ts';
 import { SupervisedRecording } from '../supervised/server-recording.ts';
 import type { ServerClock, ServerExit, ServerReply, ServerRequest } from '../supervised/supervisor-messages.ts';
 import { JoinAttempts } from './join-attempts.ts';
-import type { CreateProtocol, Protocol } from './protocol.ts';
+import type { CreateProtocol, Protocol, Session } from './protocol.ts';
 import { MomentLog } from './server-moments.ts';
 import { withThreadFaults } from './thread-faults.ts';
 
@@ -39,11 +39,11 @@ interface Socket {
   readonly connection: number;
   /** Whether the socket was accepted on the client-facing port. */
   readonly isClient: boolean;
-  readonly session?: Tap | undefined;
+  readonly session?: Session | undefined;
 }
 
-export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, RelayAction[]>, DataSource {
-  readonly protocol: P;
+export class Relay implements Device<RelayInput, RelayAction[]>, DataSource {
+  readonly protocol: Protocol;
   readonly moments = new MomentLog();
   readonly #host: DeviceHost;
   readonly #port: number;
@@ -92,7 +92,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   #nextSyncMicros: Micros | undefined = undefined;
 
   /** `port` is the main port, which clients connect to. */
-  constructor(host: DeviceHost, setup: ServerSetup, port: number, createProtocol: CreateProtocol<P>) {
+  constructor(host: DeviceHost, setup: ServerSetup, port: number, createProtocol: CreateProtocol) {
     this.#host = host;
     this.#port = port;
     this.#recording = SupervisedRecording.open(host.probe, setup, host.place);
@@ -306,8 +306,8 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     for (const { connection, isClient, session } of this.#sockets.values()) {
       if (!isClient) continue;
       this.#host.probe.sometimes('effect/terminated-sessions');
-      if (this.protocol.terminateSession === undefined) this.#link.close(connection);
-      else this.protocol.terminateSession(connection, session);
+      if (session?.terminate === undefined) this.#link.close(connection);
+      else session.terminate(connection);
     }
   }
 
@@ -354,7 +354,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
     if (known !== undefined) this.#link.establish(known.connection);
   }
 
-  #receiverOf(socket: number, session?: Tap): Receiver {
+  #receiverOf(socket: number, session?: Session): Receiver {
     return {
       onData: (bytes, connection) => {
         // This is the only way for a program that never reads to learn that its peer is gone.

@@ -39,14 +39,10 @@ export class CallTrace {
   /** Moves new lines from the server's directory to the trace file. */
   collect(directory: string): void {
     const source = path.join(directory, SOURCE);
-    this.#append(fs.readFileSync(source));
-    fs.truncateSync(source);
-  }
-
-  #append(lines: Buffer): void {
     try {
       fs.mkdirSync(path.dirname(this.#file), { recursive: true });
-      fs.appendFileSync(this.#file, lines);
+      fs.appendFileSync(this.#file, fs.readFileSync(source));
+      fs.truncateSync(source);
     } catch (error) {
       const remedy = 'set BARKSIM_TRACE_CALLS to a folder that you can write to';
       throw new ScenarioError(`cannot write a trace (${(error as Error).message}): ${remedy}`);

@@ -34,10 +34,7 @@ interface SavedRecording {
 const instances = new Map<string, Instance>();
 const MAX_UNUSED_INSTANCES = 12;
 
-onProjectChange(() => {
-  for (const { server } of instances.values()) server.close();
-  instances.clear();
-});
+onProjectChange(() => [...instances.keys()].forEach(closeInstance));
 
 /** State shared by all recordings in a run. */
 interface RunLog {
@@ -195,7 +192,10 @@ export class SupervisedRecording implements ServerRecording {
       // The server was killed while idle. No run depends on it, so just replace it.
       if (!(error instanceof ServerError)) throw error;
     }
-    return withoutGuards(() => replaceInstance(this.#key, this.#node, this.#prepare()));
+    closeInstance(this.#key);
+    const instance = withoutGuards(() => new Instance(this.#node, this.#prepare()));
+    instances.set(this.#key, instance);
+    return instance;
   }
 
   #staleFor({ name }: Instance): StaleRecordingError {
@@ -207,19 +207,14 @@ export class SupervisedRecording implements ServerRecording {
 
 /** Closes the oldest unused servers to save memory across scenarios. `used` lists the current run's keys. */
 function closeOldInstances(used: readonly string[]): void {
-  const unused = [...instances].filter(([key]) => !used.includes(key));
-  for (const [key, { server }] of unused.slice(0, -MAX_UNUSED_INSTANCES)) {
-    instances.delete(key);
-    withoutGuards(() => server.close());
-  }
+  const unused = [...instances.keys()].filter((key) => !used.includes(key));
+  for (const key of unused.slice(0, -MAX_UNUSED_INSTANCES)) closeInstance(key);
 }
 
-function replaceInstance(key: string, node: string, prepared: PreparedServer): Instance {
-  const known = instances.get(key);
+function closeInstance(key: string): void {
+  const instance = instances.get(key);
   instances.delete(key);
-  known?.server.close();
-  instances.set(key, new Instance(node, prepared));
-  return instances.get(key)!;
+  withoutGuards(() => instance?.server.close());
 }
 
 interface ServedEntry extends Entry {

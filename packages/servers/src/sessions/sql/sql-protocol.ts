@@ -2,8 +2,8 @@
 import { MILLISECOND, type Micros } from '@barksim/sim-core';
 import type { DeviceHost, IdVariant, Row, Tables } from '@barksim/services/internal';
 import { describeSqlError, maskRow, type SqlBatch } from '@barksim/wire';
-import type { Protocol } from '../../relay/protocol.ts';
-import type { ServerLink, Tap } from '../../supervised/server-link.ts';
+import type { Protocol, Session } from '../../relay/protocol.ts';
+import type { ServerLink } from '../../supervised/server-link.ts';
 import { DatabaseWatch } from '../database-watch.ts';
 import { QueryChecks, type CheckedServer } from '../query-checks.ts';
 import { Deadlocks } from './deadlocks.ts';
@@ -33,7 +33,6 @@ export class SqlProtocol implements Protocol {
   readonly #waitMonitor: Monitor;
   /** barksim's own monitoring sessions, one per database. */
   readonly #monitors = new Map<string, Monitor>();
-  readonly #sessionsByTap = new WeakMap<Tap, SqlClientSession>();
   readonly #deadlocks: Deadlocks;
   /** Advisory locks seen in statements. We only query locks after seeing one, since that takes a connection. */
   readonly #namedLocks = new Set<string>();
@@ -66,7 +65,7 @@ export class SqlProtocol implements Protocol {
     return this.watch.isServing;
   }
 
-  openSession(client: string): Tap {
+  openSession(client: string): Session {
     const events: SqlSessionEvents = {
       ...this.watch.events,
       onStatement: (statement, database) => {
@@ -85,13 +84,9 @@ export class SqlProtocol implements Protocol {
     };
     const session = new SqlClientSession(client, this.#host, events, this.#dialect);
     this.watch.sessions.add(session);
-    this.#sessionsByTap.set(session.tap, session);
-    return session.tap;
-  }
-
-  terminateSession(connection: number, tap?: Tap): void {
-    const pid = this.#sessionsByTap.get(tap!)?.pid;
-    this.#dialect.terminateSession({ connection, pid }, this.#link, this.#monitor);
+    const terminate = (connection: number): void =>
+      this.#dialect.terminateSession({ connection, pid: session.pid }, this.#link, this.#monitor);
+    return { ...session.tap, terminate };
   }
 
   afterInput(isTick: boolean): Micros | undefined {
