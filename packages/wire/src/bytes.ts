@@ -70,7 +70,6 @@ export function shownBytes(bytes: string | Uint8Array, wholeBytes = bytes.length
   return text.replace(NOT_TEXT, (other) => (isValid && other === '\ufffd' ? other : '·'));
 }
 
-/** Whether the bytes are entirely printable text. */
 export function isText(bytes: string): boolean {
   return shownBytes(bytes) === decodeUtf8(bytes);
 }

@@ -28,7 +28,6 @@ export class Framer implements Splitter {
     this.#findEnd = findEnd;
   }
 
-  /** Whether all buffered bytes have been consumed. */
   get isEmpty(): boolean {
     return this.#searched === '' && this.#unread === '';
   }

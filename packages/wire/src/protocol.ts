@@ -8,11 +8,9 @@ export interface Protocol {
   /** The name displayed with each call, such as `http`, `sql` or `redis`. Related protocols may share a name. */
   readonly name: string;
   readonly replies: Replies;
-  /** Whether the calls are SQL statements. */
   readonly isSql?: boolean;
   /** Whether one connection can carry concurrent calls with interleaved replies. */
   readonly isMultiplexed?: boolean;
-  /** Advice on how to set a client timeout. */
   readonly timeoutAdvice?: string;
   /** The `Upgrade` header value that switches an HTTP connection to this protocol. */
   readonly upgrade?: string;
@@ -72,7 +70,6 @@ interface SwitchableConnection {
   passOn(bytesFromServer: string): void;
 }
 
-/** The connection interface that protocol readers use. */
 export interface ReadConnection extends SwitchableConnection {
   readonly options: ReadOptions;
   emit(event: CallEvent): void;

@@ -29,7 +29,6 @@ export interface BuildJob {
   /** The real path of the project root. */
   readonly root: string;
   readonly packageDirectory: string;
-  /** The previous step's outputs. */
   readonly earlier: BuildOutputs | undefined;
   /** The cache folder where the outputs are stored. */
   readonly target: string;

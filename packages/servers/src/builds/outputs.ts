@@ -83,7 +83,6 @@ export function storeOutputs(copy: ProjectCopy, job: BuildJob, changed: readonly
   fs.writeFileSync(path.join(target, MANIFEST), JSON.stringify({ root, outputs, databases }));
 }
 
-/** Copies a build's outputs into a project copy. */
 export function restoreOutputs(copy: ProjectCopy, build: BuildOutputs, packageDirectory: string): void {
   const paths = pathsOf(copy, build.root, packageDirectory);
   const toReal: Edit = (text) => paths.reduce((each, [real, inside]) => replacePath(each, inside, real), text);

@@ -15,7 +15,6 @@ export interface ClusterOptions extends Partial<PortOptions>, Pick<InstallationO
 
 interface ClusterRecipe {
   readonly product: Product;
-  /** The port that clients connect to. */
   readonly port: number;
   /** Returns the checks that must pass, in order, before the member can serve clients. */
   healthChecksOf(place: ServerPlace): HealthCheck[];

@@ -15,7 +15,6 @@ import type { MigrationJob, MigrationStep } from './migration.ts';
 import type { DatabaseOptions, Migration } from './database-options.ts';
 import { listFiles } from './sql-files.ts';
 
-/** Describes how to build a database server's initial data directory. */
 export interface ImageRecipe {
   readonly product: Product;
   /** The module whose default export calls `buildImage`. */

@@ -41,9 +41,7 @@ export type ExplainFailure = (output: string) => string;
 
 export interface MigrationJob<Data = unknown> {
   readonly launch: Launch;
-  /** The packed image of an empty server. */
   readonly emptyImage: Buffer;
-  /** The working directory of the commands. */
   readonly directory: string;
   /** Directories whose `.env` files the commands may read. Their values are masked in the output. */
   readonly envDirectories: readonly string[];
@@ -87,7 +85,6 @@ export function buildImage<Data>(protocol: MigrationProtocol<Data>): Promise<voi
   return serveJob((job: MigrationJob<Data>) => migrate(job, protocol));
 }
 
-/** Runs all steps and returns the packed image. */
 async function migrate<Data>(job: MigrationJob<Data>, protocol: MigrationProtocol<Data>): Promise<Buffer> {
   for (const directory of job.envDirectories) declareEnvFiles(directory, listVisibleEnvFiles(directory));
   const server = new LiveServer({ launch: job.launch, image: unpackImage(job.emptyImage) }, 'virtual');

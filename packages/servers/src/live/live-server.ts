@@ -16,7 +16,6 @@ export class LiveServer extends StandaloneServer {
   readonly #taps = new Map<net.Socket, Tap>();
   #timer: NodeJS.Timeout | undefined = undefined;
   #isClosed = false;
-  /** Set once the server has failed. */
   #error: unknown = undefined;
 
   get hasClients(): boolean {
@@ -28,7 +27,6 @@ export class LiveServer extends StandaloneServer {
     return [...this.#taps.values()].flatMap((tap) => tap.describeRunning?.() ?? [])[0];
   }
 
-  /** Connects a client's socket to the server. */
   serve(client: net.Socket, tap: Tap): void {
     this.#taps.set(client, tap);
     client.on('error', () => {}).on('close', () => this.#taps.delete(client));

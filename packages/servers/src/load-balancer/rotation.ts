@@ -9,7 +9,6 @@ const PENALTY_MILLIS = 1_000;
 export class Rotation {
   readonly #group: string;
   readonly #port: number;
-  /** When each address last failed. */
   readonly #failedMillis = new Map<string, number>();
   #turn = 0;
 

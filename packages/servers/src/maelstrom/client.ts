@@ -31,7 +31,6 @@ export interface ClientState {
   } | null;
   /** The operation that succeeded after the faults ended. Once this is set, the client is done. */
   lastId: OperationId | null;
-  /** Why the last request failed. */
   problem: string;
 }
 

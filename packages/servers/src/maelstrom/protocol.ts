@@ -17,7 +17,6 @@ export const ERROR_CODES = { notSupported: 10, keyDoesNotExist: 20, precondition
 /** Error codes that mean the operation definitely had no effect. */
 export const DEFINITE_CODES: readonly number[] = [1, 10, 11, 12, 14, 20, 21, 22, 30];
 
-/** The name of the check that verifies that a program follows this protocol. */
 export const PROTOCOL_CHECK = 'maelstrom/protocol';
 
 const SHOWN_LENGTH = 120;

@@ -34,7 +34,6 @@ const OPEN_TRANSACTIONS = [
 ];
 /** How long barksim waits for its own queries. Each clock read advances virtual time, so they aren't instant. */
 const MONITOR_TIMEOUT_MICROS: Micros = 20 * MILLISECOND;
-/** The server's internal databases. */
 const SYSTEM_DATABASES = ['config', 'local'];
 
 export class MongoProtocol implements Protocol {

@@ -22,9 +22,7 @@ export interface MongoOptions extends DatabaseOptions {
   readonly settings?: Readonly<Record<string, string | number | boolean>>;
   /** Queries that must return no documents after each commit. */
   readonly always?: MongoChecks;
-  /**
-   * Queries that must return no documents in the end. A run with no `duration` continues until they pass.
-   */
+  /** Queries that must return no documents in the end. A run with no `duration` continues until they pass. */
   readonly eventually?: MongoChecks;
 }
 

@@ -32,7 +32,6 @@ export interface ListenOptions extends PortOptions {
   readonly offersTls?: boolean | undefined;
 }
 
-/** Handles the bytes of one connection. */
 export interface Session {
   onInput(bytes: Buffer): void;
   /** `onEnd` and `onReset` are only called if `allowHalfOpen` is set. */
@@ -102,7 +101,6 @@ function occurs(share = 0): boolean {
   return share > 0 && Math.random() < share;
 }
 
-/** Starts a server that creates a session for each connection. */
 export function listen(
   { port, failures = {}, keepAliveMillis, allowHalfOpen = false, offersTls = false }: ListenOptions,
   createSession: (connection: Connection) => Session,
@@ -125,7 +123,6 @@ export function listen(
   return server.listen(port);
 }
 
-/** Forwards a socket's events to its session. */
 export function feedSession(socket: net.Socket, session: Session): void {
   socket.on('data', (bytes: Buffer) => session.onInput(bytes));
   // Errors need no handling, because a 'close' event always follows.

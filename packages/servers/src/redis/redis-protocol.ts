@@ -64,7 +64,6 @@ export function ask(link: ServerLink, text: string): RedisValue[] {
   return new ValueSplitter().add(reply);
 }
 
-/** Formats a Redis reply as lines, with one line per array element. */
 function formatValue({ type, text, items }: RedisValue): string[] {
   if (items !== undefined) return items.length === 0 ? ['(empty)'] : items.flatMap(formatValue);
   if (text === undefined) return ['(nil)'];

@@ -16,7 +16,6 @@ export interface ReplicatedProtocol extends Protocol {
   isReplica(): boolean;
 }
 
-/** Information about a Redis group that its Sentinels need. */
 export interface WatchedRedis {
   /** The minimum group size at which a replica can take over from a lost primary and accept writes. */
   readonly minSizeForFailover: number;

@@ -60,7 +60,6 @@ export class Relay implements Device<RelayInput, RelayAction[]>, DataSource {
   readonly #openPorts = new Set<number>();
   readonly #actions: RelayAction[] = [];
   readonly #joins: JoinAttempts;
-  /** Whether the server exited because it couldn't join its cluster yet. */
   #hasFailedToJoin = false;
   /** The scheduled boot time, while a delayed start is pending. */
   #bootMicros: Micros | undefined = undefined;

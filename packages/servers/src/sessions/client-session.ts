@@ -117,7 +117,6 @@ export abstract class ClientSession<Batch extends object = object> {
       report(host, () => ({ type: 'session-lost', session, ...(running && { batch: this.asSent(running) }) }));
   }
 
-  /** Reports that this session is now waiting for locks held by `blockers`. */
   reportWait(blockers: readonly ClientSession[]): void {
     const { subject: session, running } = this;
     if (running === undefined) return;
@@ -183,7 +182,6 @@ function describeWithTime(fact: SessionFact): string {
   return describeSessionFact(fact) + (isSlow ? ` [after ${formatDuration(fact.tookMicros)}]` : '');
 }
 
-/** Returns the `about` field for a violation that involves these sessions. */
 export function aboutSessions(sessions: readonly SqlSession[]): SessionSubject[] {
   return sessions.map((session) => ({ type: 'session', ...session }));
 }

@@ -8,7 +8,6 @@ import type { QueryChecks } from './query-checks.ts';
 /** Checks run at this interval even without commits, because a query may depend on the time. */
 const CHECK_INTERVAL: Micros = SECOND;
 
-/** An advisory lock that a session holds. */
 export interface HeldLock {
   readonly session: ClientSession;
   readonly key: string;
@@ -20,7 +19,6 @@ export class DatabaseWatch<Session extends ClientSession = ClientSession, Query 
   readonly sessions = new Set<Session>();
   readonly checks: QueryChecks<Query>;
   locks: readonly HeldLock[] = [];
-  /** Whether the server was promoted from standby to primary. */
   isPromoted = false;
   /** The callbacks to pass to each session's constructor. */
   readonly events: SessionEvents = {

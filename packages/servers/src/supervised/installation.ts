@@ -24,7 +24,6 @@ export interface Product {
   /** The environment variable that overrides the executable's path. */
   readonly variable: string;
   readonly packages: PackageNames;
-  /** The supported major versions. */
   readonly versions: readonly number[];
   /** Returns the folders in which distributions install a version, if they are not on the PATH. */
   foldersOf(version: number): readonly string[];

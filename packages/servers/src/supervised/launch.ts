@@ -48,7 +48,6 @@ export interface PreparedServer {
   readonly imageDigest?: string;
 }
 
-/** Describes how to build a real server's initial data and launch it. */
 export interface ServerSetup {
   /** A hash of the options and files that affect the server's behavior. The server doesn't have to be installed. */
   readonly digest: string;

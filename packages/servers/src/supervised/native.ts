@@ -21,7 +21,6 @@ interface Part {
   readonly folder: string;
   /** Returns the arguments for each compiler invocation. `units` lists all C files except the vDSO's. */
   listSteps(units: readonly string[], output: string): string[][];
-  /** Whether a prebuilt binary works on this machine. */
   isUsable(file: string): boolean;
 }
 

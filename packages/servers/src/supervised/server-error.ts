@@ -6,7 +6,6 @@ import { maskText } from '@barksim/wire';
 import type { ServerExit } from './supervisor-messages.ts';
 
 const SHOWN_INPUT_LENGTH = 200;
-/** The range of exit codes that indicate a fatal signal. */
 const SIGNAL_CODES = { first: 129, last: 192 };
 
 /** The exit code of a program that Linux or its dynamic linker cannot load. */

@@ -65,7 +65,6 @@ export class ServerLink {
   exit: ServerExit | undefined = undefined;
   /** The TCP ports that the server has started listening on. */
   readonly ports = new Set<number>();
-  /** The UDP ports that the server has bound. */
   readonly udpPorts = new Set<number>();
   /** The unsupported system calls that the server has made. */
   readonly refusedCalls = new Set<string>();
@@ -84,7 +83,6 @@ export class ServerLink {
     this.port = options.port;
   }
 
-  /** Whether the server has begun to listen on its main port. */
   get isListening(): boolean {
     return this.port === NO_PORT || this.ports.has(this.port) || this.udpPorts.has(this.port);
   }

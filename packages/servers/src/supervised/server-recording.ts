@@ -36,7 +36,6 @@ const MAX_UNUSED_INSTANCES = 12;
 
 onProjectChange(() => [...instances.keys()].forEach(closeInstance));
 
-/** State shared by all recordings in a run. */
 interface RunLog {
   /** All recordings' entries in chronological order. `isPlayed` means that the reply came from a failure file. */
   readonly entries: (Entry & { readonly recording: SupervisedRecording; readonly isPlayed: boolean })[];

@@ -87,7 +87,6 @@ export class StandaloneServer {
     this.followWallClock();
   }
 
-  /** Shuts the server down and returns its data directory as an image. */
   shutDown(signal: NodeJS.Signals): Image {
     this.link.signal(signal);
     this.waitUntil(() => this.link.exit !== undefined, `does not exit on ${signal}`);

@@ -256,7 +256,6 @@ export class SupervisedServer {
     }
   }
 
-  /** Returns the last lines of the server's log. */
   readonly #readLog = (): string => {
     const { log } = this.#descriptors;
     const position = Math.max(0, fs.fstatSync(log).size - this.#buffer.length);

@@ -80,7 +80,6 @@ export interface ServerRequest extends ServerClock {
   readonly stalls?: { readonly ppm: number; readonly maxMicros: Micros };
 }
 
-/** The bytes that the server has sent on one connection. */
 export interface ServerOutput {
   readonly connection: number;
   bytes: string;
@@ -117,7 +116,6 @@ export interface ServerReply {
   receives?: number[];
   /** The ports that the server opened only on 127.0.0.1. */
   listensLocally?: number[];
-  /** The datagrams sent to other nodes. */
   datagrams?: Datagram[];
   /** The outbound connections that the server started to open. */
   connects?: { readonly connection: number; readonly peer: Endpoint }[];

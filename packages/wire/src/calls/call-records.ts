@@ -13,7 +13,6 @@ export interface CallStart extends Omit<ShownRequest, 'partialReply'> {
    * necessarily (`unknown`).
    */
   readonly replies?: Replies;
-  /** Whether the target is a SQL database. */
   readonly isSql?: boolean;
   /** Whether `serialRuns` intercepted this request in order to send it later. */
   readonly isWithdrawn?: boolean;

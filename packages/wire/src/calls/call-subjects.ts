@@ -21,7 +21,6 @@ export interface RaceSubject {
   readonly startMicros: number;
 }
 
-/** Builds the `about` field for a finding that concerns the given request. */
 export function aboutRequest(title: string): RequestFact[] {
   return [{ type: 'request', title }];
 }

@@ -28,12 +28,10 @@ export function outcomeOfReply({ status, body = '', grpcStatus = '0' }: JudgedRe
   return status >= 300 && status !== NOT_MODIFIED ? 'redirect' : 'success';
 }
 
-/** Whether the response indicates success. */
 export function isSuccess(reply: JudgedReply): boolean {
   return outcomeOfReply(reply) === 'success';
 }
 
-/** Whether the reply is a success or a redirect. */
 export function mayBeSuccess(reply: JudgedReply): boolean {
   return ['success', 'redirect'].includes(outcomeOfReply(reply));
 }

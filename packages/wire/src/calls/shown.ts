@@ -26,7 +26,6 @@ export interface ShownRequest {
   readonly partialReply?: CallContent;
   /** Whether this is a command or statement, in which case the title is an abbreviation of the body. */
   readonly isCommand?: boolean;
-  /** Whether the request is read-only. */
   readonly isRead?: boolean;
   /** Whether clients send this request automatically when they connect. */
   readonly isHandshake?: boolean;

@@ -31,10 +31,8 @@ class HttpReader implements ProtocolReader {
   #newest: Exchange | undefined = undefined;
   /** Whether the newest call has started but its headers are still incomplete. */
   #isInHead = false;
-  /** Whether the newest request is incomplete. */
   #isInRequest = false;
   #readCount = 0;
-  /** The head of the response that is being read. */
   #responseHead = '';
   #hasSwitched = false;
   readonly #requests = new MessageReader('request', {

@@ -61,7 +61,6 @@ export class ProtocolViolation extends Error {
   }
 }
 
-/** Returns the payload without its padding. */
 export function unpad<Bytes extends string | Uint8Array>({ flags, payload }: Frame<Bytes>): Bytes {
   if ((flags & FLAG.padded) === 0) return payload;
   const end = payload.length - (typeof payload === 'string' ? readUnsigned(payload, 0, 1) : (payload[0] ?? 0));
@@ -75,7 +74,6 @@ export function fieldsStartOf({ type, flags }: Frame<unknown>): number {
   return (flags & FLAG.priority) === 0 ? 0 : PRIORITY_BYTES;
 }
 
-/** Splits a byte stream into frames. */
 export class FrameReader {
   readonly #framer = new Framer((bytes) => this.#findEnd(bytes));
   readonly #maxPayloadBytes: () => number;

@@ -136,7 +136,6 @@ export function maskText(text: string): string {
   return new Mask().maskText(text);
 }
 
-/** Returns the value of an environment variable, with its credentials masked. */
 export function maskVariable(name: string, value: string): string {
   const spans = findInVariable(name, value).filter((span) => !isPublic(value.slice(...span)));
   return withStars(value, [...spans, ...findPrivateValues(value)]);

@@ -105,7 +105,6 @@ export function findInVariable(name: string, value: string): Span[] {
   return [...findPlaces(value), ...(/^https:\/\/[^/]+\./.test(value) ? findLongSegments(value) : [])];
 }
 
-/** Finds the long segments in a URL's path and query string. */
 export function findLongSegments(address: string): Span[] {
   const pathStart = /^[^/]*:\/\/[^/?]*/.exec(address)?.[0].length ?? 0;
   return Array.from(address.matchAll(/[^/?#&=]+/dg), ({ indices }): Span => indices![0]!).filter(

@@ -40,17 +40,14 @@ export function isDocument(value: BsonValue | undefined): value is BsonDocument 
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** Returns the value if it is a document, or an empty document otherwise. */
 export function asDocument(value: BsonValue | undefined): BsonDocument {
   return isDocument(value) ? value : {};
 }
 
-/** Returns the documents in an array, or an empty array if the value isn't an array. */
 export function asDocuments(value: BsonValue | undefined): BsonDocument[] {
   return Array.isArray(value) ? value.filter(isDocument) : [];
 }
 
-/** Returns the value if it is a string, or an empty string otherwise. */
 export function asText(value: BsonValue | undefined): string {
   return typeof value === 'string' ? value : '';
 }

@@ -20,7 +20,6 @@ const REPLY_PREFIX_BYTES = { reply: 20, message: 5 };
 
 const opcodeOf = (message: string): number => readInt32(message, 12);
 
-/** Whether the bytes start with a MongoDB message header. */
 export function isMongoStart(bytes: string): boolean {
   const length = readInt32(bytes, 0);
   return length > HEADER_BYTES && length <= MAX_MESSAGE_BYTES && Object.values(OPCODE).includes(opcodeOf(bytes));

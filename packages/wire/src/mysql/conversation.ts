@@ -41,7 +41,6 @@ export class MysqlConversation implements SqlConversation {
   status: TransactionStatus = 'idle';
   isAutocommit = true;
   greeting: Greeting | undefined = undefined;
-  /** The user name from the first login. */
   user: string | undefined = undefined;
   database: string | undefined = undefined;
   readonly pending: SqlBatch[] = [];
@@ -50,7 +49,6 @@ export class MysqlConversation implements SqlConversation {
   readonly #fromServer = new PacketSplitter();
   /** The reply parser for each command in `pending`, in the same order. */
   readonly #awaited: AwaitedReply[] = [];
-  /** Prepared statements, keyed by id. */
   readonly #prepared = new Map<number, PreparedStatement>();
   #phase: 'greeting' | 'login' | 'commands' | 'file' | 'unreadable' = 'greeting';
   #framing: Framing = {};

@@ -124,7 +124,6 @@ export class FieldReader {
     return this.#body.slice(start, this.#position);
   }
 
-  /** Reads a length-encoded string. */
   lengthEncodedBytes(): string {
     return this.bytes(this.lengthEncodedInteger());
   }

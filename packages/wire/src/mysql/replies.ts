@@ -49,7 +49,6 @@ export function readEnd(body: string): ResultEnd {
   return { affectedRows, status: fields.integer(2) };
 }
 
-/** Reads the result of one statement. */
 export function* readResult({ framing, prepared, onRow, onFileRequest }: ResultSource): ReplyReader<Result> {
   let first = yield;
   if (first.startsWith(REPLY.requestFile)) {
@@ -75,7 +74,6 @@ export function* readResult({ framing, prepared, onRow, onFileRequest }: ResultS
   return { ...end, columns, rows };
 }
 
-/** Reads the reply to a prepare command. */
 export function* readPreparation(framing: Framing): ReplyReader<{ id: number; columns: Column[] }> {
   const fields = new FieldReader(yield, 1);
   const id = fields.integer(4);

@@ -14,7 +14,6 @@ export class PostgresConversation implements SqlConversation {
   user: string | undefined = undefined;
   /** The database requested at login. */
   database: string | undefined = undefined;
-  /** The batches that the server hasn't finished, oldest first. */
   readonly pending: SqlBatch[] = [];
   readonly #events: ConversationEvents;
   readonly #fromClient = new MessageSplitter('client');

@@ -37,7 +37,6 @@ export function encodeLogin(parameters: Readonly<Record<string, string>>): strin
   return encodeMessage('', `${VERSION_3}\0\0${Object.entries(parameters).flat().join('\0')}\0\0`);
 }
 
-/** Splits a byte stream into messages. */
 export class MessageSplitter {
   readonly #framer = new Framer((bytes) => this.#findEnd(bytes));
   #typeLength: number;

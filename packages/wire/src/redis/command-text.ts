@@ -44,7 +44,6 @@ function findHash([name = '']: readonly string[]): number {
   return /^EVALSHA(?:_RO)?$/i.test(name) ? 1 : -1;
 }
 
-/** Returns the Lua source that a command contains, if any. */
 function scriptOf(words: readonly string[]): string | undefined {
   const source = words[findSource(words)];
   return source && shownBytes(source);

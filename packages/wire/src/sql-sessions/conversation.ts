@@ -42,7 +42,6 @@ export interface SqlConversation {
   readonly database: string | undefined;
   /** The batches that the server hasn't finished, oldest first. */
   readonly pending: readonly SqlBatch[];
-  /** Whether the server is waiting for the client. */
   readonly isClientsTurn: boolean;
   fromClient(bytes: string): void;
   fromServer(bytes: string): void;

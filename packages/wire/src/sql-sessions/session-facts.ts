@@ -2,7 +2,6 @@
 import { describeRows, type FirstRows } from '../sql/statement-text.ts';
 import type { TableAccess } from '../sql/table-access.ts';
 
-/** A client's database session. */
 export interface SqlSession {
   /** The name of the client's node. */
   readonly client: string;

@@ -112,7 +112,6 @@ export class SqlReader implements ProtocolReader {
   }
 }
 
-/** Describes the reply to the call at index `at` in a batch. */
 function describeReply({ statements, results, error }: SqlBatch, at: number, callCount: number): ShownReply {
   // An error after the last result means that the commit failed, so attribute it to the last call.
   const failedAt = error === undefined ? Infinity : Math.min(results.length, callCount - 1);

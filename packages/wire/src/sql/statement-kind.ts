@@ -40,7 +40,6 @@ export interface StatementKind {
   readonly isWrite: boolean;
 }
 
-/** Whether a user-entered query appears to be SQL. */
 export function looksLikeSql(text: string): boolean {
   return SQL_START.test(text);
 }
@@ -56,7 +55,6 @@ export function kindOfStatement(text: string): StatementKind {
   return kinds.find(({ isWrite }) => isWrite) ?? kinds.find(({ verb }) => verb === 'SELECT') ?? kinds[0]!;
 }
 
-/** Returns the kind of each semicolon-separated statement. */
 export function kindsOfStatements(text: string): StatementKind[] {
   return text.replace(COMMENT_OR_LITERAL, ' ').replace(DOLLAR_QUOTED, ' ').split(';').map(kindOfCode);
 }

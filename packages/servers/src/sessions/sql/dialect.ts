@@ -50,7 +50,6 @@ export interface Dialect<Conversation extends SqlConversation = SqlConversation>
   readonly deadlockCode: string;
   /** Maps login error codes to the option that would create the missing user or database. */
   readonly loginOptions: Readonly<Record<string, 'user' | 'database'>>;
-  /** Classifies an error from a check's query. */
   causeOf(error: SqlError): ErrorCause;
 
   /** Gives `findWaits` its own connection to this database, so that a late reply doesn't delay the checks. */

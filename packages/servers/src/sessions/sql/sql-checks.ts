@@ -12,7 +12,6 @@ export const SQL: QueryLanguage<string> = {
   },
 };
 
-/** Interprets the reply to a check's query. */
 export function answerOf(batch: SqlBatch | undefined, dialect: Pick<Dialect, 'causeOf'>): CheckAnswer {
   if (batch === undefined) return { type: 'no-reply' };
   const { error, results } = batch;
