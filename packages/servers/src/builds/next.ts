@@ -61,7 +61,7 @@ function addLine(copy: ProjectCopy, file: string, line: string): void {
   if (copy.makeRoomFor(file)) fs.writeFileSync(file, text);
 }
 
-/** Replaces Google fonts with unstyled stand-ins, because the build would try to download them. */
+/** Replaces Google fonts with unstyled stubs, because the build would try to download them. */
 function removeGoogleFonts(copy: ProjectCopy, next: string, app: string): void {
   const list = path.join(next, 'dist/compiled/@next/font/dist/google/font-data.json');
   if (!fs.existsSync(list)) return;

@@ -1,4 +1,4 @@
-/** Shortens the output of a failed or slow migration command. */
+/** Shortens the output of a failed or slow build or migration command. */
 import { stripVTControlCharacters } from 'node:util';
 import { readLogRecord } from '@barksim/sim-core';
 import { withOriginalPaths } from '../confinement/project-copy.ts';

@@ -106,7 +106,7 @@ export function digestSources(step: Step): string {
       for (const name of listNames(real).sort())
         if (name !== 'node_modules' && name !== '.git') add(path.join(real, name), omits);
     });
-  // barksim reads the SQL files itself, and the lock files stand in for the installed packages.
+  // barksim reads the SQL files itself, and hashes the lock files instead of the installed packages.
   const locks = foldersOf(cwd, base).flatMap((folder) => LOCK_FILES.map((name) => path.join(folder, name)));
   const sqlFiles = databases.flatMap(({ sources }) => sources).flatMap((source) => listFiles(cwd, source));
   for (const file of [...sqlFiles, ...locks]) add(file, isSqliteFile);

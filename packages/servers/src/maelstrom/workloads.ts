@@ -96,7 +96,7 @@ export const WORKLOADS: Readonly<Record<string, Workload>> = {
         resultOf: ({ value }) => value,
       },
     },
-    finalRead: { name: 'each node gets the sum of all additions', check: checkSum },
+    finalRead: { name: 'each node reads the sum of all additions', check: checkSum },
   },
   'lin-kv': {
     nodeCount: 3,

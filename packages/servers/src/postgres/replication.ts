@@ -61,8 +61,8 @@ function conninfoOf(primary: string, port: number): string {
 }
 
 /**
- * Faults may permanently remove only the primary. A standby's clients have no other server to switch to, and
- * synchronous commits could wait for the standby forever.
+ * The primary is the only node that a fault may permanently remove. A standby's clients have no other server to switch
+ * to, and synchronous commits could wait for the standby forever.
  */
 export const REPLICATED_POSTGRES: ReplicatedProgram = {
   listReplaceable: (group, { roster }) => (roster.groups[group]!.length > 1 ? [roster.groups[group]![0]!] : []),

@@ -26,7 +26,7 @@ export class MomentLog {
     this.#isSyncing = nowMicros < this.#syncEndMicros;
   }
 
-  /** Records an outgoing message. We can't parse it, so its approximate size stands in for its type. */
+  /** Records an outgoing message. We can't parse it, so we classify it by its approximate size. */
   noteOutput(isAtMainPort: boolean, { length }: string): void {
     const detail = String(Math.round(4 * Math.log2(length)));
     this.occurrences.push({ name: isAtMainPort ? 'server/answers' : 'server/sends', detail });

@@ -1,4 +1,4 @@
-/** The simulated process that stands in for a real server. It owns the sockets and forwards their data to `Relay`. */
+/** The simulated process that represents a real server. It owns the sockets and forwards their data to `Relay`. */
 import type dgram from 'node:dgram';
 import net from 'node:net';
 import { Connection, feedSession, listen, type ListenOptions, type Session } from '../process/listen.ts';

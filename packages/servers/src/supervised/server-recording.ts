@@ -1,6 +1,6 @@
 /**
  * Records one node's requests to its real server during a run, along with the replies. The requests fully determine the
- * server's state, so a saved recording can stand in for the server, and replaying them restores any earlier state.
+ * server's state, so a saved recording can replace the server, and replaying them restores any earlier state.
  */
 import { constants } from 'node:buffer';
 import zlib from 'node:zlib';

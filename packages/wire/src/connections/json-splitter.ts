@@ -36,7 +36,7 @@ export class JsonSplitter implements Splitter {
     this.#depth = 0;
     this.#isInString = this.#isEscaped = false;
     const end = this.#search(bytes, start);
-    // What looks like a bracket may still turn out to be part of a length prefix.
+    // An apparent bracket may still turn out to be part of a length prefix.
     return typeof end === 'number' || bytes.length > start + LENGTH_BYTES ? end : undefined;
   }
 
