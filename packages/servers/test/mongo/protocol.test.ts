@@ -32,7 +32,7 @@ it('aborts the transaction of a terminated session while barksim waits for anoth
   const { protocol, connection, session, sent } = connect();
   session.fromClient!(encodeMessage(BEGIN));
   expect(protocol.readTables()).toContain('no reply');
-  protocol.terminateSession(connection);
+  session.terminate!(connection);
   expect(sent.at(-1)).toEqual({ killSessions: [LSID], $db: 'admin' });
 });
 
