@@ -6,7 +6,7 @@ export type FailingSeeds = Record<string, { readonly scenario: string; readonly 
 
 export const KNOWN_BUGS_FILE = new URL('../../scenarios/test/golden/known-bugs.json', import.meta.url);
 
-export function readJson<Content>(file: URL): Content {
+export function readJson<Content>(file: URL | string): Content {
   return JSON.parse(fs.readFileSync(file, 'utf8'));
 }
 

@@ -1,4 +1,5 @@
-/** Argument parsing and table output for this package's commands. */
+/** Argument parsing, error reporting and table output for this package's commands. */
+import fs from 'node:fs';
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { didYouMean } from '@barksim/sim-core';
 
@@ -31,21 +32,53 @@ export function refuse(message: string): never {
   process.exit(2);
 }
 
-/** Parses the command line. Prints `usage` and exits if it is invalid. */
-export function readArguments<Config extends ParseArgsConfig>(
-  config: Config,
+/** Prints an error that prevented a measurement, and sets the exit status that barksim uses for harness errors. */
+export function reportError(error: unknown): void {
+  console.error((error as Error).message);
+  process.exitCode = 3;
+}
+
+/** A command-line option. Its default determines whether it is a flag, an integer or a string. */
+interface Option<Value = unknown> {
+  readonly default: Value;
+  readonly describe: string;
+  /** The lowest valid integer. Default: 1. */
+  readonly min?: number;
+}
+
+/** Parses the command line. `names` are the positional arguments. Exits after `--help` or invalid input. */
+export function readArguments<Values extends object>(
   usage: string,
-): ReturnType<typeof parseArgs<Config>> {
+  table: { readonly [Name in keyof Values]: Option<Values[Name]> },
+): Values & { readonly names: string[] } {
+  const entries = Object.entries<Option>(table);
+  const options: ParseArgsConfig['options'] = { help: { type: 'boolean' } };
+  let help = `usage: ${usage}`;
+  for (const [name, option] of entries) {
+    options[name] = { type: typeof option.default === 'boolean' ? 'boolean' : 'string' };
+    help += `\n  --${name.padEnd(12)}${option.describe}${option.default ? ` (default: ${option.default})` : ''}`;
+  }
   try {
-    return parseArgs(config);
+    const { values, positionals } = parseArgs({ options, allowPositionals: true });
+    if (values['help'] === true) {
+      console.log(help);
+      process.exit();
+    }
+    const parsed = entries.map(([name, option]) => [name, parseValue(name, values[name], option)]);
+    return { ...Object.fromEntries(parsed), names: positionals };
   } catch (error) {
-    return refuse(`${(error as Error).message}\n${usage}`);
+    return refuse(`${(error as Error).message}\n${help}`);
   }
 }
 
-/** Parses an integer option. Exits if it is invalid. */
-export function parseCount(option: string, typed: string, min = 1): number {
-  if (!/^\d{1,8}$/.test(typed) || Number(typed) < min)
-    refuse(`invalid --${option} "${typed}": expected an integer from ${min} to 99999999`);
-  return Number(typed);
+function parseValue(name: string, typed: unknown, { default: fallback, min = 1 }: Option): unknown {
+  if (typeof typed !== 'string' || typeof fallback !== 'number') return typed ?? fallback;
+  if (/^\d{1,8}$/.test(typed) && Number(typed) >= min) return Number(typed);
+  throw new Error(`invalid --${name} "${typed}": expected an integer from ${min} to 99999999`);
+}
+
+/** Exits unless the value of `--checkout` is the root of a built checkout. */
+export function requireBuilt(checkout: string): void {
+  if (!fs.existsSync(`${checkout}/packages/barksim/bundle`))
+    refuse(`invalid --checkout "${checkout}": expected a barksim checkout built with \`npm run build\``);
 }

@@ -6,8 +6,8 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { THIS_CHECKOUT } from '../src/project-copy.ts';
 import { search } from '../src/protocol-zoo/campaigns.ts';
 import { GO, plant, PROTOCOLS, readBugs, sourceOf, type Protocol, type Variant } from '../src/protocol-zoo/catalog.ts';
-import { runTimed } from '../src/timed-command.ts';
 
+const BARKSIM = path.join(THIS_CHECKOUT, 'packages/barksim/bundle/main.js');
 const bugs = readBugs();
 const hasGo = process.platform === 'linux' && spawnSync(GO, ['version']).status === 0;
 const isInGo = ({ source }: Protocol): boolean => source.endsWith('.go');
@@ -16,7 +16,7 @@ function run(variant: Variant, scenario: string) {
   const cwd = fs.mkdtempSync(path.join(os.tmpdir(), 'protocol-zoo-'));
   onTestFinished(() => fs.rmSync(cwd, { recursive: true }));
   plant(variant, cwd);
-  return runTimed(THIS_CHECKOUT, ['run', scenario, '--seed=2'], { cwd });
+  return spawnSync(process.execPath, [BARKSIM, 'run', scenario, '--seed=2'], { cwd, encoding: 'utf8' });
 }
 
 describe('the protocol zoo', () => {

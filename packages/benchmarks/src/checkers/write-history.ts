@@ -2,7 +2,7 @@
  * Writes a history of 100,000 puts and gets, for timing `barksim check` end to end:
  *
  *     node packages/benchmarks/dist/checkers/write-history.js edn > /tmp/history.edn
- *     /usr/bin/time -v node packages/barksim/dist/main.js check /tmp/history.edn
+ *     /usr/bin/time -v node packages/barksim/bundle/main.js check /tmp/history.edn
  *
  * Use `edn` for Porcupine's key-value log format, which both tools read, or `jsonl` for barksim's own format.
  */

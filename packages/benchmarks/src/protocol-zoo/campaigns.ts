@@ -1,22 +1,11 @@
 /** Searches for a protocol bug through the CLI, as a user would. */
-import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
 import { NO_FAULTS } from '@barksim/sim-core';
-import { runLimited } from '../timed-command.ts';
+import { fuzz, seedRange, type FuzzResult } from '../fuzz-command.ts';
+import { withTemporaryFolder } from '../project-copy.ts';
 import { plant, type Variant } from './catalog.ts';
 
 /** The size of each search's seed range. The first half runs with all checks, and the second with `--only-harm`. */
 export const SEEDS_PER_SEARCH = 1_000_000;
-
-/** The relevant fields from `fuzz --json`, plus the CPU time. */
-export interface Campaign {
-  readonly seedsRun: number;
-  readonly failures: readonly { readonly seed: string; readonly property: string; readonly harm: string | null }[];
-  readonly harmSearch?: { readonly found: { readonly property: string; readonly harm: string | null } | null } | null;
-  readonly verdict?: string;
-  readonly processorSeconds: number;
-}
 
 export interface Find {
   readonly property: string;
@@ -33,27 +22,17 @@ export interface Search {
   problem?: string;
 }
 
-export const seedRange = (first: number, count: number): string => `--seeds=${first}..${first + count - 1}`;
-
 /** Runs `fuzz` in a fresh copy of the project, with no saved failures. Throws if the command reports an error. */
-export async function fuzz(
+export function fuzzVariant(
   checkout: string,
   variant: Variant,
   options: readonly string[],
   limitSeconds = Infinity,
-): Promise<Campaign> {
-  const cwd = fs.mkdtempSync(path.join(os.tmpdir(), 'protocol-zoo-'));
-  try {
+): Promise<FuzzResult> {
+  return withTemporaryFolder(async (cwd) => {
     plant(variant, cwd, checkout);
-    const args = ['fuzz', variant.protocol.scenario, ...options, '--workers=1', '--json'];
-    const { stdout, stderr, processorSeconds } = await runLimited(checkout, args, { cwd, limitSeconds });
-    if (stdout === '' && processorSeconds >= limitSeconds) return { seedsRun: 0, failures: [], processorSeconds };
-    const report = stdout === '' ? { error: stderr.trim() } : JSON.parse(stdout);
-    if (report.error !== null) throw new Error(`barksim ${args.join(' ')}: ${JSON.stringify(report.error)}`);
-    return { ...report, processorSeconds };
-  } finally {
-    fs.rmSync(cwd, { recursive: true });
-  }
+    return fuzz([variant.protocol.scenario, ...options, '--workers=1'], { cwd, checkout, limitSeconds });
+  });
 }
 
 /** Fuzzes a planted bug until it causes a user-visible failure or the CPU budget runs out. */
@@ -70,7 +49,7 @@ export async function search(
 
   /** Runs one command and records its findings. Returns the failing seed, or NaN if no numeric seed failed. */
   async function step(...options: string[]): Promise<number> {
-    const campaign = await fuzz(checkout, bug, [...options, '--bail'], budgetSeconds - processorSeconds);
+    const campaign = await fuzzVariant(checkout, bug, [...options, '--bail'], budgetSeconds - processorSeconds);
     processorSeconds += campaign.processorSeconds;
     for (const { seed, property, harm } of campaign.failures) {
       if (seed === NO_FAULTS) throw new Error(`"${property}" is violated without faults`);

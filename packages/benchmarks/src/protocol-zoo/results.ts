@@ -1,6 +1,6 @@
 /** Formats the results of `npm run zoo:protocols`. */
 import { markdown } from '../script.ts';
-import type { Campaign, Search } from './campaigns.ts';
+import type { Search } from './campaigns.ts';
 import { SETS, type ProtocolBug } from './catalog.ts';
 
 const GOALS = ['violation', 'harm'] as const;
@@ -18,11 +18,6 @@ export function describeSearch(search: Search): string {
     return `${goal} in ${find.processorSeconds.toFixed(1)} s (${find.property}, ${find.origin})`;
   });
   return finds.concat(search.problem ?? []).join('; ');
-}
-
-export function describeCampaign({ verdict, failures, seedsRun, processorSeconds }: Campaign): string {
-  const figures = `${verdict}, ${failures.length} false alarms in ${seedsRun} seeds, ${processorSeconds.toFixed(1)} s`;
-  return [figures, ...failures.map(({ seed, property }) => `seed ${seed} (${property})`)].join('; ');
 }
 
 /** Formats the search times and totals: one table for the bugs that barksim was tuned on, and one for the rest. */

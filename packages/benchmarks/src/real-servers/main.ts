@@ -11,7 +11,7 @@ import readline from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { THIS_CHECKOUT } from '../project-copy.ts';
-import { chooseNames, markdown, parseCount, readArguments, refuse } from '../script.ts';
+import { chooseNames, markdown, readArguments, refuse } from '../script.ts';
 import { Comparison } from './comparison.ts';
 import type { Job, Message, SeedResult } from './runner.ts';
 
@@ -32,14 +32,14 @@ const GIT_TRUST = {
 const SEEDS_PER_LINE = 10;
 const HEAD = ['scenario', 'matching pairs', 'distinct runs', 'boot and setup', 'seed', 'virtual time per seed'];
 
-const USAGE = 'usage: node packages/benchmarks/dist/real-servers/main.js [NAME...] [--seeds 1..200] [--busy-loops 2]';
-const OPTIONS = { seeds: { type: 'string', default: '200' }, 'busy-loops': { type: 'string', default: '2' } } as const;
-
-const { values, positionals } = readArguments({ options: OPTIONS, allowPositionals: true }, USAGE);
+const options = readArguments('node packages/benchmarks/dist/real-servers/main.js [NAME...] [options]', {
+  seeds: { default: '200', describe: 'a number of seeds, or a range such as 1..200' },
+  'busy-loops': { default: 2, min: 0, describe: 'number of threads that add CPU load' },
+});
 const known = fs.readdirSync(SCENARIOS).flatMap((file) => (file.endsWith(SUFFIX) ? path.basename(file, SUFFIX) : []));
-const names = chooseNames('scenario', positionals, known);
-const seeds = parseSeeds(values.seeds);
-const loopCount = parseCount('busy-loops', values['busy-loops'], 0);
+const names = chooseNames('scenario', options.names, known);
+const seeds = parseSeeds(options.seeds);
+const loopCount = options['busy-loops'];
 
 prepareCache();
 for (let i = 0; i < loopCount; i += 1) new Worker('for (;;);', { eval: true }).unref();

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { runSeed, SECOND } from 'barksim';
 import type { RunReport, Scenario } from '@barksim/sim-core';
-import { treeSeconds } from './tree-time.ts';
+import { treeSeconds } from '../tree-time.ts';
 
 export interface Job {
   readonly url: string;

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import http from 'node:http';
 import { text } from 'node:stream/consumers';
-import { ownSeconds } from '../real-servers/tree-time.ts';
+import { ownSeconds } from '../tree-time.ts';
 import { markdownRow } from '../script.ts';
 import { median, quantile } from '../stopwatch.ts';
 import { FILE_STORES, type FileStore } from './file-stores.ts';

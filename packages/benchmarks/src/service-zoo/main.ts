@@ -2,65 +2,59 @@
  * `npm run zoo:services`: measures how many seeds it takes to find each service bug, and can check the bug-free
  * versions for false alarms.
  */
+import fs from 'node:fs';
 import os from 'node:os';
-import { chooseBugs, parseCount, readArguments } from '../script.ts';
-import { Campaigns, type Search, type Campaign } from './campaigns.ts';
-import { readBugs, type ServiceBug } from './catalog.ts';
-import { describeSearches, describeShares, describeControl, record } from './results.ts';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { describeControl, fuzz, searchSeeds, type FailedSeed, type FuzzResult, type Search } from '../fuzz-command.ts';
+import { copyProject, THIS_CHECKOUT, withTemporaryFolder } from '../project-copy.ts';
+import { chooseBugs, readArguments, reportError } from '../script.ts';
+import { readBugs, ZOO_DIRECTORY, type ServiceBug } from './catalog.ts';
+import { describeSearches, describeShares, record } from './results.ts';
 
-const USAGE = `usage: npm run zoo:services -- [NAME...] [options]
-  --seeds N     maximum number of seeds per search; 0 runs only the correct versions (default: 1000)
-  --repeats N   search N times for each bug, using consecutive seed ranges (default: 1)
-  --controls N  run N seeds of each correct version (default: 0)
-  --workers N   number of threads (default: one per core)
-  --write       record the seeds that find the bugs, and update docs/internals/service-zoo.md`;
+const PG = fileURLToPath(new URL('../../node_modules/pg', import.meta.url));
 
-const OPTIONS = {
-  seeds: { type: 'string', default: '1000' },
-  repeats: { type: 'string', default: '1' },
-  controls: { type: 'string', default: '0' },
-  workers: { type: 'string', default: String(os.availableParallelism()) },
-  write: { type: 'boolean', default: false },
-} as const;
-
-const { values: options, positionals: names } = readArguments({ options: OPTIONS, allowPositionals: true }, USAGE);
-const limit = parseCount('seeds', options.seeds, 0);
-const repeats = parseCount('repeats', options.repeats);
-const controlSeeds = parseCount('controls', options.controls, 0);
-const workers = parseCount('workers', options.workers);
+const options = readArguments('npm run zoo:services -- [NAME...] [options]', {
+  seeds: { default: 1_000, min: 0, describe: 'maximum number of seeds per search; 0 runs only the correct versions' },
+  repeats: { default: 1, describe: 'number of searches per bug, using consecutive seed ranges' },
+  controls: { default: 0, min: 0, describe: 'number of seeds for each correct version' },
+  workers: { default: os.availableParallelism(), describe: 'number of threads' },
+  write: { default: false, describe: 'record the seeds that find the bugs, and update docs/internals/service-zoo.md' },
+});
 const allBugs = readBugs();
-const bugs = chooseBugs(names, allBugs);
-
+const bugs = chooseBugs(options.names, allBugs);
+const controls = new Set(bugs.map(({ control }) => control));
 const searchesByBug: Record<string, readonly Search[]> = {};
-const controls: Record<string, Campaign> = {};
-const campaigns = new Campaigns(workers);
-const broken = bugs.filter((bug) => !measure(bug));
-campaigns.close();
 
-const searches = Object.values(searchesByBug);
-if (searches.length > 0) console.log(`\n${describeShares(searches)}`);
+await withTemporaryFolder(async (project) => {
+  copyProject(ZOO_DIRECTORY, project, THIS_CHECKOUT);
+  fs.symlinkSync(PG, path.join(project, 'node_modules', 'pg'), 'junction');
+  if (options.seeds > 0) for (const bug of bugs) await measure(project, bug).catch(reportError);
+  if (options.controls > 0) for (const name of controls) await runControl(project, name).catch(reportError);
+});
+if (options.seeds > 0) console.log(`\n${describeShares(Object.values(searchesByBug))}`);
 if (options.write) record(allBugs, searchesByBug);
-const hasMiss = searches.flat().some(({ seed }) => seed === null);
-const hasFalseAlarm = Object.values(controls).some(({ alarms }) => alarms.length > 0);
-// Use the same exit statuses as barksim.
-if (broken.length > 0) process.exitCode = 3;
-else if (hasMiss || hasFalseAlarm) process.exitCode = 1;
 
-/** Searches for the bug and tests the fixed version for false alarms. Returns false if a campaign cannot run. */
-function measure(bug: ServiceBug): boolean {
-  const { name, control } = bug;
-  try {
-    if (limit > 0) {
-      searchesByBug[name] = Array.from({ length: repeats }, (_, n) => campaigns.search(bug, n * limit, limit));
-      console.log(`${name.padEnd(20)}${describeSearches(searchesByBug[name])}`);
-    }
-    if (controlSeeds > 0 && !(control in controls)) {
-      controls[control] = campaigns.runControl(control, controlSeeds);
-      console.log(`${control.padEnd(20)}${describeControl(controls[control])}`);
-    }
-    return true;
-  } catch (error) {
-    console.error((error as Error).message);
-    return false;
+async function measure(project: string, { name, properties }: ServiceBug): Promise<void> {
+  const isBug = ({ property }: FailedSeed): boolean => properties.includes(property);
+  const searches: Search[] = [];
+  for (let repeat = 0; repeat < options.repeats; repeat += 1) {
+    const limits = { firstSeed: repeat * options.seeds, maxSeeds: options.seeds };
+    searches.push(await searchSeeds((args) => run(project, [name, ...args]), isBug, limits));
   }
+  searchesByBug[name] = searches;
+  console.log(`${name.padEnd(20)}${describeSearches(searches)}`);
+  if (searches.some(({ found }) => found === undefined)) process.exitCode ??= 1;
+}
+
+async function runControl(project: string, name: string): Promise<void> {
+  const campaign = await run(project, [name, `--seeds=${options.controls}`]);
+  console.log(`${name.padEnd(20)}${describeControl(campaign)}`);
+  if (campaign.failures.length > 0) process.exitCode ??= 1;
+}
+
+/** Runs a campaign. Throws unless it passes or finds a violation. */
+function run(cwd: string, args: readonly string[]): Promise<FuzzResult> {
+  const allArgs = [...args, `--workers=${options.workers}`, '--no-shrink'];
+  return fuzz(allArgs, { cwd, isExpected: ({ status }) => status === 0 || status === 1 });
 }

@@ -1,9 +1,10 @@
 /** Saves the seed that finds each bug in `service-zoo/`, lists those seeds in the docs, and formats results. */
 import fs from 'node:fs';
 import { NO_FAULTS } from '@barksim/sim-core';
+import { describeFailures, type Search } from '../fuzz-command.ts';
 import { readJson } from '../saved-results.ts';
 import { markdown } from '../script.ts';
-import type { Alarm, Search, Campaign } from './campaigns.ts';
+import { median } from '../stopwatch.ts';
 import { ZOO_DIRECTORY, type ServiceBug } from './catalog.ts';
 
 const FILE = new URL('seeds.json', ZOO_DIRECTORY);
@@ -14,7 +15,7 @@ const SECTION = /(?<=<!-- bugs: begin -->).*(?=<!-- bugs: end -->)/s;
 export function record(bugs: readonly ServiceBug[], searches: Readonly<Record<string, readonly Search[]>>): void {
   const seeds = bugs.map(({ name }) => [
     name,
-    searches[name]?.find(({ seed }) => seed !== null)?.seed ?? savedSeedOf(name),
+    searches[name]?.find(({ found }) => found)?.found?.seed ?? savedSeedOf(name),
   ]);
   fs.writeFileSync(FILE, `${JSON.stringify(Object.fromEntries(seeds), null, 2)}\n`);
   fs.writeFileSync(PAGE, updatedPage(bugs));
@@ -41,37 +42,18 @@ export function updatedPage(bugs: readonly ServiceBug[]): string {
 /** Formats a bug's searches, for example as `12 seeds in 3.1 s, over 1000 seeds in 40.0 s`. */
 export function describeSearches(searches: readonly Search[]): string {
   const others = searches.flatMap((search) => search.others);
-  const figures = searches.map((search) => `${seedsOf(search)} seeds in ${timeOf(search)}`).join(', ');
-  return others.length === 0 ? figures : `${figures}; other violations: ${describeAlarms(others)}`;
+  const figures = searches.map(describeSearch).join(', ');
+  return others.length === 0 ? figures : `${figures}; other violations: ${describeFailures(others)}`;
 }
 
-export function describeControl(campaign: Campaign): string {
-  const { alarms, seeds } = campaign;
-  const figures = `${alarms.length} false alarms in ${seeds} seeds, ${timeOf(campaign)}`;
-  return alarms.length === 0 ? figures : `${figures}: ${describeAlarms(alarms)}`;
+function describeSearch({ found, seeds, processorSeconds }: Search): string {
+  return `${found === undefined ? 'over ' : ''}${seeds} seeds in ${processorSeconds.toFixed(1)} s`;
 }
 
 /** Summarizes how many bugs were found. If a bug was searched for several times, uses the median seed count. */
 export function describeShares(searchesByBug: readonly (readonly Search[])[]): string {
-  const medians = searchesByBug.map(median);
-  const found = (limit: number): number => medians.filter(({ seed, seeds }) => seed !== null && seeds <= limit).length;
-  return `${found(100)} of ${medians.length} bugs found within 100 seeds, and ${found(Infinity)} in total`;
-}
-
-/** Returns the search with the median seed count, choosing the longer one if there are two. */
-function median(searches: readonly Search[]): Search {
-  const length = ({ seed, seeds }: Search): number => (seed === null ? seeds + 1 : seeds);
-  return searches.toSorted((left, right) => length(left) - length(right))[searches.length >> 1]!;
-}
-
-function seedsOf({ seed, seeds }: Search): string {
-  return seed === null ? `over ${seeds}` : String(seeds);
-}
-
-function timeOf({ processorSeconds }: Pick<Search, 'processorSeconds'>): string {
-  return `${processorSeconds.toFixed(1)} s`;
-}
-
-function describeAlarms(alarms: readonly Alarm[]): string {
-  return alarms.map(({ seed, property }) => `seed ${seed} (${property})`).join(', ');
+  const medians = searchesByBug.map((searches) => median(searches.map((each) => (each.found ? each.seeds : Infinity))));
+  const found = medians.filter(Number.isFinite);
+  const early = found.filter((seeds) => seeds <= 100);
+  return `${early.length} of ${medians.length} bugs found within 100 seeds, and ${found.length} in total`;
 }

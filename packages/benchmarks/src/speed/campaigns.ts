@@ -1,9 +1,8 @@
 /** The campaigns that we check for performance regressions. Each is timed end to end through the CLI. */
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { copyProject, THIS_CHECKOUT } from '../project-copy.ts';
-import { runTimed } from '../timed-command.ts';
+import { fuzz, seedRange, type FuzzResult } from '../fuzz-command.ts';
+import { copyProject, THIS_CHECKOUT, withTemporaryFolder } from '../project-copy.ts';
 
 export interface Campaign {
   readonly scenario: string;
@@ -40,35 +39,24 @@ export const CAMPAIGNS: readonly Campaign[] = [
 /** The size of the untimed campaign that fills the caches. */
 export const WARM_UP_SEEDS = 5;
 
-export interface Cost {
-  readonly events: number;
-  readonly processorSeconds: number;
-}
-
-/** Thrown when a checkout cannot be built or cannot run a campaign. */
-export class CheckoutError extends Error {}
+export type Cost = Pick<FuzzResult, 'events' | 'processorSeconds'>;
 
 /** Runs a campaign with one worker, in a new folder without saved failures. Throws if the verdict is unexpected. */
-export function runCampaign(checkout: string, { scenario, seeds, project, failing }: Omit<Campaign, 'baseline'>): Cost {
-  const cwd = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-bench-'));
-  try {
+export function runCampaign(checkout: string, campaign: Omit<Campaign, 'baseline'>): Promise<Cost> {
+  const { scenario, seeds, project, failing } = campaign;
+  const extent = failing === undefined ? [`--seeds=${seeds}`] : [`--bug=${failing.bug}`, seedRange(failing.seed, 1)];
+  function isExpected({ status }: FuzzResult): boolean {
+    if (failing !== undefined) return status === 1;
+    // Status 4 means that something went untested, which is normal for a warm-up with only a few seeds.
+    return status === 0 || (status === 4 && seeds <= WARM_UP_SEEDS);
+  }
+  return withTemporaryFolder(async (cwd) => {
     if (project !== undefined) {
       const owner = fs.existsSync(path.join(checkout, project)) ? checkout : THIS_CHECKOUT;
       copyProject(path.join(owner, project), cwd, checkout);
     }
-    const extent =
-      failing === undefined
-        ? ['--seeds', String(seeds)]
-        : ['--bug', failing.bug, '--seeds', `${failing.seed}..${failing.seed}`];
-    const args = ['fuzz', scenario, ...extent, '--workers', '1'];
-    const { status, stdout, stderr, processorSeconds } = runTimed(checkout, [...args, '--json'], { cwd });
-    // Status 4 means that something went untested, which is normal for a warm-up with only a few seeds.
-    const isExpected = status === (failing === undefined ? 0 : 1) || (status === 4 && seeds <= WARM_UP_SEEDS);
-    if (!isExpected || Number.isNaN(processorSeconds))
-      throw new CheckoutError(`\`barksim ${args.join(' ')}\` exited with status ${status}\n${stderr}`.trim());
+    const result = await fuzz([scenario, ...extent, '--workers=1'], { cwd, checkout, isExpected });
     // A report's cost isn't proportional to the number of events, so count the whole command as one event.
-    return { events: failing === undefined ? (JSON.parse(stdout) as { events: number }).events : 1, processorSeconds };
-  } finally {
-    fs.rmSync(cwd, { recursive: true });
-  }
+    return failing === undefined ? result : { ...result, events: 1 };
+  });
 }

@@ -3,14 +3,13 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { THIS_CHECKOUT } from '../project-copy.ts';
-import { CheckoutError } from './campaigns.ts';
 
 /** Returns the full hash of a commit, branch or tag. */
 export function resolveCommit(name: string): string {
   const args = ['rev-parse', '--verify', '--quiet', '--end-of-options', `${name}^{commit}`];
   const { status, stdout } = spawnSync('git', args, { cwd: THIS_CHECKOUT, encoding: 'utf8' });
   if (status === 0) return stdout.trim();
-  throw new CheckoutError(`unknown commit "${name}": check the name, or run \`git fetch --unshallow\``);
+  throw new Error(`unknown commit "${name}": check the name, or run \`git fetch --unshallow\``);
 }
 
 /** Checks out and builds a commit, and returns the checkout's root folder. */
@@ -31,5 +30,5 @@ export function buildCommit(hash: string): string {
 
 function execute(cwd: string, program: string, args: readonly string[]): void {
   const { status } = spawnSync(program, args, { cwd, stdio: ['ignore', 'ignore', 'inherit'] });
-  if (status !== 0) throw new CheckoutError(`\`${[program, ...args].join(' ')}\` failed in ${cwd}`);
+  if (status !== 0) throw new Error(`\`${[program, ...args].join(' ')}\` failed in ${cwd}`);
 }

@@ -29,17 +29,17 @@ export function ratioOf({ ours, theirs }: Turn): number {
 }
 
 /** Times both checkouts until the result is clear. The number of samples is odd, so one of them is the median. */
-export function takeTurns(
-  runOurs: () => Cost,
-  runTheirs: () => Cost,
+export async function takeTurns(
+  runOurs: () => Promise<Cost>,
+  runTheirs: () => Promise<Cost>,
   onTurn: (turn: Turn, at: number) => void,
-): Turn[] {
+): Promise<Turn[]> {
   const turns: Turn[] = [];
   let lead = 0;
   while (Math.abs(lead) < DECISIVE_LEAD && turns.length < MAX_TURNS) {
     // Alternate the order so that neither side benefits if the machine is slowing down.
     const turn =
-      turns.length % 2 === 0 ? { theirs: runTheirs(), ours: runOurs() } : { ours: runOurs(), theirs: runTheirs() };
+      turns.length % 2 === 0 ? { theirs: await runTheirs(), ours: await runOurs() } : { ours: await runOurs(), theirs: await runTheirs() };
     onTurn(turn, turns.length);
     turns.push(turn);
     lead += ratioOf(turn) > LIMIT ? 1 : -1;

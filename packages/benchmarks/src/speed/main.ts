@@ -1,78 +1,59 @@
 /** `npm run bench`: checks for performance regressions. See docs/internals/performance.md. */
 import { THIS_CHECKOUT } from '../project-copy.ts';
-import { chooseNames, parseCount, readArguments, refuse } from '../script.ts';
-import { CAMPAIGNS, CheckoutError, runCampaign, WARM_UP_SEEDS, type Campaign, type Cost } from './campaigns.ts';
+import { chooseNames, readArguments, refuse } from '../script.ts';
+import { CAMPAIGNS, runCampaign, WARM_UP_SEEDS, type Campaign, type Cost } from './campaigns.ts';
 import { buildCommit, resolveCommit } from './checkouts.ts';
 import { describeComparisons, isTooSlow, ratioOf, takeTurns, type Comparison } from './comparison.ts';
 
 const SCENARIOS = CAMPAIGNS.map(({ scenario }) => scenario);
-const USAGE = `usage: npm run bench -- [--against COMMIT] [--seeds N] [SCENARIO ...]
-         Compares this checkout with a commit, and fails if the checkout is more than 10% slower.
-         Scenarios: ${SCENARIOS.join(', ')}. Without --against, each uses its baseline commit from campaigns.ts.`;
-const OPTIONS = {
-  against: { type: 'string' },
-  seeds: { type: 'string' },
-  help: { type: 'boolean' },
-} as const;
+const USAGE = `npm run bench -- [SCENARIO ...] [options]
+Compares this checkout with a commit, and fails if the checkout is more than 10% slower.
+Scenarios: ${SCENARIOS.join(', ')}.`;
 
-const { values, positionals } = readArguments({ options: OPTIONS, allowPositionals: true }, USAGE);
-try {
-  if (values.help === true) console.log(USAGE);
-  else compare();
-} catch (error) {
-  if (!(error instanceof CheckoutError)) throw error;
-  refuse(`bench: ${error.message}`);
-}
+const options = readArguments(USAGE, {
+  against: { default: '', describe: "the commit to compare with (default: each scenario's baseline in campaigns.ts)" },
+  seeds: { default: 0, describe: 'number of seeds per campaign (default: depends on the scenario)' },
+});
+await compare().catch((error: Error) => refuse(`bench: ${error.message}`));
 
-function compare(): void {
-  const names = chooseNames('scenario', positionals, SCENARIOS);
-  const seeds = values.seeds === undefined ? undefined : parseCount('seeds', values.seeds);
-  const comparisons = CAMPAIGNS.filter(({ scenario }) => names.includes(scenario)).flatMap(
-    (campaign) => compareOne({ ...campaign, seeds: seeds ?? campaign.seeds }) ?? [],
-  );
-  if (comparisons.length === 0) refuse(`bench: ${values.against} cannot run any of the scenarios: use a later commit`);
+async function compare(): Promise<void> {
+  const names = chooseNames('scenario', options.names, SCENARIOS);
+  const comparisons: Comparison[] = [];
+  for (const campaign of CAMPAIGNS.filter(({ scenario }) => names.includes(scenario))) {
+    const comparison = await compareOne({ ...campaign, seeds: options.seeds || campaign.seeds });
+    if (comparison !== undefined) comparisons.push(comparison);
+  }
+  if (comparisons.length === 0) refuse(`bench: ${options.against} cannot run any of the scenarios: use a later commit`);
   console.log(describeComparisons(comparisons));
   if (comparisons.some(isTooSlow)) process.exitCode = 1;
 }
 
 /** Compares one campaign. Skips it if the `--against` commit cannot run it, unless the user asked for it by name. */
-function compareOne(campaign: Campaign): Comparison | undefined {
+async function compareOne(campaign: Campaign): Promise<Comparison | undefined> {
   const { scenario, seeds, failing } = campaign;
-  const hash = resolveCommit(values.against ?? campaign.baseline);
+  const hash = resolveCommit(options.against || campaign.baseline);
   const commit = hash.slice(0, 8);
-  say(`${scenario}, ${failing === undefined ? `${seeds} seeds` : `bug ${failing.bug}`}, against ${commit}`);
+  console.error(`${scenario}, ${failing === undefined ? `${seeds} seeds` : `bug ${failing.bug}`}, against ${commit}`);
   const theirs = buildCommit(hash);
-  const run = (checkout: string, count: number): Cost => {
-    try {
-      return runCampaign(checkout, { ...campaign, seeds: count });
-    } catch (error) {
-      if (!(error instanceof CheckoutError)) throw error;
-      throw new CheckoutError(
-        `${checkout === theirs ? commit : 'the checkout'} cannot run ${scenario}: ${error.message}`,
-      );
-    }
-  };
+  const run = (checkout: string, count: number): Promise<Cost> =>
+    runCampaign(checkout, { ...campaign, seeds: count }).catch((error: Error) => {
+      throw new Error(`${checkout === theirs ? commit : 'the checkout'} cannot run ${scenario}: ${error.message}`);
+    });
   try {
-    run(theirs, WARM_UP_SEEDS);
+    await run(theirs, WARM_UP_SEEDS);
   } catch (error) {
-    const maySkip = values.against !== undefined && positionals.length === 0;
-    if (!(error instanceof CheckoutError) || !maySkip) throw error;
-    console.log(`Not compared: ${error.message}\n`);
+    if (options.against === '' || options.names.length > 0) throw error;
+    console.log(`Not compared: ${(error as Error).message}\n`);
     return undefined;
   }
-  run(THIS_CHECKOUT, WARM_UP_SEEDS);
-  const turns = takeTurns(
+  await run(THIS_CHECKOUT, WARM_UP_SEEDS);
+  const turns = await takeTurns(
     () => run(THIS_CHECKOUT, seeds),
     () => run(theirs, seeds),
     (turn, at) => {
       const [before, after] = [turn.theirs, turn.ours].map(({ processorSeconds }) => processorSeconds.toFixed(2));
-      say(`  turn ${at + 1}: commit ${before} s, checkout ${after} s, ratio ${ratioOf(turn).toFixed(2)}`);
+      console.error(`  turn ${at + 1}: commit ${before} s, checkout ${after} s, ratio ${ratioOf(turn).toFixed(2)}`);
     },
   );
   return { scenario, commit, turns };
-}
-
-/** Prints progress to standard error, leaving standard output for the result. */
-function say(text: string): void {
-  process.stderr.write(`${text}\n`);
 }

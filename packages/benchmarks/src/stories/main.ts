@@ -8,21 +8,19 @@ import { MISTAKES, type PlantedRun } from './planted-runs.ts';
 import { scoreOf, type Score } from './score.ts';
 import { explainRun, judge, showsFocus, type Verdict } from './wrong-events.ts';
 
-const USAGE = `usage: npm run zoo:stories -- [GROUP | BUG | EXERCISE/MISTAKE | PROTOCOL/BUG[/shrunk] ...] [--write]
+const USAGE = `npm run zoo:stories -- [GROUP | BUG | EXERCISE/MISTAKE | PROTOCOL/BUG[/shrunk] ...] [--write]
 The groups are ${Object.keys(MISTAKES).join(', ').toLowerCase()}.
 Results are only checked against docs/internals/stories.md, or written to it, when you run a whole group.`;
 const PAGE = new URL('../../../../docs/internals/stories.md', import.meta.url);
 const MAX_MEDIAN_LINES = 25;
 
-const OPTIONS = { write: { type: 'boolean', default: false } } as const;
-
-const { values: options, positionals } = readArguments({ options: OPTIONS, allowPositionals: true }, USAGE);
+const options = readArguments(USAGE, { write: { default: false, describe: 'update the saved results' } });
 const groups = Object.entries(MISTAKES);
 /** Whether a group of bugs is reserved for evaluation. We only print its totals, so nobody tunes barksim on it. */
 const isHeldOut = (group: string): boolean => group.startsWith('held-out');
 const shownMistakes = groups.flatMap(([group, mistakes]) => (isHeldOut(group) ? [] : mistakes));
 const known = [...groups.map(([group]) => group.toLowerCase()), ...shownMistakes.map(({ name }) => name)];
-const wanted = chooseNames('group or bug', positionals, known);
+const wanted = chooseNames('group or bug', options.names, known);
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-stories-'));
 process.on('exit', () => fs.rmSync(folder, { recursive: true }));

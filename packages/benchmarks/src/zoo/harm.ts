@@ -3,19 +3,10 @@ import { BranchingSearch, hasHarm } from '@barksim/fuzzer';
 import { findScenario } from '@barksim/scenarios';
 import { runSeed, type Harm, type Plan, type RunOptions, type RunReport } from '@barksim/sim-core';
 import { KNOWN_BUGS_FILE, readJson, writeEntries, type FailingSeeds } from '../saved-results.ts';
-import { chooseNames, parseCount, readArguments } from '../script.ts';
+import { chooseNames, readArguments } from '../script.ts';
 
-const USAGE = `usage: npm run zoo:harm -- [BUG ...] [options]
-  --events N   maximum number of events per search (default: 3000000)
-  --name TEXT  random seed for the search; each value gives different runs
-  --save       save the runs in packages/scenarios/test/golden/known-harm.json
+const USAGE = `npm run zoo:harm -- [BUG ...] [options]
 By default, searches every bug that can cause user-visible harm. Fails if a bug listed as harmless causes any.`;
-
-const OPTIONS = {
-  events: { type: 'string', default: '3000000' },
-  name: { type: 'string', default: '' },
-  save: { type: 'boolean', default: false },
-} as const;
 
 const HARMS = new URL('known-harm.json', KNOWN_BUGS_FILE);
 
@@ -28,9 +19,12 @@ interface SavedHarm {
 }
 
 const seeds = readJson<FailingSeeds>(KNOWN_BUGS_FILE);
-const { values: options, positionals } = readArguments({ options: OPTIONS, allowPositionals: true }, USAGE);
-const maxEvents = parseCount('events', options.events);
-const bugs = positionals.length > 0 ? chooseNames('bug', positionals, Object.keys(seeds)) : Object.keys(readHarms());
+const { names, ...options } = readArguments(USAGE, {
+  events: { default: 3_000_000, describe: 'maximum number of events per search' },
+  name: { default: '', describe: 'random seed for the search; each value gives different runs' },
+  save: { default: false, describe: 'save the runs in packages/scenarios/test/golden/known-harm.json' },
+});
+const bugs = names.length > 0 ? chooseNames('bug', names, Object.keys(seeds)) : Object.keys(readHarms());
 
 let foundCount = 0;
 for (const bug of bugs) {
@@ -56,7 +50,7 @@ function search(bug: string): SavedHarm | undefined {
   const scenario = findScenario(first.scenario)!;
   const onward = new BranchingSearch(scenario, first, (seed, more) => run(bug, seed, more), options.name);
   let found = hasHarm(first) ? first : undefined;
-  while (found === undefined && first.events + onward.events < maxEvents) found = onward.step();
+  while (found === undefined && first.events + onward.events < options.events) found = onward.step();
   if (found === undefined) return undefined;
   const { drawn: _drawn, faults, ...others } = found.plan;
   const plan = { ...others, faults: faults.filter(({ at }) => at <= found.simulatedMicros) };

@@ -4,8 +4,7 @@ import { scenarios } from '@barksim/scenarios';
 import type { PlantedBug } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import type { SearchOutcome, SearchResult } from '../../src/zoo/search.ts';
-import { summarizeZoo } from '../../src/zoo/zoo-summary.ts';
-import { describeZoo } from '../../src/zoo/zoo-text.ts';
+import { describeZoo, summarizeBugs } from '../../src/zoo/results.ts';
 
 const MAIN = fileURLToPath(new URL('../../dist/zoo/main.js', import.meta.url));
 
@@ -22,28 +21,12 @@ describe('npm run zoo', () => {
     expect(stdout).toContain('2 bugs, 50 seeds: 2 found');
   });
 
-  it('prints every search as JSON', () => {
-    const { bugs, summary } = JSON.parse(zoo('--bug E3 --seeds 50 --repeats 2 --json').stdout);
-    expect(Object.keys(bugs[0]).slice(0, 7)).toEqual([
-      'id',
-      'found',
-      'seedsToFind',
-      'eventsToFind',
-      'property',
-      'expectedProperty',
-      'wallMillis',
-    ]);
-    expect(bugs[0]).toMatchObject({
-      id: 'E3',
-      found: true,
-      outcome: 'found',
-      scenario: 'raft/swarm',
-      replaces: [],
-      needs: ['crash', 'disk'],
-    });
-    expect(bugs[0].property).toBe(bugs[0].expectedProperty);
-    expect(bugs[0].searches.map(({ firstSeed }: { firstSeed: string }) => firstSeed)).toEqual(['0', '50']);
-    expect(summary).toMatchObject({ foundAlways: 1, foundNever: 0, misjudged: 0 });
+  it('uses a new range of seeds for each repeat', () => {
+    expect(zoo('--bug N11 --seeds 1 --repeats 2').stdout).toMatch(/starting at seed 0\n.*starting at seed 1\n/);
+  });
+
+  it('lists its options and their defaults', () => {
+    expect(zoo('--help')).toMatchObject({ status: 0, stdout: expect.stringMatching(/--seeds .* \(default: 1000\)/) });
   });
 
   it('exits with status 1 if a bug is not found', () => {
@@ -56,13 +39,14 @@ describe('npm run zoo', () => {
   it.each([
     ['--bug ZZ9', 'unknown bug "ZZ9"'],
     ['--repeats some', 'invalid --repeats "some": expected an integer'],
-    ['--help', 'usage: npm run zoo'],
+    ['E3', 'use --bug'],
+['--unknown', 'usage: npm run zoo'],
   ])('rejects %s', (args, message) => {
     expect(zoo(args)).toMatchObject({ status: 2, stderr: expect.stringContaining(message) });
   });
 });
 
-describe('summarizeZoo', () => {
+describe('the summary', () => {
   const [scenario] = scenarios as [(typeof scenarios)[number]];
   const bug: PlantedBug = {
     id: 'Z1',
@@ -73,11 +57,11 @@ describe('summarizeZoo', () => {
     needs: [],
   };
 
-  function result(outcome: SearchOutcome, seedsRun: number): SearchResult {
+  function result(outcome: SearchOutcome, seedsRun: number, id = bug.id): SearchResult {
     const violated: Partial<Record<SearchOutcome, string>> = { found: 'p/b', misjudged: 'p/c' };
     const property = violated[outcome] ?? null;
     return {
-      search: { scenario, bug, firstSeed: 0n, limit: 100 },
+      search: { scenario, bug: { ...bug, id }, firstSeed: 0n, limit: 100 },
       outcome,
       seedsRun,
       events: 10 * seedsRun,
@@ -89,39 +73,23 @@ describe('summarizeZoo', () => {
   }
 
   it('counts a search that did not find its bug as Infinity', () => {
-    const summary = summarizeZoo(
-      [
-        result('found', 3),
-        result('missed', 100),
-        result('found', 9),
-        result('missed', 100),
-        result('found', 1),
-        result('misjudged', 2),
-      ],
-      3,
-      100,
-    );
-    expect(summary.bugs.map(({ foundIn, medianSeeds, worstSeeds }) => [foundIn, medianSeeds, worstSeeds])).toEqual([
-      [2, 9, Infinity],
-      [1, Infinity, Infinity],
+    const first = [result('found', 3), result('missed', 100), result('found', 9)];
+    const second = [result('missed', 100, 'Z2'), result('found', 1, 'Z2'), result('misjudged', 2, 'Z2')];
+    const bugs = summarizeBugs([...first, ...second]);
+    expect(bugs).toMatchObject([
+      { medianSeeds: 9, worstSeeds: Infinity },
+      { medianSeeds: Infinity, worstSeeds: Infinity },
     ]);
-    expect(summary).toMatchObject({
-      foundAlways: 0,
-      foundSometimes: 2,
-      foundNever: 0,
-      misjudged: 1,
-      medianSeeds: Infinity,
-    });
-    expect(summary.shares.map(({ seeds, percent }) => [seeds, Math.round(percent)])).toEqual([
-      [1, 17],
-      [2, 17],
-      [10, 50],
-      [100, 50],
+    expect(describeZoo(bugs, 0).split('\n').slice(-5, -1)).toEqual([
+      '2 bugs, 3 searches of 100 seeds each: 0 always found, 2 sometimes, 0 never.',
+      '1 bug violated an unexpected property.',
+      'Median: not found.',
+      'Found within 1 seed: 16.7%, 2 seeds: 16.7%, 10 seeds: 50.0%, 100 seeds: 50.0%.',
     ]);
   });
 
   it('reports an unexpected property with a command to reproduce it', () => {
-    const text = describeZoo(summarizeZoo([result('misjudged', 2)], 1, 100), 0);
+    const text = describeZoo(summarizeBugs([result('misjudged', 2)]), 0);
     expect(text).toContain(
       `seed 7 violated p/c, expected p/a or p/b; run \`barksim run ${scenario.name} --seed 7 --bug Z1\``,
     );
