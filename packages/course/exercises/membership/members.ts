@@ -7,12 +7,12 @@ export interface Message {
   target: NodeId;
   /** The member that started the ping. */
   asker: NodeId;
-  /** What the sender believes about each member. */
+  /** The sender's view of each member. */
   lives: number[];
 }
 
 interface State {
-  /** What this member believes about each member: 0 is alive, 1 is dead, 2 is alive again, 3 is dead again... */
+  /** This member's view of each member: 0 is alive, 1 is dead, 2 is alive again, 3 is dead again... */
   lives: number[];
   /** Fires if the pinged member doesn't answer. */
   timer: number;

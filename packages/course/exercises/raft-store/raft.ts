@@ -1,6 +1,6 @@
 /** Raft from the previous exercises, extended to serve a store's clients. This file is complete. */
-import { MILLISECOND, program, type Node, type NodeId, type StoreRequest } from 'barksim';
-import { append, install, lengthOf, lengthToTry, partAfter, termAt, type Log, type Part } from './log.ts';
+import { program, type Node, type NodeId, type StoreRequest } from 'barksim';
+import { append, install, lengthOf, lengthToTry, termAt, type Log, type Part } from './log.ts';
 import { compact, execute, goesThroughLog, type Store } from './store.ts';
 
 export type Message =
@@ -24,17 +24,11 @@ interface State {
   committed: number;
   /** The result of executing the committed entries. */
   store: Store;
-  /** What the leader knows about each follower's log. */
+  /** The leader's view of each follower's log. */
   followers: Record<NodeId, { known: number; guess: number }>;
 }
 
-const diskOf = (node: Node) => node.disk.cell<Pick<State, 'term' | 'votedFor' | 'log'>>('raft');
-
-function save({ term, votedFor, log }: State, node: Node<Message>): void {
-  diskOf(node).write({ term, votedFor, log });
-}
-
-//< replicated-master/raft.ts: waitForLeader, followTerm
+//< replicated-log/raft.ts: diskOf, save, waitForLeader, followTerm
 
 /** Executes the entries up to number `length`. The leader answers the clients. */
 function commit(state: State, length: number, node: Node<Message>): void {
@@ -90,7 +84,7 @@ export const server = program<State, Message>({
       node.sendWhenDurable(node.peers, { type: 'voteForMe', term: state.term, length, lastTerm });
       waitForLeader(state, node);
     },
-    //< replicated-master/raft.ts: sendEntries
+    //< replicated-log/raft.ts: sendEntries
   },
   on: {
     get: serve,

@@ -14,7 +14,7 @@ export interface Part {
   entries: Entry[];
 }
 
-/** What the leader knows about a follower's log. */
+/** The leader's view of a follower's log. */
 export interface Follower {
   /** The number of entries that are known to match the leader's. */
   known: number;

@@ -23,7 +23,7 @@ interface State {
   log: Entry[];
   /** The number of committed entries. They must never change. */
   committed: number;
-  /** What the leader knows about each follower's log. */
+  /** The leader's view of each follower's log. */
   followers: Record<NodeId, Follower>;
 }
 

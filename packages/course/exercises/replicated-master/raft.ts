@@ -41,24 +41,11 @@ export interface Master {
   execute(state: State, command: Command, node: Node<Message>): void;
 }
 
-const diskOf = (node: Node) => node.disk.cell<Pick<State, 'term' | 'votedFor' | 'log'>>('raft');
-
-function save({ term, votedFor, log }: State, node: Node<Message>): void {
-  diskOf(node).write({ term, votedFor, log });
-}
+//< replicated-log/raft.ts: diskOf, save, waitForLeader, followTerm
 
 /** Appends a command to the leader's log. */
 export function addToLog(state: State, command: Command | null, node: Node<Message>): void {
   state.log.push({ term: state.term, command });
-  save(state, node);
-}
-
-//< replicated-log/raft.ts: waitForLeader
-
-function followTerm(state: State, term: number, node: Node<Message>): void {
-  if (term <= state.term) return;
-  if (state.role === 'leader') waitForLeader(state, node);
-  Object.assign(state, { role: 'follower', term, votedFor: null });
   save(state, node);
 }
 
@@ -89,23 +76,7 @@ export const createServer = ({ request, execute }: Master) => {
       waitForLeader(state, node);
       return state;
     },
-    timers: {
-      noLeader(state, node) {
-        Object.assign(state, { role: 'candidate', term: state.term + 1, votedFor: node.id, votes: [node.id] });
-        save(state, node);
-        const { term, log } = state;
-        const lastTerm = termAt(log, log.length);
-        node.sendWhenDurable(node.peers, { type: 'voteForMe', term, length: log.length, lastTerm });
-        waitForLeader(state, node);
-      },
-      sendEntries(state, node) {
-        const { role, term, log, committed, followers } = state;
-        if (role !== 'leader') return;
-        for (const peer of node.peers)
-          node.sendWhenDurable(peer, { type: 'append', term, part: partAfter(log, followers[peer]!.guess), committed });
-        node.after('20ms', 'sendEntries');
-      },
-    },
+    //< replicated-log/raft.ts: timers
     on: {
       open: request,
       commit: request,

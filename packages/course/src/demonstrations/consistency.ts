@@ -1,5 +1,5 @@
 /** CAP, PACELC and consistency models. Three sites replicate a value and either answer immediately or agree first. */
-import { defineScenario, MILLISECOND, SECOND, type Fault } from '@barksim/authoring';
+import { MILLISECOND, SECOND, type Fault } from '@barksim/authoring';
 import { medianMillis, strongestModel, type Demonstration, type Result } from './demonstration.ts';
 import { createClient, createSite } from './replicated-register.ts';
 
@@ -19,6 +19,10 @@ const DISTANCE: Fault = { kind: 'slow-link', extraMicros: 40 * MILLISECOND, from
 /** The quorum size for each variant: how many sites must agree before one of them answers. */
 const VARIANTS = { 'once two of three agree': 2, immediately: 1 };
 
+function cluster(quorum: number, isRoaming = false) {
+  return { site: [3, createSite(quorum)], client: [3, createClient(isRoaming)] };
+}
+
 /** Counts the isolated client's answered requests, ignoring any that overlap the start or end of the partition. */
 function answersDuringPartition({ nodes, operations }: Result): string {
   const requests = operations.filter(
@@ -34,14 +38,7 @@ export const cap: Demonstration<number> = {
   situation: 'Three sites replicate a value. From 1 s to 2 s, site 3 and its client are cut off from the others.',
   choice: 'a site answers',
   variants: VARIANTS,
-  scenario: (quorum, observe) =>
-    defineScenario({
-      name: 'cap',
-      nodes: { site: [3, createSite(quorum)], client: [3, createClient()] },
-      duration: '3s',
-      faults: [PARTITION],
-      checks: [observe],
-    }),
+  scenario: (quorum) => ({ nodes: cluster(quorum), duration: '3s', faults: [PARTITION] }),
   rows: { 'client 3, while cut off': answersDuringPartition, 'consistency model': strongestModel },
   lesson:
     'A site that is cut off can stay consistent by refusing to answer, or stay available by answering with the data ' +
@@ -53,14 +50,7 @@ export const pacelc: Demonstration<number> = {
   situation: 'The same three sites are 40 ms apart. Nothing fails.',
   choice: 'a site answers',
   variants: VARIANTS,
-  scenario: (quorum, observe) =>
-    defineScenario({
-      name: 'pacelc',
-      nodes: { site: [3, createSite(quorum)], client: [3, createClient()] },
-      duration: '1s',
-      faults: [DISTANCE],
-      checks: [observe],
-    }),
+  scenario: (quorum) => ({ nodes: cluster(quorum), duration: '1s', faults: [DISTANCE] }),
   rows: { 'median latency': medianMillis, 'consistency model': strongestModel },
   lesson: 'Waiting for other sites to agree adds latency, even when nothing fails.',
 };
@@ -74,14 +64,7 @@ export const consistency: Demonstration<readonly [quorum: number, isRoaming: boo
     immediately: [1, false],
     'immediately, and clients roam': [1, true],
   },
-  scenario: ([quorum, isRoaming], observe) =>
-    defineScenario({
-      name: 'consistency',
-      nodes: { site: [3, createSite(quorum)], client: [3, createClient(isRoaming)] },
-      duration: '1s',
-      faults: [DISTANCE],
-      checks: [observe],
-    }),
+  scenario: ([quorum, isRoaming]) => ({ nodes: cluster(quorum, isRoaming), duration: '1s', faults: [DISTANCE] }),
   rows: { 'consistency model': strongestModel },
   lesson:
     'With linearizability, every read sees the latest write. With sequential or causal consistency, a client may see ' +

@@ -1,5 +1,5 @@
 /** A demonstration runs two or more variants of a scenario with the same seed and compares the results. */
-import { eventually, type Check, type Scenario } from '@barksim/authoring';
+import { defineScenario, eventually, type Scenario, type ScenarioOptions } from '@barksim/authoring';
 import { consistencyTable, keyValue, type OperationRecord } from '@barksim/authoring/protocols';
 
 export interface Demonstration<Variant = any> {
@@ -10,8 +10,8 @@ export interface Demonstration<Variant = any> {
   readonly choice: string;
   /** The variants to compare, by label. */
   readonly variants: Readonly<Record<string, Variant>>;
-  /** Builds a variant's scenario, which must include `observe` in its `checks`. */
-  scenario(variant: Variant, observe: Check): Scenario;
+  /** Describes a variant's scenario. By default, it has no faults. */
+  scenario(variant: Variant): Omit<ScenarioOptions<any, unknown>, 'name' | 'checks'>;
   /** The measurements to compare, by row label. */
   readonly rows: Readonly<Record<string, (result: Result) => string>>;
   readonly lesson: string;
@@ -35,7 +35,7 @@ export function compare({ variants, scenario }: Demonstration, run: Run): Result
       seen = { nodes, operations: history.operations };
       return true;
     });
-    const report = run(scenario(variant, observe));
+    const report = run(defineScenario({ name: 'demonstration', faults: [], ...scenario(variant), checks: [observe] }));
     if (seen === undefined) throw new Error(`the demonstration did not finish: ${report.exception ?? report.verdict}`);
     return seen;
   });
@@ -45,16 +45,8 @@ export function compare({ variants, scenario }: Demonstration, run: Run): Result
 export function strongestModel({ operations }: Result): string {
   const checked = operations.map(({ id, client, operation, invokedOrder, outcome, result, returnedOrder }) => {
     const { f, key, value } = operation;
-    return {
-      id,
-      client,
-      f,
-      key,
-      value,
-      result,
-      invokedOrder,
-      returnedOrder: outcome === 'ok' ? returnedOrder : Infinity,
-    };
+    const interval = { invokedOrder, returnedOrder: outcome === 'ok' ? returnedOrder : Infinity };
+    return { id, client, f, key, value, result, ...interval };
   });
   return consistencyTable(checked, keyValue()).find(({ holds }) => holds === 'yes')?.model ?? 'no model holds';
 }

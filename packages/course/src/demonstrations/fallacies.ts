@@ -1,5 +1,5 @@
 /** Demonstrates the eight fallacies of distributed computing (Deutsch and Gosling, 1994 to 1997). */
-import { defineScenario, MILLISECOND, program, SECOND, type Node, type NodeId } from '@barksim/authoring';
+import { MILLISECOND, program, SECOND, type Node, type NodeId } from '@barksim/authoring';
 import type { Demonstration, Result } from './demonstration.ts';
 
 const CALLS = 100;
@@ -26,7 +26,7 @@ export const reliable: Demonstration<boolean> = {
   situation: `A client makes ${CALLS} calls, and 5% of all messages are lost.`,
   choice: 'with no reply, the client',
   variants: { waits: false, 'retries after 50 ms': true },
-  scenario(retries, observe) {
+  scenario(retries) {
     const client = program({
       start(node: Node<Call | Answer>): Caller {
         for (let id = 0; id < CALLS; id += 1) node.after(id * 10 * MILLISECOND, 'call', id);
@@ -45,14 +45,7 @@ export const reliable: Demonstration<boolean> = {
         },
       },
     });
-    return defineScenario({
-      name: 'reliable',
-      nodes: { server, client },
-      faults: [],
-      duration: '3s',
-      network: { lossPpm: 50_000 },
-      checks: [observe],
-    });
+    return { nodes: { server, client }, duration: '3s', network: { lossPpm: 50_000 }, };
   },
   rows: { 'calls answered': answeredOf },
   lesson: 'Messages get lost, so the sender has to retry, and the receiver has to expect duplicates.',
@@ -63,7 +56,7 @@ export const latency: Demonstration<number> = {
   situation: `A client reads ${CALLS} values from a server that is 80 ms away.`,
   choice: 'the client asks for',
   variants: { 'one value at a time': 1, 'all values at once': CALLS },
-  scenario(reads, observe) {
+  scenario(reads) {
     const client = program({
       start(node: Node<Call | Answer>): Caller {
         node.after(0, 'call');
@@ -80,14 +73,7 @@ export const latency: Demonstration<number> = {
         },
       },
     });
-    return defineScenario({
-      name: 'latency',
-      nodes: { server, client },
-      faults: [],
-      duration: '30s',
-      network: { delay: { kind: 'uniform', minMicros: 80 * MILLISECOND, maxMicros: 80 * MILLISECOND } },
-      checks: [observe],
-    });
+    return { nodes: { server, client }, duration: '30s', network: { delay: { kind: 'uniform', minMicros: 80 * MILLISECOND, maxMicros: 80 * MILLISECOND } }, };
   },
   rows: { 'time to read all values': durationOf },
   lesson: "Bandwidth grows every year, but light doesn't get any faster. Batch your requests to save round trips.",
@@ -100,7 +86,7 @@ export const bandwidth: Demonstration<number> = {
   situation: 'A server holds 20 kB of data and changes 100 bytes every 10 ms. The link to its replica carries 1 MB/s.',
   choice: 'the server sends',
   variants: { 'all data': 20_000, 'the change': 100 },
-  scenario(bytes, observe) {
+  scenario(bytes) {
     const primary = program({
       start: (node: Node<Update>) => void node.after(0, 'change'),
       timers: {
@@ -122,14 +108,7 @@ export const bandwidth: Demonstration<number> = {
         },
       },
     });
-    return defineScenario({
-      name: 'bandwidth',
-      nodes: { primary, replica },
-      faults: [],
-      duration: '5s',
-      network: { bytesPerSecond: 1_000_000 },
-      checks: [observe],
-    });
+    return { nodes: { primary, replica }, duration: '5s', network: { bytesPerSecond: 1_000_000 }, };
   },
   rows: {
     'replica lag after 5 s': ({ nodes }) => `${Math.round(nodes.replica.state.lagMicros / 1_000)} ms`,
@@ -144,7 +123,7 @@ export const secure: Demonstration<boolean> = {
   situation: 'A client makes ten transfers of 10 euros. An attacker records the messages and replays some of them.',
   choice: 'the bank',
   variants: { 'executes every message': false, 'ignores repeated ids': true },
-  scenario(isNumbered, observe) {
+  scenario(isNumbered) {
     const bank = program({
       start: (_node: Node<Transfer>) => ({ received: 0, executed: [] as number[] }),
       on: {
@@ -163,13 +142,7 @@ export const secure: Demonstration<boolean> = {
         transfer: (_state, node, id: number) => node.send(node.find('bank'), { type: 'transfer', id, amount: 10 }),
       },
     });
-    return defineScenario({
-      name: 'secure',
-      nodes: { bank, client },
-      duration: '3s',
-      faults: [{ kind: 'replay', ppm: 400_000, afterMicros: SECOND, at: 0 }],
-      checks: [observe],
-    });
+    return { nodes: { bank, client }, duration: '3s', faults: [{ kind: 'replay', ppm: 400_000, afterMicros: SECOND, at: 0 }], };
   },
   rows: { 'total transferred': ({ nodes }) => `${nodes.bank.state.received} euros` },
   lesson: "A replayed message is genuine, so a signature alone doesn't help. The receiver has to detect duplicates.",
@@ -180,7 +153,7 @@ export const topology: Demonstration<boolean> = {
   situation: `A client makes ${CALLS} calls in one second. Halfway through, the service moves to another server.`,
   choice: 'the client uses',
   variants: { 'a fixed address': false, 'a directory': true },
-  scenario(looksUp, observe) {
+  scenario(looksUp) {
     type Message =
       | Call
       | Answer
@@ -222,13 +195,7 @@ export const topology: Demonstration<boolean> = {
         },
       },
     });
-    return defineScenario({
-      name: 'topology',
-      nodes: { server: [2, serving], directory, client },
-      faults: [],
-      duration: '2s',
-      checks: [observe],
-    });
+    return { nodes: { server: [2, serving], directory, client }, duration: '2s', };
   },
   rows: { 'calls answered': answeredOf },
   lesson: 'Servers move, so addresses go stale. A client that looks the address up regularly loses only a few calls.',
@@ -240,7 +207,7 @@ export const administrator: Demonstration<boolean> = {
     'One administrator makes server 1 the primary. Another later switches to server 2, but nobody tells client 1.',
   choice: 'a server',
   variants: { 'accepts all writes': false, 'refuses old configurations': true },
-  scenario(isChecked, observe) {
+  scenario(isChecked) {
     type Message =
       | { readonly type: 'configure'; readonly version: number }
       | { readonly type: 'write'; readonly version: number };
@@ -269,13 +236,7 @@ export const administrator: Demonstration<boolean> = {
         },
       },
     });
-    return defineScenario({
-      name: 'administrator',
-      nodes: { server: [2, writable], administrators, client: [2, client] },
-      faults: [],
-      duration: '1s',
-      checks: [observe],
-    });
+    return { nodes: { server: [2, writable], administrators, client: [2, client] }, duration: '1s', };
   },
   rows: {
     'writes on server 1': ({ nodes }) => `${nodes.server[0].state.writes}`,
@@ -289,7 +250,7 @@ export const transport: Demonstration<boolean> = {
   situation: 'One of 25 nodes has news for all the others.',
   choice: 'a node that hears the news',
   variants: { 'tells everyone': false, 'tells two others': true },
-  scenario(isTree, observe) {
+  scenario(isTree) {
     const member = program({
       start(node: Node<{ readonly type: 'news' }>) {
         if (node.id === 0) node.send(node.id, { type: 'news' });
@@ -304,13 +265,7 @@ export const transport: Demonstration<boolean> = {
         },
       },
     });
-    return defineScenario({
-      name: 'transport',
-      nodes: { node: [25, member] },
-      faults: [],
-      duration: '1s',
-      checks: [observe],
-    });
+    return { nodes: { node: [25, member] }, duration: '1s', };
   },
   rows: {
     'nodes reached': ({ nodes }) => `${nodes.node.filter((each: any) => each.state.received > 0).length} of 25`,
@@ -327,7 +282,7 @@ export const homogeneous: Demonstration<number> = {
   situation: 'A client writes to five servers. One of them is an old machine that takes 50 ms per message.',
   choice: 'a write waits for',
   variants: { 'all servers': 5, 'three servers': 3 },
-  scenario(needed, observe) {
+  scenario(needed) {
     const client = program({
       start(node: Node<Call | Answer>) {
         node.after(0, 'write');
@@ -348,13 +303,7 @@ export const homogeneous: Demonstration<number> = {
         },
       },
     });
-    return defineScenario({
-      name: 'homogeneous',
-      nodes: { server: [5, server], client },
-      duration: '2s',
-      faults: [{ kind: 'slow-node', nodes: ['server5'], handlerMicros: 50 * MILLISECOND, at: 0 }],
-      checks: [observe],
-    });
+    return { nodes: { server: [5, server], client }, duration: '2s', faults: [{ kind: 'slow-node', nodes: ['server5'], handlerMicros: 50 * MILLISECOND, at: 0 }], };
   },
   rows: { 'writes in 2 s': ({ nodes }) => `${nodes.client.state.id - 1}` },
   lesson: 'If you wait for every server, the slowest one sets the pace.',

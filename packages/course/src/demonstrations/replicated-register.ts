@@ -92,7 +92,7 @@ export function createSite(quorum: number): Program<Site, Message> {
 }
 
 /** Creates a client that uses its local site or, if it is roaming, a random site for each request. */
-export function createClient(isRoaming = false): ReturnType<typeof storeClients<Message>> {
+export function createClient(isRoaming: boolean): ReturnType<typeof storeClients<Message>> {
   return storeClients<Message>({
     keys: ['x'],
     timeout: '200ms',

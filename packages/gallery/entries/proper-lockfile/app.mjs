@@ -1,4 +1,4 @@
-// Two jobs compete for the same lock. They stand in for two processes on one machine.
+// Two jobs compete for the same lock. They represent two processes on one machine.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { always } from 'barksim/inside';
 import lockfile from 'proper-lockfile';
