@@ -13,6 +13,7 @@ import { fileURLToPath } from 'node:url';
 import { casRegister, keyValue } from '@barksim/checkers';
 import { checkHistory, operationsOf, prepareHistory } from '@barksim/checkers/internal';
 import { THIS_CHECKOUT } from '../project-copy.ts';
+import { markdown } from '../script.ts';
 import { processorMillis } from '../stopwatch.ts';
 import { generateHistory, type HistoryShape } from './generate-history.ts';
 
@@ -44,15 +45,11 @@ function main([folder = DEFAULT_FOLDER]: readonly string[]): void {
     console.log(measure(1, () => void checkHistory(history, keyValue())));
     return;
   }
-  printRow('data', 'Porcupine ms', 'barksim ms', '');
-  for (const { data, porcupineMillis, ourMillis, note = '' } of [...corpusRows(folder), ...generatedRows()]) {
+  const rows = [...corpusRows(folder), ...generatedRows()].map(({ data, porcupineMillis, ourMillis, note = '' }) => {
     const theirs = typeof porcupineMillis === 'number' ? porcupineMillis.toFixed(2) : porcupineMillis;
-    printRow(data, Number.isNaN(porcupineMillis) ? '' : theirs, ourMillis.toFixed(2), note);
-  }
-}
-
-function printRow(data: string, ...cells: readonly string[]): void {
-  console.log([data.padEnd(56), ...cells.map((cell) => cell.padStart(16))].join(' '));
+    return [data, Number.isNaN(porcupineMillis) ? '' : theirs, ourMillis.toFixed(2), note];
+  });
+  console.log(markdown(['data', 'Porcupine ms', 'barksim ms', 'note'], rows).join('\n'));
 }
 
 /** Returns the CPU time of the fastest run, in milliseconds. */
