@@ -83,21 +83,39 @@ const referencedModules: Plugin = {
   },
 };
 
-/** The folders that `barksim gallery` and `barksim learn` copy for users, keyed by their name in the bundle. */
-const FOLDERS = { gallery: '../gallery/entries', exercises: '../course/exercises' };
+/** The folders that barksim reads at run time, keyed by their name in the bundle. */
+const FOLDERS = {
+  gallery: { folder: '../gallery/entries', files: '*/*' },
+  exercises: { folder: '../course/exercises', files: '*/*' },
+  templates: { folder: '../onboarding/templates', files: '*' },
+  // The binaries are added at packing time, outside the cached build.
+  native: { folder: '../servers/native', files: '**/*.{c,h,ld}' },
+};
+
+/** Paths in the source code that are different in the bundle. */
+const MOVED_PATHS = [
+  { module: /exercise-files\.js$/, from: '../exercises/', to: './exercises/' },
+  { module: /onboarding.dist.init.templates\.js$/, from: '../../templates/', to: './templates/' },
+  { module: /supervised.native\.js$/, from: '../../native/', to: './native/' },
+  // See `COMMON_JS_ENTRIES`.
+  { module: /onboarding.dist.record.session\.js$/, from: '../../dist/record/recorder.js', to: './recorder.cjs' },
+];
 
 const copiedFolders: Plugin = {
   name: 'copied-folders',
   buildStart() {
-    for (const [name, folder] of Object.entries(FOLDERS)) {
+    for (const [name, { folder, files }] of Object.entries(FOLDERS)) {
       const cwd = fileAt(folder);
-      for (const file of globSync('*/*', { cwd, expandDirectories: false }))
+      for (const file of globSync(files, { cwd, expandDirectories: false }))
         this.emitFile({ type: 'asset', fileName: `${name}/${file}`, source: fs.readFileSync(path.join(cwd, file)) });
     }
   },
   transform: {
-    filter: { id: /exercise-files\.js$/ },
-    handler: (code) => ({ code: code.replace("'../exercises/'", "'./exercises/'"), map: null }),
+    filter: { id: MOVED_PATHS.map(({ module }) => module) },
+    handler(code, id) {
+      const { from, to } = MOVED_PATHS.find(({ module }) => module.test(id))!;
+      return { code: code.replace(`'${from}'`, `'${to}'`), map: null };
+    },
   },
 };
 
@@ -125,49 +143,6 @@ const copiedSqlite: Plugin = {
       this.emitFile({ type: 'asset', fileName: 'sqlite3.wasm', source });
       return { code: code.replace(SQLITE, './sqlite3.wasm'), map: null };
     },
-  },
-};
-
-/** Copies the C sources that real servers need. The binaries are added at packing time, outside the cached build. */
-const copiedNativeFiles: Plugin = {
-  name: 'copied-native-files',
-  transform: {
-    filter: { id: /supervised.native\.js$/ },
-    handler(code) {
-      const directory = fileAt('../servers/native');
-      for (const name of globSync('**/*.{c,h,ld}', { cwd: directory }))
-        this.emitFile({
-          type: 'asset',
-          fileName: `native/${name}`,
-          source: fs.readFileSync(path.join(directory, name)),
-        });
-      return { code: code.replace("'../../native/'", "'./native/'"), map: null };
-    },
-  },
-};
-
-/** Copies the templates for `barksim init`. */
-const copiedTemplates: Plugin = {
-  name: 'copied-templates',
-  transform: {
-    filter: { id: /onboarding.dist.init.templates\.js$/ },
-    handler(code) {
-      const directory = fileAt('../onboarding/templates');
-      for (const name of fs.readdirSync(directory)) {
-        const source = fs.readFileSync(path.join(directory, name));
-        this.emitFile({ type: 'asset', fileName: `templates/${name}`, source });
-      }
-      return { code: code.replace("'../../templates/'", "'./templates/'"), map: null };
-    },
-  },
-};
-
-/** Makes `barksim record` preload the CommonJS build of the recorder. See `COMMON_JS_ENTRIES`. */
-const commonJsRecorder: Plugin = {
-  name: 'common-js-recorder',
-  transform: {
-    filter: { id: /onboarding.dist.record.session\.js$/ },
-    handler: (code) => ({ code: code.replace("'../../dist/record/recorder.js'", "'./recorder.cjs'"), map: null }),
   },
 };
 
@@ -285,9 +260,6 @@ export const code: BuildOptions = {
     copiedFolders,
     copiedSources,
     copiedSqlite,
-    copiedNativeFiles,
-    copiedTemplates,
-    commonJsRecorder,
     editorExtension,
     constantFunctions,
     noticesIn('bundle/THIRD-PARTY-NOTICES.txt'),

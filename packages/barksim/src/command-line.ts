@@ -167,15 +167,11 @@ async function runCommand(line: CommandLine): Promise<ExitStatus> {
 }
 
 /** Thrown to break out of yargs. If a handler returns normally, yargs spends 0.1 s laying out the help text. */
-class ChosenCommand extends Error {
+class ParsingFinished extends Error {}
+
+interface ChosenCommand {
   readonly command: ListedCommand;
   readonly parsed: Arguments;
-
-  constructor(command: ListedCommand, parsed: Arguments) {
-    super(`chose the ${nameOfCommand(command)} command`);
-    this.command = command;
-    this.parsed = parsed;
-  }
 }
 
 /** Invalid arguments, as yargs describes them. */
@@ -187,10 +183,12 @@ async function chooseCommand(line: CommandLine): Promise<ChosenCommand | undefin
   // The parser can only choose a command that is named in the arguments, so don't wait for the others to load.
   const commands: ListedCommand[] = await Promise.all(entries.map(async (entry) => line.args.includes(nameOfCommand(entry)) ? load(entry) : entry));
   const parser = createParser(line.terminal);
+  let chosen: ChosenCommand | undefined;
   for (const command of commands) {
     const choose = (parsed: Arguments): never => {
       checkFlagValues(line.args, command.options);
-      throw new ChosenCommand(command, parsed);
+      chosen = { command, parsed };
+      throw new ParsingFinished();
     };
     // Pass no description, because the epilogue lists the commands.
     parser.command(command.usage, false, (own) => addOptions(own, command), choose);
@@ -199,12 +197,11 @@ async function chooseCommand(line: CommandLine): Promise<ChosenCommand | undefin
     await parser.parseAsync([...line.args], {}, (_error, _parsed, output) => {
       if (output !== '') print(line.terminal, output);
     });
-    return undefined;
   } catch (error) {
-    if (error instanceof ChosenCommand) return error;
-    if (!(error instanceof ParserError)) throw error;
-    throw explainUsage(error.message, line.args, await Promise.all(entries.map(load)));
+    if (error instanceof ParserError) throw explainUsage(error.message, line.args, await Promise.all(entries.map(load)));
+    if (!(error instanceof ParsingFinished)) throw error;
   }
+  return chosen;
 }
 
 function reportError({ args, terminal }: CommandLine, error: unknown): ExitStatus {

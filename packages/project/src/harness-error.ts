@@ -18,7 +18,7 @@ export class InterruptedError extends Error {}
 /** Whether invalid input caused the error. Checks names, since importing the classes would load the whole engine. */
 export function isUsageError(error: unknown): error is Error {
   if (error instanceof UsageError) return true;
-  return error instanceof Error && ['ContractError', 'ScenarioError'].includes(error.name);
+  return error instanceof Error && ['ContractError', 'InputFileError', 'ScenarioError'].includes(error.name);
 }
 
 export function isDivergenceError(error: unknown): error is Error {

@@ -1,15 +1,6 @@
 /** Reads a failure file for a command and finds its scenario. */
 import fs from 'node:fs';
-import {
-  adaptFailure,
-  describeError,
-  InputFileError,
-  readFailureFile,
-  runStoppable,
-  SEED_LIMIT_MILLIS,
-  withUsableRecordings,
-  type Stoppable,
-} from '@barksim/fuzzer';
+import { adaptFailure, describeError, readFailureFile, runStoppable, SEED_LIMIT_MILLIS, withUsableRecordings, type Stoppable } from '@barksim/fuzzer';
 import { UsageError } from '@barksim/project';
 import { callFromEventLoop, ScenarioError, type Failure, type Scenario } from '@barksim/sim-core';
 import { findBug, findScenarioOfFile, isSourceFile, type Catalog, type FoundScenario } from '../project/catalog.ts';
@@ -29,7 +20,7 @@ export function isFailureFile(name: string): boolean {
 }
 
 /**
- * Reads a failure file and finds its scenario. Throws UsageError if the file is invalid. Prints a notice to `terminal`
+ * Reads a failure file and finds its scenario. Throws if the file is invalid. Prints a notice to `terminal`
  * if the server replies recorded in the file no longer match the run.
  */
 export async function readFailure(catalog: Catalog, file: string, terminal?: Terminal): Promise<FailureWithScenario> {
@@ -45,7 +36,14 @@ export async function readFailure(catalog: Catalog, file: string, terminal?: Ter
 
 /** Like `readFailure`, but doesn't run the scenario to check that the server replies in the file are still usable. */
 export async function readFailureToReplay(catalog: Catalog, file: string): Promise<FailureWithScenario> {
-  const { failure, ...found } = await readWithScenario(catalog, file);
+  const failure = readFailureFile(file);
+  let found: FoundScenario;
+  try {
+    found = await findScenarioOfFile(catalog, failure.scenario);
+    if (failure.options.bug !== null) findBug(found.scenario, failure.options.bug);
+  } catch (error) {
+    throw error instanceof UsageError ? new UsageError(`cannot run ${file}: ${error.message}`) : error;
+  }
   return { failure: adaptPlan(found.scenario, failure, file), ...found };
 }
 
@@ -55,19 +53,6 @@ async function adaptRecordings(scenario: Scenario, failure: Failure): Promise<Fa
     runStoppable(() => withUsableRecordings(scenario, failure), SEED_LIMIT_MILLIS),
   );
   return ended.end === 'done' ? ended.result : failure;
-}
-
-async function readWithScenario(catalog: Catalog, file: string): Promise<FailureWithScenario> {
-  try {
-    const failure = readFailureFile(file);
-    const found = await findScenarioOfFile(catalog, failure.scenario);
-    if (failure.options.bug !== null) findBug(found.scenario, failure.options.bug);
-    return { failure, ...found };
-  } catch (error) {
-    if (error instanceof InputFileError) throw new UsageError(error.message);
-    if (error instanceof UsageError) throw new UsageError(`cannot run ${file}: ${error.message}`);
-    throw error;
-  }
 }
 
 /**

@@ -14,7 +14,7 @@ export interface LimitedRun extends RunToLimit {
 
 /**
  * Calls `work`, which executes the run. Rejects with SeedTimeoutError if the run doesn't finish in time. The trace is
- * saved if the run has a result, and discarded otherwise.
+ * saved even then, because it shows what the run was doing. It is discarded if `work` throws.
  */
 export function runLimited<Result>(run: LimitedRun, work: () => Result): Promise<Result> {
   const unfinished = run.trace?.unfinished;
@@ -29,11 +29,8 @@ async function execute<Result>(run: LimitedRun, work: () => Result): Promise<Res
     trace?.discard();
     throw error;
   });
-  if (ended.end === 'done') {
-    trace?.complete();
-    return ended.result;
-  }
-  trace?.discard();
+  trace?.complete();
+  if (ended.end === 'done') return ended.result;
   if (ended.end === 'stopped') throw new SeedTimeoutError(ended.message);
   const placed = await describeEndlessRun(run, catalogUrl, limitMillis);
   throw new SeedTimeoutError(placed ?? `${ended.message}. If it is just slow, raise --seed-time`);

@@ -30,6 +30,7 @@ export const SCENARIO_ARGUMENT = {
 
 const MAX_NODES = 100;
 const group = 'For program files:';
+const REPEATABLE = { group, type: 'string', array: true, nargs: 1 } as const;
 
 export const PROGRAM_OPTIONS = {
   maelstrom: {
@@ -38,20 +39,8 @@ export const PROGRAM_OPTIONS = {
     describe: 'Test a Maelstrom program with this workload: echo, unique-ids, broadcast, g-counter or lin-kv',
   },
   nodes: { group, coerce: asInteger(1, MAX_NODES), describe: 'Number of nodes for --maelstrom' },
-  env: {
-    group,
-    type: 'string',
-    array: true,
-    nargs: 1,
-    describe: 'Set an environment variable in every process, such as PEERS=n1,n2 (repeatable)',
-  },
-  stub: {
-    group,
-    type: 'string',
-    array: true,
-    nargs: 1,
-    describe: 'Never let faults stop this host, for example because it is a client (repeatable)',
-  },
+  env: { ...REPEATABLE, describe: 'Set an environment variable in every process, such as PEERS=n1,n2 (repeatable)' },
+  stub: { ...REPEATABLE, describe: 'Never let faults stop this host, for example because it is a client (repeatable)' },
   faults: {
     group,
     coerce: asFaultKinds,
@@ -59,13 +48,7 @@ export const PROGRAM_OPTIONS = {
     defaultDescription: 'faults that are common in production',
   },
   duration: { group, coerce: asMicros, describe: 'Length of each run in virtual time', defaultDescription: '10s' },
-  disable: {
-    group,
-    type: 'string',
-    array: true,
-    nargs: 1,
-    describe: 'Turn off a rule, such as process/answers (repeatable)',
-  },
+  disable: { ...REPEATABLE, describe: 'Turn off a rule, such as process/answers (repeatable)' },
 } as const;
 
 /** Options that supply the scenario for a saved file. For safety, the file itself can't point to code to load. */

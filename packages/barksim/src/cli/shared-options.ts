@@ -5,6 +5,7 @@ import { DEFAULT_OUT_DIRECTORY, UsageError } from '@barksim/project';
 import { LAST_EVENTS_KEPT, type Scenario } from '@barksim/sim-core';
 import { asInteger, asMicros, asMillis, asOutputFile, asPath, asSeed, expected } from '../input/option-values.ts';
 import { findBug, requireHarms } from '../project/catalog.ts';
+import { refuseOptions } from './command.ts';
 
 export const FILE_ARGUMENT = { file: { type: 'string', demandOption: true, describe: 'A failure file' } } as const;
 
@@ -80,6 +81,11 @@ export const SEED_OPTIONS = {
   liveness: RUN_OPTIONS.liveness,
   'only-harm': RUN_OPTIONS['only-harm'],
 } as const;
+
+/** Throws UsageError if one of the `SEED_OPTIONS` was passed together with a file that holds a run. */
+export function refuseSeedOptions(args: Record<string, unknown>, kind: string, file: string): void {
+  refuseOptions(args, Object.keys(SEED_OPTIONS), `cannot be used with ${kind}: ${file} already determines the run`);
+}
 
 export function seedOptions(
   scenario: Scenario,

@@ -15,14 +15,14 @@ import {
   type ModelRow,
 } from '@barksim/checkers/internal';
 import { withPrintableTexts, wrapped } from '@barksim/debugger';
-import { describeFileError, writeAtomically } from '@barksim/fuzzer';
+import { writeAtomically } from '@barksim/fuzzer';
 import { UsageError } from '@barksim/project';
 import { renderHistoryPage } from '@barksim/view';
 import { defineCommand } from '../cli/command.ts';
 import { JSON_OPTION } from '../cli/shared-options.ts';
 import { EXIT } from '../exit-status.ts';
 import { asInteger, asOutputFile } from '../input/option-values.ts';
-import { checkWritable } from '../output/out-directory.ts';
+import { accessOrRefuse, checkWritable, writeOrWarn } from '../output/out-directory.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
 
 const STANDARD_INPUT = '-';
@@ -73,7 +73,7 @@ export const checkCommand = defineCommand({
     const text = file === STANDARD_INPUT ? await textOf(terminal.input) : readText(file);
     const { report, html } = checkText(text, options, out !== undefined);
     if (json === true) printJson(terminal, report);
-    else describe(terminal, report);
+    else describe(terminal, withPrintableTexts(report));
     const status = STATUSES[report.verdict];
     const isPageMissing = out !== undefined && !writePage(terminal, out, html);
     return isPageMissing && status !== EXIT.violation ? EXIT.harness : status;
@@ -86,11 +86,7 @@ function parseInitial(typed: string): unknown {
 }
 
 function readText(file: string): string {
-  try {
-    return fs.readFileSync(file, 'utf8');
-  } catch (error) {
-    throw new UsageError(`cannot read ${file}: ${describeFileError(error)}`);
-  }
+  return accessOrRefuse(`cannot read ${file}`, () => fs.readFileSync(file, 'utf8'));
 }
 
 /** Checks a history. `html` is empty unless `hasPage` is true. */
@@ -106,14 +102,9 @@ function checkText(text: string, options: CheckFileOptions, hasPage: boolean): {
 
 /** Writes the HTML chart to a file. If that fails, prints an error and returns false. */
 function writePage(terminal: Terminal, page: string, html: string): boolean {
-  try {
-    writeAtomically(page, html);
-  } catch (error) {
-    printError(terminal, `barksim: cannot write the page ${page}: ${describeFileError(error)}`);
-    return false;
-  }
-  printError(terminal, `wrote ${page}`);
-  return true;
+  const isWritten = writeOrWarn(terminal, `the page ${page}`, () => writeAtomically(page, html));
+  if (isWritten) printError(terminal, `wrote ${page}`);
+  return isWritten;
 }
 
 /** Prints which consistency models hold. Explanations are footnotes, because one often covers several models. */
@@ -133,27 +124,15 @@ function describeModels(terminal: Terminal, models: readonly ModelRow[]): void {
 
 function describe(terminal: Terminal, report: CheckReport): void {
   const { style, width } = terminal;
-  const {
-    file,
-    verdict,
-    model,
-    format,
-    operations,
-    steps,
-    wallMillis,
-    explanation,
-    anomalies = [],
-    models = [],
-    notes,
-  } = withPrintableTexts(report);
+  const { verdict, model, format, operations, steps, wallMillis, explanation, anomalies = [] } = report;
   const word = verdict === 'violation' ? style.bad(verdict) : style.strong(verdict);
-  print(terminal, `${file}: ${word}`);
+  print(terminal, `${report.file}: ${word}`);
   print(
     terminal,
     style.faint(`  ${operations} operations (${format}), model ${model}, ${steps} steps, ${wallMillis.toFixed(1)} ms`),
   );
   if (explanation !== '') print(terminal, `\n${wrapped(explanation, width, '  ')}`);
   if (anomalies.length > 0) print(terminal, `\n  anomalies: ${anomalies.join(', ')}`);
-  describeModels(terminal, models);
-  for (const note of notes) printError(terminal, `note: ${note}`);
+  describeModels(terminal, report.models ?? []);
+  for (const note of report.notes) printError(terminal, `note: ${note}`);
 }

@@ -1,19 +1,10 @@
 /** `barksim merge <directories..>`: combines the results of a sharded campaign into one report. */
 import fs from 'node:fs';
-import {
-  InputFileError,
-  keyOfFailure,
-  mergeShards,
-  readFailureFile,
-  readShardFiles,
-  shrunkFileOf,
-  withCampaignGaps,
-} from '@barksim/fuzzer';
+import { keyOfFailure, mergeShards, readFailureFile, readShardFiles, shrunkFileOf, withCampaignGaps } from '@barksim/fuzzer';
 import { UsageError } from '@barksim/project';
 import { CampaignReports, REPORT_OPTIONS } from '../cli/campaign-reports/campaign-reports.ts';
 import { defineCommand } from '../cli/command.ts';
 import { SCENARIO_OPTIONS, withScenarioOptions } from '../cli/named-scenario.ts';
-import type { CampaignReport } from '../output/campaign-report.ts';
 import { findScenarioOfFile } from '../project/catalog.ts';
 import { currentCommit } from '../project/commit.ts';
 
@@ -29,36 +20,24 @@ export const mergeCommand = defineCommand({
   async execute(context, args) {
     const { terminal, ...catalog } = await withScenarioOptions(context, args);
     const reports = new CampaignReports(terminal, args);
-    const { campaign, ...merged } = readShards(args.directories);
-    const { scenario } = await findScenarioOfFile(catalog, campaign.scenario).catch((error: unknown) => {
-      throw error instanceof UsageError ? new UsageError(`cannot merge the campaign: ${error.message}`) : error;
-    });
-    const result = withCampaignGaps(scenario, merged.result);
-    return reports.report(scenario, {
-      ...merged,
-      result,
-      saved: [],
-      commit: result.failures.find(({ failure }) => failure?.commit)?.failure?.commit ?? currentCommit(),
-      options: campaign.options,
-    });
-  },
-});
-
-/** Reads and merges the shards, using the shrunk version of a failure where there is one. */
-function readShards(
-  directories: readonly string[],
-): ReturnType<typeof mergeShards> & Pick<CampaignReport, 'smallFiles'> {
-  try {
-    const merged = mergeShards(new Map(directories.flatMap((directory) => [...readShardFiles(directory)])));
+    const shards = new Map(args.directories.flatMap((directory) => [...readShardFiles(directory)]));
+    const { campaign, ...merged } = mergeShards(shards);
     const candidates = Array.from(merged.files, ([key, file]) => [key, shrunkFileOf(file)] as const);
     const smallFiles = new Map(candidates.filter(([, file]) => fs.existsSync(file)));
     const failures = merged.result.failures.map((each) => {
       const file = smallFiles.get(keyOfFailure(each));
       return file === undefined ? each : { ...each, failure: readFailureFile(file) };
     });
-    return { ...merged, result: { ...merged.result, failures }, smallFiles };
-  } catch (error) {
-    if (error instanceof InputFileError) throw new UsageError(error.message);
-    throw error;
-  }
-}
+    const { scenario } = await findScenarioOfFile(catalog, campaign.scenario).catch((error: unknown) => {
+      throw error instanceof UsageError ? new UsageError(`cannot merge the campaign: ${error.message}`) : error;
+    });
+    return reports.report(scenario, {
+      ...merged,
+      result: withCampaignGaps(scenario, { ...merged.result, failures }),
+      smallFiles,
+      saved: [],
+      commit: failures.find(({ failure }) => failure?.commit)?.failure?.commit ?? currentCommit(),
+      options: campaign.options,
+    });
+  },
+});

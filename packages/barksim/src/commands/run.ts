@@ -1,5 +1,6 @@
 /** `barksim run`: runs a scenario or program files with one seed. */
 import { performance } from 'node:perf_hooks';
+import type { InferredOptionTypes } from 'yargs';
 import { describeFailure, payloadDescriberOf, storyInLines, withStory } from '@barksim/debugger';
 import {
   examineFailure,
@@ -23,13 +24,13 @@ import { Narration, tracingFor } from '../output/narration.ts';
 import { checkOutDirectory, saveFailure } from '../output/out-directory.ts';
 import { withRunProgress } from '../output/progress.ts';
 import { describeOtherViolations, describeRun } from '../output/run-text.ts';
-import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
+import { print, printError, printJson } from '../output/terminal.ts';
 import { describeRefusals } from '../output/tested-text.ts';
 import { TraceFile } from '../output/trace-file.ts';
 import { describeUnexpected, unexpectedProperties } from '../output/unexpected-text.ts';
 import { defineCommand } from '../cli/command.ts';
 import { runLimited, type LimitedRun } from '../cli/limited-run.ts';
-import { openScenario, PROGRAM_OPTIONS, SCENARIO_ARGUMENT } from '../cli/named-scenario.ts';
+import { openScenario, PROGRAM_OPTIONS, SCENARIO_ARGUMENT, type OpenScenario } from '../cli/named-scenario.ts';
 import {
   COVERAGE_OPTION,
   DETAILS_OPTION,
@@ -43,58 +44,42 @@ import {
   TRACE_OPTION,
 } from '../cli/shared-options.ts';
 
+const OPTIONS = {
+  seed: { coerce: asSeed, default: '0', describe: 'Any string or number. Use no-faults to turn off random faults' },
+  ...RUN_OPTIONS,
+  'seed-time': SEED_TIME_OPTION,
+  trace: TRACE_OPTION,
+  notes: { ...NOTES_OPTION, defaultDescription: 'on for program files' },
+  events: EVENTS_OPTION,
+  details: DETAILS_OPTION,
+  coverage: COVERAGE_OPTION,
+  out: OUT_OPTION,
+  json: JSON_OPTION,
+  ...PROGRAM_OPTIONS,
+} as const;
+
 export const runCommand = defineCommand({
   positionals: SCENARIO_ARGUMENT,
-  options: {
-    seed: { coerce: asSeed, default: '0', describe: 'Any string or number. Use no-faults to turn off random faults' },
-    ...RUN_OPTIONS,
-    'seed-time': SEED_TIME_OPTION,
-    trace: TRACE_OPTION,
-    notes: { ...NOTES_OPTION, defaultDescription: 'on for program files' },
-    events: EVENTS_OPTION,
-    details: DETAILS_OPTION,
-    coverage: COVERAGE_OPTION,
-    out: OUT_OPTION,
-    json: JSON_OPTION,
-    ...PROGRAM_OPTIONS,
-  },
+  options: OPTIONS,
   examples: [
     ['$0 run raft/swarm --seed 8812', 'Run a seed'],
     ['$0 run raft/figure-8 --bug R1', 'See how a known bug fails'],
     ['$0 run src/server.ts test/client.ts', 'Run two programs on hosts named server and client, and show their output'],
   ],
   async execute(context, args) {
-    const { terminal, scenario, catalogUrl, failures, isPrograms } = await openScenario(context, args.scenario, args);
-    const options = seedOptions(scenario, args);
-    const isJson = args.json === true;
+    const opened = await openScenario(context, args.scenario, args);
+    const options = seedOptions(opened.scenario, args);
     // Don't check the default directory. If it's read-only, a violation is reported without a failure file.
     if (args.out !== undefined) checkOutDirectory(args.out);
-    if (args.coverage === true) checkCodeCoverage('--coverage', scenario);
-    return run(terminal, {
-      scenario,
-      catalogUrl,
-      seed: args.seed,
-      options,
-      isJson,
-      limitMillis: args['seed-time'],
-      shownEvents: args.events,
-      isNarrated: (args.notes ?? isPrograms) && !isJson,
-      showsDetails: args.details === true,
-      codeCoverage: args.coverage === true,
-      out: args.out ?? failures,
-      trace: args.trace === undefined ? undefined : new TraceFile(args.trace),
-    });
+    if (args.coverage === true) checkCodeCoverage('--coverage', opened.scenario);
+    const trace = args.trace === undefined ? undefined : new TraceFile(args.trace);
+    return run({ ...opened, args, seed: args.seed, options, limitMillis: args['seed-time'], trace });
   },
 });
 
-interface RunPlan extends LimitedRun {
+interface RunPlan extends LimitedRun, OpenScenario {
+  readonly args: InferredOptionTypes<typeof OPTIONS>;
   readonly options: SeedOptions;
-  readonly isJson: boolean;
-  readonly isNarrated: boolean;
-  readonly showsDetails: boolean;
-  readonly codeCoverage: boolean;
-  readonly shownEvents: number | undefined;
-  readonly out: string;
 }
 
 interface RunOutcome {
@@ -109,10 +94,11 @@ interface RunOutcome {
   readonly divergence: Divergence | undefined;
 }
 
-async function run(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
-  const { scenario, seed, options, isJson, codeCoverage } = plan;
+async function run(plan: RunPlan): Promise<ExitStatus> {
+  const { terminal, scenario, seed, options, args } = plan;
+  const { json: isJson, coverage: codeCoverage = false, details = false, notes = plan.isPrograms } = args;
   const startedAt = performance.now();
-  const narration = plan.isNarrated ? new Narration() : undefined;
+  const narration = notes && !isJson ? new Narration() : undefined;
   const work = (): RunReport =>
     runSeed(scenario, seed, { ...options, codeCoverage, ...tracingFor({ trace: plan.trace, narration }) });
   const report = await withRunProgress(terminal, 'running', () => runLimited(plan, work))
@@ -130,12 +116,12 @@ async function run(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
     .finally(() => narration?.print(terminal, plan));
   const wallMillis = Math.round(performance.now() - startedAt);
   const outcome = await withRunProgress(terminal, 'running again', () =>
-    callFromEventLoop(() => examine(terminal, plan, report, wallMillis)),
+    callFromEventLoop(() => examine(plan, report, wallMillis)),
   ).catch(asHarnessError(`cannot examine ${scenario.name}, seed ${seed}`, identity(plan)));
   const saved = report.codeCoverage && saveCodeCoverage(scenario.name, report.codeCoverage);
   if (isJson) printJson(terminal, { ...asJson(plan, outcome), codeCoverage: saved });
-  else printOutcome(terminal, plan, outcome);
-  if (!isJson && saved !== undefined) print(terminal, `\n${describeCodeCoverage(terminal, saved, plan.showsDetails)}`);
+  else printOutcome(plan, outcome);
+  if (!isJson && saved !== undefined) print(terminal, `\n${describeCodeCoverage(terminal, saved, details)}`);
   if (outcome.divergence !== undefined) {
     printError(terminal, describeDivergence(terminal, outcome.divergence));
     if (options.strict !== true) {
@@ -149,22 +135,19 @@ async function run(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
 }
 
 /** Reruns the seed after a failure or with `--strict`, to check that it's deterministic. Saves any failure. */
-function examine(terminal: Terminal, plan: RunPlan, report: RunReport, wallMillis: number): RunOutcome {
-  const { scenario, seed, options, out } = plan;
+function examine(plan: RunPlan, report: RunReport, wallMillis: number): RunOutcome {
+  const { terminal, scenario, seed, options } = plan;
   if (report.verdict !== 'violation') {
     const gaps = gapsOf(plan, report);
     const isMismatch = options.strict === true && runSeed(scenario, seed, options).fingerprint !== report.fingerprint;
     const divergence = isMismatch ? findDivergence(scenario, seed, options) : undefined;
     return { report, wallMillis, gaps, failure: undefined, file: undefined, divergence };
   }
-  const { failure: found, divergence } = examineFailure(
-    scenario,
-    seed,
-    options,
-    firstRunOf(scenario, report, options, report.violations[0]!),
-  );
+  const first = firstRunOf(scenario, report, options, report.violations[0]!);
+  const { failure: found, divergence } = examineFailure(scenario, seed, options, first);
   const failure = found && withStory(scenario, found);
-  return { report, wallMillis, gaps: [], failure, file: failure && saveFailure(terminal, out, failure), divergence };
+  const file = failure && saveFailure(terminal, plan.args.out ?? plan.failures, failure);
+  return { report, wallMillis, gaps: [], failure, file, divergence };
 }
 
 function gapsOf({ scenario, seed, options, limitMillis = SEED_LIMIT_MILLIS }: RunPlan, report: RunReport): Gap[] {
@@ -176,14 +159,13 @@ function verdictOfRun({ report, gaps }: RunOutcome): Verdict {
   return gaps.length > 0 ? 'inconclusive' : report.verdict;
 }
 
-function printOutcome(terminal: Terminal, plan: RunPlan, outcome: RunOutcome): void {
-  const { scenario, seed, options, shownEvents, showsDetails } = plan;
+function printOutcome({ terminal, scenario, seed, options, args }: RunPlan, outcome: RunOutcome): void {
   const { report, failure, file } = outcome;
-  if (report.verdict !== 'violation') print(terminal, describeRun(terminal, outcome, showsDetails));
+  if (report.verdict !== 'violation') print(terminal, describeRun(terminal, outcome, args.details === true));
   if (failure === undefined) return;
   const reproduce = file === undefined ? runLine(terminal, scenario.name, seed, options) : replayLine(terminal, file);
   const describe = payloadDescriberOf(scenario, failure);
-  print(terminal, describeFailure(failure, reproduce, { ...terminal, events: shownEvents, describe }));
+  print(terminal, describeFailure(failure, reproduce, { ...terminal, events: args.events, describe }));
   for (const text of describeOtherViolations(terminal, report.violations.slice(1))) print(terminal, `\n${text}`);
   for (const text of describeRefusals(report.coverage)) print(terminal, `\n${text}`);
   const unexpected = describeUnexpected(terminal, bugOf(scenario, options.bug), report.violations);

@@ -1,16 +1,7 @@
 /** `barksim shrink <file>`: finds a smaller run that violates the same property. */
 import path from 'node:path';
 import { describeFailure, printable } from '@barksim/debugger';
-import {
-  adaptFailure,
-  describeFileError,
-  readFailureFile,
-  shrinkFailure,
-  shrunkFileOf,
-  writeShrunkFailure,
-  type ShrinkOptions,
-  type WorkerPool,
-} from '@barksim/fuzzer';
+import { adaptFailure, readFailureFile, shrinkFailure, shrunkFileOf, writeShrunkFailure, type ShrinkOptions, type WorkerPool } from '@barksim/fuzzer';
 import { asHarnessError } from '@barksim/project';
 import { countFaults, replayOptions, titleOf, type Failure, type Scenario } from '@barksim/sim-core';
 import { defineCommand } from '../cli/command.ts';
@@ -21,10 +12,10 @@ import { FILE_ARGUMENT, JSON_OPTION, OUT_OPTION, SEED_TIME_OPTION } from '../cli
 import { EXIT } from '../exit-status.ts';
 import { asInteger } from '../input/option-values.ts';
 import { replayLine, shrinkFurtherLines } from '../output/command-lines.ts';
-import { checkOutDirectory } from '../output/out-directory.ts';
+import { checkOutDirectory, writeOrWarn } from '../output/out-directory.ts';
 import { createShrinkProgress, withProgress, withRunProgress } from '../output/progress.ts';
 import { describeGone, describeUnchecked } from '../output/replay-text.ts';
-import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
+import { print, printJson, type Terminal } from '../output/terminal.ts';
 import { withCommit } from '../project/commit.ts';
 import { addStory, replayFailure, runSeed } from '../runs/runs.ts';
 
@@ -107,11 +98,13 @@ export async function shrinkAndSave(
     const earlier = await findSmaller(scenario, shrunkFileOf(original), small).catch(() => undefined);
     if (earlier !== undefined) return { failure: earlier, smallFile: shrunkFileOf(original) };
   }
+  const save = (shrunk: Failure): boolean =>
+    writeOrWarn(terminal, `a file next to ${original}`, () => writeShrunkFailure(original, withCommit(shrunk)));
   // Save before computing the story too, so that an interruption doesn't lose the shrunk run.
-  const smallFile = saveShrunk(terminal, original, small);
+  const isSaved = save(small);
   const explained = await withRunProgress(terminal, 'finding the cause', () => explain(small));
-  if (smallFile !== undefined) saveShrunk(terminal, original, explained);
-  return { failure: explained, smallFile };
+  if (isSaved) save(explained);
+  return { failure: explained, smallFile: isSaved ? shrunkFileOf(original) : undefined };
 }
 
 /** Returns the failure in `file` if it is smaller, has the same finding and still reproduces. */
@@ -125,14 +118,4 @@ async function findSmaller(
   if (!isSmaller || titleOf(saved.violation) !== titleOf(violation)) return undefined;
   const { verdict, fingerprint } = await runSeed(scenario, saved.seed, replayOptions(saved));
   return verdict === 'violation' && fingerprint === saved.fingerprint ? saved : undefined;
-}
-
-/** Writes the shrunk file next to the original. If that fails, prints a message and returns undefined. */
-function saveShrunk(terminal: Terminal, original: string, shrunk: Failure): string | undefined {
-  try {
-    return writeShrunkFailure(original, withCommit(shrunk));
-  } catch (error) {
-    printError(terminal, printable(`barksim: cannot write a file next to ${original}: ${describeFileError(error)}`));
-    return undefined;
-  }
 }

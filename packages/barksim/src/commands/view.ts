@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type { InferredOptionTypes } from 'yargs';
 import { EXPORT_FORMATS, exportFailure, MAX_EXPORTED_EVENTS, type ExportOptions } from '@barksim/debugger';
-import { describeFileError, SHRUNK_ENDING, shrunkFileOf, writeAtomically } from '@barksim/fuzzer';
+import { makeDirectory, SHRUNK_ENDING, shrunkFileOf, writeAtomically } from '@barksim/fuzzer';
 import { asHarnessError, UsageError } from '@barksim/project';
 import {
   failureOf,
@@ -21,10 +21,10 @@ import { isFailureFile, readFailure } from '../cli/failure-file.ts';
 import { runLimited } from '../cli/limited-run.ts';
 import { openScenario, SCENARIO_OPTIONS, withScenarioOptions } from '../cli/named-scenario.ts';
 import { pageFileOf, renderFailurePage, renderSeedPage } from '../cli/page/failure-page.ts';
-import { JSON_OPTION, SEED_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../cli/shared-options.ts';
+import { JSON_OPTION, refuseSeedOptions, SEED_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../cli/shared-options.ts';
 import { EXIT } from '../exit-status.ts';
 import { asOutputFile, asPath, parseValue } from '../input/option-values.ts';
-import { checkWritable } from '../output/out-directory.ts';
+import { accessOrRefuse, checkWritable } from '../output/out-directory.ts';
 import { withRunProgress } from '../output/progress.ts';
 import { print, printJson, type Terminal } from '../output/terminal.ts';
 import type { Catalog } from '../project/catalog.ts';
@@ -52,7 +52,7 @@ type ViewArguments = InferredOptionTypes<typeof OPTIONS>;
 
 /** The run to export, which comes from a failure file or from a scenario and seed. */
 interface Target {
-  /** What to call the target in error messages. */
+  /** The target's name in error messages. */
   readonly name: string;
   /** The default path for the page, used if there is no `--out`. */
   readonly page: string;
@@ -98,12 +98,10 @@ export const viewCommand = defineCommand({
       print(terminal, text.trimEnd());
       return EXIT.pass;
     }
-    try {
-      fs.mkdirSync(path.dirname(out), { recursive: true });
+    accessOrRefuse(`cannot write ${out}`, () => {
+      makeDirectory(path.dirname(out));
       writeAtomically(out, text);
-    } catch (error) {
-      throw new UsageError(`cannot write ${out}: ${describeFileError(error)}`);
-    }
+    });
     if (args.json === true) printJson(terminal, { file: out, format });
     else print(terminal, out);
     if (args.open === true) openInBrowser(out);
@@ -112,8 +110,7 @@ export const viewCommand = defineCommand({
 });
 
 async function openFile(context: CommandContext, file: string, args: ViewArguments): Promise<Target> {
-  const own = `cannot be used with a failure file: ${file} already determines the run`;
-  refuseOptions(args, ['seed', 'until', 'bug', 'liveness', 'only-harm'], own);
+  refuseSeedOptions(args, 'a failure file', file);
   if (args.format === 'html') refuseOptions(args, ['seed-time'], 'cannot be used with HTML output: add --format');
   const { terminal, ...catalog } = await withScenarioOptions(context, args);
   const read = await readFailure(catalog, file, terminal);
@@ -180,7 +177,7 @@ function exportWithinLimit(scenario: Scenario, failure: Failure, exported: Expor
   return exportFailure(scenario, failure, exported);
 }
 
-/** Returns the shrunk file and the original, in that order, if both exist. Throws UsageError if one is invalid. */
+/** Returns the shrunk file and the original, in that order, if both exist. Throws if one is invalid. */
 async function filesOfPage(catalog: Catalog, file: string): Promise<[string, ...string[]]> {
   const isShrunk = file.endsWith(SHRUNK_ENDING);
   const other = isShrunk ? file.replace(SHRUNK_ENDING, '.json') : shrunkFileOf(file);

@@ -4,6 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { serialize } from 'node:v8';
 import type { SimulationOptions } from '../test-runners/options.ts';
 import { SimulationError } from '../test-runners/simulation-error.ts';
@@ -31,7 +32,7 @@ export function assertHolds(scenario: string | URL, options: SimulationOptions =
       );
     // Spawn synchronously so that Jest's timeout and fake timers can't interfere.
     const { status, signal, output, error } = spawnSync(process.execPath, [CHILD], {
-      input: serialize({ scenario: String(scenario), isUrl, options }),
+      input: serialize({ scenario: isUrl ? fileURLToPath(scenario.href) : scenario, options }),
       stdio: ['pipe', 'inherit', 'inherit', 'pipe'],
       // Pass this explicitly, because Jest gives tests a copy of the environment.
       env: process.env,

@@ -1,10 +1,10 @@
 /** Reports which of the user's code ran in processes, both as an lcov file and as text. */
 import path from 'node:path';
 import { printable } from '@barksim/debugger';
-import { describeFileError, makeDirectory, writeAtomically } from '@barksim/fuzzer';
+import { makeDirectory, writeAtomically } from '@barksim/fuzzer';
 import { UsageError } from '@barksim/project';
 import { counted, grouped, nodeKindsOf, safeFileName, type CodeCoverage, type Scenario } from '@barksim/sim-core';
-import { checkOutDirectory } from './out-directory.ts';
+import { accessOrRefuse, checkOutDirectory } from './out-directory.ts';
 import { alignedRows } from './tables.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -42,12 +42,10 @@ export function checkCodeCoverage(option: string, scenario: Scenario): void {
 export function saveCodeCoverage(scenario: string, coverage: CodeCoverage): CodeCoverageReport {
   const file = path.join(DIRECTORY, `${safeFileName(scenario.replaceAll('/', '-'))}.lcov`);
   const files = Object.entries(coverage).sort(([left], [right]) => (left < right ? -1 : 1));
-  try {
+  accessOrRefuse(`cannot write the code coverage to ${file}`, () => {
     makeDirectory(DIRECTORY);
     writeAtomically(file, files.map(([source, { lines }]) => lcovRecord(source, lines)).join(''));
-  } catch (error) {
-    throw new UsageError(`cannot write the code coverage to ${file}: ${describeFileError(error)}`);
-  }
+  });
   const counts = files.flatMap(([, { lines }]) => Object.values(lines));
   return {
     file,

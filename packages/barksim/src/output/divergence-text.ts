@@ -1,6 +1,6 @@
 /** Describes the first event at which two runs of a seed differ. */
 import { inspect } from 'node:util';
-import { formatTraceLines, wrapped } from '@barksim/debugger';
+import { formatTraceLines, shortened, wrapped } from '@barksim/debugger';
 import type { Divergence, EventDifference } from '@barksim/fuzzer';
 import { formatMicros, type Cause, type TraceLine } from '@barksim/sim-core';
 import type { Terminal } from './terminal.ts';
@@ -49,7 +49,7 @@ function eventSections(divergence: Divergence, options: TextOptions): string[] {
     ].join('\n'),
     section(
       `${state} before the event`,
-      stateBefore === undefined ? [] : [cut(`  ${inOneLine(stateBefore)}`, 4 * width)],
+      stateBefore === undefined ? [] : [shortened(`  ${inOneLine(stateBefore)}`, 4 * width)],
     ),
     section(
       'Differences',
@@ -88,7 +88,7 @@ function differenceText({ part, path, first, second }: EventDifference, width: n
   if (part === 'random streams') return ['  random streams: the handler drew a different number of random numbers'];
   const where = `  ${part}${path === '' ? '' : `: ${path}`}`;
   const [left, right] = withoutCommonStart(first, second);
-  return [where, cut(`    first   ${inOneLine(left)}`, width), cut(`    second  ${inOneLine(right)}`, width)];
+  return [where, shortened(`    first   ${inOneLine(left)}`, width), shortened(`    second  ${inOneLine(right)}`, width)];
 }
 
 /** Number of matching characters to show before the first difference. */
@@ -107,10 +107,6 @@ function inOneLine(value: unknown): string {
   return value === undefined
     ? '(nothing)'
     : inspect(value, { depth: 6, breakLength: Infinity, compact: true, maxArrayLength: 20, maxStringLength: 100 });
-}
-
-function cut(text: string, width: number): string {
-  return text.length <= width ? text : `${text.slice(0, width - 3)}...`;
 }
 
 function capital(text: string): string {

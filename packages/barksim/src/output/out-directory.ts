@@ -7,10 +7,30 @@ import { describeFileError, findWriteProblem, makeDirectory, writeFailureFile } 
 import { UsageError } from '@barksim/project';
 import type { Failure } from '@barksim/sim-core';
 import { withCommit } from '../project/commit.ts';
-import { printError, type Terminal } from './terminal.ts';
+import { printError, printProblem, type Terminal } from './terminal.ts';
 
 /** Terminals that were already warned about credentials. A campaign writes many files, and one warning is enough. */
 const warnedTerminals = new WeakSet<Terminal>();
+
+/** Calls `access`. If that fails, throws a UsageError made of `problem` and the file system's reason. */
+export function accessOrRefuse<Result>(problem: string, access: () => Result): Result {
+  try {
+    return access();
+  } catch (error) {
+    throw new UsageError(`${problem}: ${describeFileError(error)}`);
+  }
+}
+
+/** Calls `write` and returns whether it succeeded. A failure is only printed, so that the command can continue. */
+export function writeOrWarn(terminal: Terminal, what: string, write: () => void): boolean {
+  try {
+    write();
+    return true;
+  } catch (error) {
+    printProblem(terminal, `cannot write ${what}: ${describeFileError(error)}`);
+    return false;
+  }
+}
 
 /** Throws UsageError if files cannot be created in `directory`. Leaves nothing behind. */
 export function checkOutDirectory(directory: string, option = '--out'): void {
@@ -47,10 +67,7 @@ export function saveFailure(terminal: Terminal, directory: string, failure: Fail
     }
     return file;
   } catch (error) {
-    printError(
-      terminal,
-      `barksim: cannot write the failure file for seed ${printable(failure.seed)}: ${describeFileError(error)}`,
-    );
+    printProblem(terminal, `cannot write the failure file for seed ${failure.seed}: ${describeFileError(error)}`);
     return undefined;
   }
 }

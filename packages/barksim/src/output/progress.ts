@@ -199,24 +199,17 @@ function progressBar(terminal: Terminal): ProgressDisplay<TimedStage> {
     stopOnComplete: false,
     gracefulExit: false,
   });
-  let isStarted = false;
   return {
     update(stage) {
       const { fraction = 0, done, found = '', wallMillis, leftMillis } = stage;
       const value = Math.floor(fraction * 1_000);
-      const texts = {
-        hasFraction: stage.fraction !== undefined,
-        done,
-        found,
-        left: leftMillis === undefined ? `${Math.round(wallMillis / 1_000)}s` : describeLeft(leftMillis),
-      };
-      if (isStarted) bar.update(value, texts);
+      const left = leftMillis === undefined ? `${Math.round(wallMillis / 1_000)}s` : describeLeft(leftMillis);
+      const texts = { hasFraction: stage.fraction !== undefined, done, found, left };
+      if (bar.isActive) bar.update(value, texts);
       else bar.start(1_000, value, texts);
-      isStarted = true;
     },
     print(text) {
       bar.stop();
-      isStarted = false;
       printError(terminal, text);
     },
     end() {

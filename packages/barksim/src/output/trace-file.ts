@@ -18,8 +18,7 @@ export class TraceFile {
   /** The temporary file. Undefined if the target is written directly. */
   readonly unfinished: string | undefined;
   #descriptor: number;
-  #buffer: string[] = [];
-  #buffered = 0;
+  #buffer = '';
   #problem: unknown = undefined;
 
   /** Throws UsageError if the file cannot be created. */
@@ -35,29 +34,27 @@ export class TraceFile {
 
   readonly add = (line: TraceLine): void => {
     if (this.#problem !== undefined) return;
-    const text = `${JSON.stringify({ ...line, data: toPlainJson(line.data) })}\n`;
-    this.#buffer.push(text);
-    this.#buffered += text.length;
-    if (this.#buffered >= BUFFERED_CHARACTERS) this.#flush();
+    this.#buffer += `${JSON.stringify({ ...line, data: toPlainJson(line.data) })}\n`;
+    if (this.#buffer.length >= BUFFERED_CHARACTERS) this.#flush();
   };
 
   /** Discards the lines written so far, before the run restarts. Does nothing when writing to a pipe. */
   clear(): void {
     if (this.unfinished === undefined) return;
-    this.#buffer = [];
-    this.#buffered = 0;
+    this.#buffer = '';
     fs.closeSync(this.#descriptor);
     this.#descriptor = fs.openSync(this.unfinished, 'w');
   }
 
   #flush(): void {
+    // Empty the buffer first, so that no line is written twice if the time limit terminates the run here.
+    const text = this.#buffer;
+    this.#buffer = '';
     try {
-      writeAll(this.#descriptor, this.#buffer.join(''));
+      writeAll(this.#descriptor, text);
     } catch (error) {
       this.#problem = error;
     }
-    this.#buffer = [];
-    this.#buffered = 0;
   }
 
   complete(): void {
@@ -79,7 +76,7 @@ export class TraceFile {
     return status === EXIT.violation ? status : EXIT.harness;
   }
 
-  /** Deletes the trace of a run that didn't finish. */
+  /** Deletes the trace after an error. */
   discard(): void {
     fs.closeSync(this.#descriptor);
     this.#removeUnfinished();

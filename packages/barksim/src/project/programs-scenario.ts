@@ -12,18 +12,9 @@ const DEFAULT_DURATION = 10 * SECOND;
 
 /** Throws UsageError if a file is missing or a name is invalid. */
 export async function createProgramsScenario(programs: Programs): Promise<Scenario> {
-  if (programs.maelstrom === undefined) return createProcessScenario(programs);
-  return (await import('./maelstrom-program.ts')).createMaelstromScenario(programs.maelstrom, programs);
-}
-
-function createProcessScenario({
-  files,
-  env = [],
-  faults,
-  duration,
-  disable = [],
-  stub: stubs = [],
-}: Programs): Scenario {
+  if (programs.maelstrom !== undefined)
+    return (await import('./maelstrom-program.ts')).createMaelstromScenario(programs.maelstrom, programs);
+  const { files, env = [], faults, duration, disable = [], stub: stubs = [] } = programs;
   const nodes = readProcesses(files, Object.fromEntries(env.map(splitVariable)));
   for (const host of stubs) {
     if (!Object.hasOwn(nodes, host)) throw unknownName('--stub host', host, Object.keys(nodes));

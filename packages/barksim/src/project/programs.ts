@@ -11,7 +11,7 @@ export interface Programs {
   readonly faults: readonly FaultKind[] | undefined;
   readonly duration: Micros | undefined;
   readonly disable: readonly string[] | undefined;
-  /** The hosts passed to `--stub`. They stand in for third-party services, so barksim never crashes them. */
+  /** The hosts passed to `--stub`. They represent third-party services, so barksim never crashes them. */
   readonly stub: readonly string[] | undefined;
   /** A Maelstrom workload. If set, `files` holds a single command and its arguments. */
   readonly maelstrom?: string | undefined;

@@ -2,17 +2,13 @@
 import fs from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import { deserialize } from 'node:v8';
-import { assertHolds, type SimulationOptions } from './assert-holds.ts';
+import { assertHolds } from './assert-holds.ts';
 
 /** The result gets its own file descriptor, because the scenario may write to standard output. */
 const RESULT_DESCRIPTOR = 3;
 
-const { scenario, isUrl, options } = deserialize(await buffer(process.stdin)) as {
-  scenario: string;
-  isUrl: boolean;
-  options: SimulationOptions;
-};
-const failure = await assertHolds(isUrl ? new URL(scenario) : scenario, options).then(
+const { scenario, options } = deserialize(await buffer(process.stdin));
+const failure = await assertHolds(scenario, options).then(
   () => null,
   ({ message, stack }: Error) => ({ message, stack }),
 );

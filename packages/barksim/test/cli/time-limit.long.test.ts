@@ -28,6 +28,11 @@ const PROGRAMS = {
 };
 const LIMIT = ['--faults', 'none', '--seed-time', '1s'];
 
+function readTrace(): any[] {
+  const lines = fs.readFileSync(path.join(workingDirectory(), 'run.jsonl'), 'utf8').trimEnd().split('\n');
+  return lines.map((line) => JSON.parse(line));
+}
+
 beforeEach(() => {
   for (const [name, text] of Object.entries(PROGRAMS))
     fs.writeFileSync(path.join(workingDirectory(), `${name}.ts`), PRELUDE + text);
@@ -41,6 +46,11 @@ describe('a slow run stops between events', () => {
     expect([status, stderr]).toEqual([4, expect.stringMatching(STOPPED)]);
   });
 
+  it('and keeps its trace', async () => {
+    const { stderr } = await barksim(['run', 'app=slow.ts', '--trace', 'run.jsonl', ...LIMIT]);
+    expect(stderr).toContain(`stopped after event ${readTrace().at(-1).i},`);
+  });
+
   it('in a worker', async () => {
     const ended = await barksim(['fuzz', 'app=slow.ts', '--workers', '1', '--json', ...LIMIT]);
     expect(parsed(ended)).toMatchObject({ verdict: 'timeout', error: { message: expect.stringMatching(STOPPED) } });
@@ -52,7 +62,8 @@ describe('a slow run stops between events', () => {
 it.each(['scope', 'reaction', 'queued'])(
   'a handler that never returns is terminated and reported: %s',
   async (name) => {
-    const { status, stdout, stderr } = await spawnBarksim(['run', `app=${name}.ts`, ...LIMIT]);
+    const { status, stdout, stderr } = await spawnBarksim(['run', `app=${name}.ts`, '--trace', 'run.jsonl', ...LIMIT]);
+    expect(readTrace().at(-1)).toMatchObject({ kind: 'timer', node: 'app' });
     expect(stdout).toContain(`starts (${name}.ts:4)`);
     expect([status, stderr]).toEqual([4, expect.stringContaining(`infinite loop. It is in spin (${name}.ts:5)`)]);
   },
@@ -66,7 +77,7 @@ describe('a run that never finishes', () => {
     expect(ended.status).toBe(4);
     expect(ended.stderr).toMatch(/cannot run odd\/spinning, seed 0: .*0\.1 s of .*in build \(.*tiny\.sim\.mjs:\d+\)/);
     expect(parsed(ended)).toMatchObject({ verdict: 'error', violations: [] });
-    expect(filesIn('.').filter((name) => !/\.(mjs|ts)$/.test(name))).toEqual([]);
+    expect(filesIn('.').filter((name) => !/\.(mjs|ts)$/.test(name))).toEqual(['run.jsonl']);
   });
 
   it('cannot be debugged', async () => {

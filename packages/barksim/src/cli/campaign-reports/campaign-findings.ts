@@ -48,11 +48,9 @@ export function findingsOf(terminal: Terminal, report: CampaignReport): Campaign
   );
   const harm = report.harm?.found;
   if (harm !== undefined) {
-    const { violation: found } = harm.failure;
-    const command = harmLine(terminal, report);
-    const summary = printable(`${harmVerdictOf(harm.failure)}: ${found.seen}`);
-    const details = describeFailure(harm.failure, undefined);
-    findings.push({ kind: 'violation', name: found.property, summary, details, command, ...storyOf(harm.failure) });
+    const { property, seen } = harm.failure.violation;
+    const summary = printable(`${harmVerdictOf(harm.failure)}: ${seen}`);
+    findings.push({ ...findingOf(harm.failure, '', harmLine(terminal, report)), name: property, summary });
   }
   if (broken !== undefined) {
     const command = brokenSeedLine(terminal, scenario, broken, options);
@@ -78,11 +76,7 @@ export function findingsOf(terminal: Terminal, report: CampaignReport): Campaign
 
 function recurrence(terminal: Terminal, { savedFile: file, failure }: SavedFailure): CampaignFinding[] {
   if (failure === undefined) return [];
-  const { expected, seen } = failure.violation;
-  const command = replayLine(terminal, file);
-  const summary = printable(`the failure in ${file} is not fixed: expected ${expected}; saw ${seen}`);
-  const details = describeFailure(failure, undefined);
-  return [{ kind: 'violation', name: titleOf(failure.violation), summary, details, command, ...storyOf(failure) }];
+  return [findingOf(failure, `the failure in ${file} is not fixed`, replayLine(terminal, file))];
 }
 
 function violation(terminal: Terminal, report: CampaignReport, failures: FailureGroup): CampaignFinding {
@@ -95,17 +89,17 @@ function violation(terminal: Terminal, report: CampaignReport, failures: Failure
   const count = describeFailed(report.result, failures);
   // A nondeterministic seed may not fail again.
   if (failure === undefined) return { kind: 'violation', name: title, summary: count, details: count, command };
+  return findingOf(failure, count, command);
+}
+
+function findingOf(failure: Failure, headline: string, command: string): CampaignFinding {
   const { expected, seen } = failure.violation;
   return {
     kind: 'violation',
-    name: title,
-    summary: printable(`${count}: expected ${expected}; saw ${seen}`),
+    name: titleOf(failure.violation),
+    summary: printable(`${headline}: expected ${expected}; saw ${seen}`),
     details: describeFailure(failure, undefined),
     command,
-    ...storyOf(failure),
+    story: failure.story === undefined ? [] : storyInLines(failure.story),
   };
-}
-
-function storyOf({ story }: Failure): Pick<CampaignFinding, 'story'> {
-  return story === undefined ? {} : { story: storyInLines(story) };
 }

@@ -4,11 +4,11 @@
  */
 import fs from 'node:fs';
 import { escapeMarkup, PLAIN } from '@barksim/debugger';
-import { describeFileError } from '@barksim/fuzzer';
 import { maskPrivateValues } from '@barksim/wire';
 import type { CampaignReport, CampaignReporter } from '../../output/campaign-report.ts';
 import { describeCommit } from '../../output/commit-text.ts';
-import { printError, type Terminal } from '../../output/terminal.ts';
+import { writeOrWarn } from '../../output/out-directory.ts';
+import type { Terminal } from '../../output/terminal.ts';
 import { describeRefusals } from '../../output/tested-text.ts';
 import { findingsOf, type CampaignFinding } from './campaign-findings.ts';
 import { describeTotals } from './campaign-text.ts';
@@ -46,11 +46,7 @@ function escapeData(text: string): string {
 function writeSummary(terminal: Terminal, markdown: string): void {
   const file = terminal.summaryFile;
   if (file === undefined) return;
-  try {
-    fs.appendFileSync(file, maskPrivateValues(markdown));
-  } catch (error) {
-    printError(terminal, `barksim: cannot write the job summary ${file}: ${describeFileError(error)}`);
-  }
+  writeOrWarn(terminal, `the job summary ${file}`, () => fs.appendFileSync(file, maskPrivateValues(markdown)));
 }
 
 /** Builds the job summary. It uses HTML elements because their content needs no Markdown escaping. */

@@ -1,15 +1,7 @@
 /** Reporter options and campaign exit statuses, shared by `fuzz` and `merge`. */
 import path from 'node:path';
 import type { InferredOptionTypes } from 'yargs';
-import {
-  describeFileError,
-  makeDirectory,
-  verdictOf,
-  writeAtomically,
-  type CampaignResult,
-  type CampaignVerdict,
-  type SeedOptions,
-} from '@barksim/fuzzer';
+import { makeDirectory, verdictOf, writeAtomically, type CampaignResult, type CampaignVerdict, type SeedOptions } from '@barksim/fuzzer';
 import { unknownName, UsageError } from '@barksim/project';
 import type { Scenario } from '@barksim/sim-core';
 import { maskPrivateValues } from '@barksim/wire';
@@ -17,7 +9,7 @@ import { EXIT, type ExitStatus } from '../../exit-status.ts';
 import type { CampaignReport, CampaignReporter } from '../../output/campaign-report.ts';
 import { saveCodeCoverage } from '../../output/code-coverage.ts';
 import { describeDivergence } from '../../output/divergence-text.ts';
-import { checkWritable } from '../../output/out-directory.ts';
+import { accessOrRefuse, checkWritable, writeOrWarn } from '../../output/out-directory.ts';
 import { findUnseen } from '../../output/remarks-text.ts';
 import { print, printError, type Terminal } from '../../output/terminal.ts';
 import { bugOf } from '../../project/catalog.ts';
@@ -116,12 +108,8 @@ export class CampaignReports {
         if (text !== '') print(this.#terminal, text);
         continue;
       }
-      try {
-        writeAtomically(file, `${maskPrivateValues(text)}\n`);
-      } catch (error) {
-        printError(this.#terminal, `barksim: cannot write the report ${file}: ${describeFileError(error)}`);
-        isWritten = false;
-      }
+      const write = (): void => writeAtomically(file, `${maskPrivateValues(text)}\n`);
+      if (!writeOrWarn(this.#terminal, `the report ${file}`, write)) isWritten = false;
     }
     return isWritten;
   }
@@ -134,18 +122,10 @@ function parseDestination(typed: string): Destination {
   if (file === undefined) return { name, reporter, file };
   if (file === '') throw new UsageError(`invalid --reporter ${typed}: expected a file after =`);
   if (!reporter.isDocument) throw new UsageError(`--reporter ${name} cannot be written to a file: omit =${file}`);
-  prepareFile(file);
-  return { name, reporter, file };
-}
-
-/** Creates a report file's directory and checks that it's writable, so that fuzzing can't end in a write error. */
-function prepareFile(file: string): void {
-  try {
-    makeDirectory(path.dirname(file));
-  } catch (error) {
-    throw new UsageError(`--reporter: cannot write ${file}: ${describeFileError(error)}`);
-  }
+  // Check the file now, so that fuzzing can't end in a write error.
+  accessOrRefuse(`--reporter: cannot write ${file}`, () => makeDirectory(path.dirname(file)));
   checkWritable('--reporter', file);
+  return { name, reporter, file };
 }
 
 /** Returns the expected coverage that wasn't reached. Empty with `--bug`, because failing runs end early. */

@@ -18,7 +18,7 @@ import { completeOption, defineCommand, refuseOptions, type CommandContext } fro
 import { isFailureFile, readFailure } from '../../cli/failure-file.ts';
 import { runLimited } from '../../cli/limited-run.ts';
 import { openScenario, SCENARIO_OPTIONS, withScenarioOptions } from '../../cli/named-scenario.ts';
-import { SEED_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../../cli/shared-options.ts';
+import { refuseSeedOptions, SEED_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../../cli/shared-options.ts';
 import { EXIT, type ExitStatus } from '../../exit-status.ts';
 import { entryFilesOf } from '../../project/catalog.ts';
 import { findChangedSources } from '../../project/changed-sources.ts';
@@ -134,22 +134,12 @@ async function findRuns(
     };
     return [{ target, description: printable(nameTarget(target)), catalogUrl }];
   }
-  const kind = isCaptureFolder(name) ? 'a capture' : 'a failure file';
-  refuseOptions(
-    args,
-    ['seed', 'until', 'bug', 'liveness', 'only-harm'],
-    `cannot be used with ${kind}: ${name} already determines the run`,
-  );
+  refuseSeedOptions(args, isCaptureFolder(name) ? 'a capture' : 'a failure file', name);
   const catalog = await withScenarioOptions(context, args);
   if (isCaptureFolder(name)) {
     const { scenario, seed, options, catalogUrl } = await readCapture(catalog, name);
-    return [
-      {
-        target: { scenario, seed, name: `${scenario.name}, captured`, ...options },
-        description: printable(name),
-        catalogUrl,
-      },
-    ];
+    const target = { scenario, seed, name: `${scenario.name}, captured`, ...options };
+    return [{ target, description: printable(name), catalogUrl }];
   }
   const open = async (file: string, suffix = ''): Promise<FoundRun> => {
     const { failure, scenario, catalogUrl } = await readFailure(catalog, file, context.terminal);

@@ -65,11 +65,13 @@ export const exploreCommand = defineCommand({
       bounds: Object.fromEntries(Object.entries(args).filter(([name]) => Object.hasOwn(BOUND_OPTIONS, name))),
       maxStates: args.states,
     };
-    const { result, wallMillis } = await search(terminal, scenario, options).catch((error: unknown) => {
+    const startedAt = performance.now();
+    const result = await search(terminal, scenario, options).catch((error: unknown) => {
       if (error instanceof ContractError) throw new UsageError(`cannot explore ${scenario.name}: ${error.message}`);
       return asHarnessError(`cannot explore ${scenario.name}`)(error);
     });
     if (result === undefined) return EXIT.interrupted;
+    const wallMillis = performance.now() - startedAt;
     const found = result.report && failureOf(scenario, result.report);
     const failure = found && withStory(scenario, found);
     const file = failure && saveFailure(terminal, out ?? failures, failure);
@@ -86,24 +88,19 @@ export const exploreCommand = defineCommand({
   },
 });
 
-/** Runs the search and shows its progress. `result` is undefined if it was interrupted. */
-function search(
-  terminal: Terminal,
-  scenario: Scenario,
-  options: ExplorationOptions,
-): Promise<{ result: Exploration | undefined; wallMillis: number }> {
-  const startedAt = performance.now();
+/** Runs the search and shows its progress. Returns undefined if it was interrupted. */
+function search(terminal: Terminal, scenario: Scenario, options: ExplorationOptions): Promise<Exploration | undefined> {
   return withProgress(createSearchProgress(terminal, options.maxStates!), (onProgress) =>
     untilInterrupted(async (signal) => {
-      for (const steps = exploreInSteps(scenario, options); ;) {
+      const steps = exploreInSteps(scenario, options);
+      while (!signal.aborted) {
         const { done, value } = steps.next();
-        const wallMillis = performance.now() - startedAt;
-        if (done === true) return { result: value, wallMillis };
+        if (done === true) return value;
         onProgress(value);
         // Yield to the event loop so that signals can arrive.
         await new Promise(setImmediate);
-        if (signal.aborted) return { result: undefined, wallMillis };
       }
+      return undefined;
     }),
   );
 }

@@ -6,28 +6,7 @@ import { printable } from '@barksim/debugger';
 import { isDivergenceError, isTimeoutError, isUsageError, UsageError } from '@barksim/project';
 import { callFromEventLoop, counted, DivergenceError, NO_FAULTS, titleOf } from '@barksim/sim-core';
 import { findUserErrorLocation } from '@barksim/sim-core/built-in-sources';
-import {
-  describeError,
-  describeFileError,
-  findSavedFailures,
-  findUnshrunkFailures,
-  firstSeeds,
-  groupSavedFailures,
-  hasCostlyRuns,
-  identifyCampaign,
-  keyOfFailure,
-  PoolRunner,
-  SEED_LIMIT_MILLIS,
-  seedsOfShard,
-  writeAtomically,
-  writeShardFile,
-  type BrokenSeed,
-  type CampaignFailure,
-  type CampaignResult,
-  type SeedOptions,
-  type SeedSequence,
-  type ViolatingSeed,
-} from '@barksim/fuzzer';
+import { describeError, findSavedFailures, findUnshrunkFailures, firstSeeds, groupSavedFailures, hasCostlyRuns, identifyCampaign, keyOfFailure, PoolRunner, SEED_LIMIT_MILLIS, seedsOfShard, writeAtomically, writeShardFile, type BrokenSeed, type CampaignFailure, type CampaignResult, type SeedOptions, type SeedSequence, type ViolatingSeed } from '@barksim/fuzzer';
 import { CampaignReports, REPORT_OPTIONS } from '../../cli/campaign-reports/campaign-reports.ts';
 import { SHOWN_PER_TITLE } from '../../cli/campaign-reports/campaign-text.ts';
 import { defineCommand, type CommandContext } from '../../cli/command.ts';
@@ -41,7 +20,7 @@ import { asInteger, asMillis, asSeeds, asShard } from '../../input/option-values
 import { failuresByTitle, type CampaignReport, type SavedFailure } from '../../output/campaign-report.ts';
 import { checkCodeCoverage } from '../../output/code-coverage.ts';
 import { brokenSeedLine, replayLine, shrinkLine } from '../../output/command-lines.ts';
-import { checkOutDirectory, saveFailure } from '../../output/out-directory.ts';
+import { checkOutDirectory, saveFailure, writeOrWarn } from '../../output/out-directory.ts';
 import { createProgress, withProgress, withRunProgress } from '../../output/progress.ts';
 import { printError, printHarnessError, printProblem } from '../../output/terminal.ts';
 import { isUnknownScenario, type Catalog } from '../../project/catalog.ts';
@@ -117,11 +96,7 @@ export const fuzzCommand = defineCommand({
     const wanted = readPlan(await openScenario(context, args.scenario, args), args, context);
     return untilInterrupted(async (signal, leaveSummary) => {
       const plan: FuzzPlan = { ...wanted, signal, leaveSummary };
-      try {
-        return await fuzz(context, plan);
-      } finally {
-        await plan.pool?.close();
-      }
+      return fuzz(context, plan).finally(() => plan.pool?.close());
     });
   },
 });
@@ -179,12 +154,15 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
   const commit = currentCommit();
   const files = new Map<string, string>();
   const early = new EarlyReport(terminal, scenario.name, options);
-  let saved: SavedFailure[];
+  let saved: SavedFailure[] = [];
   let result: CampaignResult;
   try {
-    warnOfUnshrunk(plan);
-    await warnOfUnknownScenarios(catalog, plan);
-    saved = await withRunProgress(terminal, 'replaying saved failures', () => replaySaved(plan));
+    // Shards skip the saved failures, because every shard would report the same ones.
+    if (args.shard === undefined && args.bug === undefined) {
+      warnOfUnshrunk(plan);
+      await warnOfUnknownScenarios(catalog, plan);
+      saved = await withRunProgress(terminal, 'replaying saved failures', () => replaySaved(plan));
+    }
     result = await runPlan(plan, files, early);
     if (result.broken?.isUsageError === true) throw usageErrorOf(plan, result.broken);
   } catch (error) {
@@ -240,33 +218,21 @@ function usageErrorOf({ terminal, scenario, options }: FuzzPlan, broken: BrokenS
   return new UsageError(`${scenario.name} cannot run seed ${seed}: ${message}\n  | Reproduce: ${command}`);
 }
 
-/** Whether to replay saved failures. Shards skip them, because every shard would report the same ones. */
-function replaysSaved({ shard, bug }: FuzzArguments): boolean {
-  return shard === undefined && bug === undefined;
-}
-
 /**
  * Warns about saved failures that aren't replayed because they were never shrunk. Uses standard error so that the
  * warning shows up with every reporter.
  */
-function warnOfUnshrunk({ terminal, scenario, failures, args }: FuzzPlan): void {
-  const files = replaysSaved(args) ? findUnshrunkFailures(failures, scenario.name) : [];
+function warnOfUnshrunk({ terminal, scenario, failures }: FuzzPlan): void {
+  const files = findUnshrunkFailures(failures, scenario.name);
   if (files[0] === undefined) return;
   const skipped = `skipped ${counted(files.length, 'saved failure')} in ${failures}`;
   const reason = 'only shrunk ones are replayed';
   const remedy = "Delete what you don't need. To keep a file as a test, shrink it while it still fails";
-  printError(
-    terminal,
-    printable(`barksim: ${skipped}, because ${reason}. ${remedy}: ${shrinkLine(terminal, files[0])}`),
-  );
+  printProblem(terminal, `${skipped}, because ${reason}. ${remedy}: ${shrinkLine(terminal, files[0])}`);
 }
 
 /** Warns about saved failures whose scenario is unknown. It's only a warning, since a test file may define it. */
-async function warnOfUnknownScenarios(
-  catalog: Catalog,
-  { terminal, scenario, failures, args }: FuzzPlan,
-): Promise<void> {
-  if (!replaysSaved(args)) return;
+async function warnOfUnknownScenarios(catalog: Catalog, { terminal, scenario, failures }: FuzzPlan): Promise<void> {
   for (const [name, files] of groupSavedFailures(failures)) {
     if (name === scenario.name || !(await isUnknownScenario(catalog, name))) continue;
     const count = counted(files.length, 'saved failure');
@@ -277,7 +243,6 @@ async function warnOfUnknownScenarios(
 }
 
 async function replaySaved({ terminal, scenario, catalogUrl, failures, args }: FuzzPlan): Promise<SavedFailure[]> {
-  if (!replaysSaved(args)) return [];
   const limits = { catalogUrl, limitMillis: args['seed-time'] };
   const saved: SavedFailure[] = [];
   for (const file of findSavedFailures(failures, scenario.name)) {
@@ -378,10 +343,7 @@ async function explainFirstFailures(
     if (shrinks) attempts += 1;
     if (needsShrinking && !shrinks && file !== undefined) {
       const remedy = `To shrink "${first.title}" too: ${shrinkLine(options.terminal, file)}`;
-      printError(
-        options.terminal,
-        printable(`barksim: without --time, only ${maxShrunk} findings are shrunk. ${remedy}`),
-      );
+      printProblem(options.terminal, `without --time, only ${maxShrunk} findings are shrunk. ${remedy}`);
     }
     const { failure, smallFile } = await explainFailure(first.failure, file, { ...options, shrinks });
     failures[failures.indexOf(first)] = { ...first, failure };
@@ -421,12 +383,6 @@ function saveShard(
   files: ReadonlyMap<string, string>,
 ): boolean {
   if (shard === undefined) return true;
-  const campaign = identifyCampaign(scenario, seeds, options);
-  try {
-    writeShardFile(out, { shard, campaign, workers, result, files });
-    return true;
-  } catch (error) {
-    printError(terminal, `barksim: cannot write the shard's result to ${out}: ${describeFileError(error)}`);
-    return false;
-  }
+  const content = { shard, campaign: identifyCampaign(scenario, seeds, options), workers, result, files };
+  return writeOrWarn(terminal, `the shard's result to ${out}`, () => writeShardFile(out, content));
 }

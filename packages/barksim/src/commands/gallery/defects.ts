@@ -5,9 +5,10 @@
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import { describeFileError, readFailureFile } from '@barksim/fuzzer';
-import { findUpwards, importUserModule, UsageError } from '@barksim/project';
+import { readFailureFile } from '@barksim/fuzzer';
+import { findUpwards, importUserModule } from '@barksim/project';
 import type { Failure, Scenario } from '@barksim/sim-core';
+import { accessOrRefuse } from '../../output/out-directory.ts';
 import type { Exhibit } from './exhibit.ts';
 
 export interface Defect {
@@ -77,12 +78,10 @@ export async function exhibitOfDefect(defect: Defect): Promise<Exhibit> {
 export function copyDefect({ id, directory }: Defect, workingDirectory: string): string {
   const copy = path.join(workingDirectory, COPIES, id);
   if (copy === directory) return copy;
-  try {
+  accessOrRefuse(`cannot write ${copy}`, () => {
     fs.cpSync(directory, copy, { recursive: true });
     // Without this, a config file in a parent directory would hide the copied scenarios.
     fs.writeFileSync(path.join(copy, 'barksim.config.js'), "export default { scenarios: 'entry.sim.ts' };\n");
-  } catch (error) {
-    throw new UsageError(`cannot write ${copy}: ${describeFileError(error)}`);
-  }
+  });
   return copy;
 }

@@ -54,19 +54,16 @@ export function passesControl({ control }: Exhibit, { seed, plan }: Failure): bo
   return runSeed(control, seed, wholeRun(control, plan)).verdict === 'pass';
 }
 
-/** Returns a label for the run. Omits a saved run's seed, because the seed alone wouldn't reproduce the failure. */
-function nameExhibit({ seed, saved }: Exhibit): string {
-  return saved === undefined ? `seed ${seed}` : 'the saved run';
-}
-
 export function check(exhibit: Exhibit): ExhibitResult {
+  // Omit a saved run's seed, because the seed alone wouldn't reproduce the failure.
+  const run = exhibit.saved === undefined ? `seed ${exhibit.seed}` : 'the saved run';
   const failure = reproduce(exhibit);
-  if (failure === undefined) return { isGood: false, text: `${nameExhibit(exhibit)} no longer fails` };
+  if (failure === undefined) return { isGood: false, text: `${run} no longer fails` };
   const expected = exhibit.saved?.violation.property;
   const { property } = failure.violation;
   if (expected !== undefined && property !== expected)
-    return { isGood: false, text: `${nameExhibit(exhibit)} violates "${property}" instead of "${expected}"` };
-  return withControl(exhibit, failure, `${nameExhibit(exhibit)} violates "${property}"`);
+    return { isGood: false, text: `${run} violates "${property}" instead of "${expected}"` };
+  return withControl(exhibit, failure, `${run} violates "${property}"`);
 }
 
 /** Tries seeds in order, starting at 0, until one fails. Ignores the saved run. */

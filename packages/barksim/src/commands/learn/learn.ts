@@ -4,12 +4,13 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { exercisePrograms, LADDER, readExerciseFile, skeletonOf, solutionOf, type Exercise } from '@barksim/course';
 import { wrapped } from '@barksim/debugger';
-import { describeFileError, makeDirectory, writeAtomically } from '@barksim/fuzzer';
+import { makeDirectory, writeAtomically } from '@barksim/fuzzer';
 import { loadScenarioFile, unknownName, UsageError } from '@barksim/project';
 import { defineCommand, refuseOptions } from '../../cli/command.ts';
 import { EXIT, type ExitStatus } from '../../exit-status.ts';
 import { asSeed } from '../../input/option-values.ts';
 import { quoted } from '../../output/command-lines.ts';
+import { accessOrRefuse } from '../../output/out-directory.ts';
 import { alignedRows } from '../../output/tables.ts';
 import { print, type Terminal } from '../../output/terminal.ts';
 import { checkSeeds } from '../../test-runners/check-seeds.ts';
@@ -40,14 +41,9 @@ const TYPESCRIPT_OPTIONS = {
 /** Progress by exercise name. An exercise that the learner picked explicitly takes priority over the course order. */
 type Progress = Record<string, { hints: number; isSolved: boolean; isChosen?: boolean } | undefined>;
 
-const ACTIONS: Readonly<Record<string, (terminal: Terminal, progress: Progress) => Promise<ExitStatus> | ExitStatus>> =
-  {
-    test: testExercise,
-    watch,
-    hint,
-    list,
-    solution,
-  };
+type Action = (terminal: Terminal, progress: Progress) => Promise<ExitStatus> | ExitStatus;
+
+const ACTIONS: Readonly<Record<string, Action>> = { test: testExercise, watch, hint, list, solution };
 
 export const learnCommand = defineCommand({
   positionals: {
@@ -171,13 +167,14 @@ function writeExercise(terminal: Terminal, exercise: Exercise): void {
     'exercise.sim.ts': 'tests your solution',
   };
   const files = [...new Set([...Object.keys(purposes), ...exercisePrograms(exercise)])];
-  try {
+  // The learner may have worked on this exercise before switching to another one.
+  const isStarted = fs.existsSync(path.join(directory, exercise.file));
+  accessOrRefuse(`cannot write ${directory}`, () => {
     makeDirectory(directory);
     writeAtomically(path.join(DIRECTORY, 'tsconfig.json'), `${JSON.stringify(TYPESCRIPT_OPTIONS, null, 2)}\n`);
+    if (isStarted) return;
     for (const file of files) writeAtomically(path.join(directory, file), skeletonOf(readExerciseFile(exercise, file)));
-  } catch (error) {
-    throw new UsageError(`cannot write ${directory}: ${describeFileError(error)}`);
-  }
+  });
   const rows = files.map((file) => [path.join(directory, file), purposes[file] ?? 'no changes needed']);
   print(
     terminal,

@@ -3,59 +3,34 @@ import { grouped, type FaultField, type FieldType } from '@barksim/sim-core';
 
 const MILLION = 1_000_000;
 
-const UNITS: Readonly<Record<FieldType, string | null>> = {
+export const FAULT_UNITS: Readonly<Partial<Record<FieldType, string>>> = {
   ppm: 'parts per million',
   'signed-ppm': 'parts per million',
   micros: 'microseconds',
   'signed-micros': 'microseconds',
-  count: null,
-  target: null,
-  targets: null,
-  groups: null,
-  pairs: null,
-  text: null,
-  texts: null,
-  choice: null,
-  flag: null,
   delay: 'microseconds',
 };
 
-export function faultUnit(field: FaultField): string | null {
-  return UNITS[field.type];
-}
-
 /** Describes the valid values of a field, with their unit. */
 export function faultRangeText(field: FaultField): string {
-  switch (field.type) {
-    case 'ppm':
-      return `${grouped(field.min ?? 0)} to ${grouped(field.max ?? MILLION)} parts per million`;
-    case 'signed-ppm':
-      return `${grouped(field.min ?? -MILLION)} to ${grouped(field.max ?? MILLION)} parts per million`;
-    case 'micros':
-      return `${numbersFrom(field)} microseconds`;
-    case 'signed-micros':
-      return field.min === undefined ? 'microseconds, positive or negative' : `${numbersFrom(field)} microseconds`;
-    case 'count':
-      return `integer, ${numbersFrom(field)}`;
-    case 'target':
-      return 'node or role';
-    case 'targets':
-      return 'nodes or roles';
-    case 'groups':
-      return 'lists of nodes or roles';
-    case 'pairs':
-      return 'pairs of nodes or roles';
-    case 'text':
-      return 'string';
-    case 'texts':
-      return 'list of strings';
-    case 'choice':
-      return (field.choices ?? []).join(', ');
-    case 'flag':
-      return 'true or false';
-    case 'delay':
-      return 'delay: constant, uniform, exponential, heavy-tailed or bimodal';
-  }
+  const { type, min, max, choices = [] } = field;
+  const texts: Record<FieldType, string> = {
+    ppm: `${grouped(min ?? 0)} to ${grouped(max ?? MILLION)} parts per million`,
+    'signed-ppm': `${grouped(min ?? -MILLION)} to ${grouped(max ?? MILLION)} parts per million`,
+    micros: `${numbersFrom(field)} microseconds`,
+    'signed-micros': min === undefined ? 'microseconds, positive or negative' : `${numbersFrom(field)} microseconds`,
+    count: `integer, ${numbersFrom(field)}`,
+    target: 'node or role',
+    targets: 'nodes or roles',
+    groups: 'lists of nodes or roles',
+    pairs: 'pairs of nodes or roles',
+    text: 'string',
+    texts: 'list of strings',
+    choice: choices.join(', '),
+    flag: 'true or false',
+    delay: 'delay: constant, uniform, exponential, heavy-tailed or bimodal',
+  };
+  return texts[type];
 }
 
 function numbersFrom({ min = 0, max }: FaultField): string {

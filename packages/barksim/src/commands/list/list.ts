@@ -1,5 +1,6 @@
 /** `barksim list`: lists scenarios and known bugs, or all kinds of faults. */
 import path from 'node:path';
+import { groupBy } from '@barksim/checkers/internal';
 import { wrapped } from '@barksim/debugger';
 import { findLayout, loadScenarioFiles, type ScenarioFile } from '@barksim/project';
 import type { FaultDefinition, FaultField, PlantedBug, Scenario } from '@barksim/sim-core';
@@ -9,7 +10,7 @@ import { EXIT } from '../../exit-status.ts';
 import { span } from '../../output/numbers.ts';
 import { print, printJson, type Terminal } from '../../output/terminal.ts';
 import { ALL_FAULTS } from '../../project/fault-kinds.ts';
-import { faultDefaultText, faultRangeText, faultUnit } from './fault-fields.ts';
+import { FAULT_UNITS, faultDefaultText, faultRangeText } from './fault-fields.ts';
 
 /** Width of the bug ID column. */
 const ID_WIDTH = 5;
@@ -60,29 +61,25 @@ function printOverview(terminal: Terminal, files: readonly ScenarioFile[], built
     for (const scenario of scenarios)
       printScenario(terminal, scenario, path.relative('', file), scenario.bugs.map(({ id }) => id).join(', '));
   }
-  const families = new Map<string, number>();
-  for (const { name } of builtIn) {
-    const [family = name] = name.split('/');
-    families.set(family, (families.get(family) ?? 0) + 1);
-  }
-  const counts = [...families].map(([family, count]) => `${family} (${count})`).join(', ');
+  const counts = [...byFamily(builtIn)].map(([family, { length }]) => `${family} (${length})`).join(', ');
   print(terminal, `\nBuilt-in scenarios: ${counts}\nTo see them, run \`barksim list --built-in\`.`);
 }
 
+function byFamily(scenarios: readonly Scenario[]): Map<string, Scenario[]> {
+  return groupBy(scenarios, ({ name }) => name.split('/')[0]!);
+}
+
 function printBuiltIn(terminal: Terminal, scenarios: readonly Scenario[]): void {
-  let family = scenarios[0]?.name.split('/')[0];
-  for (const scenario of scenarios) {
-    const { name, durationMicros, bugs } = scenario;
-    const [ownFamily] = name.split('/');
-    if (ownFamily !== family) print(terminal, '');
-    family = ownFamily;
-    const ids = bugs.map((bug) => bug.id);
-    const listed = ids.length > MAX_IDS ? `${ids.length} of the ${family} bugs below` : ids.join(', ');
-    printScenario(terminal, scenario, span(durationMicros), listed);
+  for (const [family, members] of byFamily(scenarios)) {
+    for (const scenario of members) {
+      const ids = scenario.bugs.map((bug) => bug.id);
+      const listed = ids.length > MAX_IDS ? `${ids.length} of the ${family} bugs below` : ids.join(', ');
+      printScenario(terminal, scenario, span(scenario.durationMicros), listed);
+    }
+    print(terminal, '');
   }
   const bugs = new Map(scenarios.flatMap((scenario) => scenario.bugs.map((bug) => [bug.id, bug])));
-  if (bugs.size === 0) return;
-  print(terminal, `\n${terminal.style.strong('Known bugs')} (turn one on with --bug)`);
+  print(terminal, `${terminal.style.strong('Known bugs')} (turn one on with --bug)`);
   for (const bug of bugs.values()) printBug(terminal, bug);
 }
 
@@ -116,7 +113,7 @@ function faultAsJson({ kind, family, summary, source, isMomentary, fields }: Fau
     parameters: fields.map((field) => ({
       name: field.name,
       type: field.type,
-      unit: faultUnit(field),
+      unit: FAULT_UNITS[field.type] ?? null,
       range: faultRangeText(field),
       choices: field.choices ?? null,
       required: field.default === undefined,
@@ -128,11 +125,7 @@ function faultAsJson({ kind, family, summary, source, isMomentary, fields }: Fau
 
 function printFaults(terminal: Terminal): void {
   const { style } = terminal;
-  const families = new Map<string, FaultDefinition[]>();
-  for (const definition of ALL_FAULTS) {
-    families.set(definition.family, [...(families.get(definition.family) ?? []), definition]);
-  }
-  for (const [family, definitions] of families) {
+  for (const [family, definitions] of groupBy(ALL_FAULTS, (definition) => definition.family)) {
     print(terminal, style.strong(family));
     for (const definition of definitions) printFault(terminal, definition);
     print(terminal, '');

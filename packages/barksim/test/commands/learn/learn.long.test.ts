@@ -59,6 +59,16 @@ it('continues from the exercise that the learner chose', async () => {
   expect((await npx('learn', FEWER_SEEDS)).stdout).toContain('Exercise 3 of ');
 });
 
+it('keeps earlier work on the next exercise', async () => {
+  const folder = path.join(workingDirectory(), 'sim/course');
+  await npx('learn worker-pool');
+  fs.appendFileSync(path.join(folder, 'worker-pool/pool.ts'), '// my work');
+  await npx('learn echo');
+  fs.writeFileSync(path.join(folder, 'echo/server.ts'), solutionOf(readExerciseFile({ name: 'echo' }, 'server.ts')));
+  expect((await npx('learn', FEWER_SEEDS)).stdout).toContain('Exercise 2 of ');
+  expect(fs.readFileSync(path.join(folder, 'worker-pool/pool.ts'), 'utf8')).toContain('// my work');
+});
+
 it('an unknown topic is an error that suggests a demonstration', async () => {
   const { status, stderr } = await barksim(['learn', 'pacel']);
   expect(status).toBe(2);
