@@ -2,11 +2,10 @@
  * Checks that, once faults have stopped, there is no livelock, the leader is stable, membership changes complete and
  * logs stay short. None of this is guaranteed while faults are active.
  */
-import { isJoint, type RaftMessage, type RaftState } from '@barksim/barkfs-nodes/raft';
 import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
-import type { Reporter, WorldView } from '@barksim/authoring/protocols';
+import { isJoint, type RaftMessage, type RaftState } from '@barksim/barkfs-nodes/raft';
+import type { RaftEvent, RaftRun } from './observed/raft-event.ts';
 import { BOUNDED_GROWTH, JOINT_LEFT, NO_LIVELOCK, RECONFIGURATION_COMPLETES, STABLE_LEADER } from './property-names.ts';
-import type { ExtensionOptions } from './extension-observer.ts';
 
 /**
  * A follower is considered livelocked once it has rejected this many AppendEntries in a row, or been sent this many
@@ -17,152 +16,124 @@ const LIVELOCK_REPETITIONS = 20;
 /** Extra entries allowed over the log length limit, since leaders also append no-op and configuration entries. */
 const EXTRA_LOG_ENTRIES = 100;
 
-interface Repetition {
+export interface Repetition {
   count: number;
   sinceMicros: Micros;
 }
 
-interface LivenessMemory {
-  /**
-   * For each node, how many AppendEntries it has rejected and how many snapshots it has been sent. Both counts reset
-   * when it accepts entries or a snapshot.
-   */
-  rejections: Repetition[];
-  snapshots: Repetition[];
-  /** The term of the leader that is expected to stay in power, or -1. */
-  leaderTerm: number;
+export function checkNoLivelock(run: RaftRun, from: NodeId, to: NodeId, message: RaftMessage): void {
+  switch (message.type) {
+    case 'append-reply':
+      if (message.success) onAccepted(run, from);
+      else onRejected(run, from, to, message.term);
+      break;
+    case 'entries-lost':
+      onRejected(run, from, to, message.term);
+      break;
+    case 'install-snapshot':
+      onRepeated(run, run.memory.snapshots[to]!, to, 'received a snapshot');
+      break;
+    case 'snapshot-reply':
+      if (message.matchIndex > 0) onAccepted(run, from);
+      break;
+    default:
+  }
 }
 
-export class LivenessChecks {
-  memory: LivenessMemory = { rejections: [], snapshots: [], leaderTerm: -1 };
-  readonly #view: WorldView;
-  readonly #report: Reporter;
-  readonly #options: ExtensionOptions;
+function onAccepted({ memory }: RaftRun, node: NodeId): void {
+  memory.rejections[node]!.count = 0;
+  memory.snapshots[node]!.count = 0;
+}
 
-  constructor(view: WorldView, report: Reporter, options: ExtensionOptions) {
-    this.#view = view;
-    this.#report = report;
-    this.#options = options;
-    for (let node = 0; node < options.clusterSize; node += 1) {
-      this.memory.rejections.push({ count: 0, sinceMicros: 0 });
-      this.memory.snapshots.push({ count: 0, sinceMicros: 0 });
-    }
+/** Counts a follower's rejection of AppendEntries, unless the follower and leader are in different terms. */
+function onRejected(run: RaftRun, from: NodeId, to: NodeId, term: number): void {
+  if ((run.view.stateOf(to) as RaftState).currentTerm === term)
+    onRepeated(run, run.memory.rejections[from]!, from, 'rejected entries');
+}
+
+function onRepeated({ options, view, report }: RaftRun, repetition: Repetition, node: NodeId, what: string): void {
+  // Some scenarios leave a node down or wipe its disk.
+  if (!view.isUp(node) || (view.stateOf(node) as RaftState).isRetired) return;
+  const { nowMicros } = view;
+  if (repetition.count === 0) repetition.sinceMicros = nowMicros;
+  repetition.count += 1;
+  const duration = nowMicros - repetition.sinceMicros;
+  if (repetition.count < LIVELOCK_REPETITIONS || duration < options.catchUpMicros / 2) return;
+  report.violation(
+    NO_LIVELOCK,
+    `once faults have stopped, ${view.nameOf(node)} accepts what its leader sends`,
+    `it ${what} ${repetition.count} times in a row, for ${formatMicros(duration)}`,
+    [node],
+  );
+}
+
+export function checkStableLeader(event: RaftEvent): void {
+  const { node, state, options, memory, view, report } = event;
+  if (view.nowMicros < options.stableFromMicros) return;
+  if (memory.stableTerm < 0) memory.stableTerm = latestLeaderTerm(event, node);
+  if (memory.stableTerm < 0) {
+    memory.stableTerm = state.currentTerm;
+    return;
   }
+  report.violation(
+    STABLE_LEADER,
+    `the leader of term ${memory.stableTerm} stays leader, because no fault affects it`,
+    `${view.nameOf(node)} became leader of term ${state.currentTerm}`,
+    [node],
+  );
+}
 
-  onSend(from: NodeId, to: NodeId, message: RaftMessage): void {
-    if (this.#view.nowMicros < this.#options.quietFromMicros) return;
-    switch (message.type) {
-      case 'append-reply':
-        if (message.success) this.#onAccepted(from);
-        else this.#onRejected(from, to, message.term);
-        break;
-      case 'entries-lost':
-        this.#onRejected(from, to, message.term);
-        break;
-      case 'install-snapshot':
-        this.#onRepeated(this.memory.snapshots[to]!, to, 'received a snapshot');
-        break;
-      case 'snapshot-reply':
-        if (message.matchIndex > 0) this.#onAccepted(from);
-        break;
-      default:
-    }
+function latestLeaderTerm({ options, view }: RaftRun, except: NodeId): number {
+  let term = -1;
+  for (let node = 0; node < options.clusterSize; node += 1) {
+    const state: RaftState = view.stateOf(node);
+    if (node !== except && state.role === 'leader') term = Math.max(term, state.currentTerm);
   }
+  return term;
+}
 
-  #onAccepted(node: NodeId): void {
-    this.memory.rejections[node]!.count = 0;
-    this.memory.snapshots[node]!.count = 0;
+/** Checks membership changes and log lengths. `quietIndex` is the highest committed index when faults stopped. */
+export function checkFinalLiveness(run: RaftRun, quietIndex: number): void {
+  const { options, view } = run;
+  for (let node = 0; node < options.clusterSize; node += 1) {
+    if (!view.isUp(node)) continue;
+    const state: RaftState = view.stateOf(node);
+    if (state.role === 'leader') checkMembershipChange(run, node, state, quietIndex);
+    checkLogLength(run, node, state);
   }
+}
 
-  /** Counts a follower's rejection of AppendEntries, unless the follower and leader are in different terms. */
-  #onRejected(from: NodeId, to: NodeId, term: number): void {
-    if ((this.#view.stateOf(to) as RaftState).currentTerm === term)
-      this.#onRepeated(this.memory.rejections[from]!, from, 'rejected entries');
-  }
-
-  #onRepeated(repetition: Repetition, node: NodeId, what: string): void {
-    // Some scenarios leave a node down or wipe its disk.
-    if (!this.#view.isUp(node) || (this.#view.stateOf(node) as RaftState).isRetired) return;
-    const { nowMicros } = this.#view;
-    if (repetition.count === 0) repetition.sinceMicros = nowMicros;
-    repetition.count += 1;
-    const duration = nowMicros - repetition.sinceMicros;
-    if (repetition.count < LIVELOCK_REPETITIONS || duration < this.#options.catchUpMicros / 2) return;
-    this.#report.violation(
-      NO_LIVELOCK,
-      `once faults have stopped, ${this.#view.nameOf(node)} accepts what its leader sends`,
-      `it ${what} ${repetition.count} times in a row, for ${formatMicros(duration)}`,
-      [node],
-    );
-  }
-
-  onLeader(node: NodeId, state: RaftState): void {
-    if (this.#view.nowMicros < this.#options.stableFromMicros) return;
-    const { memory } = this;
-    if (memory.leaderTerm < 0) memory.leaderTerm = this.#latestLeaderTerm(node);
-    if (memory.leaderTerm < 0) {
-      memory.leaderTerm = state.currentTerm;
-      return;
-    }
-    this.#report.violation(
-      STABLE_LEADER,
-      `the leader of term ${memory.leaderTerm} stays leader, because no fault affects it`,
-      `${this.#view.nameOf(node)} became leader of term ${state.currentTerm}`,
-      [node],
-    );
-  }
-
-  #latestLeaderTerm(except: NodeId): number {
-    let term = -1;
-    for (let node = 0; node < this.#options.clusterSize; node += 1) {
-      const state: RaftState = this.#view.stateOf(node);
-      if (node !== except && state.role === 'leader') term = Math.max(term, state.currentTerm);
-    }
-    return term;
-  }
-
-  /** Checks membership changes and log lengths. `quietIndex` is the highest committed index when faults stopped. */
-  atTheEnd(quietIndex: number): void {
-    for (let node = 0; node < this.#options.clusterSize; node += 1) {
-      if (!this.#view.isUp(node)) continue;
-      const state: RaftState = this.#view.stateOf(node);
-      if (state.role === 'leader') this.#checkMembershipChange(node, state, quietIndex);
-      this.#checkLogLength(node, state);
-    }
-  }
-
-  #checkMembershipChange(leader: NodeId, state: RaftState, quietIndex: number): void {
-    const { configurationIndex, commitIndex, configuration } = state;
-    const isOld = configurationIndex <= Math.min(commitIndex, quietIndex);
-    if (isJoint(configuration) && configuration.autoLeave && isOld) {
-      this.#report.violation(
-        JOINT_LEFT,
-        `the leader leaves the joint configuration in entry ${configurationIndex}, which was committed before ` +
-          'faults stopped',
-        `${this.#view.nameOf(leader)}, leader of term ${state.currentTerm}, still uses it`,
-        [leader],
-      );
-    }
-    if (configurationIndex <= commitIndex || commitIndex > quietIndex) return;
-    this.#report.violation(
-      RECONFIGURATION_COMPLETES,
-      `the membership change in entry ${configurationIndex} is committed or replaced`,
-      `leader ${this.#view.nameOf(leader)} has not committed past entry ${commitIndex} since faults stopped`,
+function checkMembershipChange({ view, report }: RaftRun, leader: NodeId, state: RaftState, quietIndex: number): void {
+  const { configurationIndex, commitIndex, configuration } = state;
+  const isOld = configurationIndex <= Math.min(commitIndex, quietIndex);
+  if (isJoint(configuration) && configuration.autoLeave && isOld) {
+    report.violation(
+      JOINT_LEFT,
+      `the leader leaves the joint configuration in entry ${configurationIndex}, which was committed before ` +
+        'faults stopped',
+      `${view.nameOf(leader)}, leader of term ${state.currentTerm}, still uses it`,
       [leader],
     );
   }
+  if (configurationIndex <= commitIndex || commitIndex > quietIndex) return;
+  report.violation(
+    RECONFIGURATION_COMPLETES,
+    `the membership change in entry ${configurationIndex} is committed or replaced`,
+    `leader ${view.nameOf(leader)} has not committed past entry ${commitIndex} since faults stopped`,
+    [leader],
+  );
+}
 
-  #checkLogLength(node: NodeId, { log, options }: RaftState): void {
-    const { snapshotAfterEntries, trailingEntries, maxUncommittedEntries } = options;
-    // A leader keeps the entries after a snapshot while it sends the snapshot in chunks.
-    const heldForTransfer = options.snapshotChunkBytes > 0 ? options.maxEntriesHeldForTransfer : 0;
-    const limit = snapshotAfterEntries + trailingEntries + maxUncommittedEntries + heldForTransfer + EXTRA_LOG_ENTRIES;
-    if (log.length <= limit) return;
-    this.#report.violation(
-      BOUNDED_GROWTH,
-      `${this.#view.nameOf(node)}'s log has at most ${limit} entries`,
-      `it has ${log.length}`,
-      [node],
-    );
-  }
+function checkLogLength({ view, report }: RaftRun, node: NodeId, { log, options }: RaftState): void {
+  const { snapshotAfterEntries, trailingEntries, maxUncommittedEntries } = options;
+  // A leader keeps the entries after a snapshot while it sends the snapshot in chunks.
+  const heldForTransfer = options.snapshotChunkBytes > 0 ? options.maxEntriesHeldForTransfer : 0;
+  const limit = snapshotAfterEntries + trailingEntries + maxUncommittedEntries + heldForTransfer + EXTRA_LOG_ENTRIES;
+  if (log.length <= limit) return;
+  report.violation(
+    BOUNDED_GROWTH,
+    `${view.nameOf(node)}'s log has at most ${limit} entries`,
+    `it has ${log.length}`,
+    [node],
+  );
 }

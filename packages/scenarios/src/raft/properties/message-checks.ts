@@ -1,57 +1,67 @@
-/**
- * Checks messages as they are sent. The sender's handler is still running at that point, so these checks mostly rely on
- * its disk and earlier messages rather than its state.
- *
- * AppendEntries and its replies make up nearly all traffic, and are handled directly in `extension-observer.ts`.
- */
-import type { RaftMessage } from '@barksim/barkfs-nodes/raft';
+/** Routes messages to their checks. `extension-observer.ts` handles AppendEntries and its replies, for speed. */
 import type { NodeId } from '@barksim/authoring';
+import type { RaftMessage } from '@barksim/barkfs-nodes/raft';
+import { checkReadIndex, checkRoundReply, recordRound } from './clients/read-checks.ts';
+import { checkGrantedVote, checkPreVote, checkPreVoteRequest, checkRefusedVote, checkVoteRequest, recordTimeoutNow } from './elections/campaign-checks.ts';
 import { checkElectionNotOverdue, onTimerReset } from './elections/election-timer-checks.ts';
+import { checkTargetIsUpToDate, checkTargetStartsElection, checkTransferStarts } from './elections/transfer-checks.ts';
+import { checkEntriesAfterSnapshot, checkNextChunk } from './log/snapshot-transfer-checks.ts';
+import { checkChangeRequest } from './membership/change-request-checks.ts';
 import type { RaftEvent } from './observed/raft-event.ts';
-import type { StatefulChecks } from './stateful-checks.ts';
-import { checkTargetIsUpToDate } from './elections/transfer-checks.ts';
 
-export function checkMessage(
-  event: RaftEvent,
-  to: NodeId,
-  message: RaftMessage,
-  { campaigns, membership, reads }: StatefulChecks,
-): void {
-  const { node: from, before: watched, view, report } = event;
+/** Checks how a node reacted to a message. */
+export function checkReceivedMessage(event: RaftEvent, message: RaftMessage): void {
+  switch (message.type) {
+    case 'change-request':
+      return checkChangeRequest(event, message);
+    case 'snapshot-chunk-reply':
+      return checkNextChunk(event, message);
+    case 'snapshot-reply':
+      return checkEntriesAfterSnapshot(event, message);
+    case 'timeout-now':
+      return checkTargetStartsElection(event, message);
+    case 'transfer-leadership':
+      return checkTransferStarts(event, message);
+    default:
+  }
+}
+
+/** The sender's handler is still running, so these checks rely on its disk and earlier messages more than its state. */
+export function checkSentMessage(event: RaftEvent, to: NodeId, message: RaftMessage): void {
   switch (message.type) {
     case 'request-vote':
-      campaigns.onRequestVote(from, message);
+      checkVoteRequest(event, message);
       break;
     case 'vote':
       if (message.granted) {
-        campaigns.onVoteGranted(from, to, message);
-        watched.sentVoteTerm = message.term;
-        watched.sentVote = to;
-        onTimerReset(watched, from, view);
+        checkGrantedVote(event, to, message);
+        event.before.sentVoteTerm = message.term;
+        event.before.sentVote = to;
+        onTimerReset(event);
       } else {
-        if (message.requestTerm === message.term) campaigns.onVoteRefused(from, to, message.term);
-        checkElectionNotOverdue(event, membership);
+        if (message.requestTerm === message.term) checkRefusedVote(event, to, message.term);
+        checkElectionNotOverdue(event);
       }
       break;
     case 'pre-vote-request':
-      campaigns.onPreVoteRequest(from, message);
+      checkPreVoteRequest(event, message);
       break;
     case 'pre-vote':
-      campaigns.onPreVote(from, to, message, watched);
-      checkElectionNotOverdue(event, membership);
+      checkPreVote(event, to, message);
+      checkElectionNotOverdue(event);
       break;
     case 'timeout-now':
-      campaigns.onTimeoutNow(to, message.term);
-      checkTargetIsUpToDate(from, to, message, view, report);
+      recordTimeoutNow(event, to, message.term);
+      checkTargetIsUpToDate(event, to, message);
       break;
     case 'read-round':
-      reads.onRound(from, message);
+      recordRound(event, message);
       break;
     case 'read-round-reply':
-      reads.onRoundReply(from, to, message);
+      checkRoundReply(event, to, message);
       break;
     case 'read-index-reply':
-      reads.onReadIndex(from, message);
+      checkReadIndex(event, message);
       break;
     default:
   }

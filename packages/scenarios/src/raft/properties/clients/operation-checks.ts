@@ -9,21 +9,12 @@
  * for another ordering of the operations since the last cut (the point where older history was discarded).
  */
 import type { NodeId } from '@barksim/authoring';
-import {
-  checkPrefixes,
-  contradictionOf,
-  keyValue,
-  type Operation,
-  type OperationRecord,
-  type Reporter,
-  type WorldView,
-} from '@barksim/authoring/protocols';
+import { checkPrefixes, contradictionOf, keyValue, type Operation, type OperationRecord, type Reporter, type WorldView } from '@barksim/authoring/protocols';
 import type { KeyValueCommand } from '@barksim/barkfs-nodes/raft';
+import type { RaftRun } from '../observed/raft-event.ts';
 import { LINEARIZABLE, READ_FRESHNESS } from '../property-names.ts';
-import type { LastEffect, ReferenceStore } from '../reference/reference-store.ts';
-import { copyEffect, effectOf } from '../reference/reference-store.ts';
-import type { KeyWrites } from '../reference/write-history.ts';
-import { indexOfRead, removeWritesBefore } from '../reference/write-history.ts';
+import { copyEffect, effectOf, type LastEffect, type ReferenceStore } from '../reference/reference-store.ts';
+import { indexOfRead, removeWritesBefore, type KeyWrites } from '../reference/write-history.ts';
 
 /** To bound memory, the recorded operations are discarded each time this many have finished. */
 const OPERATIONS_PER_CUT = 256;
@@ -31,208 +22,185 @@ const OPERATIONS_PER_CUT = 256;
 /** Step limit for a linearization search. Beyond it, the verdict is `unknown`. */
 const MAX_SEARCH_STEPS = 1_000_000;
 
-interface OperationMemory {
-  invokedCount: number;
-  endedCount: number;
-  /** Number of operations in `history.ended` that have been checked. */
-  checkedCount: number;
-  /** Highest log index of a completed operation. */
-  highestCompleted: number;
-  /** The value of `highestCompleted` when each client's current operation started, indexed by client number. */
-  floors: number[];
-  /** For each client, the highest log index that any node had applied when its current operation started. */
-  committed: number[];
-  /** The event in which each client's current operation started. */
-  startedAtEvent: number[];
-  /** Each key's value and each client's last executed operation, as of when the history was last discarded. */
-  valuesAtCut: (number | null)[];
-  effectsAtCut: LastEffect[];
-  /** Operations from the discarded history whose outcome is unknown. They may still take effect. */
-  pending: NumberedOperation[];
-  /** Values of writes that were reported as failed. */
-  failedValues: number[];
-}
-
-function newMemory(): OperationMemory {
+export function newOperationMemory() {
   return {
     invokedCount: 0,
     endedCount: 0,
+    /** Number of operations in `history.ended` that have been checked. */
     checkedCount: 0,
+    /** Highest log index of a completed operation. */
     highestCompleted: 0,
-    floors: [],
-    committed: [],
-    startedAtEvent: [],
-    valuesAtCut: [],
-    effectsAtCut: [],
-    pending: [],
-    failedValues: [],
+    /** The value of `highestCompleted` when each client's current operation started, indexed by client number. */
+    floors: [] as number[],
+    /** For each client, the highest log index that any node had applied when its current operation started. */
+    committed: [] as number[],
+    /** The event in which each client's current operation started. */
+    startedAtEvent: [] as number[],
+    /** Each key's value and each client's last executed operation, as of when the history was last discarded. */
+    valuesAtCut: [] as (number | null)[],
+    effectsAtCut: [] as LastEffect[],
+    /** Operations from the discarded history whose outcome is unknown. They may still take effect. */
+    pending: [] as NumberedOperation[],
+    /** Values of writes that were reported as failed. */
+    failedValues: [] as number[],
   };
 }
 
-export class OperationChecks {
-  memory: OperationMemory = newMemory();
-  readonly #view: WorldView;
-  readonly #report: Reporter;
-  readonly #firstClient: NodeId;
-
-  constructor(view: WorldView, report: Reporter, firstClient: NodeId) {
-    this.#view = view;
-    this.#report = report;
-    this.#firstClient = firstClient;
+/** Updates the checks after a client event, which may have started this client's next operation or ended others. */
+export function checkOperations(run: RaftRun, client: NodeId, store: ReferenceStore): void {
+  const { clusterSize, view } = run;
+  const { history } = view;
+  const memory = run.memory.operations;
+  if (history.endedCount !== memory.endedCount) {
+    memory.endedCount = history.endedCount;
+    checkEnded(run, store);
   }
-
-  /** Updates the checks after a client event, which may have started this client's next operation or ended others. */
-  afterEvent(client: NodeId, store: ReferenceStore): void {
-    const { history } = this.#view;
-    const memory = this.memory;
-    if (history.endedCount !== memory.endedCount) {
-      memory.endedCount = history.endedCount;
-      this.#onEnded(store);
+  if (history.invokedCount !== memory.invokedCount) {
+    memory.invokedCount = history.invokedCount;
+    const number = client - clusterSize;
+    while (memory.floors.length <= number) {
+      memory.floors.push(0);
+      memory.committed.push(0);
+      memory.startedAtEvent.push(0);
     }
-    if (history.invokedCount !== memory.invokedCount) {
-      memory.invokedCount = history.invokedCount;
-      const number = client - this.#firstClient;
-      while (memory.floors.length <= number) {
-        memory.floors.push(0);
-        memory.committed.push(0);
-        memory.startedAtEvent.push(0);
-      }
-      memory.floors[number] = memory.highestCompleted;
-      memory.committed[number] = store.lastApplied;
-      memory.startedAtEvent[number] = this.#view.eventCount;
-    }
+    memory.floors[number] = memory.highestCompleted;
+    memory.committed[number] = store.lastApplied;
+    memory.startedAtEvent[number] = view.eventCount;
   }
+}
 
-  /** Returns the last index that any node had applied when the client's current operation started. */
-  committedAtStart(client: NodeId): number {
-    return this.memory.committed[client - this.#firstClient] ?? 0;
+/** Returns the last index that any node had applied when the client's current operation started. */
+export function committedAtStart({ clusterSize, memory }: RaftRun, client: NodeId): number {
+  return memory.operations.committed[client - clusterSize] ?? 0;
+}
+
+/** Returns the event in which the client's current operation started. */
+export function startEventOf({ clusterSize, memory }: RaftRun, client: NodeId): number {
+  return memory.operations.startedAtEvent[client - clusterSize] ?? 0;
+}
+
+function checkEnded(run: RaftRun, store: ReferenceStore): void {
+  const memory = run.memory.operations;
+  const { ended } = run.view.history;
+  for (; memory.checkedCount < ended.length; memory.checkedCount += 1) {
+    const record = ended[memory.checkedCount]!;
+    if (record.outcome === 'ok' && !isProven(run, record, store)) checkUnproven(run, record, store);
+    else if (record.outcome === 'failed') recordFailure(run, record);
   }
+  if (ended.length >= OPERATIONS_PER_CUT) cut(run, store);
+}
 
-  /** Returns the event in which the client's current operation started. */
-  startEventOf(client: NodeId): number {
-    return this.memory.startedAtEvent[client - this.#firstClient] ?? 0;
-  }
+/** Searches for a linearization when log order doesn't explain a result. Also checks a read for staleness. */
+function checkUnproven(run: RaftRun, record: OperationRecord, store: ReferenceStore): void {
+  search(run);
+  const command: KeyValueCommand = record.operation;
+  if (command.f === 'get') checkFreshness(run, record, store.writes[command.key]);
+}
 
-  #onEnded(store: ReferenceStore): void {
-    const memory = this.memory;
-    const { ended } = this.#view.history;
-    for (; memory.checkedCount < ended.length; memory.checkedCount += 1) {
-      const record = ended[memory.checkedCount]!;
-      if (record.outcome === 'ok' && !this.#isProven(record, store)) this.#onUnproven(record, store);
-      else if (record.outcome === 'failed') this.#onFailed(record);
-    }
-    if (ended.length >= OPERATIONS_PER_CUT) this.#cut(store);
-  }
-
-  /** Searches for a linearization when log order doesn't explain a result. Also checks a read for staleness. */
-  #onUnproven(record: OperationRecord, store: ReferenceStore): void {
-    this.#search();
-    const command: KeyValueCommand = record.operation;
-    if (command.f === 'get') this.#checkFreshness(record, store.writes[command.key]);
-  }
-
-  #checkFreshness(record: OperationRecord, writes: KeyWrites | undefined): void {
-    if (writes === undefined) return;
-    const { values } = writes;
-    const seen = record.result === null ? -1 : values.lastIndexOf(record.result);
-    if (seen < 0 && record.result !== null) return;
-    const { key }: KeyValueCommand = record.operation;
-    for (const write of this.#view.history.ended) {
-      const { outcome, operation, result, returnedOrder, client } = write;
-      if (outcome !== 'ok' || operation.f === 'get' || operation.key !== key || result === false) continue;
-      if (returnedOrder >= record.invokedOrder || values.lastIndexOf(operation.value) <= seen) continue;
-      this.#report.violation(
-        READ_FRESHNESS,
-        `a read of key ${key} returns ${operation.value} or a later value, because ${this.#view.nameOf(client)}'s ` +
-          'write completed before the read started',
-        `${this.#view.nameOf(record.client)} read ${record.result ?? 'no value'}`,
-        [record.client, client],
-        { evidence: write.returnedEventIndex },
-      );
-      return;
-    }
-  }
-
-  #onFailed(record: OperationRecord): void {
-    const command: KeyValueCommand = record.operation;
-    if (command.f !== 'get') this.memory.failedValues.push(command.value);
-  }
-
-  /** Reports a read that saw a failed write. Values are unique, so no other write can explain the result. */
-  #reportPhantom(record: OperationRecord): void {
-    this.#report.violation(
-      LINEARIZABLE,
-      `no read returns ${record.result}, because its write was reported as failed`,
-      `${this.#view.nameOf(record.client)} read it`,
-      [record.client],
+function checkFreshness({ view, report }: RaftRun, record: OperationRecord, writes: KeyWrites | undefined): void {
+  if (writes === undefined) return;
+  const { values } = writes;
+  const seen = record.result === null ? -1 : values.lastIndexOf(record.result);
+  if (seen < 0 && record.result !== null) return;
+  const { key }: KeyValueCommand = record.operation;
+  for (const write of view.history.ended) {
+    const { outcome, operation, result, returnedOrder, client } = write;
+    if (outcome !== 'ok' || operation.f === 'get' || operation.key !== key || result === false) continue;
+    if (returnedOrder >= record.invokedOrder || values.lastIndexOf(operation.value) <= seen) continue;
+    report.violation(
+      READ_FRESHNESS,
+      `a read of key ${key} returns ${operation.value} or a later value, because ${view.nameOf(client)}'s ` +
+        'write completed before the read started',
+      `${view.nameOf(record.client)} read ${record.result ?? 'no value'}`,
+      [record.client, client],
+      { evidence: write.returnedEventIndex },
     );
+    return;
   }
+}
 
-  /** Whether the log order explains the operation's result. */
-  #isProven(record: OperationRecord, store: ReferenceStore): boolean {
-    const command: KeyValueCommand = record.operation;
-    const number = record.client - this.#firstClient;
-    const effect = effectOf(store, number);
-    if (command.f === 'get' && this.memory.failedValues.includes(record.result)) this.#reportPhantom(record);
-    if (effect.session !== command.session || effect.sequence !== command.sequence) {
-      return command.f === 'get' && this.#isReadProven(command.key, record.result, number, store);
-    }
-    if (effect.index <= this.memory.floors[number]! || effect.result !== record.result) return false;
-    if (effect.index > this.memory.highestCompleted) this.memory.highestCompleted = effect.index;
-    return true;
-  }
+function recordFailure({ memory }: RaftRun, record: OperationRecord): void {
+  const command: KeyValueCommand = record.operation;
+  if (command.f !== 'get') memory.operations.failedValues.push(command.value);
+}
 
-  /** Whether the write history explains the result of a read that bypassed the log. */
-  #isReadProven(key: number, value: number | null, client: number, store: ReferenceStore): boolean {
-    const index = indexOfRead(store.writes, key, value, this.memory.floors[client]!);
-    if (index > this.memory.highestCompleted) this.memory.highestCompleted = index;
-    return index >= 0;
-  }
+/** Reports a read that saw a failed write. Values are unique, so no other write can explain the result. */
+function reportPhantom({ view, report }: RaftRun, record: OperationRecord): void {
+  report.violation(
+    LINEARIZABLE,
+    `no read returns ${record.result}, because its write was reported as failed`,
+    `${view.nameOf(record.client)} read it`,
+    [record.client],
+  );
+}
 
-  /** Returns a lower bound for the log indices of in-progress and future operations. */
-  #lowestFloor(): number {
-    const { floors, highestCompleted } = this.memory;
-    let lowest = highestCompleted;
-    for (const { client, outcome } of this.#view.history.operations) {
-      if (outcome === 'open') lowest = Math.min(lowest, floors[client - this.#firstClient]!);
-    }
-    return lowest;
+/** Whether the log order explains the operation's result. */
+function isProven(run: RaftRun, record: OperationRecord, store: ReferenceStore): boolean {
+  const { clusterSize, memory } = run;
+  const command: KeyValueCommand = record.operation;
+  const number = record.client - clusterSize;
+  const effect = effectOf(store, number);
+  if (command.f === 'get' && memory.operations.failedValues.includes(record.result)) reportPhantom(run, record);
+  if (effect.session !== command.session || effect.sequence !== command.sequence) {
+    return command.f === 'get' && isReadProven(run, command.key, record.result, number, store);
   }
+  if (effect.index <= memory.operations.floors[number]! || effect.result !== record.result) return false;
+  if (effect.index > memory.operations.highestCompleted) memory.operations.highestCompleted = effect.index;
+  return true;
+}
 
-  /** Discards the completed operations, all of which have been checked by now. */
-  #cut(store: ReferenceStore): void {
-    const memory = this.memory;
-    const { history } = this.#view;
-    memory.effectsAtCut = store.effects.map(copyEffect);
-    memory.valuesAtCut = store.values.slice();
-    for (const record of history.ended) if (record.outcome === 'unknown') memory.pending.push(operationOf(record));
-    memory.pending = memory.pending.filter((operation) => !this.#isBeforeCut(operation));
-    memory.checkedCount = 0;
-    history.forgetEnded();
-    removeWritesBefore(store.writes, this.#lowestFloor());
-  }
+/** Whether the write history explains the result of a read that bypassed the log. */
+function isReadProven(run: RaftRun, key: number, value: number | null, client: number, store: ReferenceStore): boolean {
+  const { memory } = run;
+  const index = indexOfRead(store.writes, key, value, memory.operations.floors[client]!);
+  if (index > memory.operations.highestCompleted) memory.operations.highestCompleted = index;
+  return index >= 0;
+}
 
-  /** Searches for a linearization of the recent operations. One synthetic write per key stands in for older ones. */
-  #search(): void {
-    const memory = this.memory;
-    const operations: NumberedOperation[] = [];
-    for (const [key, value] of memory.valuesAtCut.entries())
-      if (value !== null) operations.push(putBeforeCut(key, value));
-    operations.push(...memory.pending);
-    for (const record of this.#view.history.operations) {
-      if (record.outcome === 'failed') continue;
-      const operation = operationOf(record);
-      if (!this.#isBeforeCut(operation)) operations.push(operation);
-    }
-    checkLinearizable(operations, this.#view, this.#report);
+/** Returns a lower bound for the log indices of in-progress and future operations. */
+function lowestFloor({ clusterSize, memory, view }: RaftRun): number {
+  const { floors, highestCompleted } = memory.operations;
+  let lowest = highestCompleted;
+  for (const { client, outcome } of view.history.operations) {
+    if (outcome === 'open') lowest = Math.min(lowest, floors[client - clusterSize]!);
   }
+  return lowest;
+}
 
-  /** Whether the operation either took effect before the history was last discarded, or can no longer take effect. */
-  #isBeforeCut(operation: NumberedOperation): boolean {
-    const effect = this.memory.effectsAtCut[operation.client - this.#firstClient];
-    if (effect === undefined || operation.session > effect.session) return false;
-    return operation.session < effect.session || operation.sequence <= effect.sequence;
+/** Discards the completed operations, all of which have been checked by now. */
+function cut(run: RaftRun, store: ReferenceStore): void {
+  const memory = run.memory.operations;
+  const { history } = run.view;
+  memory.effectsAtCut = store.effects.map(copyEffect);
+  memory.valuesAtCut = store.values.slice();
+  for (const record of history.ended) if (record.outcome === 'unknown') memory.pending.push(operationOf(record));
+  memory.pending = memory.pending.filter((operation) => !isBeforeCut(run, operation));
+  memory.checkedCount = 0;
+  history.forgetEnded();
+  removeWritesBefore(store.writes, lowestFloor(run));
+}
+
+/** Searches for a linearization of the recent operations. Older ones are replaced by one write per key. */
+function search(run: RaftRun): void {
+  const { view, report } = run;
+  const memory = run.memory.operations;
+  const operations: NumberedOperation[] = [];
+  for (const [key, value] of memory.valuesAtCut.entries())
+    if (value !== null) operations.push(putBeforeCut(key, value));
+  operations.push(...memory.pending);
+  for (const record of view.history.operations) {
+    if (record.outcome === 'failed') continue;
+    const operation = operationOf(record);
+    if (!isBeforeCut(run, operation)) operations.push(operation);
   }
+  checkLinearizable(operations, view, report);
+}
+
+/** Whether the operation either took effect before the history was last discarded, or can no longer take effect. */
+function isBeforeCut({ clusterSize, memory }: RaftRun, operation: NumberedOperation): boolean {
+  const effect = memory.operations.effectsAtCut[operation.client - clusterSize];
+  if (effect === undefined || operation.session > effect.session) return false;
+  return operation.session < effect.session || operation.sequence <= effect.sequence;
 }
 
 /** Searches for a linearization and reports a violation if none exists. */

@@ -4,21 +4,13 @@
  *
  * Read rounds and their replies are recorded when they are sent, but a reply only counts once the leader receives it.
  */
-import {
-  termAt,
-  type RaftOptions,
-  type RaftState,
-  type ReadIndexReply,
-  type ReadRound,
-  type ReadRoundReply,
-} from '@barksim/barkfs-nodes/raft';
 import type { Micros, NodeId } from '@barksim/authoring';
-import type { Reporter, WorldView } from '@barksim/authoring/protocols';
+import { termAt, type RaftOptions, type RaftState, type ReadIndexReply, type ReadRound, type ReadRoundReply } from '@barksim/barkfs-nodes/raft';
 import { countIn, isQuorum, voterSetsOf } from '../observed/node-sets.ts';
-import type { OperationChecks } from './operation-checks.ts';
-import { READS_CONFIRMED, READS_UP_TO_DATE, ROUNDS_OF_THIS_TERM } from '../property-names.ts';
-import type { RaftEvent } from '../observed/raft-event.ts';
+import type { RaftEvent, RaftRun } from '../observed/raft-event.ts';
 import { isAwaitedRead } from '../observed/sent-messages.ts';
+import { READS_CONFIRMED, READS_UP_TO_DATE, ROUNDS_OF_THIS_TERM } from '../property-names.ts';
+import { committedAtStart, startEventOf } from './operation-checks.ts';
 
 /** Number of leadership checks (`ReadRound`) remembered per leader. Reads that rely on older ones aren't verified. */
 const ROUNDS_KEPT = 32;
@@ -44,152 +36,134 @@ interface LeaderRounds {
   configuredAtMicros: Micros;
 }
 
-interface ReadMemory {
-  /** Indexed by leader. */
-  rounds: LeaderRounds[];
-  /** The last event in which a leader allowed a follower to serve a read, by client number. */
-  allowedAtEvent: number[];
+export function recordRound(event: RaftEvent, { term, round }: ReadRound): void {
+  const { node: leader, view } = event;
+  const rounds = roundsOf(event, term);
+  const { started } = rounds;
+  if (started.length > 0 && started[started.length - 1]!.round >= round) return;
+  started.push({ round, atEvent: view.eventCount, atMicros: view.monotonicClockOf(leader) });
+  if (started.length <= ROUNDS_KEPT) return;
+  started.shift();
+  rounds.isIncomplete = true;
 }
 
-export class ReadChecks {
-  memory: ReadMemory = { rounds: [], allowedAtEvent: [] };
-  readonly #view: WorldView;
-  readonly #report: Reporter;
-  readonly #clusterSize: number;
-  readonly #operations: OperationChecks;
-
-  constructor(view: WorldView, report: Reporter, clusterSize: number, operations: OperationChecks) {
-    this.#view = view;
-    this.#report = report;
-    this.#clusterSize = clusterSize;
-    this.#operations = operations;
-    for (let node = 0; node < clusterSize; node += 1) this.memory.rounds.push(noRounds(0, clusterSize));
+/** Records a leadership confirmation, and checks that the leader has actually asked for it in this term. */
+export function checkRoundReply(event: RaftEvent, leader: NodeId, { term, round }: ReadRoundReply): void {
+  const { node: voter, memory, view, report } = event;
+  const rounds = memory.readRounds[leader]!;
+  if (round === 0 || term < rounds.term) return;
+  const last = term === rounds.term ? (rounds.started.at(-1)?.round ?? 0) : 0;
+  if (round <= last) {
+    if (round > rounds.replied[voter]!) rounds.replied[voter] = round;
+    return;
   }
+  report.violation(
+    ROUNDS_OF_THIS_TERM,
+    `${view.nameOf(voter)} confirms only read rounds that ${view.nameOf(leader)} has started in term ` +
+      `${term}`,
+    `it confirmed round ${round}, but ${last === 0 ? 'that term has no rounds' : `the latest round is ${last}`}`,
+    [voter, leader],
+  );
+}
 
-  onRound(leader: NodeId, { term, round }: ReadRound): void {
-    const rounds = this.#roundsOf(leader, term, this.#view.stateOf(leader));
-    const { started } = rounds;
-    if (started.length > 0 && started[started.length - 1]!.round >= round) return;
-    started.push({ round, atEvent: this.#view.eventCount, atMicros: this.#view.monotonicClockOf(leader) });
-    if (started.length <= ROUNDS_KEPT) return;
-    started.shift();
-    rounds.isIncomplete = true;
-  }
+/** Records and checks the read index that a leader sends to a follower. */
+export function checkReadIndex(event: RaftEvent, reply: ReadIndexReply): void {
+  const { clusterSize, memory, view } = event;
+  const { client, index } = reply;
+  if (!isAwaitedRead(client, reply, view)) return;
+  const { readAllowedAtEvent } = memory;
+  const number = client - clusterSize;
+  while (readAllowedAtEvent.length <= number) readAllowedAtEvent.push(-1);
+  readAllowedAtEvent[number] = view.eventCount;
+  checkIndex(event, client, index);
+}
 
-  /** Records a leadership confirmation, and checks that the leader has actually asked for it in this term. */
-  onRoundReply(voter: NodeId, leader: NodeId, { term, round }: ReadRoundReply): void {
-    const rounds = this.memory.rounds[leader]!;
-    if (round === 0 || term < rounds.term) return;
-    const last = term === rounds.term ? (rounds.started.at(-1)?.round ?? 0) : 0;
-    if (round <= last) {
-      if (round > rounds.replied[voter]!) rounds.replied[voter] = round;
-      return;
-    }
-    this.#report.violation(
-      ROUNDS_OF_THIS_TERM,
-      `${this.#view.nameOf(voter)} confirms only read rounds that ${this.#view.nameOf(leader)} has started in term ` +
-        `${term}`,
-      `it confirmed round ${round}, but ${last === 0 ? 'that term has no rounds' : `the latest round is ${last}`}`,
-      [voter, leader],
-    );
-  }
-
-  /** Records and checks the read index that a leader sends to a follower. */
-  onReadIndex(leader: NodeId, reply: ReadIndexReply): void {
-    const { client, index } = reply;
-    if (!isAwaitedRead(client, reply, this.#view)) return;
-    const { allowedAtEvent } = this.memory;
-    const number = client - this.#clusterSize;
-    while (allowedAtEvent.length <= number) allowedAtEvent.push(-1);
-    allowedAtEvent[number] = this.#view.eventCount;
-    this.#checkIndex(leader, client, index);
-  }
-
-  /** Checks the reads that the node served, or allowed followers to serve, during this event. */
-  onServed({ node, state, sent }: RaftEvent): void {
-    const { readRepliesTo, readIndexFor } = sent;
-    for (let number = 0, rest = readRepliesTo | readIndexFor; rest !== 0; number += 1, rest >>>= 1) {
-      if ((rest & 1) === 0) continue;
-      const client = this.#clusterSize + number;
-      if ((readRepliesTo & (1 << number)) !== 0) this.#checkIndex(node, client, state.lastApplied);
-      // A new leader may serve reads for which the previous leader sent it a read index.
-      const isAllowed =
-        (readIndexFor & (1 << number)) === 0 &&
-        (this.memory.allowedAtEvent[number] ?? -1) >= this.#operations.startEventOf(client);
-      if (state.role === 'leader' && !isAllowed) this.#checkConfirmed(node, client, state);
-    }
-  }
-
-  /** Returns the first `ReadRound` that a leader sent in a term, or undefined if there is no record of it. */
-  firstRoundOf(leader: NodeId, term: number): StartedRound | undefined {
-    const rounds = this.memory.rounds[leader]!;
-    return rounds.term === term && !rounds.isIncomplete ? rounds.started[0] : undefined;
-  }
-
-  #roundsOf(leader: NodeId, term: number, state: RaftState): LeaderRounds {
-    let rounds = this.memory.rounds[leader]!;
-    const isNew = rounds.term !== term;
-    if (isNew) {
-      rounds = noRounds(term, this.#clusterSize);
-      this.memory.rounds[leader] = rounds;
-    }
-    const { configurationIndex } = state;
-    if (rounds.configurationIndex !== configurationIndex) {
-      rounds.configurationIndex = configurationIndex;
-      if (!isNew || termAt(state, configurationIndex) === term)
-        rounds.configuredAtMicros = this.#view.monotonicClockOf(leader);
-    }
-    return rounds;
-  }
-
-  #checkIndex(node: NodeId, client: NodeId, index: number): void {
-    const committed = this.#operations.committedAtStart(client);
-    if (index >= committed) return;
-    this.#report.violation(
-      READS_UP_TO_DATE,
-      `${this.#view.nameOf(node)} serves ${this.#view.nameOf(client)}'s read only after applying entry ` +
-        `${committed}, which was committed before the read started`,
-      `it served the read as of entry ${index}`,
-      [node, client],
-    );
-  }
-
-  /**
-   * Checks that a quorum confirmed the leader before it served a read. The leader asks for confirmation in numbered
-   * rounds (`ReadRound`), and a reply to one round also counts for all earlier rounds. So it's enough to check the
-   * first round that started after the read did, or within the lease period.
-   */
-  #checkConfirmed(leader: NodeId, client: NodeId, state: RaftState): void {
-    const voters = voterSetsOf(state.configuration);
-    if (isQuorum(1 << leader, voters)) return;
-    const rounds = this.#roundsOf(leader, state.currentTerm, state);
-    const { started } = rounds;
-    const leaseStartMicros =
-      state.options.readMode === 'lease' ? this.#view.monotonicClockOf(leader) - leaseMicros(state.options) : Infinity;
-    const startEvent = this.#operations.startEventOf(client);
-    let at = 0;
-    while (at < started.length && started[at]!.atEvent < startEvent && started[at]!.atMicros <= leaseStartMicros)
-      at += 1;
-    const round = started[at]?.round;
-    const confirmed = round === undefined ? 0 : confirmedBy(rounds, leader, round, state);
-    if (round !== undefined && isQuorum(confirmed, voters)) return;
-    // A discarded round may have confirmed the leader, and a lease stays valid across a membership change.
-    if ((at === 0 && rounds.isIncomplete) || rounds.configuredAtMicros > leaseStartMicros) return;
-    this.#report.violation(
-      READS_CONFIRMED,
-      `a quorum confirms ${this.#view.nameOf(leader)} as leader of term ${state.currentTerm} in a round that ` +
-        `started after ${this.#view.nameOf(client)}'s read or within the lease period`,
-      round === undefined
-        ? 'there is no such round'
-        : `the first such round (${round}) was confirmed by ${countIn(confirmed, voters)}`,
-      [leader, client],
-    );
+/** Checks the reads that the node served, or allowed followers to serve, during this event. */
+export function checkServedReads(event: RaftEvent): void {
+  const { state, sent, clusterSize, memory } = event;
+  const { readRepliesTo, readIndexFor } = sent;
+  for (let number = 0, rest = readRepliesTo | readIndexFor; rest !== 0; number += 1, rest >>>= 1) {
+    if ((rest & 1) === 0) continue;
+    const client = clusterSize + number;
+    if ((readRepliesTo & (1 << number)) !== 0) checkIndex(event, client, state.lastApplied);
+    // A new leader may serve reads for which the previous leader sent it a read index.
+    const isAllowed =
+      (readIndexFor & (1 << number)) === 0 &&
+      (memory.readAllowedAtEvent[number] ?? -1) >= startEventOf(event, client);
+    if (state.role === 'leader' && !isAllowed) checkConfirmed(event, client);
   }
 }
 
-function noRounds(term: number, clusterSize: number): LeaderRounds {
-  const replied: number[] = [];
-  for (let node = 0; node < clusterSize; node += 1) replied.push(0);
+/** Returns the first `ReadRound` that a leader sent in a term, or undefined if there is no record of it. */
+export function firstRoundOf({ memory }: RaftRun, leader: NodeId, term: number): StartedRound | undefined {
+  const rounds = memory.readRounds[leader]!;
+  return rounds.term === term && !rounds.isIncomplete ? rounds.started[0] : undefined;
+}
+
+function roundsOf({ node: leader, state, clusterSize, memory, view }: RaftEvent, term: number): LeaderRounds {
+  let rounds = memory.readRounds[leader]!;
+  const isNew = rounds.term !== term;
+  if (isNew) {
+    rounds = noRounds(term, clusterSize);
+    memory.readRounds[leader] = rounds;
+  }
+  const { configurationIndex } = state;
+  if (rounds.configurationIndex !== configurationIndex) {
+    rounds.configurationIndex = configurationIndex;
+    if (!isNew || termAt(state, configurationIndex) === term)
+      rounds.configuredAtMicros = view.monotonicClockOf(leader);
+  }
+  return rounds;
+}
+
+function checkIndex(event: RaftEvent, client: NodeId, index: number): void {
+  const { node, view, report } = event;
+  const committed = committedAtStart(event, client);
+  if (index >= committed) return;
+  report.violation(
+    READS_UP_TO_DATE,
+    `${view.nameOf(node)} serves ${view.nameOf(client)}'s read only after applying entry ` +
+      `${committed}, which was committed before the read started`,
+    `it served the read as of entry ${index}`,
+    [node, client],
+  );
+}
+
+/**
+ * Checks that a quorum confirmed the leader before it served a read. The leader asks for confirmation in numbered
+ * rounds (`ReadRound`), and a reply to one round also counts for all earlier rounds. So it's enough to check the
+ * first round that started after the read did, or within the lease period.
+ */
+function checkConfirmed(event: RaftEvent, client: NodeId): void {
+  const { node: leader, state, view, report } = event;
+  const voters = voterSetsOf(state.configuration);
+  if (isQuorum(1 << leader, voters)) return;
+  const rounds = roundsOf(event, state.currentTerm);
+  const { started } = rounds;
+  const leaseStartMicros =
+    state.options.readMode === 'lease' ? view.monotonicClockOf(leader) - leaseMicros(state.options) : Infinity;
+  const startEvent = startEventOf(event, client);
+  let at = 0;
+  while (at < started.length && started[at]!.atEvent < startEvent && started[at]!.atMicros <= leaseStartMicros)
+    at += 1;
+  const round = started[at]?.round;
+  const confirmed = round === undefined ? 0 : confirmedBy(rounds, leader, round, state);
+  if (round !== undefined && isQuorum(confirmed, voters)) return;
+  // A discarded round may have confirmed the leader, and a lease stays valid across a membership change.
+  if ((at === 0 && rounds.isIncomplete) || rounds.configuredAtMicros > leaseStartMicros) return;
+  report.violation(
+    READS_CONFIRMED,
+    `a quorum confirms ${view.nameOf(leader)} as leader of term ${state.currentTerm} in a round that ` +
+      `started after ${view.nameOf(client)}'s read or within the lease period`,
+    round === undefined
+      ? 'there is no such round'
+      : `the first such round (${round}) was confirmed by ${countIn(confirmed, voters)}`,
+    [leader, client],
+  );
+}
+
+export function noRounds(term: number, clusterSize: number): LeaderRounds {
+  const replied = Array.from({ length: clusterSize }, () => 0);
   return { term, started: [], isIncomplete: false, replied, configurationIndex: -1, configuredAtMicros: -Infinity };
 }
 

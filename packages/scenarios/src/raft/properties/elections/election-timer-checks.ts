@@ -5,12 +5,9 @@
  * candidate.
  */
 import type { RaftTimer } from '@barksim/barkfs-nodes/raft';
-import type { NodeId } from '@barksim/authoring';
-import type { WorldView } from '@barksim/authoring/protocols';
-import type { MembershipChecks } from '../membership/membership-checks.ts';
-import { STANDS_AFTER_SILENCE, STANDS_IN_TIME } from '../property-names.ts';
+import { mayStartElection } from '../membership/membership-checks.ts';
 import type { RaftEvent } from '../observed/raft-event.ts';
-import type { WatchedNode } from '../observed/watched-node.ts';
+import { STANDS_AFTER_SILENCE, STANDS_IN_TIME } from '../property-names.ts';
 
 /**
  * Checks that a follower didn't start an election right after hearing from a leader. The follower only has to have
@@ -29,19 +26,17 @@ export function checkSilenceBeforeElection({ node, state, before, view, report }
   );
 }
 
-export function onTimerReset(watched: WatchedNode, node: NodeId, view: WorldView): void {
-  watched.timerResetAtMicros = view.monotonicClockOf(node);
-  watched.overdueSinceMicros = 0;
+export function onTimerReset({ node, before, view }: RaftEvent): void {
+  before.timerResetAtMicros = view.monotonicClockOf(node);
+  before.overdueSinceMicros = 0;
 }
 
 /** Checks that a voter started an election if its timeout fired. Called whenever a node sets a new election timer. */
-export function checkElectionAfterTimeout(
-  { node, state, view, report }: RaftEvent,
-  membership: MembershipChecks,
-): void {
+export function checkElectionAfterTimeout(event: RaftEvent): void {
+  const { node, state, view, report } = event;
   const isTimeout = (view.handled as RaftTimer | undefined)?.type === 'election-timeout';
   if (!isTimeout || state.role !== 'follower' || state.repairIndex !== 0) return;
-  if (!membership.mayStartElection(node, state)) return;
+  if (!mayStartElection(event)) return;
   report.violation(
     STANDS_IN_TIME,
     `${view.nameOf(node)}, a voter, starts an election when its election timeout fires`,
@@ -57,12 +52,10 @@ export function checkElectionAfterTimeout(
  * node has been overdue for a quarter of the timeout with none of its timers delayed. The check is skipped if
  * CheckQuorum and PreVote are both off, because nodes then don't record leader contact.
  */
-export function checkElectionNotOverdue(
-  { node, state, before, view, report }: RaftEvent,
-  membership: MembershipChecks,
-): void {
+export function checkElectionNotOverdue(event: RaftEvent): void {
+  const { node, state, before, view, report } = event;
   const { electionTimeoutMaxMicros, checkQuorum, preVote } = state.options;
-  if (state.role !== 'follower' || (!checkQuorum && !preVote) || !membership.mayStartElection(node, state)) return;
+  if (state.role !== 'follower' || (!checkQuorum && !preVote) || !mayStartElection(event)) return;
   const silence = view.monotonicClockOf(node) - Math.max(before.timerResetAtMicros, state.leaderHeardAtMicros);
   const tolerance = Math.floor(electionTimeoutMaxMicros / 4);
   if (silence <= electionTimeoutMaxMicros + tolerance) {

@@ -1,10 +1,8 @@
 /** Checks that new terms propagate from candidates to voters, and from there to stale leaders (§5.1). */
+import { formatMicros, type NodeId } from '@barksim/authoring';
 import type { RequestVote } from '@barksim/barkfs-nodes/raft';
-import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
-import type { Reporter, WorldView } from '@barksim/authoring/protocols';
+import { messageOf, type RaftEvent, type RaftRun } from '../observed/raft-event.ts';
 import { CANDIDATES_HEARD, STALE_LEADER_TOLD } from '../property-names.ts';
-import type { RaftEvent } from '../observed/raft-event.ts';
-import { messageOf } from '../observed/raft-event.ts';
 
 /** Checks that a node adopts the later term in a vote request. Called for nodes that are behind the latest term. */
 export function checkCandidateHeard(event: RaftEvent): void {
@@ -30,7 +28,14 @@ function mayIgnore({ transfer }: RequestVote, { node, state, view }: RaftEvent):
   return role === 'leader' || view.monotonicClockOf(node) - leaderHeardAtMicros < options.electionTimeoutMinMicros;
 }
 
-const NO_REPLY_DUE = -1;
+export const NO_REPLY_DUE = -1;
+
+export function recordReplyToLeader({ memory, view }: RaftRun, node: NodeId, leader: NodeId): void {
+  memory.repliesDue[node]![leader] = NO_REPLY_DUE;
+  if (memory.repliedAtEvent !== view.eventCount) memory.repliedTo = 0;
+  memory.repliedAtEvent = view.eventCount;
+  memory.repliedTo |= 1 << leader;
+}
 
 /**
  * Checks that a node replies to AppendEntries from a stale leader. If nodes ignore vote requests while they have a
@@ -38,53 +43,22 @@ const NO_REPLY_DUE = -1;
  *
  * The check starts once faults have stopped, and allows time for the reply to wait for a sync.
  */
-export class StaleLeaderChecks {
-  /** When each node received a stale AppendEntries that it hasn't answered yet, indexed by node and then by leader. */
-  memory: Micros[][];
-  readonly #view: WorldView;
-  readonly #report: Reporter;
-  readonly #boundMicros: Micros;
-  /** The last event in which a node replied to AppendEntries. `#repliedTo` is a bit set of the nodes it replied to. */
-  #repliedAtEvent = -1;
-  #repliedTo = 0;
-
-  /** `boundMicros` is the longest a node may take to reply. */
-  constructor(view: WorldView, report: Reporter, clusterSize: number, boundMicros: Micros) {
-    this.#view = view;
-    this.#report = report;
-    this.#boundMicros = boundMicros;
-    const nodes = Array.from({ length: clusterSize });
-    this.memory = nodes.map(() => nodes.map(() => NO_REPLY_DUE));
+export function checkStaleLeadersTold({ node, state, options, memory, view, report }: RaftEvent): void {
+  const due = memory.repliesDue[node]!;
+  for (let leader = 0; leader < due.length; leader += 1) {
+    const since = due[leader]!;
+    if (since === NO_REPLY_DUE || view.nowMicros - since < options.catchUpMicros / 4) continue;
+    report.violation(
+      STALE_LEADER_TOLD,
+      `${view.nameOf(node)} replies to ${view.nameOf(leader)}'s AppendEntries with its own, later ` +
+        `term (${state.currentTerm})`,
+      `it has not replied for ${formatMicros(view.nowMicros - since)}`,
+      [node, leader],
+    );
   }
-
-  onBoot(node: NodeId): void {
-    this.memory[node]!.fill(NO_REPLY_DUE);
-  }
-
-  onReply(node: NodeId, leader: NodeId): void {
-    this.memory[node]![leader] = NO_REPLY_DUE;
-    if (this.#repliedAtEvent !== this.#view.eventCount) this.#repliedTo = 0;
-    this.#repliedAtEvent = this.#view.eventCount;
-    this.#repliedTo |= 1 << leader;
-  }
-
-  afterEvent({ node, state }: RaftEvent): void {
-    const due = this.memory[node]!;
-    for (let leader = 0; leader < due.length; leader += 1) {
-      const since = due[leader]!;
-      if (since === NO_REPLY_DUE || this.#view.nowMicros - since < this.#boundMicros) continue;
-      this.#report.violation(
-        STALE_LEADER_TOLD,
-        `${this.#view.nameOf(node)} replies to ${this.#view.nameOf(leader)}'s AppendEntries with its own, later ` +
-          `term (${state.currentTerm})`,
-        `it has not replied for ${formatMicros(this.#view.nowMicros - since)}`,
-        [node, leader],
-      );
-    }
-    const message = messageOf(this.#view);
-    if (message?.type !== 'append-entries' || message.term >= state.currentTerm) return;
-    const leader = this.#view.handledFrom;
-    const hasReplied = this.#repliedAtEvent === this.#view.eventCount && (this.#repliedTo & (1 << leader)) !== 0;
-    if (due[leader] === NO_REPLY_DUE && !hasReplied) due[leader] = this.#view.nowMicros;
-  }
+  const message = messageOf(view);
+  if (message?.type !== 'append-entries' || message.term >= state.currentTerm) return;
+  const leader = view.handledFrom;
+  const hasReplied = memory.repliedAtEvent === view.eventCount && (memory.repliedTo & (1 << leader)) !== 0;
+  if (due[leader] === NO_REPLY_DUE && !hasReplied) due[leader] = view.nowMicros;
 }

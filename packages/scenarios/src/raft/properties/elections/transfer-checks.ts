@@ -1,26 +1,15 @@
 /** Checks leadership transfers (dissertation 3.10). */
-import { isVoter, lastLogIndex, NOBODY, type TimeoutNow, type TransferLeadership } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
-import type { Reporter, WorldView } from '@barksim/authoring/protocols';
+import { isVoter, lastLogIndex, NOBODY, type TimeoutNow, type TransferLeadership } from '@barksim/barkfs-nodes/raft';
 import { durableTerm, hasLostDisk, isInRepair, lastDurableIndex } from '../observed/disk-state.ts';
-import {
-  STANDS_WHEN_ASKED,
-  TRANSFER_CARRIED_OUT,
-  TRANSFER_TARGET_CAUGHT_UP,
-  TRANSFER_TARGET_STANDS,
-  TRANSFER_TARGET_VOTES,
-} from '../property-names.ts';
 import type { RaftEvent } from '../observed/raft-event.ts';
 import { watchedLastIndex } from '../observed/watched-node.ts';
+import { STANDS_WHEN_ASKED, TRANSFER_CARRIED_OUT, TRANSFER_TARGET_CAUGHT_UP, TRANSFER_TARGET_STANDS, TRANSFER_TARGET_VOTES } from '../property-names.ts';
 
 /** Checks that a leader only sends TimeoutNow to a node whose durable log has caught up with its own. */
-export function checkTargetIsUpToDate(
-  leader: NodeId,
-  target: NodeId,
-  { term, lastLogIndex: required }: TimeoutNow,
-  view: WorldView,
-  report: Reporter,
-): void {
+export function checkTargetIsUpToDate(event: RaftEvent, target: NodeId, message: TimeoutNow): void {
+  const { node: leader, view, report } = event;
+  const { term, lastLogIndex: required } = message;
   if (durableTerm(view, target) > term) return;
   const last = lastDurableIndex(view, target);
   if (last >= required || hasLostDisk(view, target) || isInRepair(view, target)) return;

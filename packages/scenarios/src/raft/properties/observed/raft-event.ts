@@ -1,16 +1,23 @@
 /** The event object passed to Raft checks. */
-import type { RaftMessage, RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/protocols';
+import type { RaftMessage, RaftState } from '@barksim/barkfs-nodes/raft';
+import type { ExtensionOptions } from '../extension-observer.ts';
+import type { RunMemory } from '../run-memory.ts';
 import type { SentMessages } from './sent-messages.ts';
 import type { WatchedNode } from './watched-node.ts';
 
-/** An event on a Raft node. The observer updates and reuses one object per run. */
-export interface RaftEvent {
+export interface RaftRun {
   readonly view: WorldView;
   readonly report: Reporter;
   /** Raft nodes have the ids below `clusterSize`. Clients and operators follow. */
   readonly clusterSize: number;
+  readonly options: ExtensionOptions;
+  memory: RunMemory;
+}
+
+/** An event on a Raft node. The observer updates and reuses one object per run. */
+export interface RaftEvent extends RaftRun {
   node: NodeId;
   /** The node's state after the event. */
   state: RaftState;
