@@ -191,13 +191,7 @@ export function onAppendReply(
   host: RaftHost,
 ): void {
   const { rules } = core;
-  if (rules.isLaterTerm(state, reply.term, reply.type)) {
-    moveToTerm(core, state, reply.term, host);
-    return;
-  }
-  if (!rules.isReplyToThisTerm(state, reply.term)) return;
-  if (!isCounted(core, state, peer, reply.memberSession, host)) return;
-  state.contacts[peer] = true;
+  if (!acceptReply(core, state, reply, peer, host)) return;
   if (reply.success) {
     onMatch(core, state, peer, reply.matchIndex, host);
   } else if (!rules.isStaleRefusal(state, peer, reply)) {
@@ -210,24 +204,23 @@ export function onAppendReply(
 /** Resets the progress of a follower that has lost entries. */
 export function onEntriesLost(core: RaftCore, state: RaftState, loss: EntriesLost, peer: NodeId, host: RaftHost): void {
   const { rules } = core;
-  if (rules.isLaterTerm(state, loss.term, loss.type)) {
-    moveToTerm(core, state, loss.term, host);
-    return;
-  }
-  if (!rules.isReplyToThisTerm(state, loss.term)) return;
-  if (!isCounted(core, state, peer, loss.memberSession, host)) return;
-  state.contacts[peer] = true;
+  if (!acceptReply(core, state, loss, peer, host)) return;
   if (rules.isLossKnown(state, peer, loss)) return;
   rules.initializeProgress(state, peer, Math.min(loss.lastLogIndex, lastLogIndex(state)) + 1);
   sendProbe(core, state, peer, host);
 }
 
 /**
- * Whether to accept a reply. It must be ignored if the peer has been removed since sending it, even if the peer was
- * added again. Reports a violation if `core.rules` accepts such a reply.
+ * Counts a reply as contact with the peer, or returns false if it must be ignored. That is the case if it is from
+ * another term, or if the peer has been removed since sending it, even if the peer was added again.
  */
-function isCounted(core: RaftCore, state: RaftState, peer: NodeId, memberSession: number, host: RaftHost): boolean {
-  if (!core.rules.isOfCurrentEpoch(state, peer, memberSession)) return false;
+function acceptReply(core: RaftCore, state: RaftState, { type, term, memberSession }: AppendReply | EntriesLost | SnapshotReply, peer: NodeId, host: RaftHost): boolean {
+  const { rules } = core;
+  if (rules.isLaterTerm(state, term, type)) {
+    moveToTerm(core, state, term, host);
+    return false;
+  }
+  if (!rules.isReplyToThisTerm(state, term) || !rules.isOfCurrentEpoch(state, peer, memberSession)) return false;
   const current = state.memberSession[peer]!;
   if (memberSession !== current) {
     const expected = 'a leader ignores replies that a follower sent before it was removed from the cluster';
@@ -235,6 +228,7 @@ function isCounted(core: RaftCore, state: RaftState, peer: NodeId, memberSession
     const seen = `it counted a reply from a follower that has since been ${since}`;
     host.probe.always(false, ANSWERS_OF_THIS_SESSION, expected, seen);
   }
+  state.contacts[peer] = true;
   return true;
 }
 
@@ -245,14 +239,7 @@ export function onSnapshotReply(
   peer: NodeId,
   host: RaftHost,
 ): void {
-  if (core.rules.isLaterTerm(state, reply.term, reply.type)) {
-    moveToTerm(core, state, reply.term, host);
-    return;
-  }
-  if (!core.rules.isReplyToThisTerm(state, reply.term)) return;
-  if (!isCounted(core, state, peer, reply.memberSession, host)) return;
-  state.contacts[peer] = true;
-  onMatch(core, state, peer, reply.matchIndex, host);
+  if (acceptReply(core, state, reply, peer, host))  onMatch(core, state, peer, reply.matchIndex, host);
 }
 
 /** Handles an ack for all entries up to `acknowledged`. */

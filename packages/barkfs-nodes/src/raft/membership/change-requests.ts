@@ -4,18 +4,16 @@
  */
 import type { NodeId } from '@barksim/authoring';
 import type { RaftCore } from '../core.ts';
-import type { ChangeStep } from './change.ts';
-import type { Configuration } from './configuration.ts';
-import { onConfigurationAppended } from './in-force.ts';
-import type { ChangeRequest, LogEntry } from '../messages.ts';
-import { CONFIGURATION, NOBODY } from '../messages.ts';
+import { CONFIGURATION, NOBODY, type ChangeRequest, type LogEntry } from '../messages.ts';
 import { nextStep } from '../operator/next-step.ts';
 import { appendOwn, broadcastEntries } from '../replication.ts';
 import { becomeFollower } from '../roles.ts';
-import { votersAddedBy } from '../rules/membership.ts';
 import { timestampForEntry } from '../sessions.ts';
 import type { RaftState } from '../state.ts';
 import type { RaftHost } from '../storage.ts';
+import type { ChangeStep } from './change.ts';
+import type { Configuration } from './configuration.ts';
+import { onConfigurationAppended } from './in-force.ts';
 
 export function onChangeRequest(
   core: RaftCore,
@@ -60,7 +58,7 @@ function reasonToRefuse(core: RaftCore, state: RaftState, request: ChangeRequest
   if (!rules.acceptsProposals(state)) return 'leadership is being handed over';
   if (rules.isChangeInProgress(state)) return 'a change is under way';
   if (!rules.hasCommittedInTerm(state)) return 'the leader has committed nothing in its term yet';
-  if (!votersAddedBy(request.steps).every((node) => rules.isCaughtUp(state, node)))
+  if (request.steps.some(({ kind, node }) => kind === 'add-voter' && !rules.isCaughtUp(state, node)))
     return 'a new voter has not caught up';
   return '';
 }

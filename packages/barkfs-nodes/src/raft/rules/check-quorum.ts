@@ -1,7 +1,7 @@
 /** The rules for CheckQuorum (dissertation 4.2.3 and 6.2), as pure functions. */
 import type { Micros } from '@barksim/authoring';
+import { jointVote } from '../membership/quorum.ts';
 import type { RaftState } from '../state.ts';
-import { isQuorum } from './election.ts';
 
 /**
  * Whether the node has heard from a leader within the minimum election timeout, in which case it ignores candidates
@@ -17,5 +17,5 @@ export function hearsLeader(state: RaftState, nowMicros: Micros): boolean {
 
 /** Whether the leader has heard from a quorum since the last check, itself included (dissertation 6.2). */
 export function hasQuorumContact(state: RaftState): boolean {
-  return isQuorum(state, state.contacts);
+  return jointVote(state.configuration, state.contacts) === 'won';
 }

@@ -53,13 +53,5 @@ export function recordVote(state: RaftState, voter: NodeId): void {
 
 /** Whether a majority of the voters has voted for the node (§5.2). */
 export function isElected(state: RaftState): boolean {
-  return isQuorum(state, state.votes);
-}
-
-/**
- * Whether the ids for which `nodes` is true form a quorum. A joint configuration needs a majority of both sets of
- * voters (dissertation 4.3).
- */
-export function isQuorum(state: RaftState, nodes: readonly boolean[]): boolean {
-  return jointVote(state.configuration, nodes) === 'won';
+  return jointVote(state.configuration, state.votes) === 'won';
 }

@@ -4,12 +4,9 @@
  */
 import type { NodeId } from '@barksim/authoring';
 import { lastLogIndex, termAt } from '../log.ts';
-import type { ChangeResult, ChangeStep } from '../membership/change.ts';
-import { changeSimply, enterJoint, leaveJoint } from '../membership/change.ts';
-import type { Configuration } from '../membership/configuration.ts';
-import { isJoint, isVoter } from '../membership/configuration.ts';
-import type { ChangeRequest, LogEntry, LoggedConfiguration } from '../messages.ts';
-import { NOBODY } from '../messages.ts';
+import { changeSimply, enterJoint, leaveJoint, type ChangeResult } from '../membership/change.ts';
+import { isJoint, isVoter, type Configuration } from '../membership/configuration.ts';
+import { NOBODY, type ChangeRequest, type LogEntry, type LoggedConfiguration } from '../messages.ts';
 import { NOT_A_MEMBER, type RaftState } from '../state.ts';
 
 /** Returns the latest configuration in the log, committed or not (4.1). */
@@ -92,10 +89,6 @@ export function nextConfiguration(configuration: Configuration, request: ChangeR
   if (request.steps.length === 0 && isJoint(configuration)) return leaveJoint(configuration);
   if (request.joint) return enterJoint(configuration, request.steps, request.autoLeave);
   return changeSimply(configuration, request.steps);
-}
-
-export function votersAddedBy(steps: readonly ChangeStep[]): NodeId[] {
-  return steps.filter(({ kind }) => kind === 'add-voter').map(({ node }) => node);
 }
 
 /**
