@@ -7,8 +7,7 @@ import {
   removeServer,
   updateNeed,
 } from '../../src/barkfs/master/chunk-directory.ts';
-import { correctMasterRules as rules } from '../../src/barkfs/master/master-rules.ts';
-import type { ChunkCoordination, MasterNode } from '../../src/barkfs/master/master-state.ts';
+import type { ChunkCoordination, Master } from '../../src/barkfs/master/master-state.ts';
 import { makeBarkfsOptions } from '../../src/barkfs/options.ts';
 import { addServer, makeMaster } from './leading-master.ts';
 
@@ -19,7 +18,7 @@ const ORPHAN = 9;
 const BARKFS = makeBarkfsOptions({ masters: [0], chunkServers: SERVERS });
 const GOAL = BARKFS.replicationGoal;
 
-type Change = (master: MasterNode, now: number) => void;
+type Change = (master: Master, now: number) => void;
 
 const server = fc.constantFrom(...SERVERS);
 const chunk = fc.constantFrom(...CHUNKS);
@@ -29,26 +28,26 @@ const report = fc
   .record({ server, handle, version: fc.nat(3), corruptBlocks: fc.subarray([0, 1]) })
   .map((replica): Change => (master, now) => {
     if (!master.leading.servers.has(replica.server)) addServer(master, replica.server);
-    recordReplica(rules, master, replica.server, { ...replica, digest: replica.version }, now);
+    recordReplica(master, replica.server, { ...replica, digest: replica.version }, now);
   });
 const deletion = fc.tuple(server, handle).map(
   ([from, of]): Change =>
     (master, now) =>
-      void removeReplica(rules, master, from, of, now),
+      void removeReplica(master, from, of, now),
 );
 const death = server.map(
   (dead): Change =>
     (master) =>
-      removeServer(rules, master, dead),
+      removeServer(master, dead),
 );
 const newVersion = fc.tuple(chunk, fc.boolean()).map(([of, isSettled]): Change => (master) => {
   const known = master.machine.chunks.get(of);
   if (known !== undefined) known.version += 1;
   if (known !== undefined && isSettled) known.settledVersion = known.version;
-  updateNeed(rules, master, of);
+  updateNeed(master, of);
 });
 const removal = chunk.map((of): Change => (master) => {
-  if (master.machine.chunks.delete(of)) onChunkRemoved(rules, master, of);
+  if (master.machine.chunks.delete(of)) onChunkRemoved(master, of);
 });
 const changes = fc.array(
   fc.oneof({ weight: 8, arbitrary: report }, { weight: 2, arbitrary: deletion }, death, newVersion, removal),
@@ -75,7 +74,7 @@ interface Indexes {
   readonly surplus: ReadonlySet<number>;
 }
 
-function indexesOf({ leading }: MasterNode): Indexes {
+function indexesOf({ leading }: Master): Indexes {
   const byServer = new Map(Array.from(leading.servers, ([id, { chunks }]) => [id, chunks]));
   const underReplicated = Array.from(
     { length: GOAL + 1 },
@@ -84,7 +83,7 @@ function indexesOf({ leading }: MasterNode): Indexes {
   return { byServer, underReplicated, surplus: leading.surplus };
 }
 
-function scan({ leading, machine }: MasterNode): Indexes {
+function scan({ leading, machine }: Master): Indexes {
   const find = (matches: (chunk: ChunkCoordination) => boolean): Set<number> =>
     new Set([...leading.coordination.values()].filter(matches).map((found) => found.handle));
   const exists = ({ handle: of }: ChunkCoordination): boolean => machine.chunks.has(of);

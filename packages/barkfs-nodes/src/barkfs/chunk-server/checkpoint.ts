@@ -9,21 +9,11 @@
 import { DiskError } from '@barksim/authoring/protocols';
 import { failsWith } from '../disk-failures.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
-import type { ChunkServerHost, ChunkServerState, Replica } from './chunk-server-state.ts';
-import {
-  applyRecord,
-  handleOf,
-  isReplicaCell,
-  REPLICA_FILE_PREFIX,
-  REPLICA_LOG,
-  replicaCellName,
-  type ReplicaCheckpoint,
-  type ReplicaRecord,
-  type StoredReplica,
-} from './replica-log.ts';
+import type { ChunkServerHost, Replica, ServerContext } from './chunk-server-state.ts';
+import { applyRecord, handleOf, isReplicaCell, REPLICA_FILE_PREFIX, REPLICA_LOG, replicaCellName, type ReplicaCheckpoint, type ReplicaRecord, type StoredReplica } from './replica-log.ts';
 import { newReplica, updateFiles } from './replica-store.ts';
 
-export function startCheckpoint(state: ChunkServerState, host: ChunkServerHost): void {
+export function startCheckpoint({ state, host }: ServerContext): void {
   const log = host.disk.log(REPLICA_LOG);
   const enough = host.clock.monotonic() < state.nextCheckpointAt ? state.options.checkpointRecords : 0;
   if (state.isCheckpointing || log.lastIndex - log.firstIndex < enough) return;
@@ -39,21 +29,17 @@ function storedPart({ handle, version, serial, file, length, checksums }: Replic
   return { handle, version, serial, file, length, checksums };
 }
 
-export function writeCheckpoint(
-  state: ChunkServerState,
-  index: number,
-  replicas: readonly StoredReplica[],
-  host: ChunkServerHost,
-): void {
+export function writeCheckpoint(context: ServerContext, index: number, replicas: readonly StoredReplica[]): void {
+  const { state, host } = context;
   state.durableIndex = Math.max(state.durableIndex, index);
-  const isDone = updateFiles(state, host) && replicas.every((replica) => writeCell(state, replica, index, host));
+  const isDone = updateFiles(context) && replicas.every((replica) => writeCell(context, replica, index));
   if (isDone) host.whenDurable({ type: 'checkpoint-durable', index });
   // The disk is full. The next tick tries again.
   else state.isCheckpointing = false;
 }
 
 /** Writes a replica's metadata to disk, as of log index `upTo`. Returns false if the disk is full. */
-function writeCell(state: ChunkServerState, replica: StoredReplica, upTo: number, host: ChunkServerHost): boolean {
+function writeCell({ state, host }: ServerContext, replica: StoredReplica, upTo: number): boolean {
   const { handle } = replica;
   const isDeleted = !state.replicas.has(handle);
   const isDeletionDurable = !state.fileChanges.some((next) => 'deletes' in next && next.deletes === handle);
@@ -64,7 +50,7 @@ function writeCell(state: ChunkServerState, replica: StoredReplica, upTo: number
   );
 }
 
-export function finishCheckpoint(state: ChunkServerState, index: number, host: ChunkServerHost): void {
+export function finishCheckpoint({ state, host }: ServerContext, index: number): void {
   host.disk.log(REPLICA_LOG).compactTo(index + 1);
   state.checkpointedIndex = index;
   state.nextCheckpointAt = host.clock.monotonic() + state.options.checkpointMicros;
@@ -77,7 +63,8 @@ export function finishCheckpoint(state: ChunkServerState, index: number, host: C
  *
  * Returns false if a record is corrupt. We can't tell which replica that record affected, so all replicas are dropped.
  */
-export function recoverReplicas(state: ChunkServerState, host: ChunkServerHost): boolean {
+export function recoverReplicas(context: ServerContext): boolean {
+  const { state, host } = context;
   const { disk } = host;
   const checkpoints = new Map<ChunkHandle, ReplicaCheckpoint>();
   for (const name of disk.cellNames().filter(isReplicaCell)) {
@@ -88,7 +75,7 @@ export function recoverReplicas(state: ChunkServerState, host: ChunkServerHost):
   }
   const log = disk.log<ReplicaRecord>(REPLICA_LOG);
   state.checkpointedIndex = log.firstIndex - 1;
-  const isReadable = replayLog(state, checkpoints, host);
+  const isReadable = replayLog(context, checkpoints);
   if (!isReadable) {
     state.replicas.clear();
     log.compactTo(log.lastIndex + 1);
@@ -118,11 +105,7 @@ function readCheckpoint(name: string, { disk, probe }: ChunkServerHost): Replica
 }
 
 /** Replays the log on top of the checkpointed replicas. Returns false if a record is corrupt. */
-function replayLog(
-  state: ChunkServerState,
-  checkpoints: ReadonlyMap<ChunkHandle, ReplicaCheckpoint>,
-  host: ChunkServerHost,
-): boolean {
+function replayLog({ state, host }: ServerContext, checkpoints: ReadonlyMap<ChunkHandle, ReplicaCheckpoint>): boolean {
   const log = host.disk.log<ReplicaRecord>(REPLICA_LOG);
   for (let index = log.firstIndex; index <= log.lastIndex; index += 1) {
     const record = readRecord(index, host);

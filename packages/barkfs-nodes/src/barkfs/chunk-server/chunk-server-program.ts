@@ -5,23 +5,14 @@
 import type { NodeId } from '@barksim/authoring';
 import { followFirst, type NodeProgram } from '@barksim/authoring/protocols';
 import { failsWith } from '../disk-failures.ts';
-import type { BarkfsMessage } from '../messages.ts';
-import { BARKFS_MESSAGE_TYPES, NO_SESSION } from '../messages.ts';
+import { BARKFS_MESSAGE_TYPES, NO_SESSION, type BarkfsMessage } from '../messages.ts';
 import type { BarkfsOptions } from '../options.ts';
 import { finishCheckpoint, recoverReplicas, startCheckpoint, writeCheckpoint } from './checkpoint.ts';
-import type { ChunkServerRules } from './chunk-server-rules.ts';
-import { correctChunkServerRules } from './chunk-server-rules.ts';
-import type { ChunkServerHost, ChunkServerState, ChunkServerTimer } from './chunk-server-state.ts';
-import { CHUNK_SERVER_TIMER_TYPES } from './chunk-server-state.ts';
+import { correctChunkServerRules, type ChunkServerRules } from './chunk-server-rules.ts';
+import { CHUNK_SERVER_TIMER_TYPES, type ChunkServerHost, type ChunkServerState, type ChunkServerTimer, type ServerContext } from './chunk-server-state.ts';
 import { continueClones, finishClone, onChunkCopy, onPieceDue, onPullChunk, sendPiece } from './copies.ts';
 import { findOtherMaster, onOrder, onOtherMaster, register, sendHeartbeat } from './master-orders.ts';
-import {
-  failTimedOutMutations,
-  onMutation,
-  onMutationAck,
-  onMutationRequest,
-  onOwnMutationsDurable,
-} from './mutations.ts';
+import { failTimedOutMutations, onMutation, onMutationAck, onMutationRequest, onOwnMutationsDurable } from './mutations.ts';
 import { onPushData } from './push-buffer.ts';
 import { onRead, serveRead } from './reads.ts';
 import { onVersionDurable, updateFiles } from './replica-store.ts';
@@ -47,8 +38,8 @@ export function makeChunkServerProgram(
     messageTypes: BARKFS_MESSAGE_TYPES,
     timerTypes: CHUNK_SERVER_TIMER_TYPES,
     start: (host, options) => bootChunkServer(rules, options, host),
-    onMessage: (state, message, from, host) => handleMessage(rules, state, message, from, host),
-    onTimer: (state, timer, host) => handleTimer(rules, state, timer, host),
+    onMessage: (state, message, from, host) => handleMessage({ rules, state, host }, message, from),
+    onTimer: (state, timer, host) => handleTimer({ rules, state, host }, timer),
   };
 }
 
@@ -91,47 +82,42 @@ function bootChunkServer(rules: ChunkServerRules, options: BarkfsOptions, host: 
     mutationCount: 0,
     lastMutation: null,
   };
-  if (!recoverReplicas(state, host)) state.diskWasEmpty = true;
-  if (rules.mustRegister(state)) register(state, host);
+  const context = { rules, state, host };
+  if (!recoverReplicas(context)) state.diskWasEmpty = true;
+  if (rules.mustRegister(state)) register(context);
   host.after(options.heartbeatMicros, { type: 'tick' });
   return state;
 }
 
-function handleMessage(
-  rules: ChunkServerRules,
-  state: ChunkServerState,
-  message: BarkfsMessage,
-  from: NodeId,
-  host: ChunkServerHost,
-): void {
+function handleMessage(context: ServerContext, message: BarkfsMessage, from: NodeId): void {
   switch (message.type) {
     case 'read':
-      onRead(state, message, from, host);
+      onRead(context, message, from);
       break;
     case 'verify':
-      onVerify(state, message, from, host);
+      onVerify(context, message, from);
       break;
     case 'push-data':
-      onPushData(state, message, host);
+      onPushData(context, message);
       break;
     case 'write':
     case 'append':
-      onMutationRequest(rules, state, message, from, host);
+      onMutationRequest(context, message, from);
       break;
     case 'mutation':
-      onMutation(rules, state, message.mutation, from, host);
+      onMutation(context, message.mutation, from);
       break;
     case 'mutation-ack':
-      onMutationAck(rules, state, message, from, host);
+      onMutationAck(context, message, from);
       break;
     case 'pull-chunk':
-      onPullChunk(state, message, from, host);
+      onPullChunk(context, message, from);
       break;
     case 'chunk-copy':
-      onChunkCopy(state, message, from, host);
+      onChunkCopy(context, message, from);
       break;
     case 'other-master':
-      if (from === state.master.node) onOtherMaster(rules, state, message, host);
+      if (from === context.state.master.node) onOtherMaster(context, message);
       break;
     case 'registered':
     case 'unknown-session':
@@ -140,72 +126,69 @@ function handleMessage(
     case 'adopt-version':
     case 'grant-lease':
     case 'delete-replica':
-      if (from === state.master.node) onOrder(rules, state, message, host);
+      if (from === context.state.master.node) onOrder(context, message);
       break;
     default:
       break;
   }
 }
 
-function handleTimer(
-  rules: ChunkServerRules,
-  state: ChunkServerState,
-  timer: ChunkServerTimer,
-  host: ChunkServerHost,
-): void {
+function handleTimer(context: ServerContext, timer: ChunkServerTimer): void {
+  const { state } = context;
   switch (timer.type) {
     case 'tick':
-      tick(rules, state, host);
+      tick(context);
       break;
     case 'version-durable':
-      onVersionDurable(state, timer.handle, timer.version, host);
+      onVersionDurable(context, timer.handle, timer.version);
       break;
     case 'log-durable':
       state.durableIndex = Math.max(state.durableIndex, timer.index);
-      updateFiles(state, host);
-      onOwnMutationsDurable(rules, state, timer.index, host);
+      updateFiles(context);
+      onOwnMutationsDurable(context, timer.index);
       break;
     case 'checkpoint':
-      writeCheckpoint(state, timer.index, timer.replicas, host);
+      writeCheckpoint(context, timer.index, timer.replicas);
       break;
     case 'checkpoint-durable':
-      finishCheckpoint(state, timer.index, host);
+      finishCheckpoint(context, timer.index);
       break;
     case 'read-loaded':
-      serveRead(rules, state, timer.request, timer.client, host);
+      serveRead(context, timer.request, timer.client);
       break;
     case 'piece-loaded':
-      sendPiece(rules, state, timer.request, timer.target, host);
+      sendPiece(context, timer.request, timer.target);
       break;
     case 'scrub-loaded':
-      scrub(rules, state, host);
+      scrub(context);
       break;
     case 'verification-due':
-      continueVerification(rules, state, host);
+      continueVerification(context);
       break;
     case 'topology-changed':
       state.options = { ...state.options, ...timer.topology };
       break;
     case 'copy-durable':
-      finishClone(state, timer.clone, host);
+      finishClone(context, timer.clone);
       break;
     case 'piece-due':
-      onPieceDue(state, timer.clone, host);
+      onPieceDue(context, timer.clone);
       break;
   }
 }
 
-function tick(rules: ChunkServerRules, state: ChunkServerState, host: ChunkServerHost): void {
+function tick(context: ServerContext): void {
+  const { rules, state, host } = context;
   host.after(state.options.heartbeatMicros, { type: 'tick' });
-  failTimedOutMutations(state, host);
-  updateFiles(state, host);
-  startCheckpoint(state, host);
-  continueClones(state, host);
-  startScrub(state, host);
-  findOtherMaster(state, host);
+  failTimedOutMutations(context);
+  updateFiles(context);
+  startCheckpoint(context);
+  continueClones(context);
+  startScrub(context);
+  findOtherMaster(context);
   if (rules.mustRegister(state)) {
-    register(state, host);
+    register(context);
   } else if (state.session !== NO_SESSION) {
-    sendHeartbeat(rules, state, host);
+    sendHeartbeat(context);
   }
 }

@@ -1,17 +1,10 @@
 /** A chunk server's state. Replica data lives on disk, while lengths, versions and checksums are also in memory. */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { FollowedLeader, Host, Payload, RepliesOf } from '@barksim/authoring/protocols';
-import type {
-  BarkfsMessage,
-  ChunkReply,
-  ChunkRequest,
-  MutationKind,
-  MutationOutcome,
-  PeerMessage,
-  PushId,
-} from '../messages.ts';
+import type { BarkfsMessage, ChunkReply, ChunkRequest, MutationKind, MutationOutcome, PeerMessage, PushId } from '../messages.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
 import type { BarkfsOptions, TopologyChange } from '../options.ts';
+import type { ChunkServerRules } from './chunk-server-rules.ts';
 import type { StoredReplica } from './replica-log.ts';
 
 /** All times are on the server's monotonic clock. */
@@ -234,3 +227,10 @@ export const CHUNK_SERVER_TIMER_TYPES: readonly ChunkServerTimer['type'][] = [
 ];
 
 export type ChunkServerHost = Host<BarkfsMessage, ChunkServerTimer>;
+
+/** Everything that the server needs to handle one event. */
+export interface ServerContext {
+  readonly rules: ChunkServerRules;
+  readonly state: ChunkServerState;
+  readonly host: ChunkServerHost;
+}

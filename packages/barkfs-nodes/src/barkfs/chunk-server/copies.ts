@@ -10,43 +10,20 @@ import { isCorrupt } from '../corrupt-blocks.ts';
 import { failsWith } from '../disk-failures.ts';
 import type { PeerMessage, ServerOrder } from '../messages.ts';
 import { cloneMicros } from '../options.ts';
-import type { ChunkServerRules } from './chunk-server-rules.ts';
-import type {
-  ChunkServerHost,
-  ChunkServerState,
-  ChunkServerTimer,
-  CloneInProgress,
-  PullRequest,
-  Replica,
-} from './chunk-server-state.ts';
-import {
-  confirmVersion,
-  endClone,
-  installReplica,
-  newFileName,
-  noteFullDisk,
-  readIntactPart,
-  readVerified,
-  reportOf,
-} from './replica-store.ts';
+import type { ChunkServerHost, ChunkServerTimer, CloneInProgress, PullRequest, Replica, ServerContext } from './chunk-server-state.ts';
+import { confirmVersion, endClone, installReplica, newFileName, noteFullDisk, readIntactPart, readVerified, reportOf } from './replica-store.ts';
 
 /** Starts copying a chunk from the servers that the master chose. A repeated command doesn't restart the copy. */
-export function onCloneChunk(
-  state: ChunkServerState,
-  { handle, version, sources }: Extract<ServerOrder, { type: 'clone-chunk' }>,
-  host: ChunkServerHost,
-): void {
+export function onCloneChunk(context: ServerContext, { handle, version, sources }: Extract<ServerOrder, { type: 'clone-chunk' }>): void {
+  const { state, host } = context;
   const clone = state.clones.find((other) => other.handle === handle);
   if (clone?.version === version && clone.sources.join() === sources.join()) clone.progressAt = host.clock.monotonic();
-  else askForPiece(startCopy(state, { handle, version, sources }, host), host);
+  else askForPiece(startCopy(context, { handle, version, sources }), host);
 }
 
-function startCopy(
-  state: ChunkServerState,
-  { handle, version, sources }: Pick<CloneInProgress, 'handle' | 'version' | 'sources'>,
-  host: ChunkServerHost,
-): CloneInProgress {
-  endClone(state, handle, host);
+function startCopy(context: ServerContext, { handle, version, sources }: Pick<CloneInProgress, 'handle' | 'version' | 'sources'>): CloneInProgress {
+  const { state, host } = context;
+  endClone(context, handle);
   const now = host.clock.monotonic();
   state.cloneCount += 1;
   const file = newFileName(handle, host);
@@ -69,12 +46,8 @@ function startCopy(
 }
 
 /** Creates a replica by copying the local replica of a shared chunk (GFS §3.4), unless the source is unusable. */
-export function copyLocally(
-  rules: ChunkServerRules,
-  state: ChunkServerState,
-  order: Extract<ServerOrder, { type: 'adopt-version' }>,
-  host: ChunkServerHost,
-): void {
+export function copyLocally(context: ServerContext, order: Extract<ServerOrder, { type: 'adopt-version' }>): void {
+  const { state, host } = context;
   const { handle, version } = order;
   const origin = order.origin!;
   const earlier = state.clones.find((other) => other.handle === handle);
@@ -87,18 +60,18 @@ export function copyLocally(
   if (origin.source !== 0 && (source === undefined || isCorrupt(source) || source.version < origin.version)) return;
   const copiedBytes = Math.min(source?.length ?? 0, origin.copiedBytes);
   const length = Math.max(copiedBytes, origin.minLength);
-  const clone = startCopy(state, { handle, version, sources: [] }, host);
+  const clone = startCopy(context, { handle, version, sources: [] });
   while (!clone.isComplete) {
     const from = clone.length;
     const to = Math.min(clone.length + state.options.copyBytes, length);
-    const data = from < copiedBytes ? readVerified(rules, state, source!, from, Math.min(to, copiedBytes), host) : '';
-    if (data === undefined) return endClone(state, handle, host);
-    if (!storePiece(state, clone, overlayBytes(data, to - from, ''), length, host)) return;
+    const data = from < copiedBytes ? readVerified(context, source!, from, Math.min(to, copiedBytes)) : '';
+    if (data === undefined) return endClone(context, handle);
+    if (!storePiece(context, clone, overlayBytes(data, to - from, ''), length)) return;
   }
   host.probe.sometimes('barkfs/copied-on-write');
 }
 
-export function onPieceDue(state: ChunkServerState, number: number, host: ChunkServerHost): void {
+export function onPieceDue({ state, host }: ServerContext, number: number): void {
   const clone = state.clones.find((other) => other.number === number);
   if (clone !== undefined) askForPiece(clone, host);
 }
@@ -116,22 +89,18 @@ function askNextSource(clone: CloneInProgress, host: ChunkServerHost): void {
 }
 
 /** Retries requests for overdue pieces. Abandons a copy that has made no progress for `cloneTimeoutMicros`. */
-export function continueClones(state: ChunkServerState, host: ChunkServerHost): void {
+export function continueClones(context: ServerContext): void {
+  const { state, host } = context;
   const now = host.clock.monotonic();
   const { cloneTimeoutMicros, mutationTimeoutMicros } = state.options;
   for (const clone of state.clones.slice()) {
-    if (now - clone.progressAt > cloneTimeoutMicros) endClone(state, clone.handle, host);
+    if (now - clone.progressAt > cloneTimeoutMicros) endClone(context, clone.handle);
     else if (now - clone.askedAt > mutationTimeoutMicros) askNextSource(clone, host);
   }
 }
 
 /** Prefetches the part of a replica that another server wants to copy. `sendPiece` runs once it is loaded. */
-export function onPullChunk(
-  state: ChunkServerState,
-  request: PullRequest,
-  target: NodeId,
-  host: ChunkServerHost,
-): void {
+export function onPullChunk({ state, host }: ServerContext, request: PullRequest, target: NodeId): void {
   const replica = state.replicas.get(request.handle);
   if (replica === undefined) return;
   const { copyBytes } = state.options;
@@ -143,17 +112,11 @@ export function onPullChunk(
  * Sends part of a replica to a server that is copying it. The replica can't change between parts, because the master
  * has blocked writes at this version (docs/internals/barkfs.md, Re-replication).
  */
-export function sendPiece(
-  rules: ChunkServerRules,
-  state: ChunkServerState,
-  { handle, version, offset }: PullRequest,
-  target: NodeId,
-  host: ChunkServerHost,
-): void {
-  const replica = state.replicas.get(handle);
+export function sendPiece(context: ServerContext, { handle, version, offset }: PullRequest, target: NodeId): void {
+  const replica = context.state.replicas.get(handle);
   if (replica === undefined || replica.version !== version) return;
-  const data = readIntactPart(rules, state, replica, offset, offset + state.options.copyBytes, host);
-  host.send(target, { type: 'chunk-copy', handle, version, offset, data, length: replica.length });
+  const data = readIntactPart(context, replica, offset, offset + context.state.options.copyBytes);
+  context.host.send(target, { type: 'chunk-copy', handle, version, offset, data, length: replica.length });
 }
 
 /**
@@ -161,12 +124,8 @@ export function sendPiece(
  * different contents and lengths. But they all have every acknowledged write, so any source will do for any block, and
  * for the final length.
  */
-export function onChunkCopy(
-  state: ChunkServerState,
-  { handle, version, offset, data, length }: Extract<PeerMessage, { type: 'chunk-copy' }>,
-  source: NodeId,
-  host: ChunkServerHost,
-): void {
+export function onChunkCopy(context: ServerContext, { handle, version, offset, data, length }: Extract<PeerMessage, { type: 'chunk-copy' }>, source: NodeId): void {
+  const { state, host } = context;
   const clone = state.clones.find((other) => other.handle === handle);
   if (clone?.version !== version || !clone.sources.includes(source) || clone.length !== offset) return;
   if (clone.isComplete) return;
@@ -178,7 +137,7 @@ export function onChunkCopy(
     return;
   }
   clone.misses = 0;
-  if (!storePiece(state, clone, data, length, host) || clone.length >= length) return;
+  if (!storePiece(context, clone, data, length) || clone.length >= length) return;
   const now = host.clock.monotonic();
   clone.askedAt = Math.max(now, clone.askedAt + cloneMicros(state.options, data.length));
   if (clone.askedAt > now) host.after(clone.askedAt - now, { type: 'piece-due', clone: clone.number });
@@ -186,16 +145,11 @@ export function onChunkCopy(
 }
 
 /** Appends a piece to a copy whose final size is `length`. Abandons the copy and returns false if the disk is full. */
-function storePiece(
-  state: ChunkServerState,
-  clone: CloneInProgress,
-  data: Payload,
-  length: number,
-  host: ChunkServerHost,
-): boolean {
+function storePiece(context: ServerContext, clone: CloneInProgress, data: Payload, length: number): boolean {
+  const { state, host } = context;
   if (failsWith('ENOSPC', () => host.disk.file(clone.file).write(clone.length, payloadBytes(data)))) {
-    noteFullDisk(state, host);
-    endClone(state, clone.handle, host);
+    noteFullDisk(context);
+    endClone(context, clone.handle);
     return false;
   }
   // Pieces start on block boundaries.
@@ -208,16 +162,17 @@ function storePiece(
 }
 
 /** Installs a finished copy as the chunk's replica, replacing any stale or corrupt one, and notifies the master. */
-export function finishClone(state: ChunkServerState, number: number, host: ChunkServerHost): void {
+export function finishClone(context: ServerContext, number: number): void {
+  const { state, host } = context;
   const clone = state.clones.find((other) => other.number === number);
   if (clone === undefined || !isReplaceable(state.replicas.get(clone.handle), clone.version)) return;
   const { handle, version, file, length, checksums } = clone;
   state.clones = state.clones.filter((other) => other !== clone);
-  if (!installReplica(state, { handle, version, file, length, checksums }, host)) {
+  if (!installReplica(context, { handle, version, file, length, checksums })) {
     host.disk.file(file).remove();
     return;
   }
-  if (clone.sources.length === 0) return confirmVersion(state, handle, host);
+  if (clone.sources.length === 0) return confirmVersion(context, handle);
   host.sendWhenDurable(state.master.node, {
     type: 'chunk-cloned',
     session: state.session,

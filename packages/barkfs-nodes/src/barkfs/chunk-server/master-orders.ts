@@ -2,38 +2,31 @@
 import type { Micros, NodeId } from '@barksim/authoring';
 import { followOther } from '@barksim/authoring/protocols';
 import { isCorrupt } from '../corrupt-blocks.ts';
-import type {
-  BarkfsMessage,
-  ChunkVersion,
-  HeldLeaseReport,
-  OtherMaster,
-  ReplicaReport,
-  ServerOrder,
-} from '../messages.ts';
-import { NO_SESSION } from '../messages.ts';
+import { NO_SESSION, type ChunkVersion, type HeldLeaseReport, type OtherMaster, type ReplicaReport, type ServerOrder } from '../messages.ts';
 import { rackOf } from '../options.ts';
-import type { ChunkServerRules } from './chunk-server-rules.ts';
-import type { ChunkServerHost, ChunkServerState } from './chunk-server-state.ts';
+import type { ChunkServerState, ServerContext } from './chunk-server-state.ts';
 import { copyLocally, onCloneChunk } from './copies.ts';
 import { confirmVersion, deleteReplica, installReplica, newFileName, raiseVersion, reportOf } from './replica-store.ts';
 
 type OrderOf<Type extends ServerOrder['type']> = Extract<ServerOrder, { type: Type }>;
 
 /** Reports all replicas to the master. */
-export function register(state: ChunkServerState, host: ChunkServerHost): void {
+export function register(context: ServerContext): void {
+  const { state, host } = context;
   state.registrationsSent += 1;
   // The report must only contain durable versions.
   host.sendWhenDurable(state.master.node, {
     type: 'register',
     sentAt: host.clock.monotonic(),
     replicas: Array.from(state.replicas.values(), reportOf),
-    leases: heldLeases(state, host),
+    leases: heldLeases(context),
     rack: rackOf(state.options, host.id),
     freeBytes: host.disk.freeBytes(),
   });
 }
 
-function heldLeases({ replicas }: ChunkServerState, host: ChunkServerHost): HeldLeaseReport[] {
+function heldLeases({ state, host }: ServerContext): HeldLeaseReport[] {
+  const { replicas } = state;
   const now = host.clock.monotonic();
   const held: HeldLeaseReport[] = [];
   for (const { handle, lease } of replicas.values()) {
@@ -44,24 +37,20 @@ function heldLeases({ replicas }: ChunkServerState, host: ChunkServerHost): Held
 }
 
 /** Switches to the next master if the current one has stopped replying. */
-export function findOtherMaster(state: ChunkServerState, host: ChunkServerHost): void {
-  if (host.clock.monotonic() - state.masterHeardAt > state.options.masterTimeoutMicros) followMaster(state, host);
+export function findOtherMaster(context: ServerContext): void {
+  const { state, host } = context;
+  if (host.clock.monotonic() - state.masterHeardAt > state.options.masterTimeoutMicros) followMaster(context);
 }
 
 /** Handles a redirect from a master that isn't the leader. */
-export function onOtherMaster(
-  rules: ChunkServerRules,
-  state: ChunkServerState,
-  { leader }: OtherMaster,
-  host: ChunkServerHost,
-): void {
-  followMaster(state, host, leader);
+export function onOtherMaster(context: ServerContext, { leader }: OtherMaster): void {
+  followMaster(context, leader);
   // If the redirect doesn't identify a leader, there may not be one, so wait until the next tick to register.
-  if (state.master.isHint && rules.mustRegister(state)) register(state, host);
+  if (context.state.master.isHint && context.rules.mustRegister(context.state)) register(context);
 }
 
 /** Switches to another master. `named` is the leader that the current master pointed to. */
-function followMaster(state: ChunkServerState, host: ChunkServerHost, named?: NodeId): void {
+function followMaster({ state, host }: ServerContext, named?: NodeId): void {
   state.masterHeardAt = host.clock.monotonic();
   const before = state.master.node;
   followOther(state.master, state.options.masters, named);
@@ -92,15 +81,16 @@ function onReported(state: ChunkServerState, sentAt: Micros): void {
 }
 
 /** Registers again, because the master has just become leader or has removed this server. */
-function onUnknownSession(rules: ChunkServerRules, state: ChunkServerState, host: ChunkServerHost): void {
+function onUnknownSession(context: ServerContext): void {
+  const { rules, state, host } = context;
   host.probe.sometimes('barkfs/registered-again');
   state.session = NO_SESSION;
   state.registrationsSent = 0;
-  if (rules.mustRegister(state)) register(state, host);
+  if (rules.mustRegister(state)) register(context);
 }
 
 /** Reports the replicas that have changed, and requests extensions for the leases in use. */
-export function sendHeartbeat(rules: ChunkServerRules, state: ChunkServerState, host: ChunkServerHost): void {
+export function sendHeartbeat({ rules, state, host }: ServerContext): void {
   const changed: ReplicaReport[] = [];
   for (const handle of state.unreported.keys()) {
     const replica = state.replicas.get(handle)!;
@@ -128,12 +118,8 @@ export function sendHeartbeat(rules: ChunkServerRules, state: ChunkServerState, 
 }
 
 /** Handles a command from the master. Ignores commands from earlier sessions and terms. */
-export function onOrder(
-  rules: ChunkServerRules,
-  state: ChunkServerState,
-  message: ServerOrder,
-  host: ChunkServerHost,
-): void {
+export function onOrder(context: ServerContext, message: ServerOrder): void {
+  const { state, host } = context;
   if (message.term < state.term) return;
   state.term = message.term;
   state.masterHeardAt = host.clock.monotonic();
@@ -141,33 +127,32 @@ export function onOrder(
   if (message.session !== state.session) return;
   switch (message.type) {
     case 'unknown-session':
-      onUnknownSession(rules, state, host);
+      onUnknownSession(context);
       break;
     case 'clone-chunk':
-      onCloneChunk(state, message, host);
+      onCloneChunk(context, message);
       break;
     case 'heartbeat-reply':
       onReported(state, message.sentAt);
-      extendLeases(rules, state, message);
+      extendLeases(context, message);
       break;
     case 'adopt-version':
-      adoptVersion(rules, state, message, host);
+      adoptVersion(context, message);
       break;
     case 'grant-lease':
-      acceptLease(rules, state, message, host);
+      acceptLease(context, message);
       break;
     case 'delete-replica':
-      onDeleteReplica(rules, state, message, host);
+      onDeleteReplica(context, message);
       break;
   }
 }
 
 /** Extends leases, counting from when the heartbeat was sent (docs/internals/barkfs.md, Clocks). */
-function extendLeases(rules: ChunkServerRules, state: ChunkServerState, message: OrderOf<'heartbeat-reply'>): void {
+function extendLeases({ rules, state }: ServerContext, message: OrderOf<'heartbeat-reply'>): void {
   for (const { handle, version } of message.extended) {
-    const replica = state.replicas.get(handle);
-    const lease = replica === undefined ? null : replica.lease;
-    if (lease !== null && lease.version === version) {
+    const lease = state.replicas.get(handle)?.lease;
+    if (lease?.version === version) {
       lease.expiresAt = Math.max(lease.expiresAt, rules.leaseExpiry(message.sentAt, state.options));
       state.changeCount += 1;
     }
@@ -178,41 +163,32 @@ function extendLeases(rules: ChunkServerRules, state: ChunkServerState, message:
  * Persists the version and acknowledges it, even if the command is a duplicate. If the disk is full, no ack is sent,
  * and the next heartbeat reports the full disk.
  */
-function adoptVersion(
-  rules: ChunkServerRules,
-  state: ChunkServerState,
-  message: OrderOf<'adopt-version'>,
-  host: ChunkServerHost,
-): void {
+function adoptVersion(context: ServerContext, message: OrderOf<'adopt-version'>): void {
+  const { rules, state, host } = context;
   const { handle, version, create, origin } = message;
   const replica = state.replicas.get(handle);
   // If the chunk's creation was abandoned, the leftover replica was never written to, so it is safe to recreate.
   if (replica === undefined || (create && isCorrupt(replica) && replica.version < version)) {
     if (!create || !rules.mayCreate(state, handle)) return;
-    if (origin !== undefined) return copyLocally(rules, state, message, host);
+    if (origin !== undefined) return copyLocally(context, message);
     const file = newFileName(handle, host);
-    if (!installReplica(state, { handle, version, file, length: 0, checksums: [] }, host)) return;
+    if (!installReplica(context, { handle, version, file, length: 0, checksums: [] })) return;
   } else {
     if (!rules.mayAdopt(replica, version)) return;
-    if (version !== replica.version && !raiseVersion(state, replica, version, host)) return;
+    if (version !== replica.version && !raiseVersion(context, replica, version)) return;
   }
-  confirmVersion(state, handle, host);
+  confirmVersion(context, handle);
 }
 
 /**
  * Becomes primary. The lease is measured from when this server adopted the version, which is earlier than the grant
  * (docs/internals/barkfs.md, Clocks).
  */
-function acceptLease(
-  rules: ChunkServerRules,
-  state: ChunkServerState,
-  message: OrderOf<'grant-lease'>,
-  host: ChunkServerHost,
-): void {
+function acceptLease({ rules, state, host }: ServerContext, message: OrderOf<'grant-lease'>): void {
   const replica = state.replicas.get(message.handle);
-  const isUsable = replica !== undefined && !isCorrupt(replica) && replica.version === message.version;
-  const expiresAt = replica === undefined ? 0 : rules.leaseExpiry(replica.adoptedAt, state.options);
-  if (replica === undefined || !isUsable || expiresAt <= host.clock.monotonic()) return;
+  if (replica === undefined || isCorrupt(replica) || replica.version !== message.version) return;
+  const expiresAt = rules.leaseExpiry(replica.adoptedAt, state.options);
+  if (expiresAt <= host.clock.monotonic()) return;
   if (replica.lease === null) {
     replica.lease = {
       version: message.version,
@@ -225,26 +201,17 @@ function acceptLease(
     };
     state.changeCount += 1;
   }
-  const held: BarkfsMessage = {
-    type: 'lease-held',
-    session: state.session,
-    handle: message.handle,
-    version: message.version,
-  };
-  host.send(state.master.node, held);
+  const { handle, version } = message;
+  host.send(state.master.node, { type: 'lease-held', session: state.session, handle, version });
 }
 
 /** Deletes a replica and sends a confirmation, even if the replica was already gone. */
-function onDeleteReplica(
-  rules: ChunkServerRules,
-  state: ChunkServerState,
-  message: OrderOf<'delete-replica'>,
-  host: ChunkServerHost,
-): void {
+function onDeleteReplica(context: ServerContext, message: OrderOf<'delete-replica'>): void {
+  const { rules, state, host } = context;
   const replica = state.replicas.get(message.handle);
   if (replica !== undefined) {
     if (!rules.mayDelete(replica, message.version, message.corruptAt)) return;
-    deleteReplica(state, replica, host);
+    deleteReplica(context, replica);
     // The disk is full. The master will retry.
     if (state.replicas.has(message.handle)) return;
   }

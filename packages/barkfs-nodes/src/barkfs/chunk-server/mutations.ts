@@ -8,15 +8,7 @@ import type { NodeId } from '@barksim/authoring';
 import { admitRequest, type Payload, type RepliesOf } from '@barksim/authoring/protocols';
 import { zeroBytes } from '../bytes.ts';
 import type { ChunkRequest, MutationKind, MutationOutcome, OrderedMutation, PeerMessage } from '../messages.ts';
-import type { ChunkServerRules } from './chunk-server-rules.ts';
-import type {
-  ChunkServerHost,
-  ChunkServerState,
-  HeldLease,
-  MutationInFlight,
-  RecentReply,
-  Replica,
-} from './chunk-server-state.ts';
+import type { ChunkServerHost, HeldLease, MutationInFlight, RecentReply, Replica, ServerContext } from './chunk-server-state.ts';
 import { takeData } from './push-buffer.ts';
 import { releaseReads } from './reads.ts';
 import { checksumsAfterWrite, writeData } from './replica-store.ts';
@@ -24,13 +16,8 @@ import { checksumsAfterWrite, writeData } from './replica-store.ts';
 export type MutationRequest = Extract<ChunkRequest, { type: 'write' | 'append' }>;
 
 /** Orders a mutation as primary, applies it, and forwards it to the secondaries. */
-export function onMutationRequest(
-  rules: ChunkServerRules,
-  state: ChunkServerState,
-  message: MutationRequest,
-  client: NodeId,
-  host: ChunkServerHost,
-): void {
+export function onMutationRequest(context: ServerContext, message: MutationRequest, client: NodeId): void {
+  const { rules, state, host } = context;
   const replica = state.replicas.get(message.handle);
   const now = host.clock.monotonic();
   const lease = replica === undefined ? null : replica.lease;
@@ -51,12 +38,12 @@ export function onMutationRequest(
   }
   known.replies.set(message.request, null);
   state.inUse.add(message.handle);
-  const planned = planMutation(rules, state, replica, message, host);
+  const planned = planMutation(context, replica, message);
   if (planned === undefined)
     return finishRequest(lease, client, message, { outcome: 'failed', serial: 0, offset: 0 }, host);
   const { kind, offset, data } = planned;
   const serial = replica.serial + 1;
-  const applied = applyMutation(rules, state, replica, { kind, serial, offset, data, asPrimary: true }, host);
+  const applied = applyMutation(context, replica, { kind, serial, offset, data, asPrimary: true });
   if (applied !== 'applied') {
     const outcome = applied === 'no-space' ? 'no-space' : 'failed';
     finishRequest(lease, client, message, { outcome, serial: 0, offset: 0 }, host);
@@ -91,13 +78,8 @@ interface PlannedMutation {
 }
 
 /** Decides what to write for a request, and where. Returns undefined if data that the client sent ahead is missing. */
-function planMutation(
-  rules: ChunkServerRules,
-  state: ChunkServerState,
-  replica: Replica,
-  message: MutationRequest,
-  host: ChunkServerHost,
-): PlannedMutation | undefined {
+function planMutation(context: ServerContext, replica: Replica, message: MutationRequest): PlannedMutation | undefined {
+  const { rules, state, host } = context;
   const data = takeData(state, message);
   if (data === undefined) return undefined;
   if (message.type === 'write') return { kind: 'write', offset: message.offset, data };
@@ -112,15 +94,10 @@ interface MutationToApply extends PlannedMutation {
   readonly asPrimary: boolean;
 }
 
-function applyMutation(
-  rules: ChunkServerRules,
-  state: ChunkServerState,
-  replica: Replica,
-  mutation: MutationToApply,
-  host: ChunkServerHost,
-): 'applied' | 'corrupt' | 'no-space' {
+function applyMutation(context: ServerContext, replica: Replica, mutation: MutationToApply): 'applied' | 'corrupt' | 'no-space' {
+  const { state } = context;
   const { serial, offset, data } = mutation;
-  const checksums = checksumsAfterWrite(rules, state, replica, offset, data, host);
+  const checksums = checksumsAfterWrite(context, replica, offset, data);
   if (checksums === undefined) return 'corrupt';
   const previous = state.lastMutation;
   // Set before the write. If a fault stops the handler during the write, observers still know what was written.
@@ -134,20 +111,15 @@ function applyMutation(
     length: data.length,
     asPrimary: mutation.asPrimary,
   };
-  if (writeData(state, replica, serial, offset, data, checksums, host)) return 'applied';
+  if (writeData(context, replica, mutation, checksums)) return 'applied';
   state.mutationCount -= 1;
   state.lastMutation = previous;
   return 'no-space';
 }
 
 /** Applies a mutation as secondary. Sends the ack once it is durable. */
-export function onMutation(
-  rules: ChunkServerRules,
-  state: ChunkServerState,
-  mutation: OrderedMutation,
-  primary: NodeId,
-  host: ChunkServerHost,
-): void {
+export function onMutation(context: ServerContext, mutation: OrderedMutation, primary: NodeId): void {
+  const { rules, state, host } = context;
   const replica = state.replicas.get(mutation.handle);
   const { handle, version, kind, serial } = mutation;
   const ack = (applied: boolean, diskIsFull = false): PeerMessage => ({
@@ -168,7 +140,7 @@ export function onMutation(
   }
   const offset = rules.secondaryOffset(replica, mutation);
   if (offset > replica.length) host.probe.sometimes('barkfs/secondary-gap-filled');
-  const result = applyMutation(rules, state, replica, { kind, serial, offset, data, asPrimary: false }, host);
+  const result = applyMutation(context, replica, { kind, serial, offset, data, asPrimary: false });
   if (result === 'applied') {
     host.sendWhenDurable(primary, ack(true));
   } else {
@@ -177,86 +149,56 @@ export function onMutation(
 }
 
 /** Records a secondary's ack. Replies to the client after the last ack or the first error. */
-export function onMutationAck(
-  rules: ChunkServerRules,
-  state: ChunkServerState,
-  message: Extract<PeerMessage, { type: 'mutation-ack' }>,
-  secondary: NodeId,
-  host: ChunkServerHost,
-): void {
-  const position = state.inFlight.findIndex(
+export function onMutationAck(context: ServerContext, message: Extract<PeerMessage, { type: 'mutation-ack' }>, secondary: NodeId): void {
+  const position = context.state.inFlight.findIndex(
     (other) => other.handle === message.handle && other.version === message.version && other.serial === message.serial,
   );
-  const inFlight = state.inFlight[position];
+  const inFlight = context.state.inFlight[position];
   if (inFlight === undefined) return;
   if (!message.applied) {
-    state.inFlight.splice(position, 1);
-    fail(state, inFlight, message.diskIsFull ? 'no-space' : 'failed', host);
+    context.state.inFlight.splice(position, 1);
+    fail(context, inFlight, message.diskIsFull ? 'no-space' : 'failed');
     return;
   }
-  noteApplied(rules, state, inFlight, secondary, host);
+  noteApplied(context, inFlight, secondary);
 }
 
 /** Records that the primary's own log is durable up to `index`, which counts as its ack for those mutations. */
-export function onOwnMutationsDurable(
-  rules: ChunkServerRules,
-  state: ChunkServerState,
-  index: number,
-  host: ChunkServerHost,
-): void {
-  for (const inFlight of state.inFlight.slice()) {
-    if (inFlight.index <= index) noteApplied(rules, state, inFlight, host.id, host);
+export function onOwnMutationsDurable(context: ServerContext, index: number): void {
+  for (const inFlight of context.state.inFlight.slice()) {
+    if (inFlight.index <= index) noteApplied(context, inFlight, context.host.id);
   }
 }
 
-function noteApplied(
-  rules: ChunkServerRules,
-  state: ChunkServerState,
-  inFlight: MutationInFlight,
-  server: NodeId,
-  host: ChunkServerHost,
-): void {
+function noteApplied(context: ServerContext, inFlight: MutationInFlight, server: NodeId): void {
   inFlight.waitingFor = inFlight.waitingFor.filter((other) => other !== server);
-  if (!rules.isComplete(inFlight)) return;
-  state.inFlight = state.inFlight.filter((other) => other !== inFlight);
-  succeed(state, inFlight, host);
+  if (!context.rules.isComplete(inFlight)) return;
+  context.state.inFlight = context.state.inFlight.filter((other) => other !== inFlight);
+  finishInFlight(context, inFlight, inFlight.kind === 'pad' ? 'chunk-full' : 'ok');
 }
 
 /** Fails the mutations that weren't acknowledged in time. */
-export function failTimedOutMutations(state: ChunkServerState, host: ChunkServerHost): void {
+export function failTimedOutMutations(context: ServerContext): void {
+  const { state, host } = context;
   const now = host.clock.monotonic();
   const late = state.inFlight.filter((other) => now - other.startedAt > state.options.mutationTimeoutMicros);
   if (late.length === 0) return;
   state.inFlight = state.inFlight.filter((other) => now - other.startedAt <= state.options.mutationTimeoutMicros);
-  for (const inFlight of late) fail(state, inFlight, 'failed', host);
+  for (const inFlight of late) fail(context, inFlight, 'failed');
 }
 
-function succeed(state: ChunkServerState, inFlight: MutationInFlight, host: ChunkServerHost): void {
-  finishInFlight(state, inFlight, inFlight.kind === 'pad' ? 'chunk-full' : 'ok', host);
+function fail(context: ServerContext, inFlight: MutationInFlight, outcome: MutationOutcome): void {
+  context.host.probe.sometimes('barkfs/mutation-failed');
+  finishInFlight(context, inFlight, outcome);
 }
 
-function fail(
-  state: ChunkServerState,
-  inFlight: MutationInFlight,
-  outcome: MutationOutcome,
-  host: ChunkServerHost,
-): void {
-  host.probe.sometimes('barkfs/mutation-failed');
-  finishInFlight(state, inFlight, outcome, host);
-}
-
-function finishInFlight(
-  state: ChunkServerState,
-  inFlight: MutationInFlight,
-  outcome: MutationOutcome,
-  host: ChunkServerHost,
-): void {
+function finishInFlight(context: ServerContext, inFlight: MutationInFlight, outcome: MutationOutcome): void {
   const { handle, version, client, serial, offset } = inFlight;
-  const lease = state.replicas.get(handle)?.lease ?? null;
-  finishRequest(lease?.version === version ? lease : null, client, inFlight, { outcome, serial, offset }, host);
+  const lease = context.state.replicas.get(handle)?.lease ?? null;
+  finishRequest(lease?.version === version ? lease : null, client, inFlight, { outcome, serial, offset }, context.host);
   if (lease?.version !== version) return;
   if (outcome !== 'ok' && outcome !== 'chunk-full') lease.hasFailed = true;
-  releaseReads(state, handle, lease, host);
+  releaseReads(context, handle, lease);
 }
 
 interface RequestInfo {

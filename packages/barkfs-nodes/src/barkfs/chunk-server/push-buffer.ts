@@ -1,28 +1,26 @@
 /** Buffers the data that clients push to the replicas ahead of a mutation (docs/internals/barkfs.md, Data flow). */
 import { joinPayloads, type Payload } from '@barksim/authoring/protocols';
 import type { ChunkRequest, MutationData, PushId } from '../messages.ts';
-import type { ChunkServerHost, ChunkServerState, PushedData } from './chunk-server-state.ts';
+import type { ChunkServerState, PushedData, ServerContext } from './chunk-server-state.ts';
 
 /** Stores a piece of pushed data and forwards it immediately. Only the last server in the chain sends an ack. */
-export function onPushData(
-  state: ChunkServerState,
-  message: Extract<ChunkRequest, { type: 'push-data' }>,
-  host: ChunkServerHost,
-): void {
+export function onPushData(context: ServerContext, message: Extract<ChunkRequest, { type: 'push-data' }>): void {
+  const { state, host } = context;
   const { client, request, offset, data, length } = message;
   const pushed = removePushed(state, message) ?? { client, request, length, pieces: [], receivedBytes: 0 };
   if (!pushed.pieces.some((piece) => piece.offset === offset)) {
     pushed.pieces.push({ offset, data });
     pushed.receivedBytes += data.length;
   }
-  makeRoom(state, pushed.receivedBytes, host);
+  makeRoom(context, pushed.receivedBytes);
   state.pushed.push(pushed);
   const [next, ...chain] = message.chain;
   if (next !== undefined) host.send(next, { ...message, chain });
   else if (pushed.receivedBytes === length) host.send(client, { type: 'data-pushed', request });
 }
 
-function makeRoom({ pushed, options }: ChunkServerState, neededBytes: number, host: ChunkServerHost): void {
+function makeRoom({ state, host }: ServerContext, neededBytes: number): void {
+  const { pushed, options } = state;
   let totalBytes = pushed.reduce((sum, { receivedBytes }) => sum + receivedBytes, neededBytes);
   while (totalBytes > options.pushBufferBytes && pushed.length > 0) {
     totalBytes -= pushed.shift()!.receivedBytes;

@@ -2,24 +2,11 @@
 import type { NodeId } from '@barksim/authoring';
 import type { ReadRefusal } from '../messages.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
-import type { ChunkServerRules } from './chunk-server-rules.ts';
-import type {
-  ChunkReadRequest,
-  ChunkServerHost,
-  ChunkServerState,
-  ChunkServerTimer,
-  HeldLease,
-  ReadReply,
-} from './chunk-server-state.ts';
+import type { ChunkReadRequest, ChunkServerTimer, HeldLease, ReadReply, ServerContext } from './chunk-server-state.ts';
 import { readIntactPart } from './replica-store.ts';
 
 /** Prefetches the range that a client wants to read. `serveRead` runs once it is loaded. */
-export function onRead(
-  state: ChunkServerState,
-  request: ChunkReadRequest,
-  client: NodeId,
-  host: ChunkServerHost,
-): void {
+export function onRead({ state, host }: ServerContext, request: ChunkReadRequest, client: NodeId): void {
   const replica = state.replicas.get(request.handle);
   if (replica === undefined) {
     host.send(client, { type: 'read-refused', request: request.request, reason: 'missing' });
@@ -29,13 +16,8 @@ export function onRead(
   host.disk.file(replica.file).prefetch(request.offset, request.length, loaded);
 }
 
-export function serveRead(
-  rules: ChunkServerRules,
-  state: ChunkServerState,
-  { request, handle, version, offset, length, isLeased }: ChunkReadRequest,
-  client: NodeId,
-  host: ChunkServerHost,
-): void {
+export function serveRead(context: ServerContext, { request, handle, version, offset, length, isLeased }: ChunkReadRequest, client: NodeId): void {
+  const { rules, state, host } = context;
   const refuse = (reason: ReadRefusal): void => host.send(client, { type: 'read-refused', request, reason });
   const replica = state.replicas.get(handle);
   if (replica === undefined) return refuse('missing');
@@ -43,7 +25,7 @@ export function serveRead(
     host.probe.sometimes('barkfs/stale-read-refused');
     return refuse('stale');
   }
-  const data = readIntactPart(rules, state, replica, offset, offset + length, host);
+  const data = readIntactPart(context, replica, offset, offset + length);
   const isPartial = offset + data.length < Math.min(offset + length, replica.length);
   // After a partial reply, the client reads the rest from another replica. That isn't safe for a strict read under a
   // lease, because a write could land between the two parts.
@@ -54,16 +36,11 @@ export function serveRead(
   // A primary that has restarted does not know which of its mutations were complete.
   if (replica.lease === null) return refuse('unsettled');
   replica.lease.reads.push({ client, serial: replica.serial, reply });
-  releaseReads(state, handle, replica.lease, host);
+  releaseReads(context, handle, replica.lease);
 }
 
 /** Sends the held-back read replies whose data has reached all replicas (docs/internals/barkfs.md, Strict reads). */
-export function releaseReads(
-  state: ChunkServerState,
-  handle: ChunkHandle,
-  lease: HeldLease,
-  host: ChunkServerHost,
-): void {
+export function releaseReads({ state, host }: ServerContext, handle: ChunkHandle, lease: HeldLease): void {
   const oldest = state.inFlight.find((other) => other.handle === handle && other.version === lease.version);
   while (lease.reads.length > 0 && (lease.hasFailed || lease.reads[0]!.serial < (oldest?.serial ?? Infinity))) {
     const { client, reply } = lease.reads.shift()!;

@@ -7,19 +7,10 @@ import { overlayBytes, zeroBytes } from '../bytes.ts';
 import { blockChecksums, extendedChecksums } from '../checksum.ts';
 import { isCorrupt } from '../corrupt-blocks.ts';
 import { failsWith } from '../disk-failures.ts';
-import type { ReplicaReport } from '../messages.ts';
+import type { OrderedMutation, ReplicaReport } from '../messages.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
-import type { ChunkServerRules } from './chunk-server-rules.ts';
-import type { ChunkServerHost, ChunkServerState, FileChange, Replica } from './chunk-server-state.ts';
-import {
-  applyRecord,
-  handleOf,
-  REPLICA_FILE_PREFIX,
-  REPLICA_LOG,
-  replicaCellName,
-  type ReplicaRecord,
-  type StoredReplica,
-} from './replica-log.ts';
+import type { ChunkServerHost, ChunkServerState, FileChange, Replica, ServerContext } from './chunk-server-state.ts';
+import { applyRecord, handleOf, REPLICA_FILE_PREFIX, REPLICA_LOG, replicaCellName, type ReplicaRecord, type StoredReplica } from './replica-log.ts';
 
 /** Returns a fresh file name. Names are never reused, because the log may still contain changes to the old file. */
 export function newFileName(handle: ChunkHandle, { disk }: ChunkServerHost): string {
@@ -27,12 +18,13 @@ export function newFileName(handle: ChunkHandle, { disk }: ChunkServerHost): str
 }
 
 /** Logs a change and applies it in memory. If the disk is full, returns false and leaves the replica unchanged. */
-function change(state: ChunkServerState, record: ReplicaRecord, host: ChunkServerHost): boolean {
+function change(context: ServerContext, record: ReplicaRecord): boolean {
+  const { state, host } = context;
   const log = host.disk.log<ReplicaRecord>(REPLICA_LOG);
   const isFull =
     (record.type !== 'deleted' && hasOverdueFileChange(state)) || failsWith('ENOSPC', () => log.append(record));
   if (isFull) {
-    noteFullDisk(state, host);
+    noteFullDisk(context);
     return false;
   }
   const handle = handleOf(record);
@@ -72,7 +64,7 @@ export function newReplica({ handle, version, serial, file, length, checksums }:
   };
 }
 
-export function noteFullDisk(state: ChunkServerState, host: ChunkServerHost): void {
+export function noteFullDisk({ state, host }: ServerContext): void {
   state.fullUntil = host.clock.monotonic() + state.options.serverTimeoutMicros;
   // A quota can make a write fail even though the disk has plenty of free space.
   state.freeBytesWhenFull = Math.min(host.disk.freeBytes(), state.options.chunkBytes);
@@ -85,11 +77,12 @@ function hasOverdueFileChange({ fileChanges, durableIndex }: ChunkServerState): 
 }
 
 /** Applies all durable log records to the files. Returns false if the disk fills up first. */
-export function updateFiles(state: ChunkServerState, host: ChunkServerHost): boolean {
+export function updateFiles(context: ServerContext): boolean {
+  const { state, host } = context;
   while (hasOverdueFileChange(state)) {
     const next = state.fileChanges[0]!;
     if (!changeFile(next, host.disk)) {
-      noteFullDisk(state, host);
+      noteFullDisk(context);
       return false;
     }
     state.fileChanges.shift();
@@ -106,41 +99,33 @@ function changeFile(next: FileChange, disk: Disk): boolean {
 }
 
 /** Creates or replaces a replica, whose file must be durable or empty. Returns false if the disk is full. */
-export function installReplica(
-  state: ChunkServerState,
-  replica: Omit<StoredReplica, 'serial'>,
-  host: ChunkServerHost,
-): boolean {
-  if (!change(state, { type: 'installed', replica: { serial: 0, ...replica } }, host)) return false;
-  finishVersionChange(state, replica.handle, host);
+export function installReplica(context: ServerContext, replica: Omit<StoredReplica, 'serial'>): boolean {
+  if (!change(context, { type: 'installed', replica: { serial: 0, ...replica } })) return false;
+  finishVersionChange(context, replica.handle);
   return true;
 }
 
 /** Adopts a version, which ends the lease and resets the serial number. Returns false if the disk is full. */
-export function raiseVersion(
-  state: ChunkServerState,
-  replica: Replica,
-  version: number,
-  host: ChunkServerHost,
-): boolean {
+export function raiseVersion(context: ServerContext, replica: Replica, version: number): boolean {
   const { handle } = replica;
-  if (!change(state, { type: 'version-adopted', handle, version }, host)) return false;
-  finishVersionChange(state, handle, host);
+  if (!change(context, { type: 'version-adopted', handle, version })) return false;
+  finishVersionChange(context, handle);
   return true;
 }
 
-function finishVersionChange(state: ChunkServerState, handle: ChunkHandle, host: ChunkServerHost): void {
+function finishVersionChange(context: ServerContext, handle: ChunkHandle): void {
+  const { state, host } = context;
   const replica = state.replicas.get(handle)!;
   replica.versionIsDurable = false;
   replica.lease = null;
   replica.adoptedAt = host.clock.monotonic();
   state.changeCount += 1;
-  endClone(state, handle, host);
+  endClone(context, handle);
   host.whenDurable({ type: 'version-durable', handle, version: replica.version });
 }
 
 /** Waits until the replica's version is durable, then confirms it to the master. */
-export function confirmVersion(state: ChunkServerState, handle: ChunkHandle, host: ChunkServerHost): void {
+export function confirmVersion({ state, host }: ServerContext, handle: ChunkHandle): void {
   host.sendWhenDurable(state.master.node, {
     type: 'version-adopted',
     session: state.session,
@@ -153,45 +138,35 @@ export function reportOf({ handle, version, length, checksums, corruptBlocks }: 
   return { handle, version, digest: digest([length, checksums]), corruptBlocks: corruptBlocks.slice() };
 }
 
-export function onVersionDurable(
-  state: ChunkServerState,
-  handle: ChunkHandle,
-  version: number,
-  host: ChunkServerHost,
-): void {
+export function onVersionDurable({ state, host }: ServerContext, handle: ChunkHandle, version: number): void {
   const replica = state.replicas.get(handle);
   if (replica === undefined || replica.version !== version) return;
   replica.versionIsDurable = true;
   state.unreported.set(handle, host.clock.monotonic());
 }
 
-export function deleteReplica(state: ChunkServerState, replica: Replica, host: ChunkServerHost): void {
+export function deleteReplica(context: ServerContext, replica: Replica): void {
+  const { state, host } = context;
   const { handle, file } = replica;
-  if (!change(state, { type: 'deleted', handle }, host)) {
+  if (!change(context, { type: 'deleted', handle })) {
     // Free up space for the log record. If we crash before the record is durable, the replica will appear corrupt.
     host.disk.file(file).remove();
-    if (!change(state, { type: 'deleted', handle }, host)) return;
+    if (!change(context, { type: 'deleted', handle })) return;
   }
   state.dropped.add(handle);
   state.unreported.delete(handle);
   state.changeCount += 1;
-  endClone(state, handle, host);
+  endClone(context, handle);
 }
 
 /** Cancels any copy of this chunk that is still in progress, and removes its file. */
-export function endClone(state: ChunkServerState, handle: ChunkHandle, host: ChunkServerHost): void {
+export function endClone({ state, host }: ServerContext, handle: ChunkHandle): void {
   for (const clone of state.clones) if (clone.handle === handle) host.disk.file(clone.file).remove();
   state.clones = state.clones.filter((clone) => clone.handle !== handle);
 }
 
 /** Marks a block as corrupt, which makes its replica read-only. The next heartbeat reports it. */
-export function markCorrupt(
-  rules: ChunkServerRules,
-  state: ChunkServerState,
-  replica: Replica,
-  block: number,
-  host: ChunkServerHost,
-): void {
+export function markCorrupt({ rules, state, host }: ServerContext, replica: Replica, block: number): void {
   const now = host.clock.monotonic();
   if (!isCorrupt(replica)) replica.corruptSince = now;
   replica.corruptBlocks = rules.corruptBlocksWith(replica, block);
@@ -218,14 +193,8 @@ function readData(state: ChunkServerState, replica: Replica, from: number, to: n
  * Returns the bytes `from..to`, stopping early at the end of the replica or at the first corrupt or unreadable block. A
  * corrupt block is marked as such. An unreadable block isn't, because the error may be transient.
  */
-export function readIntactPart(
-  rules: ChunkServerRules,
-  state: ChunkServerState,
-  replica: Replica,
-  from: number,
-  to: number,
-  host: ChunkServerHost,
-): Payload {
+export function readIntactPart(context: ServerContext, replica: Replica, from: number, to: number): Payload {
+  const { rules, state, host } = context;
   const blockBytes = state.options.checksumBlockBytes;
   const first = Math.floor(from / blockBytes);
   const knownCorrupt = replica.corruptBlocks.find((block) => block >= first) ?? Infinity;
@@ -243,7 +212,7 @@ export function readIntactPart(
     } else if (count > 1) {
       count = 1;
     } else {
-      if (isReadable) markCorrupt(rules, state, replica, block, host);
+      if (isReadable) markCorrupt(context, replica, block);
       else host.probe.sometimes('barkfs/unreadable-data');
       break;
     }
@@ -252,15 +221,8 @@ export function readIntactPart(
 }
 
 /** Like `readIntactPart`, but returns undefined if any block in the range is unreadable or corrupt. */
-export function readVerified(
-  rules: ChunkServerRules,
-  state: ChunkServerState,
-  replica: Replica,
-  from: number,
-  to: number,
-  host: ChunkServerHost,
-): Payload | undefined {
-  const data = readIntactPart(rules, state, replica, from, to, host);
+export function readVerified(context: ServerContext, replica: Replica, from: number, to: number): Payload | undefined {
+  const data = readIntactPart(context, replica, from, to);
   return from + data.length < Math.min(to, replica.length) ? undefined : data;
 }
 
@@ -274,14 +236,8 @@ export interface NewChecksums {
  * Computes the checksums that a write will produce. This reads the first and last blocks, since the write may cover
  * only part of them. Returns undefined if either block is unreadable or corrupt.
  */
-export function checksumsAfterWrite(
-  rules: ChunkServerRules,
-  state: ChunkServerState,
-  replica: Replica,
-  offset: number,
-  data: Payload,
-  host: ChunkServerHost,
-): NewChecksums | undefined {
+export function checksumsAfterWrite(context: ServerContext, replica: Replica, offset: number, data: Payload): NewChecksums | undefined {
+  const { rules, state, host } = context;
   const { length } = replica;
   const blockBytes = state.options.checksumBlockBytes;
   if (offset >= length) {
@@ -297,7 +253,7 @@ export function checksumsAfterWrite(
     const to = Math.min((block + 1) * blockBytes, length);
     if (from >= to) return '';
     return rules.mustVerifyBeforeWrite()
-      ? readVerified(rules, state, replica, from, to, host)
+      ? readVerified(context, replica, from, to)
       : readData(state, replica, from, to, host.disk);
   };
   const first = readBlock(firstBlock);
@@ -311,19 +267,14 @@ export function checksumsAfterWrite(
   return { firstBlock, checksums: blockChecksums(changed, blockBytes) };
 }
 
-/** Writes `data` at `offset`. Returns false if the disk is full. */
-export function writeData(
-  state: ChunkServerState,
-  replica: Replica,
-  serial: number,
-  offset: number,
-  data: Payload,
-  checksums: NewChecksums,
-  host: ChunkServerHost,
-): boolean {
+type Mutation = Pick<OrderedMutation, 'serial' | 'offset' | 'data'>;
+
+/** Writes a mutation's data. Returns false if the disk is full. */
+export function writeData(context: ServerContext, replica: Replica, mutation: Mutation, checksums: NewChecksums): boolean {
+  const { serial, offset, data } = mutation;
   const { handle, file } = replica;
   const length = Math.max(replica.length, offset + data.length);
   // The master needs the digest if the replica becomes stale (docs/internals/barkfs.md, Corrupt blocks).
-  state.unreported.set(handle, host.clock.monotonic());
-  return change(state, { type: 'mutated', handle, serial, file, offset, data, length, ...checksums }, host);
+  context.state.unreported.set(handle, context.host.clock.monotonic());
+  return change(context, { type: 'mutated', handle, serial, file, offset, data, length, ...checksums });
 }

@@ -1,22 +1,16 @@
 /** Verifies replicas in the background, a few blocks at a time (GFS §5.2). */
-import type { ChunkServerRules } from './chunk-server-rules.ts';
-import type {
-  ChunkServerHost,
-  ChunkServerState,
-  ChunkServerTimer,
-  Replica,
-  ScrubPosition,
-} from './chunk-server-state.ts';
+import type { ChunkServerTimer, Replica, ScrubPosition, ServerContext } from './chunk-server-state.ts';
 import { markCorrupt, readIntactPart } from './replica-store.ts';
 
 /** If a scrub is due, loads the next blocks and then calls `scrub`. */
-export function startScrub(state: ChunkServerState, host: ChunkServerHost): void {
+export function startScrub(context: ServerContext): void {
+  const { state, host } = context;
   const now = host.clock.monotonic();
   if (now < state.nextScrubAt) return;
   state.nextScrubAt = now + state.options.scrubMicros;
   const { handle, offset } = state.scrub;
   const replica = state.replicas.get(handle);
-  if (replica === undefined || offset >= replica.length) scrubNextReplica(state, host);
+  if (replica === undefined || offset >= replica.length) scrubNextReplica(context);
   const next = state.replicas.get(state.scrub.handle);
   if (next === undefined) return;
   const loaded: ChunkServerTimer = { type: 'scrub-loaded' };
@@ -24,7 +18,8 @@ export function startScrub(state: ChunkServerState, host: ChunkServerHost): void
 }
 
 /** Moves to the next replica. Each boot starts at a random one, so frequent restarts don't leave any unverified. */
-function scrubNextReplica(state: ChunkServerState, { random }: ChunkServerHost): void {
+function scrubNextReplica({ state, host }: ServerContext): void {
+  const { random } = host;
   const handles = Array.from(state.replicas.keys());
   if (handles.length === 0) return;
   const last = handles.indexOf(state.scrub.handle);
@@ -32,28 +27,23 @@ function scrubNextReplica(state: ChunkServerState, { random }: ChunkServerHost):
   state.scrub = { handle: next, offset: 0, hasFailed: false };
 }
 
-export function scrub(rules: ChunkServerRules, state: ChunkServerState, host: ChunkServerHost): void {
+export function scrub(context: ServerContext): void {
+  const { state } = context;
   const replica = state.replicas.get(state.scrub.handle);
-  if (replica !== undefined) state.scrub = verifyBlocks(rules, state, replica, state.scrub, host);
+  if (replica !== undefined) state.scrub = verifyBlocks(context, replica, state.scrub);
 }
 
 /** Verifies the next `scrubBytes` bytes of a replica and returns the position to continue from. */
-export function verifyBlocks(
-  rules: ChunkServerRules,
-  state: ChunkServerState,
-  replica: Replica,
-  { handle, offset, hasFailed }: ScrubPosition,
-  host: ChunkServerHost,
-): ScrubPosition {
-  const { scrubBytes, checksumBlockBytes } = state.options;
+export function verifyBlocks(context: ServerContext, replica: Replica, { handle, offset, hasFailed }: ScrubPosition): ScrubPosition {
+  const { scrubBytes, checksumBlockBytes } = context.state.options;
   const end = offset + scrubBytes;
   for (let from = offset; ; from += checksumBlockBytes) {
-    from += readIntactPart(rules, state, replica, from, end, host).length;
+    from += readIntactPart(context, replica, from, end).length;
     if (from >= Math.min(end, replica.length)) return { handle, offset: end, hasFailed: false };
     const block = Math.floor(from / checksumBlockBytes);
     if (replica.corruptBlocks.includes(block)) continue;
     // A read error may be transient, so it takes a second failure to mark the block as corrupt.
     if (!hasFailed || from > offset) return { handle, offset: from, hasFailed: true };
-    markCorrupt(rules, state, replica, block, host);
+    markCorrupt(context, replica, block);
   }
 }

@@ -2,20 +2,15 @@
 import type { NodeId } from '@barksim/authoring';
 import { isCorrupt } from '../corrupt-blocks.ts';
 import type { ChunkRequest } from '../messages.ts';
-import type { ChunkServerRules } from './chunk-server-rules.ts';
-import type { ChunkServerHost, ChunkServerState, ChunkServerTimer, Verification } from './chunk-server-state.ts';
+import type { ChunkServerTimer, ServerContext, Verification } from './chunk-server-state.ts';
 import { verifyBlocks } from './scrubber.ts';
 
 const DUE: ChunkServerTimer = { type: 'verification-due' };
 
 /** Starts a verification or reports its progress. After a server restart, a progress request starts it over. */
-export function onVerify(
-  state: ChunkServerState,
-  { request, isStart }: Extract<ChunkRequest, { type: 'verify' }>,
-  client: NodeId,
-  host: ChunkServerHost,
-): void {
-  if (isStart || state.verification === null) start(state, host);
+export function onVerify(context: ServerContext, { request, isStart }: Extract<ChunkRequest, { type: 'verify' }>, client: NodeId): void {
+  const { state, host } = context;
+  if (isStart || state.verification === null) start(context);
   const { position, waiting, corruptReplicas } = state.verification!;
   // A corrupt replica doesn't count as done until the master knows about it.
   const unreported = Array.from(state.unreported.keys()).filter((handle) => isCorrupt(state.replicas.get(handle)!));
@@ -23,18 +18,19 @@ export function onVerify(
   host.send(client, { type: 'verify-result', request, replicasLeft, corruptReplicas });
 }
 
-function start(state: ChunkServerState, host: ChunkServerHost): void {
-  const hasTimer = (state.verification?.position.handle ?? 0) !== 0;
-  const waiting = Array.from(state.replicas.keys());
-  state.verification = { position: nextReplica(waiting), waiting, corruptReplicas: 0 };
-  if (!hasTimer) scheduleNextBlocks(state, host);
+function start(context: ServerContext): void {
+  const hasTimer = (context.state.verification?.position.handle ?? 0) !== 0;
+  const waiting = Array.from(context.state.replicas.keys());
+  context.state.verification = { position: nextReplica(waiting), waiting, corruptReplicas: 0 };
+  if (!hasTimer) scheduleNextBlocks(context);
 }
 
 function nextReplica(waiting: Verification['waiting']): Verification['position'] {
   return { handle: waiting.pop() ?? 0, offset: 0, hasFailed: false };
 }
 
-function scheduleNextBlocks({ verification, replicas, options }: ChunkServerState, host: ChunkServerHost): void {
+function scheduleNextBlocks({ state, host }: ServerContext): void {
+  const { verification, replicas, options } = state;
   const { handle, offset, hasFailed } = verification!.position;
   if (handle === 0) return;
   const replica = replicas.get(handle);
@@ -44,16 +40,16 @@ function scheduleNextBlocks({ verification, replicas, options }: ChunkServerStat
   else host.disk.file(replica.file).prefetch(offset, options.scrubBytes, DUE);
 }
 
-export function continueVerification(rules: ChunkServerRules, state: ChunkServerState, host: ChunkServerHost): void {
-  const verification = state.verification!;
-  const replica = state.replicas.get(verification.position.handle);
-  if (replica !== undefined) verification.position = verifyBlocks(rules, state, replica, verification.position, host);
+export function continueVerification(context: ServerContext): void {
+  const verification = context.state.verification!;
+  const replica = context.state.replicas.get(verification.position.handle);
+  if (replica !== undefined) verification.position = verifyBlocks(context, replica, verification.position);
   if (replica === undefined || verification.position.offset >= replica.length) {
     verification.position = nextReplica(verification.waiting);
     if (replica !== undefined && isCorrupt(replica)) {
       verification.corruptReplicas += 1;
-      host.probe.sometimes('barkfs/verification-found-corruption');
+      context.host.probe.sometimes('barkfs/verification-found-corruption');
     }
   }
-  scheduleNextBlocks(state, host);
+  scheduleNextBlocks(context);
 }

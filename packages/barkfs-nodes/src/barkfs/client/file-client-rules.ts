@@ -8,35 +8,27 @@ import type { BarkfsOptions } from '../options.ts';
 import type { ClientOperation } from './client-operations.ts';
 import type { ActiveOperation, CachedChunk, PlannedPiece } from './file-client-state.ts';
 
-export interface FileClientRules {
-  /** Whether a cached location is recent enough to use. */
-  cacheIsFresh(cached: CachedChunk, now: Micros, options: BarkfsOptions): boolean;
-  /**
-   * Whether an operation may use a cached chunk location. In strict mode, the client must not have requested the
-   * location before the operation began.
-   */
-  mayUseLocation(cached: CachedChunk, operation: ActiveOperation, options: BarkfsOptions): boolean;
-  /** Splits an operation into one piece per chunk (GFS §3.1). */
-  planPieces(operation: ClientOperation, options: BarkfsOptions): PlannedPiece[];
-  /** Whether the operation appends a record that is longer than `appendMaxBytes` (GFS §3.3). */
-  recordIsTooLong(operation: ClientOperation, options: BarkfsOptions): boolean;
-  /** Whether to request a lease at a higher version, because one of the current lease's replicas may have failed. */
-  needsNewLease(operation: ActiveOperation): boolean;
-}
+export type FileClientRules = typeof correctFileClientRules;
 
 /** Number of failures before the client requests a new lease. A single failure is often just a lost message. */
 const FAILURES_PER_LEASE = 2;
 
-export const correctFileClientRules: FileClientRules = {
-  cacheIsFresh(cached, now, options) {
+export const correctFileClientRules = {
+  /** Whether a cached location is recent enough to use. */
+  cacheIsFresh(cached: CachedChunk, now: Micros, options: BarkfsOptions): boolean {
     return now - cached.askedAt < options.cacheTimeoutMicros;
   },
 
-  mayUseLocation(cached, operation, options) {
+  /**
+   * Whether an operation may use a cached chunk location. In strict mode, the client must not have requested the
+   * location before the operation began.
+   */
+  mayUseLocation(cached: CachedChunk, operation: ActiveOperation, options: BarkfsOptions): boolean {
     return options.consistency === 'paper' || cached.call >= operation.firstCall;
   },
 
-  planPieces(operation, options) {
+  /** Splits an operation into one piece per chunk (GFS §3.1). */
+  planPieces(operation: ClientOperation, options: BarkfsOptions): PlannedPiece[] {
     if (operation.f === 'append') {
       return [{ index: LAST_CHUNK, offset: 0, length: operation.record.length, data: operation.record, after: 0 }];
     }
@@ -55,11 +47,13 @@ export const correctFileClientRules: FileClientRules = {
     return pieces;
   },
 
-  recordIsTooLong(operation, options) {
+  /** Whether the operation appends a record that is longer than `appendMaxBytes` (GFS §3.3). */
+  recordIsTooLong(operation: ClientOperation, options: BarkfsOptions): boolean {
     return operation.f === 'append' && operation.record.length > options.appendMaxBytes;
   },
 
-  needsNewLease(operation) {
+  /** Whether to request a lease at a higher version, because one of the current lease's replicas may have failed. */
+  needsNewLease(operation: ActiveOperation): boolean {
     return operation.failures >= FAILURES_PER_LEASE;
   },
 };

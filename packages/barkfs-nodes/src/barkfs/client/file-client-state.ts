@@ -5,6 +5,7 @@ import type { BarkfsMessage, ChunkLocation } from '../messages.ts';
 import type { ChunkHandle, Errno, FileId, NamespaceResult } from '../metadata/operations.ts';
 import type { BarkfsOptions } from '../options.ts';
 import type { ClientOperation, EndedOperation, MutationPiece, ReadPiece } from './client-operations.ts';
+import type { FileClientRules } from './file-client-rules.ts';
 
 export interface FileClientState {
   options: BarkfsOptions;
@@ -102,3 +103,10 @@ export type FileClientHost = Pick<
   Host<BarkfsMessage, FileClientTimer>,
   'id' | 'send' | 'after' | 'cancelTimer' | 'clock' | 'random' | 'probe'
 >;
+
+/** Everything that the client needs to handle one event. */
+export interface ClientContext {
+  readonly rules: FileClientRules;
+  readonly state: FileClientState;
+  readonly host: FileClientHost;
+}

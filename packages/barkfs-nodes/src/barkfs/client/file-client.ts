@@ -13,10 +13,10 @@ import type { NodeId } from '@barksim/authoring';
 import { newCaller, onCallTimer } from '@barksim/authoring/protocols';
 import type { BarkfsMessage } from '../messages.ts';
 import type { BarkfsOptions, TopologyChange } from '../options.ts';
-import type { EndedOperation, ClientOperation } from './client-operations.ts';
+import type { ClientOperation, EndedOperation } from './client-operations.ts';
 import { correctFileClientRules, type FileClientRules } from './file-client-rules.ts';
 import type { FileClientHost, FileClientState, FileClientTimer } from './file-client-state.ts';
-import { giveUp } from './operation-ends.ts';
+import { giveUp } from './operation-calls.ts';
 import { onCallFailed, onMessage } from './operation-replies.ts';
 import { onRetry, startOperation } from './operation-steps.ts';
 
@@ -29,12 +29,7 @@ export interface FileClient {
   /** Tells the library that nodes were added or removed. */
   setTopology(state: FileClientState, topology: TopologyChange['topology']): void;
   /** Handles a message and returns any operations that finished. Ignores non-BarkFS messages. */
-  onMessage(
-    state: FileClientState,
-    message: BarkfsMessage,
-    from: NodeId,
-    host: FileClientHost,
-  ): readonly EndedOperation[];
+  onMessage(state: FileClientState, message: BarkfsMessage, from: NodeId, host: FileClientHost): readonly EndedOperation[];
   /** Handles a timer and returns any operations that finished. Ignores timers not in `FILE_CLIENT_TIMER_TYPES`. */
   onTimer(state: FileClientState, timer: FileClientTimer, host: FileClientHost): readonly EndedOperation[];
 }
@@ -52,25 +47,25 @@ export function makeFileClient(rules: FileClientRules = correctFileClientRules):
     createState,
     setTopology,
     start(state, operation, host) {
-      const id = startOperation(rules, state, operation, host);
+      const id = startOperation({ rules, state, host }, operation);
       if (state.ended.length > 0) host.after(0, { type: 'report-ended' });
       return id;
     },
     cancel(state, id, host) {
       const active = state.operations.get(id);
       if (active === undefined) return undefined;
-      giveUp(state, active, host);
+      giveUp({ rules, state, host }, active);
       return state.ended.pop();
     },
     onMessage(state, message, from, host) {
-      onMessage(rules, state, message, from, host);
+      onMessage({ rules, state, host }, message, from);
       return takeEnded(state);
     },
     onTimer(state, timer, host) {
-      if (timer.type === 'retry-operation') onRetry(rules, state, timer.operation, host);
+      if (timer.type === 'retry-operation') onRetry({ rules, state, host }, timer.operation);
       if (timer.type === 'call') {
         const failed = onCallTimer(state.caller, timer.number, host);
-        if (failed !== undefined) onCallFailed(rules, state, failed, host);
+        if (failed !== undefined) onCallFailed({ rules, state, host }, failed);
       }
       return takeEnded(state);
     },

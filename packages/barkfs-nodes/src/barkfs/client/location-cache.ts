@@ -1,7 +1,7 @@
 /** Cached chunk locations, by path and chunk index. */
 import type { Call } from '@barksim/authoring/protocols';
 import { LAST_CHUNK, type ChunkLocation, type MasterReply } from '../messages.ts';
-import type { ActiveOperation, FileClientHost, FileClientState } from './file-client-state.ts';
+import type { ActiveOperation, ClientContext, FileClientState } from './file-client-state.ts';
 
 export function cacheKey(path: string, index: number): string {
   return `${path}#${index}`;
@@ -14,19 +14,13 @@ export function invalidatePath(state: FileClientState, path: string): void {
 }
 
 /** Caches the locations in the master's reply, and evicts expired entries. */
-export function cacheLocation(
-  state: FileClientState,
-  active: ActiveOperation,
-  call: Call,
-  message: Extract<MasterReply, { type: 'chunk-found' }>,
-  host: FileClientHost,
-): void {
+export function cacheLocation(context: ClientContext, active: ActiveOperation, call: Call, message: Extract<MasterReply, { type: 'chunk-found' }>): void {
   const planned = active.pieces[active.position];
   if (planned === undefined) return;
   // If the path now refers to a different file, an append continues at that file's last chunk.
   const index = planned.index === LAST_CHUNK ? LAST_CHUNK : message.index;
   if (index !== planned.index) active.pieces[active.position] = { ...planned, index };
-  const { cache, options } = state;
+  const { cache, options } = context.state;
   for (const [key, { askedAt }] of cache) {
     if (call.startedAtMicros - askedAt < options.cacheTimeoutMicros) break;
     cache.delete(key);
@@ -35,7 +29,7 @@ export function cacheLocation(
   cache.delete(cacheKey(active.path, message.index));
   store(cache, cacheKey(active.path, index), message, call);
   for (const location of message.following) store(cache, cacheKey(active.path, location.index), location, call);
-  if (message.replicas.length === 0) host.probe.sometimes('barkfs/no-replica-reachable');
+  if (message.replicas.length === 0) context.host.probe.sometimes('barkfs/no-replica-reachable');
 }
 
 function store(cache: FileClientState['cache'], key: string, location: ChunkLocation, call: Call): void {

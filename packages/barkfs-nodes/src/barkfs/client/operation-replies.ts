@@ -3,23 +3,17 @@ import type { NodeId } from '@barksim/authoring';
 import { endCall, joinPayloads, onOtherLeader, postponeCall, type Call } from '@barksim/authoring/protocols';
 import type { BarkfsMessage, ChunkReply, MasterReply } from '../messages.ts';
 import { changesNamespace } from './client-operations.ts';
-import type { FileClientRules } from './file-client-rules.ts';
-import type { ActiveOperation, FileClientHost, FileClientState } from './file-client-state.ts';
-import { cacheKey, invalidatePath, cacheLocation } from './location-cache.ts';
-import { endFailed, endOk, resultOf } from './operation-ends.ts';
+import type { ActiveOperation, ClientContext, FileClientState } from './file-client-state.ts';
+import { cacheKey, cacheLocation, invalidatePath } from './location-cache.ts';
+import { endFailed, endOk, resultOf } from './operation-calls.ts';
 import { advance, isReading, readsFromPrimary, restartOperation, retry, sendMutation } from './operation-steps.ts';
 import { onReportPiece } from './operator-steps.ts';
-import { isOtherFile, nextPiece, addReadData } from './pieces.ts';
+import { addReadData, isOtherFile, nextPiece } from './pieces.ts';
 
 type ReplyOf<Type extends (MasterReply | ChunkReply)['type']> = Extract<MasterReply | ChunkReply, { type: Type }>;
 
-export function onMessage(
-  rules: FileClientRules,
-  state: FileClientState,
-  message: BarkfsMessage,
-  from: NodeId,
-  host: FileClientHost,
-): void {
+export function onMessage(context: ClientContext, message: BarkfsMessage, from: NodeId): void {
+  const { state, host } = context;
   switch (message.type) {
     case 'other-master':
       onOtherLeader(state.caller, message.request, from, message.leader, host);
@@ -44,7 +38,7 @@ export function onMessage(
       const active = call === undefined ? undefined : state.operations.get(call.owner);
       if (call === undefined || active === undefined) return;
       active.call = 0;
-      onReply(rules, state, active, call, message, from, host);
+      onReply(context, active, call, message, from);
       break;
     }
     default:
@@ -52,26 +46,19 @@ export function onMessage(
   }
 }
 
-function onReply(
-  rules: FileClientRules,
-  state: FileClientState,
-  active: ActiveOperation,
-  call: Call,
-  message: Exclude<MasterReply | ChunkReply, ReplyOf<'other-master' | 'overloaded'>>,
-  from: NodeId,
-  host: FileClientHost,
-): void {
+function onReply(context: ClientContext, active: ActiveOperation, call: Call, message: Exclude<MasterReply | ChunkReply, ReplyOf<'other-master' | 'overloaded'>>, from: NodeId): void {
+  const { state, host } = context;
   switch (message.type) {
     case 'session-opened':
       if (state.session === 0) state.session = message.session;
-      advance(rules, state, active, host);
+      advance(context, active);
       break;
     case 'session-closed':
       if (state.session === message.session) state.session = 0;
       endFailed(state, active, 'ESTALE');
       break;
     case 'namespace-result':
-      onNamespaceResult(rules, state, active, message, host);
+      onNamespaceResult(context, active, message);
       break;
     case 'drain-result':
       endOk(state, active, { replicasLeft: message.replicasLeft });
@@ -82,58 +69,53 @@ function onReply(
       else endOk(state, active, { done: true });
       break;
     case 'report-piece':
-      onReportPiece(state, active, message, host);
+      onReportPiece(context, active, message);
       break;
     case 'verify-result':
       endOk(state, active, { replicasLeft: message.replicasLeft, corruptReplicas: message.corruptReplicas });
       break;
     case 'data-pushed':
       host.probe.sometimes('barkfs/data-pushed');
-      sendMutation(state, active, { data: '', pushed: { client: host.id, request: call.number } }, host);
+      sendMutation(context, active, { data: '', pushed: { client: host.id, request: call.number } });
       break;
     case 'chunk-not-found':
-      onChunkNotFound(rules, state, active, message, host);
+      onChunkNotFound(context, active, message);
       break;
     case 'chunk-found':
-      cacheLocation(state, active, call, message, host);
-      advance(rules, state, active, host);
+      cacheLocation(context, active, call, message);
+      advance(context, active);
       break;
     case 'read-reply':
-      onReadReply(state, active, call, message, from, host);
-      advance(rules, state, active, host);
+      onReadReply(context, active, call, message, from);
+      advance(context, active);
       break;
     case 'read-refused':
       active.lastError = message.reason === 'corrupt' ? 'EIO' : 'EAGAIN';
-      onPieceFailed(rules, state, active, call, host);
+      onPieceFailed(context, active, call);
       break;
     case 'mutation-reply':
-      onMutationReply(rules, state, active, call, message, host);
+      onMutationReply(context, active, call, message);
       break;
   }
 }
 
 /** Handles a call that timed out. */
-export function onCallFailed(rules: FileClientRules, state: FileClientState, call: Call, host: FileClientHost): void {
-  const active = state.operations.get(call.owner);
+export function onCallFailed(context: ClientContext, call: Call): void {
+  const active = context.state.operations.get(call.owner);
   if (active === undefined) return;
   active.call = 0;
   active.lastError = 'EAGAIN';
-  onPieceFailed(rules, state, active, call, host);
+  onPieceFailed(context, active, call);
 }
 
 /** Retries a failed request for one chunk, either on another replica or after locating the chunk again. */
-function onPieceFailed(
-  rules: FileClientRules,
-  state: FileClientState,
-  active: ActiveOperation,
-  call: Call,
-  host: FileClientHost,
-): void {
+function onPieceFailed(context: ClientContext, active: ActiveOperation, call: Call): void {
+  const { rules, state } = context;
   const { location } = active;
   const failures = active.failures + call.attempts;
   const usesPrimary = location !== null && (!isReading(active) || readsFromPrimary(state, location));
   if (location !== null && (usesPrimary || failures % location.replicas.length === 0)) forgetLocation(state, active);
-  retry(state, active, host, call.attempts);
+  retry(context, active, call.attempts);
   if (usesPrimary && rules.needsNewLease(active)) {
     active.failedVersion = Math.max(active.failedVersion, location.version);
   }
@@ -147,13 +129,8 @@ function forgetLocation(state: FileClientState, { location, path, pieces, positi
   if (state.cache.get(key)?.version === location?.version) state.cache.delete(key);
 }
 
-function onNamespaceResult(
-  rules: FileClientRules,
-  state: FileClientState,
-  active: ActiveOperation,
-  { result }: ReplyOf<'namespace-result'>,
-  host: FileClientHost,
-): void {
+function onNamespaceResult(context: ClientContext, active: ActiveOperation, { result }: ReplyOf<'namespace-result'>): void {
+  const { state } = context;
   const { operation } = active;
   if (changesNamespace(operation)) {
     active.changesInDoubt = 0;
@@ -167,36 +144,23 @@ function onNamespaceResult(
     const last = { index: result.chunkCount - 1, offset: 0, length: 0, data: '', after: 0 };
     const needsSize = operation.f !== 'stat' || operation.withoutSize !== true;
     active.pieces = result.chunkCount > 0 && needsSize ? [last] : [];
-    advance(rules, state, active, host);
+    advance(context, active);
   } else {
     endOk(state, active, result);
   }
 }
 
-function onChunkNotFound(
-  rules: FileClientRules,
-  state: FileClientState,
-  active: ActiveOperation,
-  message: ReplyOf<'chunk-not-found'>,
-  host: FileClientHost,
-): void {
+function onChunkNotFound(context: ClientContext, active: ActiveOperation, message: ReplyOf<'chunk-not-found'>): void {
   if (!isReading(active) || message.errno !== 'EOF') {
-    endFailed(state, active, message.errno === 'EOF' ? 'EINVAL' : message.errno);
+    endFailed(context.state, active, message.errno === 'EOF' ? 'EINVAL' : message.errno);
   } else if (active.file !== null || isOtherFile(active, message.fileId)) {
-    restartOperation(rules, state, active, host);
+    restartOperation(context, active);
   } else {
-    endOk(state, active, resultOf(active));
+    endOk(context.state, active, resultOf(active));
   }
 }
 
-function onReadReply(
-  state: FileClientState,
-  active: ActiveOperation,
-  call: Call,
-  message: ReplyOf<'read-reply'>,
-  server: NodeId,
-  host: FileClientHost,
-): void {
+function onReadReply(context: ClientContext, active: ActiveOperation, call: Call, message: ReplyOf<'read-reply'>, server: NodeId): void {
   const { location } = active;
   const piece = active.pieces[active.position];
   if (location === null || piece === undefined) return;
@@ -210,7 +174,7 @@ function onReadReply(
     active.failures = 0;
     return;
   }
-  if (partialRead !== null) host.probe.sometimes('barkfs/read-assembled');
+  if (partialRead !== null) context.host.probe.sometimes('barkfs/read-assembled');
   active.readPieces.push({
     handle: message.handle,
     index: piece.index,
@@ -221,18 +185,11 @@ function onReadReply(
     cacheAgeMicros: call.startedAtMicros - location.askedAt,
     servedVersion,
   });
-  active.size = piece.index * state.options.chunkBytes + message.chunkLength;
+  active.size = piece.index * context.state.options.chunkBytes + message.chunkLength;
   addReadData(active, data, piece.index >= location.chunkCount - 1);
 }
 
-function onMutationReply(
-  rules: FileClientRules,
-  state: FileClientState,
-  active: ActiveOperation,
-  call: Call,
-  message: ReplyOf<'mutation-reply'>,
-  host: FileClientHost,
-): void {
+function onMutationReply(context: ClientContext, active: ActiveOperation, call: Call, message: ReplyOf<'mutation-reply'>): void {
   const piece = active.pieces[active.position];
   if (piece === undefined) return;
   const index = active.location?.index ?? piece.index;
@@ -247,41 +204,36 @@ function onMutationReply(
         length: piece.data.length,
       });
       nextPiece(active);
-      advance(rules, state, active, host);
+      advance(context, active);
       break;
     case 'chunk-full':
       // The chunk was padded, so the record goes in the next one. The path may refer to a different file by now, so
       // have the master resolve it again.
-      forgetLocation(state, active);
-      state.cache.delete(cacheKey(active.path, index + 1));
+      forgetLocation(context.state, active);
+      context.state.cache.delete(cacheKey(active.path, index + 1));
       active.pieces[active.position] = { ...piece, index: index + 1, offset: 0, after: message.handle };
       active.failures = 0;
       active.failedVersion = 0;
-      advance(rules, state, active, host);
+      advance(context, active);
       break;
     case 'no-lease':
-      retryWithNewLease(state, active, message.version, host);
+      retryWithNewLease(context, active, message.version);
       break;
     case 'failed':
-      onPieceFailed(rules, state, active, call, host);
+      onPieceFailed(context, active, call);
       break;
     case 'no-space':
       // Serial number 0 means that the primary's own disk is full, so nothing was applied.
       if (message.serial === 0) active.changesInDoubt -= 1;
       active.lastError = 'ENOSPC';
       // The master will exclude the full server from the new lease, or reply that no server has space.
-      retryWithNewLease(state, active, message.version, host);
+      retryWithNewLease(context, active, message.version);
       break;
   }
 }
 
-function retryWithNewLease(
-  state: FileClientState,
-  active: ActiveOperation,
-  failedVersion: number,
-  host: FileClientHost,
-): void {
+function retryWithNewLease(context: ClientContext, active: ActiveOperation, failedVersion: number): void {
   active.failedVersion = Math.max(active.failedVersion, failedVersion);
-  forgetLocation(state, active);
-  retry(state, active, host);
+  forgetLocation(context.state, active);
+  retry(context, active);
 }

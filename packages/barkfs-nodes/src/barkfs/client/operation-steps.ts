@@ -1,24 +1,15 @@
 /** Sends an operation's requests, one at a time. */
-import { backoffMicros, LEADER, onceHeader, startCall, type Payload } from '@barksim/authoring/protocols';
+import { backoffMicros, onceHeader, type Payload } from '@barksim/authoring/protocols';
 import { allBlocks } from '../corrupt-blocks.ts';
-import type { BarkfsMessage } from '../messages.ts';
-import { NO_SERVER, type MutationData } from '../messages.ts';
+import { NO_SERVER, type BarkfsMessage, type MutationData } from '../messages.ts';
 import { withAttributesOf } from '../metadata/attributes.ts';
 import { rackOf, type BarkfsOptions } from '../options.ts';
-import type { ClientOperation } from './client-operations.ts';
-import { changesNamespace } from './client-operations.ts';
-import type { FileClientRules } from './file-client-rules.ts';
-import type {
-  ActiveOperation,
-  CachedChunk,
-  FileClientHost,
-  FileClientState,
-  PlannedPiece,
-} from './file-client-state.ts';
+import { changesNamespace, type ClientOperation } from './client-operations.ts';
+import type { ActiveOperation, CachedChunk, ClientContext, FileClientState, PlannedPiece } from './file-client-state.ts';
 import { cacheKey, invalidatePath } from './location-cache.ts';
-import { endFailed, endOk, giveUp, resultOf } from './operation-ends.ts';
+import { endFailed, endOk, giveUp, resultOf, sendRequest } from './operation-calls.ts';
 import { hasValidNodes, sendOperatorRequest } from './operator-steps.ts';
-import { discardPieces, isOtherFile, addReadData } from './pieces.ts';
+import { addReadData, discardPieces, isOtherFile } from './pieces.ts';
 
 /** The primary may be slow or its reply may get lost. Retrying is safe because the primary detects duplicates. */
 const ATTEMPTS_PER_MUTATION = 2;
@@ -26,12 +17,8 @@ const ATTEMPTS_PER_MUTATION = 2;
 const WITHOUT_SESSION: readonly ClientOperation['f'][] = ['list', 'stat', 'read', 'verify', 'report', 'replace-master'];
 
 /** Starts an operation and returns its id. */
-export function startOperation(
-  rules: FileClientRules,
-  state: FileClientState,
-  operation: ClientOperation,
-  host: FileClientHost,
-): number {
+export function startOperation(context: ClientContext, operation: ClientOperation): number {
+  const { rules, state, host } = context;
   const id = state.nextOperation;
   state.nextOperation += 1;
   const isValid = hasValidNumbers(operation, state.options) && !rules.recordIsTooLong(operation, state.options);
@@ -62,7 +49,7 @@ export function startOperation(
     report: null,
   };
   state.operations.set(id, active);
-  if (isValid) advance(rules, state, active, host);
+  if (isValid) advance(context, active);
   else endFailed(state, active, 'EINVAL');
   return id;
 }
@@ -74,33 +61,28 @@ function hasValidNumbers(operation: ClientOperation, options: BarkfsOptions): bo
 }
 
 /** Sends the next request, or ends the operation. */
-export function advance(
-  rules: FileClientRules,
-  state: FileClientState,
-  active: ActiveOperation,
-  host: FileClientHost,
-): void {
+export function advance(context: ClientContext, active: ActiveOperation): void {
   const { operation } = active;
   const isQuery = operation.f === 'list' || (operation.f === 'stat' && active.file === null);
-  if (state.session === 0 && !WITHOUT_SESSION.includes(operation.f)) {
-    callMaster(state, active, (request) => ({ type: 'open-session', request }), host);
+  if (context.state.session === 0 && !WITHOUT_SESSION.includes(operation.f)) {
+    sendRequest(context, active, (request) => ({ type: 'open-session', request }));
   } else if (changesNamespace(operation)) {
     active.changesInDoubt += 1;
     const { onlyIf } = operation;
     const change = withAttributesOf({ ...operation, ...(onlyIf && { onlyIf: { ...onlyIf } }) }, operation);
     const request = (number: number): BarkfsMessage => ({
       type: 'change-namespace',
-      ...onceHeader(state.caller, state.session, number),
+      ...onceHeader(context.state.caller, context.state.session, number),
       change,
     });
-    callMaster(state, active, request, host);
+    sendRequest(context, active, request);
   } else if (!('path' in operation)) {
-    sendOperatorRequest(state, active, operation, host);
+    sendOperatorRequest(context, active, operation);
   } else if (isQuery) {
     const { f, path } = operation;
-    callMaster(state, active, (request) => ({ type: 'query-namespace', request, query: f, path }), host);
+    sendRequest(context, active, (request) => ({ type: 'query-namespace', request, query: f, path }));
   } else {
-    advancePiece(rules, state, active, host);
+    advancePiece(context, active);
   }
 }
 
@@ -109,22 +91,8 @@ export function isReading({ operation }: ActiveOperation): boolean {
   return operation.f === 'read' || operation.f === 'stat';
 }
 
-function callMaster(
-  state: FileClientState,
-  active: ActiveOperation,
-  request: (number: number) => BarkfsMessage,
-  host: FileClientHost,
-): void {
-  const call = { owner: active.id, callee: LEADER, deadlineMicros: active.deadline, request };
-  active.call = startCall(state.caller, call, host);
-}
-
-function advancePiece(
-  rules: FileClientRules,
-  state: FileClientState,
-  active: ActiveOperation,
-  host: FileClientHost,
-): void {
+function advancePiece(context: ClientContext, active: ActiveOperation): void {
+  const { rules, state, host } = context;
   const piece = active.pieces[active.position];
   if (piece === undefined) {
     endOk(state, active, resultOf(active));
@@ -137,27 +105,27 @@ function advancePiece(
     rules.cacheIsFresh(cached, host.clock.monotonic(), state.options) &&
     rules.mayUseLocation(cached, active, state.options);
   if (cached === undefined || !isFresh || (!reads && cached.primary === NO_SERVER)) {
-    locateChunk(state, active, piece, host);
+    locateChunk(context, active, piece);
   } else if (isOtherFile(active, cached.fileId)) {
-    restartOperation(rules, state, active, host);
+    restartOperation(context, active);
   } else if (reads && cached.version === 0) {
     // This chunk is a hole in the file. It could be written at any time, so don't cache its location.
     state.cache.delete(cacheKey(active.path, piece.index));
     addReadData(active, '', false);
-    advance(rules, state, active, host);
+    advance(context, active);
   } else if (reads && needsLostBlock(piece, cached, state.options)) {
     state.cache.delete(cacheKey(active.path, piece.index));
     host.probe.sometimes('barkfs/lost-read-refused');
     endFailed(state, active, 'EIO');
   } else if (reads && cached.replicas.length === 0) {
     state.cache.delete(cacheKey(active.path, piece.index));
-    retry(state, active, host);
+    retry(context, active);
   } else if (reads) {
-    sendRead(state, active, piece, cached, host);
+    sendRead(context, active, piece, cached);
   } else {
     active.location = cached;
-    if (piece.data.length > state.options.pushBytes) pushData(state, active, piece.data, host);
-    else sendMutation(state, active, { data: piece.data }, host);
+    if (piece.data.length > state.options.pushBytes) pushData(context, active, piece.data);
+    else sendMutation(context, active, { data: piece.data });
   }
 }
 
@@ -175,19 +143,14 @@ function needsLostBlock(
 }
 
 /** Restarts a read or write from its first chunk, because the path now refers to a different file. */
-export function restartOperation(
-  rules: FileClientRules,
-  state: FileClientState,
-  active: ActiveOperation,
-  host: FileClientHost,
-): void {
-  invalidatePath(state, active.path);
+export function restartOperation(context: ClientContext, active: ActiveOperation): void {
+  invalidatePath(context.state, active.path);
   discardPieces(active);
-  advance(rules, state, active, host);
+  advance(context, active);
 }
 
 /** Asks the master for a chunk's replicas (to read) or its primary (to write). */
-function locateChunk(state: FileClientState, active: ActiveOperation, piece: PlannedPiece, host: FileClientHost): void {
+function locateChunk(context: ClientContext, active: ActiveOperation, piece: PlannedPiece): void {
   const { index, after } = piece;
   const { path, failedVersion } = active;
   const following = active.pieces.length - active.position - 1;
@@ -195,17 +158,12 @@ function locateChunk(state: FileClientState, active: ActiveOperation, piece: Pla
     isReading(active)
       ? { type: 'find-locations', request: number, path, index, following, failedVersion }
       : { type: 'find-primary', request: number, path, index, after, failedVersion };
-  callMaster(state, active, request, host);
+  sendRequest(context, active, request);
 }
 
 /** Sends a read. Each attempt tries the next replica, and once all have failed, the client refreshes the location. */
-function sendRead(
-  state: FileClientState,
-  active: ActiveOperation,
-  piece: PlannedPiece,
-  location: CachedChunk,
-  host: FileClientHost,
-): void {
+function sendRead(context: ClientContext, active: ActiveOperation, piece: PlannedPiece, location: CachedChunk): void {
+  const { state } = context;
   const { primary, replicas, handle, version } = location;
   const isLeased = readsFromPrimary(state, location);
   active.location = location;
@@ -213,14 +171,9 @@ function sendRead(
   const doneBytes = active.partialRead?.data.length ?? 0;
   const offset = piece.offset + doneBytes;
   const length = piece.length - doneBytes;
-  const call = {
-    owner: active.id,
-    callee: isLeased ? primary : replicas[active.replicaCursor % replicas.length]!,
-    deadlineMicros: active.deadline,
-    maxAttempts: 1,
-    request: (request: number): BarkfsMessage => ({ type: 'read', request, handle, version, offset, length, isLeased }),
-  };
-  active.call = startCall(state.caller, call, host);
+  const callee = isLeased ? primary : replicas[active.replicaCursor % replicas.length]!;
+  const read = (request: number): BarkfsMessage => ({ type: 'read', request, handle, version, offset, length, isLeased });
+  sendRequest(context, active, read, { callee, maxAttempts: 1 });
 }
 
 export function readsFromPrimary({ options }: FileClientState, { primary }: CachedChunk): boolean {
@@ -228,75 +181,58 @@ export function readsFromPrimary({ options }: FileClientState, { primary }: Cach
 }
 
 /** Streams data to all replicas, along a chain that visits each rack only once (GFS §3.2). */
-function pushData(state: FileClientState, active: ActiveOperation, data: Payload, host: FileClientHost): void {
-  const { options, caller } = state;
+function pushData(context: ClientContext, active: ActiveOperation, data: Payload): void {
+  const { options } = context.state;
   const [first, ...chain] = active.location!.replicas.toSorted(
     (left, right) => rackOf(options, left) - rackOf(options, right),
   );
   const pieceAt = (offset: number, request: number): BarkfsMessage => ({
     type: 'push-data',
-    client: host.id,
+    client: context.host.id,
     request,
     offset,
     data: data.slice(offset, offset + options.pushBytes),
     length: data.length,
     chain,
   });
-  const request = (number: number): BarkfsMessage => pieceAt(0, number);
-  active.call = startCall(
-    caller,
-    { owner: active.id, callee: first!, deadlineMicros: active.deadline, maxAttempts: 1, request },
-    host,
-  );
+  sendRequest(context, active, (number) => pieceAt(0, number), { callee: first!, maxAttempts: 1 });
   for (let offset = options.pushBytes; offset < data.length; offset += options.pushBytes) {
-    host.send(first!, pieceAt(offset, active.call));
+    context.host.send(first!, pieceAt(offset, active.call));
   }
 }
 
 /** Sends the current chunk's share of a write or append to that chunk's primary. */
-export function sendMutation(
-  state: FileClientState,
-  active: ActiveOperation,
-  data: MutationData,
-  host: FileClientHost,
-): void {
+export function sendMutation(context: ClientContext, active: ActiveOperation, data: MutationData): void {
   const { primary, handle, version } = active.location!;
   const { offset } = active.pieces[active.position]!;
   active.changesInDoubt += 1;
   const isAppend = active.operation.f === 'append';
   const request = (number: number): BarkfsMessage => {
-    const once = onceHeader(state.caller, state.session, number);
+    const once = onceHeader(context.state.caller, context.state.session, number);
     return isAppend
       ? { type: 'append', ...once, handle, version, ...data }
       : { type: 'write', ...once, handle, version, offset, ...data };
   };
-  const call = {
-    owner: active.id,
-    callee: primary,
-    deadlineMicros: active.deadline,
-    maxAttempts: ATTEMPTS_PER_MUTATION,
-    request,
-  };
-  active.call = startCall(state.caller, call, host);
+  sendRequest(context, active, request, { callee: primary, maxAttempts: ATTEMPTS_PER_MUTATION });
 }
 
 /** Retries the operation's current chunk after a backoff, or gives up if the deadline has passed. */
-export function retry(state: FileClientState, active: ActiveOperation, host: FileClientHost, failures = 1): void {
+export function retry(context: ClientContext, active: ActiveOperation, failures = 1): void {
   active.failures += failures;
   active.replicaCursor += 1;
-  if (host.clock.monotonic() >= active.deadline) {
-    giveUp(state, active, host);
+  if (context.host.clock.monotonic() >= active.deadline) {
+    giveUp(context, active);
     return;
   }
-  active.retryTimer = host.after(backoffMicros(active.failures, host.random), {
+  active.retryTimer = context.host.after(backoffMicros(active.failures, context.host.random), {
     type: 'retry-operation',
     operation: active.id,
   });
 }
 
-export function onRetry(rules: FileClientRules, state: FileClientState, id: number, host: FileClientHost): void {
-  const active = state.operations.get(id);
+export function onRetry(context: ClientContext, id: number): void {
+  const active = context.state.operations.get(id);
   if (active === undefined) return;
-  if (host.clock.monotonic() < active.deadline) advance(rules, state, active, host);
-  else giveUp(state, active, host);
+  if (context.host.clock.monotonic() < active.deadline) advance(context, active);
+  else giveUp(context, active);
 }

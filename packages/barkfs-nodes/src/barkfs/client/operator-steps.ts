@@ -1,10 +1,10 @@
 /** Sends administrative requests and handles their replies. */
-import { LEADER, onceHeader, startCall } from '@barksim/authoring/protocols';
+import { LEADER, onceHeader } from '@barksim/authoring/protocols';
 import type { BarkfsMessage, MasterReply } from '../messages.ts';
 import type { BarkfsOptions } from '../options.ts';
 import type { OperatorOperation } from './client-operations.ts';
-import type { ActiveOperation, FileClientHost, FileClientState } from './file-client-state.ts';
-import { endOk } from './operation-ends.ts';
+import type { ActiveOperation, ClientContext, FileClientState } from './file-client-state.ts';
+import { endOk, sendRequest } from './operation-calls.ts';
 
 /** Whether the operation's `joining` node is a master, or its `server` is a chunk server. */
 export function hasValidNodes(operation: OperatorOperation, { masters, chunkServers }: BarkfsOptions): boolean {
@@ -12,16 +12,11 @@ export function hasValidNodes(operation: OperatorOperation, { masters, chunkServ
   return !('server' in operation) || chunkServers.includes(operation.server);
 }
 
-export function sendOperatorRequest(
-  state: FileClientState,
-  active: ActiveOperation,
-  operation: OperatorOperation,
-  host: FileClientHost,
-): void {
+export function sendOperatorRequest(context: ClientContext, active: ActiveOperation, operation: OperatorOperation): void {
   if (operation.f !== 'verify' && operation.f !== 'report') active.changesInDoubt += 1;
   const callee = operation.f === 'verify' ? operation.server : LEADER;
-  const request = (number: number): BarkfsMessage => requestOf(state, active, operation, number);
-  active.call = startCall(state.caller, { owner: active.id, callee, deadlineMicros: active.deadline, request }, host);
+  const request = (number: number): BarkfsMessage => requestOf(context.state, active, operation, number);
+  sendRequest(context, active, request, { callee });
 }
 
 function requestOf(
@@ -50,15 +45,10 @@ function requestOf(
 }
 
 /** Collects one piece of a report. A piece at offset 0 starts a new report. */
-export function onReportPiece(
-  state: FileClientState,
-  active: ActiveOperation,
-  { id, offset, text: piece, isLast }: Extract<MasterReply, { type: 'report-piece' }>,
-  host: FileClientHost,
-): void {
-  if (offset === 0 && active.report !== null) host.probe.sometimes('barkfs/report-restarted');
+export function onReportPiece(context: ClientContext, active: ActiveOperation, { id, offset, text: piece, isLast }: Extract<MasterReply, { type: 'report-piece' }>): void {
+  if (offset === 0 && active.report !== null) context.host.probe.sometimes('barkfs/report-restarted');
   const text = offset === 0 ? piece : active.report!.text + piece;
   active.report = { id, text };
-  if (isLast) endOk(state, active, { report: JSON.parse(text) });
-  else sendOperatorRequest(state, active, active.operation as OperatorOperation, host);
+  if (isLast) endOk(context.state, active, { report: JSON.parse(text) });
+  else sendOperatorRequest(context, active, active.operation as OperatorOperation);
 }

@@ -14,19 +14,13 @@ import type { ChunkHandle } from '../metadata/operations.ts';
 import { assemblySources, usableReplicas } from './damaged-chunks.ts';
 import { coordinationOf, currentReplicas, findReplica } from './master-context.ts';
 import { isOneRack, type MasterRules } from './master-rules.ts';
-import { newCoordination, type ChunkCoordination, type KnownReplica, type MasterNode } from './master-state.ts';
+import { newCoordination, type ChunkCoordination, type KnownReplica, type Master } from './master-state.ts';
 
 /**
  * Records a replica's state as of `sentAt` on the server's clock. Returns false if the master has a newer report. A
  * replica of an unknown chunk is recorded so that it can be deleted, which is safe because handles are never reused.
  */
-export function recordReplica(
-  rules: MasterRules,
-  master: MasterNode,
-  server: NodeId,
-  { handle, version, digest, corruptBlocks }: ReplicaReport,
-  sentAt: Micros,
-): boolean {
+export function recordReplica(master: Master, server: NodeId, { handle, version, digest, corruptBlocks }: ReplicaReport, sentAt: Micros): boolean {
   const coordination = coordinationOf(master, handle);
   const known = findReplica(coordination, server);
   if (known === undefined) {
@@ -39,51 +33,45 @@ export function recordReplica(
     known.digest = digest;
     known.corruptBlocks = corruptBlocks.slice();
   }
-  updateNeed(rules, master, handle);
+  updateNeed(master, handle);
   return true;
 }
 
 /** Removes and returns a replica that its server has deleted. Does nothing if the master has a newer report. */
-export function removeReplica(
-  rules: MasterRules,
-  master: MasterNode,
-  server: NodeId,
-  handle: ChunkHandle,
-  sentAt: Micros,
-): KnownReplica | undefined {
+export function removeReplica(master: Master, server: NodeId, handle: ChunkHandle, sentAt: Micros): KnownReplica | undefined {
   const coordination = master.leading.coordination.get(handle);
   const known = coordination === undefined ? undefined : findReplica(coordination, server);
   if (coordination === undefined || known === undefined || sentAt < known.knownAt) return undefined;
   coordination.replicas.splice(coordination.replicas.indexOf(known), 1);
   master.leading.servers.get(server)!.chunks.delete(handle);
-  updateNeed(rules, master, handle);
+  updateNeed(master, handle);
   return known;
 }
 
 /** Removes a server and its replicas. */
-export function removeServer(rules: MasterRules, master: MasterNode, server: NodeId): void {
+export function removeServer(master: Master, server: NodeId): void {
   const { coordination: chunks, servers } = master.leading;
   const lost = Array.from(servers.get(server)?.chunks ?? []);
   servers.delete(server);
   for (const handle of lost) {
     const coordination = chunks.get(handle)!;
     coordination.replicas = coordination.replicas.filter((replica) => replica.server !== server);
-    updateNeed(rules, master, handle);
+    updateNeed(master, handle);
   }
 }
 
 /** Cancels all work on a removed chunk, except for deleting its replicas. */
-export function onChunkRemoved(rules: MasterRules, master: MasterNode, handle: ChunkHandle): void {
+export function onChunkRemoved(master: Master, handle: ChunkHandle): void {
   const { coordination, moves } = master.leading;
   moves.delete(handle);
   const { replicas, missing } = coordinationOf(master, handle);
   coordination.set(handle, { ...newCoordination(handle), replicas, missing });
-  updateNeed(rules, master, handle);
+  updateNeed(master, handle);
 }
 
 /** Re-evaluates whether a chunk has too few replicas, too many, or all in one rack. Call it after any change. */
-export function updateNeed(rules: MasterRules, master: MasterNode, handle: ChunkHandle): void {
-  const { leading } = master;
+export function updateNeed(master: Master, handle: ChunkHandle): void {
+  const { leading, rules } = master;
   const coordination = leading.coordination.get(handle);
   if (coordination === undefined) return;
   const chunk = master.machine.chunks.get(handle);

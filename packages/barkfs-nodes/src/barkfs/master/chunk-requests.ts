@@ -14,47 +14,35 @@ import { policyOf } from '../options.ts';
 import { corruptCurrentReplicas, findLostBlocks, usableReplicas } from './damaged-chunks.ts';
 import { currentLease } from './leases.ts';
 import { coordinationOf, currentServers } from './master-context.ts';
-import type { MasterRules } from './master-rules.ts';
-import type { ChunkCoordination, MasterHost, MasterNode, WaitingClient } from './master-state.ts';
+import type { ChunkCoordination, Master, MasterHost, MasterNode, WaitingClient } from './master-state.ts';
 import { serverLoads } from './placement.ts';
 import { roundCandidates, startFence, startRound } from './version-rounds.ts';
 
 /** The maximum number of subsequent chunks whose locations are sent along with the requested one. */
 const MAX_FOLLOWING_CHUNKS = 16;
 
-export function onFindLocations(
-  rules: MasterRules,
-  master: MasterNode,
-  message: RequestOf<'find-locations'>,
-  client: NodeId,
-  host: MasterHost,
-): void {
+export function onFindLocations(master: Master, message: RequestOf<'find-locations'>, client: NodeId): void {
   const { request, path, index, failedVersion } = message;
   const file = resolveFile(master.machine, path);
-  if (typeof file === 'string') return host.send(client, { type: 'chunk-not-found', request, errno: file });
+  if (typeof file === 'string') return master.host.send(client, { type: 'chunk-not-found', request, errno: file });
   const { fileId } = file;
   const chunkCount = countWrittenChunks(master.machine, file);
-  if (index >= chunkCount) return host.send(client, { type: 'chunk-not-found', request, errno: 'EOF', fileId });
+  if (index >= chunkCount) return master.host.send(client, { type: 'chunk-not-found', request, errno: 'EOF', fileId });
   const waiting: WaitingClient = { client, request, reads: true, fileId, index, failedVersion };
-  const location = findLocation(rules, master, file, waiting, host);
-  if (location === undefined) return addWaitingClient(rules, master, chunkFor(master, file, waiting), waiting, host);
+  const location = findLocation(master, file, waiting);
+  if (location === undefined) return addWaitingClient(master, chunkFor(master, file, waiting), waiting);
   const count = Math.min(message.following, MAX_FOLLOWING_CHUNKS, chunkCount - index - 1);
   const following: ChunkLocation[] = [];
   for (let next = index + 1; next <= index + count; next += 1) {
-    const other = findLocation(rules, master, file, { ...waiting, index: next, failedVersion: 0 }, host);
+    const other = findLocation(master, file, { ...waiting, index: next, failedVersion: 0 });
     if (other !== undefined) following.push(other);
   }
-  host.send(client, { type: 'chunk-found', request, following, ...location });
+  master.host.send(client, { type: 'chunk-found', request, following, ...location });
 }
 
 /** Tells a client which server is the chunk's primary (GFS §3.1, steps 1 and 2). */
-export function onFindPrimary(
-  rules: MasterRules,
-  master: MasterNode,
-  message: RequestOf<'find-primary'>,
-  client: NodeId,
-  host: MasterHost,
-): void {
+export function onFindPrimary(master: Master, message: RequestOf<'find-primary'>, client: NodeId): void {
+  const { host } = master;
   const { request, path, failedVersion } = message;
   const file = resolveFile(master.machine, path);
   if (typeof file === 'string') return host.send(client, { type: 'chunk-not-found', request, errno: file });
@@ -64,8 +52,8 @@ export function onFindPrimary(
   if (isRevoking(master, path, host.clock.monotonic())) return host.send(client, { type: 'overloaded', request });
   const waiting: WaitingClient = { client, request, reads: false, fileId, index, failedVersion };
   const chunk = master.machine.chunks.get(file.chunks[index] ?? 0);
-  if (chunk === undefined || chunk.isShared) addChunk(master, path, waiting, host);
-  else addWaitingClient(rules, master, chunk, waiting, host);
+  if (chunk === undefined || chunk.isShared) addChunk(master, path, waiting);
+  else addWaitingClient(master, chunk, waiting);
 }
 
 function resolveChunkIndex(message: RequestOf<'find-primary'>, file: FileMetadata): number {
@@ -88,13 +76,8 @@ function chunkFor({ machine }: MasterNode, file: FileMetadata, { reads, index }:
 }
 
 /** Returns the chunk location to send to a client, or undefined if the client has to wait. */
-function findLocation(
-  rules: MasterRules,
-  master: MasterNode,
-  file: FileMetadata,
-  waiting: WaitingClient,
-  host: MasterHost,
-): ChunkLocation | undefined {
+function findLocation(master: Master, file: FileMetadata, waiting: WaitingClient): ChunkLocation | undefined {
+  const { rules, host } = master;
   const { reads, fileId, index, failedVersion } = waiting;
   const chunk = chunkFor(master, file, waiting);
   const { handle, version } = chunk;
@@ -124,17 +107,11 @@ function findLocation(
   return reads || host.clock.monotonic() <= lease.expiresAt ? at(lease.primary, lease.replicas.slice()) : undefined;
 }
 
-function addWaitingClient(
-  rules: MasterRules,
-  master: MasterNode,
-  chunk: ChunkMetadata,
-  waiting: WaitingClient,
-  host: MasterHost,
-): void {
+function addWaitingClient(master: Master, chunk: ChunkMetadata, waiting: WaitingClient): void {
   const coordination = coordinationOf(master, chunk.handle);
   // `failedVersion` may refer to a different chunk, whose version was higher.
   enqueue(coordination.waiting, { ...waiting, failedVersion: Math.min(waiting.failedVersion, chunk.version) });
-  serveWaitingClients(rules, master, coordination, host);
+  serveWaitingClients(master, coordination);
 }
 
 /** Queues a request unless it is already queued. */
@@ -147,14 +124,10 @@ function enqueue(queue: WaitingClient[], waiting: WaitingClient): void {
  * Replies to the clients that can now be served. If any are still waiting, starts raising the chunk's version, which
  * grants a lease for writers or blocks writes for readers.
  */
-export function serveWaitingClients(
-  rules: MasterRules,
-  master: MasterNode,
-  coordination: ChunkCoordination,
-  host: MasterHost,
-): void {
-  replyToWaitingClients(rules, master, coordination, host);
-  refuseIfLost(master, coordination, host);
+export function serveWaitingClients(master: Master, coordination: ChunkCoordination): void {
+  const { host } = master;
+  replyToWaitingClients(master, coordination);
+  refuseIfLost(master, coordination);
   const { handle, waiting, round, clone } = coordination;
   if (waiting.length === 0) return;
   master.leading.busy.add(handle);
@@ -164,26 +137,26 @@ export function serveWaitingClients(
   const isConfirming =
     lease?.confirmed === false && host.clock.monotonic() <= lease.grantedAt + master.options.barkfs.roundTimeoutMicros;
   if (isConfirming) return;
-  if (waiting.some(({ reads }) => !reads)) requestLease(rules, master, coordination, chunk, host);
-  if (waiting.some(({ reads }) => reads)) startFence(rules, master, chunk, 'clients', host);
+  if (waiting.some(({ reads }) => !reads)) requestLease(master, coordination, chunk);
+  if (waiting.some(({ reads }) => reads)) startFence(master, chunk, 'clients');
 }
 
 /**
  * Fails waiting clients with `EIO` if the chunk has a lost block. Such a chunk can't be repaired, written or copied,
  * but its surviving blocks can still be read.
  */
-function refuseIfLost(master: MasterNode, coordination: ChunkCoordination, host: MasterHost): void {
+function refuseIfLost(master: Master, coordination: ChunkCoordination): void {
   if (coordination.waiting.length === 0) return;
   const chunk = master.machine.chunks.get(coordination.handle)!;
   const stored = master.machine.chunks.get(chunk.origin?.source ?? 0) ?? chunk;
-  const lostCount = findLostBlocks(master, stored, host.clock.monotonic()).length;
+  const lostCount = findLostBlocks(master, stored, master.host.clock.monotonic()).length;
   if (lostCount === 0) return;
   // Readers keep waiting if the surviving blocks may be on a server that is down. This doesn't apply to a chunk that is
   // yet to be copied, because copying needs every block of the source.
   const hasRemains =
     usableReplicas(coordination.replicas, chunk).length > 0 ||
     (stored === chunk && lostCount < allBlocks(master.options.barkfs).length);
-  refuseWaitingClients(coordination, 'EIO', ({ reads }) => !reads || !hasRemains, host);
+  refuseWaitingClients(coordination, 'EIO', ({ reads }) => !reads || !hasRemains, master.host);
 }
 
 function refuseWaitingClients(
@@ -197,23 +170,18 @@ function refuseWaitingClients(
   coordination.waiting = coordination.waiting.filter((waiting) => !isRefused(waiting));
 }
 
-export function replyToWaitingClients(
-  rules: MasterRules,
-  master: MasterNode,
-  coordination: ChunkCoordination,
-  host: MasterHost,
-): void {
+export function replyToWaitingClients(master: Master, coordination: ChunkCoordination): void {
   coordination.waiting = coordination.waiting.filter((waiting) => {
     const { client, request, reads, fileId } = waiting;
     const file = master.machine.files.get(fileId);
     const chunk = file && chunkFor(master, file, waiting);
     if (file === undefined || chunk?.handle !== coordination.handle || (chunk.isShared && !reads)) {
       // The file is gone, or the client now needs a different chunk.
-      host.send(client, { type: 'overloaded', request });
+      master.host.send(client, { type: 'overloaded', request });
       return false;
     }
-    const location = findLocation(rules, master, file, waiting, host);
-    if (location !== undefined) host.send(client, { type: 'chunk-found', request, following: [], ...location });
+    const location = findLocation(master, file, waiting);
+    if (location !== undefined) master.host.send(client, { type: 'chunk-found', request, following: [], ...location });
     return location === undefined;
   });
 }
@@ -222,54 +190,43 @@ export function replyToWaitingClients(
  * Starts raising the chunk's version for a new lease, once the old lease has ended. Excludes servers with full disks.
  * If too few replicas remain, writers wait for re-replication, or get an error if there is no space for it.
  */
-function requestLease(
-  rules: MasterRules,
-  master: MasterNode,
-  coordination: ChunkCoordination,
-  chunk: ChunkMetadata,
-  host: MasterHost,
-): void {
-  const holders = roundCandidates(rules, master, chunk, host);
+function requestLease(master: Master, coordination: ChunkCoordination, chunk: ChunkMetadata): void {
+  const { rules, host } = master;
+  const holders = roundCandidates(master, chunk);
   const servers = holders.filter((server) => !master.leading.servers.get(server)!.diskIsFull);
   const hasFullHolder = servers.length < holders.length;
   if (rules.hasEnoughReplicas(servers.length, chunk, master.options.barkfs)) {
     const isFree = rules.leaseIsOver(coordination.lease, servers, host.clock.monotonic());
     if (!isFree) return;
     if (hasFullHolder) host.probe.sometimes('barkfs/full-server-left-out');
-    startRound(rules, master, chunk, { purpose: 'lease', servers }, host);
-  } else if (lacksSpace(rules, master, chunk, servers) || (hasFullHolder && servers.length === 0)) {
+    startRound(master, chunk, { purpose: 'lease', servers });
+  } else if (lacksSpace(master, chunk, servers) || (hasFullHolder && servers.length === 0)) {
     refuseWaitingClients(coordination, 'ENOSPC', ({ reads }) => !reads, host);
   } else if (hasFullHolder) {
     // This fence leaves the chunk under-replicated, so it will be cloned to servers that have space.
-    startRound(rules, master, chunk, { purpose: 'fence', servers }, host);
+    startRound(master, chunk, { purpose: 'fence', servers });
   }
 }
 
 /** Whether the chunk cannot get enough replicas because disks are full. */
-function lacksSpace(rules: MasterRules, master: MasterNode, chunk: ChunkMetadata, servers: readonly NodeId[]): boolean {
+function lacksSpace(master: Master, chunk: ChunkMetadata, servers: readonly NodeId[]): boolean {
   const others = serverLoads(master).filter((load) => !servers.includes(load.server));
   const isAnyFull = Array.from(master.leading.servers.values()).some((server) => server.diskIsFull);
-  return isAnyFull && !rules.hasEnoughReplicas(servers.length + others.length, chunk, master.options.barkfs);
+  return isAnyFull && !master.rules.hasEnoughReplicas(servers.length + others.length, chunk, master.options.barkfs);
 }
 
-export function onLeaseHeld(
-  rules: MasterRules,
-  master: MasterNode,
-  server: NodeId,
-  { handle, version }: ChunkVersion,
-  host: MasterHost,
-): void {
+export function onLeaseHeld(master: Master, server: NodeId, { handle, version }: ChunkVersion): void {
   const coordination = master.leading.coordination.get(handle);
   if (coordination?.lease?.primary !== server || coordination.lease.version !== version) return;
   coordination.lease.confirmed = true;
-  replyToWaitingClients(rules, master, coordination, host);
+  replyToWaitingClients(master, coordination);
 }
 
 /**
  * Adds a new chunk to the Raft log before any chunk server is told about it. Otherwise, the master could mistake the
  * chunk's replicas for garbage and delete them.
  */
-function addChunk({ leading, options }: MasterNode, path: string, waiting: WaitingClient, host: MasterHost): void {
+function addChunk({ leading, options, host }: Master, path: string, waiting: WaitingClient): void {
   const { fileId, index } = waiting;
   const pending = leading.additions.find((addition) => addition.fileId === fileId && addition.index === index);
   if (pending !== undefined) return enqueue(pending.waiting, waiting);
@@ -279,17 +236,11 @@ function addChunk({ leading, options }: MasterNode, path: string, waiting: Waiti
 }
 
 /** Requests a lease for the new chunk. If the file is gone, there is no reply, and the clients retry. */
-export function onChunkAdded(
-  rules: MasterRules,
-  master: MasterNode,
-  { fileId, index }: OperationOf<'add-chunk'>,
-  result: OperationResult,
-  host: MasterHost,
-): void {
+export function onChunkAdded(master: Master, { fileId, index }: OperationOf<'add-chunk'>, result: OperationResult): void {
   const { leading, machine } = master;
   const addition = leading.additions.find((other) => other.fileId === fileId && other.index === index);
   leading.additions = leading.additions.filter((other) => other !== addition);
   if (result.kind !== 'chunk-added') return;
   const chunk = machine.chunks.get(result.handle)!;
-  for (const waiting of addition?.waiting ?? []) addWaitingClient(rules, master, chunk, waiting, host);
+  for (const waiting of addition?.waiting ?? []) addWaitingClient(master, chunk, waiting);
 }

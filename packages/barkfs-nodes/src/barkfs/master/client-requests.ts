@@ -5,35 +5,24 @@ import { queryNamespace } from '../metadata/namespace.ts';
 import type { ChunkHandle, MasterOperation, OperationOf, OperationResult } from '../metadata/operations.ts';
 import { policyOf } from '../options.ts';
 import { coordinationOf, currentServers } from './master-context.ts';
-import type { MasterRules } from './master-rules.ts';
-import type { MasterHost, MasterNode } from './master-state.ts';
+import type { Master, MasterHost } from './master-state.ts';
 import { countReplicasLeft } from './moves.ts';
 import { startFence } from './version-rounds.ts';
 
-export function onOpenSession(
-  master: MasterNode,
-  { request }: RequestOf<'open-session'>,
-  client: NodeId,
-  host: MasterHost,
-): void {
+export function onOpenSession(master: Master, { request }: RequestOf<'open-session'>, client: NodeId): void {
   const { maxSessions } = master.options.barkfs;
-  propose({ kind: 'open-session', client, request, maxSessions }, client, request, host);
+  propose({ kind: 'open-session', client, request, maxSessions }, client, request, master.host);
 }
 
 /** Proposes a namespace change. It isn't validated or applied until it is committed. */
-export function onChangeNamespace(
-  master: MasterNode,
-  { session, request, firstOpen, change }: RequestOf<'change-namespace'>,
-  client: NodeId,
-  host: MasterHost,
-): void {
-  const wall = host.clock.wall();
+export function onChangeNamespace(master: Master, { session, request, firstOpen, change }: RequestOf<'change-namespace'>, client: NodeId): void {
+  const wall = master.host.clock.wall();
   const { barkfs } = master.options;
   // A rename deletes any file at the destination, so use the destination's policy.
   const { replicationGoal, deletedFileRetentionMicros } = policyOf(barkfs, 'to' in change ? change.to : change.path);
   const terms = { keepUntilWall: wall + deletedFileRetentionMicros, chunkBytes: barkfs.chunkBytes, replicationGoal };
   const once = { session, request, firstOpen };
-  propose({ kind: 'namespace', client, once, change, wall, terms }, client, request, host);
+  propose({ kind: 'namespace', client, once, change, wall, terms }, client, request, master.host);
 }
 
 /** Proposes an operation for a client. If too many are still uncommitted, tells the client to retry later. */
@@ -43,40 +32,24 @@ function propose(operation: MasterOperation, client: NodeId, request: number, ho
   host.send(client, { type: 'overloaded', request });
 }
 
-export function onQueryNamespace(
-  master: MasterNode,
-  message: RequestOf<'query-namespace'>,
-  client: NodeId,
-  host: MasterHost,
-): void {
+export function onQueryNamespace(master: Master, message: RequestOf<'query-namespace'>, client: NodeId): void {
   const result = queryNamespace(master.machine, message.query, message.path);
-  host.send(client, { type: 'namespace-result', request: message.request, result });
+  master.host.send(client, { type: 'namespace-result', request: message.request, result });
 }
 
-export function onDrain(
-  { session, request, firstOpen, server, isDraining }: RequestOf<'drain'>,
-  client: NodeId,
-  host: MasterHost,
-): void {
+export function onDrain({ host }: Master, message: RequestOf<'drain'>, client: NodeId): void {
+  const { session, request, firstOpen, server, isDraining } = message;
   propose({ kind: 'drain', client, once: { session, request, firstOpen }, server, isDraining }, client, request, host);
 }
 
-export function onPurgeOrphans(
-  { session, request, firstOpen }: RequestOf<'purge-orphans'>,
-  client: NodeId,
-  host: MasterHost,
-): void {
+export function onPurgeOrphans({ host }: Master, message: RequestOf<'purge-orphans'>, client: NodeId): void {
+  const { session, request, firstOpen } = message;
   propose({ kind: 'purge-orphans', client, once: { session, request, firstOpen } }, client, request, host);
 }
 
 /** Replies to a client after its change has been applied. */
-export function onChangeApplied(
-  rules: MasterRules,
-  master: MasterNode,
-  operation: OperationOf<'namespace' | 'drain' | 'purge-orphans'>,
-  result: OperationResult,
-  host: MasterHost,
-): void {
+export function onChangeApplied(master: Master, operation: OperationOf<'namespace' | 'drain' | 'purge-orphans'>, result: OperationResult): void {
+  const { host } = master;
   const { client } = operation;
   const { request, session } = operation.once;
   if (result.kind === 'session-closed') {
@@ -90,10 +63,10 @@ export function onChangeApplied(
     host.send(client, {
       type: 'drain-result',
       request,
-      replicasLeft: countReplicasLeft(rules, master, operation.server),
+      replicasLeft: countReplicasLeft(master, operation.server),
     });
   } else if (result.kind === 'leases-held') {
-    revokeLeases(rules, master, operation.change.path, result.leased, host);
+    revokeLeases(master, operation.change.path, result.leased);
     host.send(client, { type: 'overloaded', request });
   } else if (result.kind === 'namespace') {
     master.leading.revoking.delete(operation.change.path);
@@ -105,17 +78,12 @@ export function onChangeApplied(
  * Revokes the leases that block a snapshot or truncate. New leases under `path` are withheld for up to one request
  * timeout, so that the client's retry can succeed.
  */
-function revokeLeases(
-  rules: MasterRules,
-  master: MasterNode,
-  path: string,
-  handles: readonly ChunkHandle[],
-  host: MasterHost,
-): void {
+function revokeLeases(master: Master, path: string, handles: readonly ChunkHandle[]): void {
+  const { rules, host } = master;
   const chunks = handles.map((handle) => master.machine.chunks.get(handle)!);
   // The change can't succeed while a chunk has no current replica, so don't block writers for it.
   if (chunks.some((chunk) => currentServers(rules, coordinationOf(master, chunk.handle), chunk).length === 0)) return;
   host.probe.sometimes('barkfs/leases-revoked');
   master.leading.revoking.set(path, host.clock.monotonic() + master.options.barkfs.requestTimeoutMicros);
-  for (const chunk of chunks) startFence(rules, master, chunk, 'clients', host);
+  for (const chunk of chunks) startFence(master, chunk, 'clients');
 }

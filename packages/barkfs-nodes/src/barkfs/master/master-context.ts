@@ -5,14 +5,7 @@ import type { OrderBody } from '../messages.ts';
 import type { ChunkMetadata } from '../metadata/master-metadata.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
 import type { MasterRules } from './master-rules.ts';
-import {
-  isBusy,
-  newCoordination,
-  type ChunkCoordination,
-  type KnownReplica,
-  type MasterHost,
-  type MasterNode,
-} from './master-state.ts';
+import { isBusy, newCoordination, type ChunkCoordination, type KnownReplica, type Master, type MasterNode } from './master-state.ts';
 
 export function coordinationOf({ leading }: MasterNode, handle: ChunkHandle): ChunkCoordination {
   if (!leading.coordination.has(handle)) leading.coordination.set(handle, newCoordination(handle));
@@ -47,7 +40,7 @@ export function findReplica(coordination: ChunkCoordination, server: NodeId): Kn
 }
 
 /** Stops checking a chunk on every tick once it has no pending work. */
-export function endChecksIfIdle({ leading }: MasterNode, coordination: ChunkCoordination, host: MasterHost): void {
+export function endChecksIfIdle({ leading, host }: Master, coordination: ChunkCoordination): void {
   if (!isBusy(coordination, host.clock.monotonic())) leading.busy.delete(coordination.handle);
 }
 
@@ -57,7 +50,7 @@ export function sessionOf(master: MasterNode, server: NodeId): number | undefine
 }
 
 /** Sends a command, tagged with the server's session. Does nothing if the server isn't registered. */
-export function sendOrder(master: MasterNode, server: NodeId, order: OrderBody, host: MasterHost): void {
+export function sendOrder(master: Master, server: NodeId, order: OrderBody): void {
   const session = sessionOf(master, server);
-  if (session !== undefined) host.send(server, { session, term: master.currentTerm, ...order });
+  if (session !== undefined) master.host.send(server, { session, term: master.currentTerm, ...order });
 }

@@ -8,8 +8,7 @@ import { makeRaftProgram } from '../../raft/program.ts';
 import { correctRaftRules, type RaftRules } from '../../raft/rules/rules.ts';
 import type { LeaderProgram } from '../../raft/service.ts';
 import type { StateMachine } from '../../raft/state-machine.ts';
-import type { BarkfsMessage } from '../messages.ts';
-import { BARKFS_MESSAGE_TYPES, NO_SERVER } from '../messages.ts';
+import { BARKFS_MESSAGE_TYPES, NO_SERVER, type BarkfsMessage } from '../messages.ts';
 import { applyMasterOperation } from '../metadata/apply-operation.ts';
 import { restoreCheckpoint, takeCheckpoint } from '../metadata/checkpoint.ts';
 import { emptyMetadata, type MasterMetadata } from '../metadata/master-metadata.ts';
@@ -17,32 +16,16 @@ import { queryNamespace } from '../metadata/namespace.ts';
 import type { MasterOperation, OperationResult } from '../metadata/operations.ts';
 import type { BarkfsOptions } from '../options.ts';
 import { onChunkRemoved } from './chunk-directory.ts';
-import {
-  onChunkAdded,
-  onFindLocations,
-  onFindPrimary,
-  onLeaseHeld,
-  replyToWaitingClients,
-  serveWaitingClients,
-} from './chunk-requests.ts';
+import { onChunkAdded, onFindLocations, onFindPrimary, onLeaseHeld, replyToWaitingClients, serveWaitingClients } from './chunk-requests.ts';
 import { deleteBadReplicas, onHeartbeat, onRegister, onReplicaDeleted, removeDeadServers } from './chunk-servers.ts';
-import {
-  onChangeApplied,
-  onChangeNamespace,
-  onDrain,
-  onOpenSession,
-  onPurgeOrphans,
-  onQueryNamespace,
-} from './client-requests.ts';
+import { onChangeApplied, onChangeNamespace, onDrain, onOpenSession, onPurgeOrphans, onQueryNamespace } from './client-requests.ts';
 import { checkLease } from './leases.ts';
 import { endChecksIfIdle, sessionOf } from './master-context.ts';
-import type { MasterRules } from './master-rules.ts';
-import { correctMasterRules } from './master-rules.ts';
-import type { LeadingState, MasterHost, MasterNode, MasterOptions, MasterState, MasterTimer } from './master-state.ts';
-import { newLeadingState } from './master-state.ts';
+import { correctMasterRules, type MasterRules } from './master-rules.ts';
+import { newLeadingState, type LeadingState, type Master, type MasterHost, type MasterNode, type MasterOptions, type MasterState, type MasterTimer } from './master-state.ts';
 import { planMoves } from './moves.ts';
 import { onReplaceMaster } from './replace-master.ts';
-import { onChunkCloned, replicateChunks, checkClone } from './replication.ts';
+import { checkClone, onChunkCloned, replicateChunks } from './replication.ts';
 import { onAskReport } from './reports.ts';
 import { checkRound, onVersionAdopted, onVersionsApplied, proposeVersions } from './version-rounds.ts';
 
@@ -79,23 +62,29 @@ export const metadataMachine: MetadataMachine = {
 function makeLeaderProgram(
   rules: MasterRules,
 ): LeaderProgram<MasterMetadata, MasterOperation, LeadingState, BarkfsMessage, MasterTimer, MasterOptions> {
+  const masterOf = ({ options, currentTerm, machine, leading }: MasterNode, host: MasterHost): Master => {
+    return { options, currentTerm, machine, leading, rules, host };
+  };
   return {
     messageTypes: BARKFS_MESSAGE_TYPES,
     timerTypes: ['tick'],
     lead: (metadata, { barkfs }, host) => beginToLead(rules, metadata, barkfs, host),
     needsConfirmation: rules.needsConfirmation,
-    onMessage(master, message, from, host) {
-      handleMessage(rules, master, message, from, host);
-      proposeVersions(master, host);
+    onMessage(node, message, from, host) {
+      const master = masterOf(node, host);
+      handleMessage(master, message, from);
+      proposeVersions(master);
     },
-    onTimer(master, _timer, host) {
-      tick(rules, master, host);
-      proposeVersions(master, host);
+    onTimer(node, _timer, host) {
+      const master = masterOf(node, host);
+      tick(master);
+      proposeVersions(master);
       host.after(master.options.barkfs.heartbeatMicros, { type: 'tick' });
     },
-    onApplied(master, operation, result, host) {
-      onApplied(rules, master, operation, result, host);
-      proposeVersions(master, host);
+    onApplied(node, operation, result, host) {
+ const master = masterOf(node, host);
+      onApplied(master, operation, result);
+      proposeVersions(master);
     },
     redirect(message, from, leader, host) {
       const request = 'request' in message ? message.request : 0;
@@ -126,58 +115,52 @@ function beginToLead(
   return leading;
 }
 
-function handleMessage(
-  rules: MasterRules,
-  master: MasterNode,
-  message: BarkfsMessage,
-  from: NodeId,
-  host: MasterHost,
-): void {
+function handleMessage(master: Master, message: BarkfsMessage, from: NodeId): void {
   switch (message.type) {
     case 'open-session':
-      onOpenSession(master, message, from, host);
+      onOpenSession(master, message, from);
       break;
     case 'change-namespace':
-      onChangeNamespace(master, message, from, host);
+      onChangeNamespace(master, message, from);
       break;
     case 'drain':
-      onDrain(message, from, host);
+      onDrain(master, message, from);
       break;
     case 'purge-orphans':
-      onPurgeOrphans(message, from, host);
+      onPurgeOrphans(master, message, from);
       break;
     case 'replace-master':
-      onReplaceMaster(message, from, host);
+      onReplaceMaster(master, message, from);
       break;
     case 'ask-report':
-      onAskReport(rules, master, message, from, host);
+      onAskReport(master, message, from);
       break;
     case 'query-namespace':
-      onQueryNamespace(master, message, from, host);
+      onQueryNamespace(master, message, from);
       break;
     case 'find-locations':
-      onFindLocations(rules, master, message, from, host);
+      onFindLocations(master, message, from);
       break;
     case 'find-primary':
-      onFindPrimary(rules, master, message, from, host);
+      onFindPrimary(master, message, from);
       break;
     case 'register':
-      onRegister(rules, master, message, from, host);
+      onRegister(master, message, from);
       break;
     case 'heartbeat':
-      onHeartbeat(rules, master, message, from, host);
+      onHeartbeat(master, message, from);
       break;
     case 'version-adopted':
-      if (message.session === sessionOf(master, from)) onVersionAdopted(rules, master, from, message, host);
+      if (message.session === sessionOf(master, from)) onVersionAdopted(master, from, message);
       break;
     case 'lease-held':
-      if (message.session === sessionOf(master, from)) onLeaseHeld(rules, master, from, message, host);
+      if (message.session === sessionOf(master, from)) onLeaseHeld(master, from, message);
       break;
     case 'chunk-cloned':
-      if (message.session === sessionOf(master, from)) onChunkCloned(rules, master, from, message, host);
+      if (message.session === sessionOf(master, from)) onChunkCloned(master, from, message);
       break;
     case 'replica-deleted':
-      if (message.session === sessionOf(master, from)) onReplicaDeleted(rules, master, from, message, host);
+      if (message.session === sessionOf(master, from)) onReplicaDeleted(master, from, message);
       break;
     default:
       break;
@@ -185,15 +168,9 @@ function handleMessage(
 }
 
 /** Acts on the result of an operation that this leader proposed. */
-function onApplied(
-  rules: MasterRules,
-  master: MasterNode,
-  operation: MasterOperation,
-  result: OperationResult,
-  host: MasterHost,
-): void {
-  const { leading } = master;
-  for (const handle of 'removedChunks' in result ? result.removedChunks : []) onChunkRemoved(rules, master, handle);
+function onApplied(master: Master, operation: MasterOperation, result: OperationResult): void {
+  const { leading, host } = master;
+  for (const handle of 'removedChunks' in result ? result.removedChunks : []) onChunkRemoved(master, handle);
   switch (operation.kind) {
     case 'open-session':
       if (result.kind === 'session-opened') {
@@ -203,50 +180,50 @@ function onApplied(
     case 'namespace':
     case 'drain':
     case 'purge-orphans':
-      onChangeApplied(rules, master, operation, result, host);
+      onChangeApplied(master, operation, result);
       break;
     case 'expire':
       leading.expiring = leading.expiring.filter((fileId) => fileId !== operation.fileId);
       if (result.kind === 'expired') host.probe.sometimes('barkfs/deleted-file-removed');
       break;
     case 'add-chunk':
-      onChunkAdded(rules, master, operation, result, host);
+      onChunkAdded(master, operation, result);
       break;
     case 'versions':
-      if (result.kind === 'versions-set') onVersionsApplied(rules, master, operation, result.refused, host);
+      if (result.kind === 'versions-set') onVersionsApplied(master, operation, result.refused);
       for (const { handle } of operation.granted) {
         const coordination = leading.coordination.get(handle);
-        if (coordination !== undefined) replyToWaitingClients(rules, master, coordination, host);
+        if (coordination !== undefined) replyToWaitingClients(master, coordination);
       }
       // Start the clones now, before a client can request a lease on a chunk that was fenced for cloning.
-      replicateChunks(rules, master, host);
+      replicateChunks(master);
       break;
   }
 }
 
-function tick(rules: MasterRules, master: MasterNode, host: MasterHost): void {
+function tick(master: Master): void {
   const { busy, coordination } = master.leading;
-  removeDeadServers(rules, master, host);
+  removeDeadServers(master);
   for (const handle of Array.from(busy)) {
     const chunk = coordination.get(handle);
     if (chunk === undefined) {
       busy.delete(handle);
       continue;
     }
-    checkRound(rules, master, chunk, host);
-    checkLease(master, chunk, host);
-    checkClone(rules, master, chunk, host);
-    serveWaitingClients(rules, master, chunk, host);
-    endChecksIfIdle(master, chunk, host);
+    checkRound(master, chunk);
+    checkLease(master, chunk);
+    checkClone(master, chunk);
+    serveWaitingClients(master, chunk);
+    endChecksIfIdle(master, chunk);
   }
-  deleteBadReplicas(rules, master, host);
-  planMoves(rules, master, host);
-  replicateChunks(rules, master, host, Infinity);
-  expireDeletedFiles(master, host);
+  deleteBadReplicas(master);
+  planMoves(master);
+  replicateChunks(master, Infinity);
+  expireDeletedFiles(master);
 }
 
 /** Proposes the removal of deleted files that have expired. */
-function expireDeletedFiles({ machine, leading }: MasterNode, host: MasterHost): void {
+function expireDeletedFiles({ machine, leading, host }: Master): void {
   const wall = host.clock.wall();
   for (const fileId of machine.deletedFiles) {
     if (wall <= machine.files.get(fileId)!.keepUntilWall! || leading.expiring.includes(fileId)) continue;

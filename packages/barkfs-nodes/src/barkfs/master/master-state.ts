@@ -10,6 +10,7 @@ import { NO_SERVER, type BarkfsMessage } from '../messages.ts';
 import type { MasterMetadata } from '../metadata/master-metadata.ts';
 import type { ChunkHandle, FileId, GrantedVersion, MasterOperation, ProposedVersion } from '../metadata/operations.ts';
 import type { BarkfsOptions } from '../options.ts';
+import type { MasterRules } from './master-rules.ts';
 
 export interface MasterOptions extends RaftOptions {
   readonly barkfs: BarkfsOptions;
@@ -24,6 +25,12 @@ export type MasterNode = LeadingNode<MasterMetadata, LeadingState, MasterOptions
 export type MasterTimer = { readonly type: 'tick' };
 
 export type MasterHost = LeaderHost<MasterOperation, BarkfsMessage, MasterTimer>;
+
+/** The leader, with everything that it needs to handle one event. */
+export interface Master extends MasterNode {
+  readonly rules: MasterRules;
+  readonly host: MasterHost;
+}
 
 export interface LeadingState {
   /** Live chunk servers, in order of registration. */

@@ -7,13 +7,13 @@ import type { NodeId } from '@barksim/authoring';
 import type { ChunkHandle } from '../metadata/operations.ts';
 import { usableReplicas } from './damaged-chunks.ts';
 import { coordinationOf, currentServers } from './master-context.ts';
-import { isOneRack, type MasterRules, type ServerLoad } from './master-rules.ts';
-import type { MasterHost, MasterNode } from './master-state.ts';
+import { isOneRack, type ServerLoad } from './master-rules.ts';
+import type { Master } from './master-state.ts';
 import { loadOf, serverLoads } from './placement.ts';
 
 /** Picks chunks to move. Rebalancing moves one replica at a time, so a new server fills up gradually (GFS §4.3). */
-export function planMoves(rules: MasterRules, master: MasterNode, host: MasterHost): void {
-  const { leading, machine, options } = master;
+export function planMoves(master: Master): void {
+  const { leading, machine, options, host } = master;
   const now = host.clock.monotonic();
   if (now < leading.nextMovesAt) return;
   leading.nextMovesAt = now + options.barkfs.rebalanceMicros;
@@ -25,46 +25,37 @@ export function planMoves(rules: MasterRules, master: MasterNode, host: MasterHo
     }
   }
   if (!isOneRack(active)) for (const handle of leading.inOneRack) leading.moves.add(handle);
-  const unbalanced = findUnbalancedChunk(rules, master, active);
+  const unbalanced = findUnbalancedChunk(master, active);
   if (unbalanced !== undefined) leading.moves.add(unbalanced);
 }
 
 /** Returns a chunk that is worth moving to an emptier server, searching the fullest servers first. */
-function findUnbalancedChunk(
-  rules: MasterRules,
-  master: MasterNode,
-  active: readonly ServerLoad[],
-): ChunkHandle | undefined {
-  const { leading, options } = master;
+function findUnbalancedChunk(master: Master, active: readonly ServerLoad[]): ChunkHandle | undefined {
+  const { leading, options, rules } = master;
   const fullestFirst = Array.from(leading.servers.keys(), (server) => loadOf(master, server));
   for (const from of fullestFirst.sort((left, right) => right.replicas - left.replicas)) {
     const emptier = active.filter((to) => rules.isWorthMoving(from, to, options.barkfs));
     if (emptier.length === 0) break;
     for (const handle of leading.servers.get(from.server)!.chunks) {
-      if (moveTargets(rules, master, handle, emptier).length > 0) return handle;
+      if (moveTargets(master, handle, emptier).length > 0) return handle;
     }
   }
   return undefined;
 }
 
 /** Returns the candidates that would be a better place for one of the chunk's replicas. */
-export function moveTargets(
-  rules: MasterRules,
-  master: MasterNode,
-  handle: ChunkHandle,
-  candidates: readonly ServerLoad[],
-): readonly ServerLoad[] {
+export function moveTargets(master: Master, handle: ChunkHandle, candidates: readonly ServerLoad[]): readonly ServerLoad[] {
   const chunk = master.machine.chunks.get(handle);
   if (chunk === undefined) return [];
-  const current = currentServers(rules, coordinationOf(master, handle), chunk);
+  const current = currentServers(master.rules, coordinationOf(master, handle), chunk);
   if (current.length !== chunk.replicationGoal) return [];
   const holders = current.map((server) => loadOf(master, server));
   const others = candidates.filter(({ server, isDraining }) => !isDraining && !current.includes(server));
-  if (holders.some(({ isDraining }) => isDraining)) return rules.suitableServers(others, holders);
+  if (holders.some(({ isDraining }) => isDraining)) return master.rules.suitableServers(others, holders);
   const wasOneRack = isOneRack(holders);
   const isBetter = (from: ServerLoad, to: ServerLoad): boolean => {
     const changesRacks = isOneRack(holders.map((holder) => (holder === from ? to : holder))) !== wasOneRack;
-    return changesRacks ? wasOneRack : rules.isWorthMoving(from, to, master.options.barkfs);
+    return changesRacks ? wasOneRack : master.rules.isWorthMoving(from, to, master.options.barkfs);
   };
   return others.filter((to) => holders.some((from) => isBetter(from, to)));
 }
@@ -73,7 +64,7 @@ export function moveTargets(
  * Returns the number of replicas on a server that are current or about to be, or that a repair may need. Returns null
  * if the server is not registered.
  */
-export function countReplicasLeft(rules: MasterRules, master: MasterNode, server: NodeId): number | null {
+export function countReplicasLeft(master: Master, server: NodeId): number | null {
   const live = master.leading.servers.get(server);
   if (live === undefined) return null;
   let count = 0;
@@ -84,7 +75,7 @@ export function countReplicasLeft(rules: MasterRules, master: MasterNode, server
     const isExpected = coordination.clone?.target === server || coordination.round?.servers.includes(server);
     const sources = coordination.missing > 0 ? usableReplicas(coordination.replicas, chunk) : [];
     const isNeeded = sources.some((replica) => replica.server === server);
-    if (isExpected || isNeeded || currentServers(rules, coordination, chunk).includes(server)) count += 1;
+    if (isExpected || isNeeded || currentServers(master.rules, coordination, chunk).includes(server)) count += 1;
   }
   return count;
 }

@@ -3,14 +3,11 @@ import type { NodeId } from '@barksim/authoring';
 import type { ChangeStep } from '../../raft/membership/change.ts';
 import { isJoint } from '../../raft/membership/configuration.ts';
 import type { RequestOf } from '../messages.ts';
-import type { MasterHost } from './master-state.ts';
+import type { Master } from './master-state.ts';
 
 /** Advances the replacement by one step per request. The client repeats the request until the change is committed. */
-export function onReplaceMaster(
-  { request, leaving, joining }: RequestOf<'replace-master'>,
-  client: NodeId,
-  host: MasterHost,
-): void {
+export function onReplaceMaster({ host }: Master, message: RequestOf<'replace-master'>, client: NodeId): void {
+  const { request, leaving, joining } = message;
   const { configuration } = host;
   const { voters, learners } = configuration;
   if (isJoint(configuration)) return host.send(client, { type: 'overloaded', request });

@@ -5,8 +5,8 @@ import { recordReplica } from './chunk-directory.ts';
 import { serveWaitingClients } from './chunk-requests.ts';
 import { assemblySources } from './damaged-chunks.ts';
 import { currentServers, endChecksIfIdle, sendOrder } from './master-context.ts';
-import type { MasterRules, ServerLoad } from './master-rules.ts';
-import type { ChunkCoordination, MasterHost, MasterNode } from './master-state.ts';
+import type { ServerLoad } from './master-rules.ts';
+import type { ChunkCoordination, Master, MasterNode } from './master-state.ts';
 import { moveTargets } from './moves.ts';
 import { emptiestServer, loadOf, serverLoads } from './placement.ts';
 import { startFence } from './version-rounds.ts';
@@ -18,22 +18,17 @@ import { startFence } from './version-rounds.ts';
 const MAX_SKIPPED_CHUNKS = 200;
 
 /** Clones under-replicated chunks, up to `maxClones` at a time, and starts removing excess replicas. */
-export function replicateChunks(
-  rules: MasterRules,
-  master: MasterNode,
-  host: MasterHost,
-  maxSkipped = MAX_SKIPPED_CHUNKS,
-): void {
-  const { leading, options } = master;
+export function replicateChunks(master: Master, maxSkipped = MAX_SKIPPED_CHUNKS): void {
+  const { leading, options, host } = master;
   if (host.clock.monotonic() < leading.settledAt) return;
-  fenceExcessReplicas(rules, master, host);
+  fenceExcessReplicas(master);
   let freeSlots = options.barkfs.maxClones - countRepairs(master);
   let saturated: Set<NodeId> | undefined;
   let skipped = 0;
   for (const coordination of chunksByUrgency(master)) {
     if (freeSlots <= 0 || skipped > maxSkipped) return;
     saturated ??= saturatedServers(master);
-    if (replicateChunk(rules, master, coordination, saturated, host)) {
+    if (replicateChunk(master, coordination, saturated)) {
       freeSlots -= 1;
       saturated = undefined;
     } else {
@@ -95,26 +90,20 @@ function saturatedServers({ leading, options }: MasterNode): Set<NodeId> {
  * Raises the version on only the replicas to keep, so the excess ones go stale and get deleted. Deleting one directly
  * would be unsafe, because it could be the last good replica by the time the command arrives.
  */
-function fenceExcessReplicas(rules: MasterRules, master: MasterNode, host: MasterHost): void {
+function fenceExcessReplicas(master: Master): void {
   for (const handle of master.leading.surplus) {
     const chunk = master.machine.chunks.get(handle);
     const coordination = master.leading.coordination.get(handle)!;
     if (chunk === undefined || coordination.round !== null || coordination.clone !== null) continue;
-    if (currentServers(rules, coordination, chunk).length <= chunk.replicationGoal) continue;
-    host.probe.sometimes('barkfs/excess-replica');
-    startFence(rules, master, chunk, 'replication', host);
+    if (currentServers(master.rules, coordination, chunk).length <= chunk.replicationGoal) continue;
+    master.host.probe.sometimes('barkfs/excess-replica');
+    startFence(master, chunk, 'replication');
   }
 }
 
 /** Starts cloning a chunk, or first blocks writes to it if necessary. Returns false if the chunk has to wait. */
-function replicateChunk(
-  rules: MasterRules,
-  master: MasterNode,
-  coordination: ChunkCoordination,
-  saturated: ReadonlySet<NodeId>,
-  host: MasterHost,
-): boolean {
-  const { leading, machine } = master;
+function replicateChunk(master: Master, coordination: ChunkCoordination, saturated: ReadonlySet<NodeId>): boolean {
+  const { leading, machine, rules, host } = master;
   const { handle } = coordination;
   const now = host.clock.monotonic();
   if (coordination.round !== null || coordination.clone !== null || now < coordination.nextCloneAt) return false;
@@ -123,17 +112,17 @@ function replicateChunk(
   const parts = current.length === 0 ? assemblySources(coordination, chunk) : [];
   if (current.length + parts.length === 0 && coordination.missing > 0) {
     // The fence makes the reserve replicas current.
-    startFence(rules, master, chunk, 'replication', host);
+    startFence(master, chunk, 'replication');
     return true;
   }
   const idle = current.filter((server) => !saturated.has(server));
   if (parts.length > 0 ? parts.some((server) => saturated.has(server)) : idle.length === 0) return false;
-  const wanted = cloneTargets(rules, master, coordination, current);
+  const wanted = cloneTargets(master, coordination, current);
   if (wanted.length === 0) leading.moves.delete(handle);
   const targets = wanted.filter(({ server }) => !saturated.has(server));
   if (targets.length === 0) return false;
   if (rules.mustFenceBeforeClone(chunk)) {
-    startFence(rules, master, chunk, 'replication', host);
+    startFence(master, chunk, 'replication');
     return true;
   }
   const target = emptiestServer(targets, host.random).server;
@@ -141,59 +130,43 @@ function replicateChunk(
   coordination.clone = { version: chunk.version, sources, target, startedAt: now };
   leading.busy.add(handle);
   leading.moves.delete(handle);
-  sendOrder(master, target, { type: 'clone-chunk', handle, version: chunk.version, sources: sources.slice() }, host);
+  sendOrder(master, target, { type: 'clone-chunk', handle, version: chunk.version, sources: sources.slice() });
   if (coordination.missing === 0) host.probe.sometimes('barkfs/replica-moved');
   return true;
 }
 
 /** Returns the servers that could receive a clone, including those with a stale or corrupt replica to replace. */
-function cloneTargets(
-  rules: MasterRules,
-  master: MasterNode,
-  { handle, missing }: ChunkCoordination,
-  current: readonly NodeId[],
-): readonly ServerLoad[] {
+function cloneTargets(master: Master, { handle, missing }: ChunkCoordination, current: readonly NodeId[]): readonly ServerLoad[] {
   const candidates = serverLoads(master).filter(({ server }) => !current.includes(server));
-  if (missing === 0) return moveTargets(rules, master, handle, candidates);
-  return rules.suitableServers(
+  if (missing === 0) return moveTargets(master, handle, candidates);
+  return master.rules.suitableServers(
     candidates,
     current.map((server) => loadOf(master, server)),
   );
 }
 
 /** Records the new replica and serves the clients that were waiting for the clone. */
-export function onChunkCloned(
-  rules: MasterRules,
-  master: MasterNode,
-  server: NodeId,
-  message: Extract<ServerReport, { type: 'chunk-cloned' }>,
-  host: MasterHost,
-): void {
+export function onChunkCloned(master: Master, server: NodeId, message: Extract<ServerReport, { type: 'chunk-cloned' }>): void {
   const { handle, version, sentAt } = message;
   const coordination = master.leading.coordination.get(handle);
   const clone = coordination === undefined ? null : coordination.clone;
   if (coordination === undefined || clone === null || clone.target !== server || clone.version !== version) return;
   coordination.clone = null;
-  recordReplica(rules, master, server, message, sentAt);
-  host.probe.sometimes('barkfs/re-replicated');
-  if (clone.sources.length > 1) host.probe.sometimes('barkfs/replica-assembled');
-  serveWaitingClients(rules, master, coordination, host);
-  endChecksIfIdle(master, coordination, host);
-  replicateChunks(rules, master, host);
+  recordReplica(master, server, message, sentAt);
+  master.host.probe.sometimes('barkfs/re-replicated');
+  if (clone.sources.length > 1) master.host.probe.sometimes('barkfs/replica-assembled');
+  serveWaitingClients(master, coordination);
+  endChecksIfIdle(master, coordination);
+  replicateChunks(master);
 }
 
 /** Abandons a clone after a timeout. Clients can then write to the chunk before the next attempt. */
-export function checkClone(
-  rules: MasterRules,
-  master: MasterNode,
-  coordination: ChunkCoordination,
-  host: MasterHost,
-): void {
+export function checkClone(master: Master, coordination: ChunkCoordination): void {
   const clone = coordination.clone;
-  const now = host.clock.monotonic();
-  if (clone !== null && rules.cloneIsLost(clone, now, master.options.barkfs)) {
+  const now = master.host.clock.monotonic();
+  if (clone !== null && master.rules.cloneIsLost(clone, now, master.options.barkfs)) {
     coordination.clone = null;
     coordination.nextCloneAt = now + master.options.barkfs.roundTimeoutMicros;
-    host.probe.sometimes('barkfs/clone-given-up');
+    master.host.probe.sometimes('barkfs/clone-given-up');
   }
 }

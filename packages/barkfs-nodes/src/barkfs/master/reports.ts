@@ -6,8 +6,7 @@ import type { ChunkHandle, FileId } from '../metadata/operations.ts';
 import { isHiddenPath } from '../metadata/path.ts';
 import { lacksBlock } from './damaged-chunks.ts';
 import { coordinationOf, currentServers } from './master-context.ts';
-import type { MasterRules } from './master-rules.ts';
-import type { MasterHost, MasterNode } from './master-state.ts';
+import type { Master } from './master-state.ts';
 
 export interface DamagedFile {
   readonly path: string;
@@ -35,14 +34,8 @@ export interface Reports {
  * Sends the next piece of a report that an operator requested, such as the list of damaged files. If this leader
  * doesn't have that report, generates a new one and sends it from the start.
  */
-export function onAskReport(
-  rules: MasterRules,
-  master: MasterNode,
-  message: RequestOf<'ask-report'>,
-  client: NodeId,
-  host: MasterHost,
-): void {
-  const { leading, currentTerm, options } = master;
+export function onAskReport(master: Master, message: RequestOf<'ask-report'>, client: NodeId): void {
+  const { leading, currentTerm, options, host } = master;
   const { request, subject } = message;
   // Chunk servers may not have registered yet.
   if (subject === 'damaged-files' && host.clock.monotonic() < leading.settledAt)
@@ -50,7 +43,7 @@ export function onAskReport(
   let report = leading.reports.get(client);
   if (report === undefined || (report.id !== message.id && report.request !== request)) {
     leading.reportCount += 1;
-    const text = JSON.stringify(reportOn(rules, master, subject));
+    const text = JSON.stringify(reportOn(master, subject));
     report = { id: `${currentTerm}.${leading.reportCount}`, request, text };
     leading.reports.set(client, report);
   }
@@ -62,34 +55,34 @@ export function onAskReport(
   host.send(client, { type: 'report-piece', request, id, offset, text: text.slice(offset, end), isLast });
 }
 
-function reportOn(rules: MasterRules, master: MasterNode, subject: ReportSubject): Reports[ReportSubject] {
+function reportOn(master: Master, subject: ReportSubject): Reports[ReportSubject] {
   const { machine } = master;
-  if (subject === 'damaged-files') return damagedFiles(rules, master);
+  if (subject === 'damaged-files') return damagedFiles(master);
   if (subject === 'deleted-files')
     return Array.from(machine.deletedFiles, (fileId) => ({ fileId, path: machine.files.get(fileId)!.deletedFrom }));
   const { replies: _replies, ...backup } = takeCheckpoint(machine);
   return backup;
 }
 
-function damagedFiles(rules: MasterRules, master: MasterNode): DamagedFile[] {
+function damagedFiles(master: Master): DamagedFile[] {
   const { namespace, files } = master.machine;
   const damaged: DamagedFile[] = [];
   for (const [path, entry] of namespace) {
     if (entry.kind !== 'file' || isHiddenPath(path)) continue;
-    const damages = files.get(entry.fileId)!.chunks.map((handle) => damageOf(rules, master, handle));
+    const damages = files.get(entry.fileId)!.chunks.map((handle) => damageOf(master, handle));
     if (damages.includes('lost')) damaged.push({ path, damage: 'lost' });
     else if (damages.includes('degraded')) damaged.push({ path, damage: 'degraded' });
   }
   return damaged;
 }
 
-function damageOf(rules: MasterRules, master: MasterNode, handle: ChunkHandle): DamagedFile['damage'] | undefined {
+function damageOf(master: Master, handle: ChunkHandle): DamagedFile['damage'] | undefined {
   const { chunks } = master.machine;
   // A copied chunk relies on the source chunk's replicas until it has its own.
   const chunk = chunks.get(chunks.get(handle)!.origin?.source ?? handle);
   if (chunk === undefined || chunk.version === 0) return undefined;
   const coordination = coordinationOf(master, chunk.handle);
-  const { length } = currentServers(rules, coordination, chunk);
+  const { length } = currentServers(master.rules, coordination, chunk);
   if (lacksBlock(coordination, chunk)) return 'lost';
   return length < chunk.replicationGoal ? 'degraded' : undefined;
 }

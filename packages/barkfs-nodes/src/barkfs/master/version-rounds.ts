@@ -7,28 +7,22 @@
  */
 import type { NodeId } from '@barksim/authoring';
 import { corruptOnAll, isCorrupt } from '../corrupt-blocks.ts';
-import type { ServerReport } from '../messages.ts';
-import { NO_SERVER, type OrderBody } from '../messages.ts';
+import { NO_SERVER, type OrderBody, type ServerReport } from '../messages.ts';
 import type { ChunkMetadata } from '../metadata/master-metadata.ts';
 import type { ChunkHandle, OperationOf } from '../metadata/operations.ts';
 import { recordReplica, updateNeed } from './chunk-directory.ts';
 import { findLostBlocks, usableReplicas } from './damaged-chunks.ts';
 import { grantLease } from './leases.ts';
 import { coordinationOf, currentServers, findReplica, reserveServers, sendOrder } from './master-context.ts';
-import type { MasterRules } from './master-rules.ts';
-import type { ChunkCoordination, KnownReplica, MasterHost, MasterNode, VersionRound } from './master-state.ts';
+import type { ChunkCoordination, KnownReplica, Master, MasterNode, VersionRound } from './master-state.ts';
 import { chooseServers, loadOf, serverLoads } from './placement.ts';
 
 /**
  * Returns the servers that should get the chunk's next version, up to the replication goal: those with current replicas
  * or, failing that, `reserveServers`. If the chunk has no replicas yet, chooses new servers.
  */
-export function roundCandidates(
-  rules: MasterRules,
-  master: MasterNode,
-  chunk: ChunkMetadata,
-  host: MasterHost,
-): NodeId[] {
+export function roundCandidates(master: Master, chunk: ChunkMetadata): NodeId[] {
+  const { rules, host } = master;
   // Servers copy their own replica of a shared chunk (GFS §3.4).
   const model = master.machine.chunks.get(chunk.origin?.source ?? 0) ?? chunk;
   if (model.version === 0) return chooseServers(rules, serverLoads(master), chunk.replicationGoal, host.random);
@@ -54,34 +48,23 @@ export function roundCandidates(
  * Corrupt replicas are included as long as the chunk has too few good ones. This keeps them from going stale, in case
  * they turn out to hold the only intact copy of a block.
  */
-export function startFence(
-  rules: MasterRules,
-  master: MasterNode,
-  chunk: ChunkMetadata,
-  reason: 'clients' | 'replication',
-  host: MasterHost,
-): void {
+export function startFence(master: Master, chunk: ChunkMetadata, reason: 'clients' | 'replication'): void {
+  const { rules, host } = master;
   const { round, clone, replicas } = coordinationOf(master, chunk.handle);
   if (round !== null || clone !== null) return;
-  const good = roundCandidates(rules, master, chunk, host);
+  const good = roundCandidates(master, chunk);
   const settlesRemains = reason === 'clients' && findLostBlocks(master, chunk, host.clock.monotonic()).length > 0;
   if (reason === 'clients' && !settlesRemains && !rules.fenceSettles(good.length, chunk, master.options.barkfs)) return;
   const usable = good.length < chunk.replicationGoal ? usableReplicas(replicas, chunk) : [];
   const others = good.length === 0 ? usable : usable.filter(isCorrupt);
   const servers = [...new Set([...good, ...others.map(({ server }) => server)])];
-  if (servers.length > 0) startRound(rules, master, chunk, { purpose: 'fence', servers, settlesRemains }, host);
+  if (servers.length > 0) startRound(master, chunk, { purpose: 'fence', servers, settlesRemains });
 }
 
 type RoundPlan = Pick<VersionRound, 'purpose' | 'servers'> & Partial<Pick<VersionRound, 'settlesRemains'>>;
 
-export function startRound(
-  rules: MasterRules,
-  master: MasterNode,
-  chunk: ChunkMetadata,
-  { purpose, servers, settlesRemains = false }: RoundPlan,
-  host: MasterHost,
-): void {
-  const version = rules.nextVersion(chunk);
+export function startRound(master: Master, chunk: ChunkMetadata, { purpose, servers, settlesRemains = false }: RoundPlan): void {
+  const version = master.rules.nextVersion(chunk);
   master.leading.versions.granting.push({ handle: chunk.handle, version, servers: servers.slice() });
   master.leading.busy.add(chunk.handle);
   for (const server of chunk.version === 0 ? servers : []) {
@@ -96,106 +79,74 @@ export function startRound(
     adopted: [],
     digests: [],
     phase: 'logging',
-    startedAt: host.clock.monotonic(),
+    startedAt: master.host.clock.monotonic(),
   };
 }
 
 /** Proposes the accumulated version changes, unless the previous batch is still being committed. */
-export function proposeVersions(master: MasterNode, host: MasterHost): void {
+export function proposeVersions(master: Master): void {
   const { versions } = master.leading;
   const { granting, granted, isCommitting } = versions;
   if (isCommitting || granting.length + granted.length === 0) return;
-  if (!host.propose({ kind: 'versions', granting, granted })) return;
+  if (!master.host.propose({ kind: 'versions', granting, granted })) return;
   master.leading.versions = { granting: [], granted: [], isCommitting: true };
 }
 
-export function onVersionsApplied(
-  rules: MasterRules,
-  master: MasterNode,
-  { granting, granted }: OperationOf<'versions'>,
-  refused: readonly ChunkHandle[],
-  host: MasterHost,
-): void {
+export function onVersionsApplied(master: Master, { granting, granted }: OperationOf<'versions'>, refused: readonly ChunkHandle[]): void {
   master.leading.versions.isCommitting = false;
   for (const { handle, version } of granting) {
-    onVersionProposed(master, handle, version, !refused.includes(handle), host);
+    onVersionProposed(master, handle, version, !refused.includes(handle));
   }
   for (const { handle, version } of granted) {
-    updateNeed(rules, master, handle);
-    onVersionGranted(rules, master, handle, version, !refused.includes(handle), host);
+    updateNeed(master, handle);
+    onVersionGranted(master, handle, version, !refused.includes(handle));
   }
 }
 
 /** Asks a chunk's replicas to persist a proposed version, now that the proposal is committed. */
-function onVersionProposed(
-  master: MasterNode,
-  handle: ChunkHandle,
-  version: number,
-  accepted: boolean,
-  host: MasterHost,
-): void {
+function onVersionProposed(master: Master, handle: ChunkHandle, version: number, accepted: boolean): void {
   const coordination = master.leading.coordination.get(handle);
-  const round = coordination === undefined ? null : coordination.round;
-  if (coordination === undefined || round === null || round.version !== version) return;
+  if (coordination?.round?.version !== version) return;
+  const { round } = coordination;
   if (!accepted) {
     coordination.round = null;
     return;
   }
   round.phase = 'adopting';
-  sendAdoptVersion(master, coordination, round, host);
+  sendAdoptVersion(master, coordination, round);
 }
 
-function sendAdoptVersion(
-  master: MasterNode,
-  coordination: ChunkCoordination,
-  round: VersionRound,
-  host: MasterHost,
-): void {
+function sendAdoptVersion(master: Master, coordination: ChunkCoordination, round: VersionRound): void {
   const { chunks } = master.machine;
   const { handle, version, origin } = chunks.get(coordination.handle)!;
   const copy = origin && { origin: { ...origin, version: chunks.get(origin.source)?.version ?? 0 } };
   const order: OrderBody = { type: 'adopt-version', handle, version: round.version, create: version === 0, ...copy };
   for (const server of round.servers) {
-    if (!round.adopted.includes(server)) sendOrder(master, server, order, host);
+    if (!round.adopted.includes(server)) sendOrder(master, server, order);
   }
 }
 
 /** Records that a replica has persisted the proposed version. Once all have, the version can become current. */
-export function onVersionAdopted(
-  rules: MasterRules,
-  master: MasterNode,
-  server: NodeId,
-  message: Extract<ServerReport, { type: 'version-adopted' }>,
-  host: MasterHost,
-): void {
+export function onVersionAdopted(master: Master, server: NodeId, message: Extract<ServerReport, { type: 'version-adopted' }>): void {
   const { handle, version, sentAt } = message;
   const coordination = master.leading.coordination.get(handle);
   if (coordination === undefined) return;
   const round = coordination.round;
-  const isExpected =
-    round !== null && round.version === version && round.phase === 'adopting' && round.servers.includes(server);
-  if (round === null || !isExpected) {
-    // The round is over. The server's next report will include its version.
-    return;
-  }
-  recordReplica(rules, master, server, message, sentAt);
+  // If the round is over, the server's next report will include its version.
+  if (round?.version !== version || round.phase !== 'adopting' || !round.servers.includes(server)) return;
+  recordReplica(master, server, message, sentAt);
   if (round.adopted.includes(server) || !mayStillAdopt(master, coordination, server)) return;
   round.adopted.push(server);
   round.digests.push(message.digest);
-  if (rules.roundIsComplete(round)) completeRound(rules, master, coordination, round, host);
+  if (master.rules.roundIsComplete(round)) completeRound(master, coordination, round);
 }
 
 /**
  * Queues the proposed version to become current. If the replicas must be identical but aren't, it instead restarts the
  * version change with only replicas that match each other.
  */
-function completeRound(
-  rules: MasterRules,
-  master: MasterNode,
-  coordination: ChunkCoordination,
-  round: VersionRound,
-  host: MasterHost,
-): void {
+function completeRound(master: Master, coordination: ChunkCoordination, round: VersionRound): void {
+  const { rules, host } = master;
   const { handle } = coordination;
   const now = host.clock.monotonic();
   const chunk = master.machine.chunks.get(handle)!;
@@ -208,7 +159,7 @@ function completeRound(
     host.probe.sometimes('barkfs/unequal-replicas');
     // The new round may exclude the primary. If it already gave up its lease, don't make writers wait for the expiry.
     if (rules.leaseIsOver(coordination.lease, round.adopted, now)) coordination.lease = null;
-    shrinkRound(rules, master, coordination, { servers: bestEqualGroup(coordination, round), settlesRemains }, host);
+    shrinkRound(master, coordination, { servers: bestEqualGroup(coordination, round), settlesRemains });
     return;
   }
   const isLeased = round.purpose === 'lease';
@@ -241,17 +192,11 @@ function bestEqualGroup(coordination: ChunkCoordination, { adopted, digests }: V
 }
 
 /** Finishes a version change once it is committed, and grants a lease if that was its purpose. */
-function onVersionGranted(
-  rules: MasterRules,
-  master: MasterNode,
-  handle: ChunkHandle,
-  version: number,
-  accepted: boolean,
-  host: MasterHost,
-): void {
+function onVersionGranted(master: Master, handle: ChunkHandle, version: number, accepted: boolean): void {
+  const { rules, host } = master;
   const coordination = master.leading.coordination.get(handle);
-  const round = coordination === undefined ? null : coordination.round;
-  if (coordination === undefined || round === null || round.version !== version) return;
+  if (coordination?.round?.version !== version) return;
+  const { round } = coordination;
   coordination.round = null;
   if (!accepted) return;
   const now = host.clock.monotonic();
@@ -260,50 +205,39 @@ function onVersionGranted(
     if (previous !== null && now > previous.expiresAt) host.probe.sometimes('barkfs/lease-expired');
     coordination.lease = null;
     if (round.purpose === 'lease') {
-      grantLease(rules, master, coordination, round, previous === null ? NO_SERVER : previous.primary, host);
+      grantLease(master, coordination, round, previous === null ? NO_SERVER : previous.primary);
     }
   }
   host.probe.sometimes(round.purpose === 'lease' ? 'barkfs/version-raised' : 'barkfs/fenced');
 }
 
 /** Resends unacknowledged `adopt-version` commands, or starts over without replicas that are slow or unusable. */
-export function checkRound(
-  rules: MasterRules,
-  master: MasterNode,
-  coordination: ChunkCoordination,
-  host: MasterHost,
-): void {
+export function checkRound(master: Master, coordination: ChunkCoordination): void {
   const round = coordination.round;
-  const now = host.clock.monotonic();
+  const now = master.host.clock.monotonic();
   if (round?.phase !== 'adopting') return;
   const usable = round.servers.filter((server) => mayStillAdopt(master, coordination, server));
   const areAllUsable = usable.length === round.servers.length;
   if (areAllUsable && now - round.startedAt <= master.options.barkfs.roundTimeoutMicros) {
-    sendAdoptVersion(master, coordination, round, host);
+    sendAdoptVersion(master, coordination, round);
     return;
   }
   // A corrupt replica must not get the lease, even if its ack is still in flight.
-  shrinkRound(rules, master, coordination, { servers: areAllUsable ? round.adopted : usable }, host);
+  shrinkRound(master, coordination, { servers: areAllUsable ? round.adopted : usable });
 }
 
 /** Abandons the version change in progress, and starts another one with a subset of its servers. */
-function shrinkRound(
-  rules: MasterRules,
-  master: MasterNode,
-  coordination: ChunkCoordination,
-  plan: Omit<RoundPlan, 'purpose'>,
-  host: MasterHost,
-): void {
+function shrinkRound(master: Master, coordination: ChunkCoordination, plan: Omit<RoundPlan, 'purpose'>): void {
   const { servers } = plan;
   const chunk = master.machine.chunks.get(coordination.handle)!;
   const { purpose } = coordination.round!;
   coordination.round = null;
-  const isEnough = rules.hasEnoughReplicas(servers.length, chunk, master.options.barkfs);
+  const isEnough = master.rules.hasEnoughReplicas(servers.length, chunk, master.options.barkfs);
   // A copied chunk drops its reference to the source at its first version, so it has no older replicas to fall back on.
   if (servers.length === 0 || (!isEnough && chunk.version === 0)) return;
-  host.probe.sometimes('barkfs/round-shrunk');
+  master.host.probe.sometimes('barkfs/round-shrunk');
   // If there are too few replicas for a lease, fence them instead so that they can be cloned.
-  startRound(rules, master, chunk, { ...plan, purpose: isEnough ? purpose : 'fence' }, host);
+  startRound(master, chunk, { ...plan, purpose: isEnough ? purpose : 'fence' });
 }
 
 /**

@@ -1,9 +1,21 @@
-/** Finishes operations and records their outcomes. */
-import { endCall } from '@barksim/authoring/protocols';
+/** Starts an operation's calls, and records its outcome when it finishes. */
+import type { NodeId } from '@barksim/authoring';
+import { endCall, LEADER, startCall } from '@barksim/authoring/protocols';
+import type { BarkfsMessage } from '../messages.ts';
 import { withAttributesOf } from '../metadata/attributes.ts';
 import type { Errno } from '../metadata/operations.ts';
 import type { FileResult } from './client-operations.ts';
-import type { ActiveOperation, FileClientHost, FileClientState } from './file-client-state.ts';
+import type { ActiveOperation, ClientContext, FileClientState } from './file-client-state.ts';
+
+/** Sends the operation's next request. By default, it goes to the leading master until the operation's deadline. */
+export function sendRequest(
+  { state, host }: ClientContext,
+  active: ActiveOperation,
+  request: (number: number) => BarkfsMessage,
+  target: { readonly callee: NodeId; readonly maxAttempts?: number } = { callee: LEADER },
+): void {
+  active.call = startCall(state.caller, { owner: active.id, deadlineMicros: active.deadline, request, ...target }, host);
+}
 
 export function resultOf(active: ActiveOperation): FileResult {
   const { file, size, readData, readPieces, mutationPieces } = active;
@@ -27,7 +39,7 @@ export function endFailed(state: FileClientState, active: ActiveOperation, errno
 }
 
 /** Ends an operation that timed out or was canceled. */
-export function giveUp(state: FileClientState, active: ActiveOperation, host: FileClientHost): void {
+export function giveUp({ state, host }: ClientContext, active: ActiveOperation): void {
   endCall(state.caller, active.call, host);
   host.cancelTimer(active.retryTimer);
   endFailed(state, active, active.lastError);
