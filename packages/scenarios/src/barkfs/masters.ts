@@ -16,7 +16,7 @@ export function findLeadingMaster(view: WorldView, { masters }: BarkfsOptions): 
     const state: MasterState = view.stateOf(node);
     if (view.isUp(node) && state.leading !== null && state.currentTerm > (latest?.currentTerm ?? 0)) latest = state;
   }
-  if (latest?.leading === undefined || latest.leading === null) return undefined;
+  if (latest === undefined || latest.leading === null) return undefined;
   return { node: latest.self, metadata: latest.machine, leading: latest.leading };
 }
 

@@ -1,19 +1,8 @@
 /** Builds the programs for a BarkFS cluster, optionally with a known bug. */
-import {
-  correctChunkServerRules,
-  correctFileClientRules,
-  correctMasterRules,
-  makeChunkServerProgram,
-  makeMasterProgram,
-  metadataMachine,
-  type ChunkServerRules,
-  type FileClientRules,
-  type MasterRules,
-  type MetadataMachine,
-  type MasterProgram,
-} from '@barksim/barkfs-nodes/barkfs';
-import { correctRaftRules, type RaftRules } from '@barksim/barkfs-nodes/raft';
 import type { AnyProgram } from '@barksim/authoring/protocols';
+import { correctChunkServerRules, correctFileClientRules, correctMasterRules, makeChunkServerProgram, makeMasterProgram, metadataMachine, type ChunkServerRules, type FileClientRules, type MasterProgram, type MasterRules, type MetadataMachine } from '@barksim/barkfs-nodes/barkfs';
+import { correctRaftRules, type RaftRules } from '@barksim/barkfs-nodes/raft';
+import type { Wrapper } from '../wrappers.ts';
 import { makeFileClientProgram, type FileClientProgram } from './workload/client-program.ts';
 
 export interface BarkfsPrograms {
@@ -22,8 +11,6 @@ export interface BarkfsPrograms {
   readonly fileClient: AnyProgram;
 }
 
-export type ChunkServerProgram = ReturnType<typeof makeChunkServerProgram>;
-
 /** Injects a bug by overriding a program's decision functions or, if that isn't enough, by wrapping its handlers. */
 export interface ProgramChanges {
   readonly masterRules?: Partial<MasterRules>;
@@ -31,10 +18,10 @@ export interface ProgramChanges {
   readonly fileClientRules?: Partial<FileClientRules>;
   /** Overrides for the masters' Raft rules. */
   readonly raftRules?: Partial<RaftRules>;
-  readonly wrapMetadata?: (machine: MetadataMachine) => MetadataMachine;
-  readonly wrapMaster?: (master: MasterProgram) => MasterProgram;
-  readonly wrapChunkServer?: (chunkServer: ChunkServerProgram) => ChunkServerProgram;
-  readonly wrapFileClient?: (fileClient: FileClientProgram) => FileClientProgram;
+  readonly wrapMetadata?: Wrapper<MetadataMachine>;
+  readonly wrapMaster?: Wrapper<MasterProgram>;
+  readonly wrapChunkServer?: Wrapper<ReturnType<typeof makeChunkServerProgram>>;
+  readonly wrapFileClient?: Wrapper<FileClientProgram>;
 }
 
 export function makeBarkfsPrograms(changes: ProgramChanges = {}): BarkfsPrograms {

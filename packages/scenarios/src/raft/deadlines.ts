@@ -25,7 +25,8 @@ export function raftDeadlines(settings: RaftSettings): Check[] {
   return [
     at(atMicros, { name: LEADER_ELECTED, expected: `a leader is elected ${when}` }, (_nodes, { view }) => {
       const silence = describeSilentClient(view);
-      return silence === undefined || hasLeader(view, clusterSize) || `there is no leader, and ${silence}`;
+      const hasLeader = runningServers(view, clusterSize).some(({ role }) => role === 'leader');
+      return silence === undefined || hasLeader || `there is no leader, and ${silence}`;
     }),
     at(
       atMicros,
@@ -35,11 +36,9 @@ export function raftDeadlines(settings: RaftSettings): Check[] {
   ];
 }
 
-function hasLeader(view: WorldView, clusterSize: number): boolean {
-  for (let node = 0; node < clusterSize; node += 1) {
-    if (view.isUp(node) && (view.stateOf(node) as RaftState).role === 'leader') return true;
-  }
-  return false;
+export function runningServers(view: WorldView, clusterSize: number): RaftState[] {
+  const servers = Array.from({ length: clusterSize }, (_, node) => node);
+  return servers.filter((node) => view.isUp(node)).map((node) => view.stateOf(node));
 }
 
 /** Describes the first client whose last reply is older than `boundMicros`. */

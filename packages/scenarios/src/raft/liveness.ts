@@ -8,10 +8,10 @@
  * - If there is no leader, or only an isolated one, new entries must have been committed. In addition, either a client
  *   was recently served or more entries are pending.
  */
-import { lastLogIndex, type KeyValueClientState, type RaftState } from '@barksim/barkfs-nodes/raft';
 import { formatMicros, SECOND, type NodeId, type RandomStream } from '@barksim/authoring';
 import type { LivenessCore, LivenessOptions, WorldView } from '@barksim/authoring/protocols';
-import { findSilentClient } from './deadlines.ts';
+import { lastLogIndex, type KeyValueClientState, type RaftState } from '@barksim/barkfs-nodes/raft';
+import { findSilentClient, runningServers } from './deadlines.ts';
 import { hasDamagedEntry, hasLostDisk, isInRepair } from './properties/observed/disk-state.ts';
 import { CORE_CONVERGES } from './properties/property-names.ts';
 import type { RaftSettings } from './settings.ts';
@@ -76,12 +76,7 @@ function hasIntactLog(view: WorldView, node: NodeId): boolean {
 }
 
 function highestCommit(view: WorldView, clusterSize: number): number {
-  let highest = 0;
-  for (let node = 0; node < clusterSize; node += 1) {
-    const { commitIndex }: RaftState = view.stateOf(node);
-    if (view.isUp(node) && commitIndex > highest) highest = commitIndex;
-  }
-  return highest;
+  return Math.max(0, ...runningServers(view, clusterSize).map(({ commitIndex }) => commitIndex));
 }
 
 function isLeader(view: WorldView, node: NodeId): boolean {
@@ -100,34 +95,21 @@ function findLaggingServer(view: WorldView, servers: readonly NodeId[], start: P
 
 /** Checks progress when no healed server is the leader. Returns a description of the stall, if there is one. */
 function findStall(view: WorldView, core: LivenessCore, clusterSize: number, start: PhaseStart): string | undefined {
-  if (hasConnectedLeaderOutside(view, core, clusterSize)) return undefined;
+  const running = runningServers(view, clusterSize);
+  if (running.some(isConnectedLeader)) return undefined;
   const elapsedMicros = view.nowMicros - start.atMicros;
   const hasRecentReply = (client: NodeId): boolean =>
     view.monotonicClockOf(client) - (view.stateOf(client) as KeyValueClientState).answeredAtMicros < elapsedMicros / 2;
   const committed = highestCommit(view, clusterSize);
-  const isServing = core.clients.some(hasRecentReply) || hasEntriesAfter(view, clusterSize, committed);
+  const isServing = core.clients.some(hasRecentReply) || running.some((state) => lastLogIndex(state) > committed);
   if (committed > start.commitIndex && isServing) return undefined;
   const servers = core.members.filter((node) => node < clusterSize);
   return `the fault-free majority has no leader, and no new operation completed; ${describeTerms(view, servers)}`;
 }
 
-/**
- * Whether a leader outside `core`, the nodes whose faults have ended, is in contact with another server. A fully
- * isolated leader must step down (dissertation 6.2).
- */
-function hasConnectedLeaderOutside(view: WorldView, core: LivenessCore, clusterSize: number): boolean {
-  for (let node = 0; node < clusterSize; node += 1) {
-    if (core.members.includes(node) || !view.isUp(node) || !isLeader(view, node)) continue;
-    if ((view.stateOf(node) as RaftState).contacts.some((isHeard, peer) => isHeard && peer !== node)) return true;
-  }
-  return false;
-}
-
-function hasEntriesAfter(view: WorldView, clusterSize: number, index: number): boolean {
-  for (let node = 0; node < clusterSize; node += 1) {
-    if (view.isUp(node) && lastLogIndex(view.stateOf(node) as RaftState) > index) return true;
-  }
-  return false;
+/** Whether a leader is in contact with another server. A fully isolated one must step down (dissertation 6.2). */
+function isConnectedLeader({ role, contacts, self }: RaftState): boolean {
+  return role === 'leader' && contacts.some((isHeard, peer) => isHeard && peer !== self);
 }
 
 function describeTerms(view: WorldView, servers: readonly NodeId[]): string {

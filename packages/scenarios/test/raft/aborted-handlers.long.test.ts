@@ -1,6 +1,6 @@
 import { CRASH_POINTS, MILLISECOND, runSeed, SECOND, type Fault, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { raftCrashStorm } from '../../src/raft/crash-storm.ts';
+import { raftCrashStorm } from '../../src/raft/repeated-faults.ts';
 import { DEFAULT_RAFT_SETTINGS } from '../../src/raft/settings.ts';
 
 /** The leader crashes repeatedly, at different points in its handlers. */

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { SLOW } from '../../../../testing/test-kit.ts';
 import type { RaftSettings } from '../../src/raft/settings.ts';
 import { DEFAULT_RAFT_SETTINGS } from '../../src/raft/settings.ts';
-import { raftCrashStorm } from '../../src/raft/crash-storm.ts';
+import { raftCrashStorm } from '../../src/raft/repeated-faults.ts';
 
 const ROT_IN_THE_LOG: readonly Fault[] = [
   { kind: 'bit-rot', node: 1, logPrefix: 'raft/log', at: 2 * SECOND, until: 9 * SECOND },

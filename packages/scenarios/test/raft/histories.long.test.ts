@@ -2,7 +2,7 @@ import { checkPrefixes, keyValue, type Operation } from '@barksim/checkers';
 import { runSeed, type Observer, type Scenario, type WorldView } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { sized } from '../../../../testing/test-kit.ts';
-import { raftCrashStorm } from '../../src/raft/crash-storm.ts';
+import { raftCrashStorm } from '../../src/raft/repeated-faults.ts';
 import { raftSwarm } from '../../src/raft/swarm.ts';
 
 /** Replaces the observer with one that passes the complete history to `onHistory` at the end of the run. */

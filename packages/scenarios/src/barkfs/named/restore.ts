@@ -2,25 +2,11 @@
  * A scenario in which all masters are lost and new ones start from a backup (docs/internals/barkfs.md, Backups). It has
  * its own checks, because a restore rolls back acknowledged changes and would violate the usual properties.
  */
-import {
-  at,
-  defineScenario,
-  group,
-  SECOND,
-  type Fault,
-  type NodeId,
-  type RandomStream,
-  type Scenario,
-} from '@barksim/authoring';
+import { at, defineScenario, group, SECOND, type Fault, type NodeId, type RandomStream, type Scenario } from '@barksim/authoring';
 import { wrapHost, type AnyProgram, type WorldView } from '@barksim/authoring/protocols';
-import {
-  formatRestoredMaster,
-  makeBarkfsOptions,
-  type BarkfsOptions,
-  type ChunkServerState,
-  type ClientOperation,
-} from '@barksim/barkfs-nodes/barkfs';
+import { formatRestoredMaster, makeBarkfsOptions, type BarkfsOptions, type ChunkServerState, type ClientOperation } from '@barksim/barkfs-nodes/barkfs';
 import { DEFAULT_RAFT_OPTIONS } from '@barksim/barkfs-nodes/raft';
+import { override } from '../../override.ts';
 import { newestMetadata } from '../masters.ts';
 import { chunkServerNarrator } from '../narrators/chunk-server-narrator.ts';
 import { masterNarrator } from '../narrators/master-narrator.ts';
@@ -81,13 +67,7 @@ const operator: AnyProgram = {
       history.ok(id, result);
       if ('report' in result) for (const node of NEW_MASTERS) host.send(node, { type: 'backup', ...result });
     };
-    const tapped = {
-      invoke: history.invoke.bind(history),
-      fail: history.fail.bind(history),
-      unknown: history.unknown.bind(history),
-      ok,
-    };
-    fileClient.onMessage(state, message, from, wrapHost(host, { history: tapped }));
+    fileClient.onMessage(state, message, from, wrapHost(host, { history: override(history, { ok }) }));
   },
 };
 

@@ -1,21 +1,13 @@
 /** Checks the results that clients record: reads, writes, the order of appends, the namespace, and errors. */
-import type {
-  ChunkHandle,
-  FileId,
-  FileOperation,
-  MutationResult,
-  ReadResult,
-  StatResult,
-} from '@barksim/barkfs-nodes/barkfs';
 import type { OperationRecord } from '@barksim/authoring/protocols';
-import { APPEND, READ_FRESHNESS, WRITE_WHOLE } from './property-names.ts';
-import { findMutation, mutationOrder } from './models/chunk-ledger.ts';
+import type { ChunkHandle, FileId, FileOperation, MutationResult, ReadResult, StatResult } from '@barksim/barkfs-nodes/barkfs';
 import { checkUnsuccessfulRead } from './corrupt-read-checks.ts';
 import { checkError, dataOf } from './error-checks.ts';
-import { possibleFiles, dropExpiredNames } from './models/file-names.ts';
+import { findMutation, mutationOrder } from './models/chunk-ledger.ts';
+import { dropExpiredNames, possibleFiles } from './models/file-names.ts';
 import { addNamespaceOperation, checkNamespace } from './namespace-checks.ts';
-import type { ObserverContext, FileAppends } from './observer-context.ts';
-import { chunkOf, ledgerOf } from './observer-context.ts';
+import { chunkOf, ledgerOf, type ObserverContext } from './observer-context.ts';
+import { APPEND, READ_FRESHNESS, WRITE_WHOLE } from './property-names.ts';
 import { checkReadContents, checkStat } from './read-checks.ts';
 
 export function checkHistory(context: ObserverContext): void {
@@ -128,9 +120,10 @@ function checkAppend(context: ObserverContext, record: OperationRecord, result: 
     return context.report.violation(APPEND, 'an append returns its offset', 'no offset was returned', [record.client]);
   const chunk = chunkOf(context, piece.handle);
   if (chunk === undefined) return;
-  const appends = appendsOf(context, chunk.fileId);
+  const appends = context.state.appends.get(chunk.fileId) ?? [];
+  context.state.appends.set(chunk.fileId, appends);
   const place = piece.index * POSITIONS_PER_CHUNK + piece.offset;
-  const before = furthestBefore(appends, record.invokedOrder);
+  const before = appends.findLast(({ returnedOrder }) => returnedOrder < record.invokedOrder)?.furthest ?? -1;
   if (place <= before) {
     const previous = `chunk ${Math.floor(before / POSITIONS_PER_CHUNK)}, offset ${before % POSITIONS_PER_CHUNK}`;
     context.report.violation(
@@ -140,24 +133,5 @@ function checkAppend(context: ObserverContext, record: OperationRecord, result: 
       [record.client],
     );
   }
-  const furthest = appends.furthest[appends.furthest.length - 1] ?? -1;
-  appends.returnedOrders.push(record.returnedOrder);
-  appends.furthest.push(Math.max(furthest, place));
-}
-
-function appendsOf(context: ObserverContext, fileId: number): FileAppends {
-  let appends = context.state.appends.get(fileId);
-  if (appends === undefined) {
-    appends = { returnedOrders: [], furthest: [] };
-    context.state.appends.set(fileId, appends);
-  }
-  return appends;
-}
-
-/** Returns the highest position among appends that returned before `invokedOrder`, or -1 if there are none. */
-function furthestBefore(appends: FileAppends, invokedOrder: number): number {
-  for (let i = appends.returnedOrders.length - 1; i >= 0; i -= 1) {
-    if (appends.returnedOrders[i]! < invokedOrder) return appends.furthest[i]!;
-  }
-  return -1;
+  appends.push({ returnedOrder: record.returnedOrder, furthest: Math.max(appends.at(-1)?.furthest ?? -1, place) });
 }

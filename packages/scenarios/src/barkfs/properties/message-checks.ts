@@ -1,26 +1,17 @@
 /** Checks outgoing messages: replica locations from masters, and data and acks from chunk servers. */
-import type { BarkfsMessage, Bytes, ChunkHandle, MasterState, ServerOrder } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, type NodeId } from '@barksim/authoring';
 import { payloadText } from '@barksim/authoring/protocols';
-import { checkCloneBandwidth, checkCloneOrder } from './placement-checks.ts';
-import {
-  APPLIED_ONCE,
-  INTEGRITY,
-  NO_FALSE_DEATH,
-  NO_RESURRECTION,
-  NO_STALE_PARTICIPATION,
-  OLD_MESSAGES_IGNORED,
-  READ_FRESHNESS,
-  REDUNDANCY,
-  REPLICA_ORDER,
-  VERSION_MONOTONIC,
-} from './property-names.ts';
-import { acknowledge, findMutation, findStaleByte, mutationOrder } from './models/chunk-ledger.ts';
+import type { BarkfsMessage, Bytes, ChunkHandle, MasterState, ServerOrder } from '@barksim/barkfs-nodes/barkfs';
 import { checkAcknowledgedMutation, checkReplicasAgree, recordClone } from './durability-checks.ts';
-import { checkExtensionsRequested, checkExtensionsGranted, recordGrant } from './lease-checks.ts';
-import type { ObserverContext } from './observer-context.ts';
-import { chunkOf, ledgerOf, watchedServer } from './observer-context.ts';
+import { checkExtensionsGranted, checkExtensionsRequested, recordGrant } from './lease-checks.ts';
+import { acknowledge, findMutation, findStaleByte, mutationOrder } from './models/chunk-ledger.ts';
 import { findReplica } from './models/replica-view.ts';
+import { chunkOf, ledgerOf, watchedServer, type MessageOf, type ObserverContext } from './observer-context.ts';
+import { checkCloneBandwidth, checkCloneOrder } from './placement-checks.ts';
+import { APPLIED_ONCE, INTEGRITY, NO_FALSE_DEATH, NO_RESURRECTION, NO_STALE_PARTICIPATION, OLD_MESSAGES_IGNORED, READ_FRESHNESS, REDUNDANCY, REPLICA_ORDER, VERSION_MONOTONIC } from './property-names.ts';
+
+type Grant = MessageOf<'grant-lease'>;
+type MutationReply = MessageOf<'mutation-reply'>;
 
 export function checkMessage(context: ObserverContext, from: NodeId, to: NodeId, message: BarkfsMessage): void {
   if (wasReplaced(context, from)) return;
@@ -46,8 +37,8 @@ export function checkMessage(context: ObserverContext, from: NodeId, to: NodeId,
       break;
     case 'grant-lease':
       checkParticipants(context, message.handle, [to, ...message.secondaries], 'part of a lease');
-      checkGrant(context, to, message.handle, message.version, message.secondaries);
-      checkCopies(context, to, message.handle, message.secondaries);
+      checkGrant(context, to, message);
+      checkCopies(context, to, message);
       recordGrant(context, from, to, message);
       break;
     case 'clone-chunk':
@@ -55,8 +46,6 @@ export function checkMessage(context: ObserverContext, from: NodeId, to: NodeId,
       checkCloneOrder(context, from, to, message);
       break;
     case 'read-reply':
-      checkBytes(context, from, message.handle, message.offset, payloadText(message.data));
-      break;
     case 'chunk-copy':
       checkBytes(context, from, message.handle, message.offset, payloadText(message.data));
       break;
@@ -67,9 +56,7 @@ export function checkMessage(context: ObserverContext, from: NodeId, to: NodeId,
       break;
     case 'mutation-reply':
       if (message.serial > 0) checkAppliedOnce(context, from, to, message);
-      if (message.outcome === 'ok') {
-        recordAck(context, from, message.handle, message.version, message.serial);
-      }
+      if (message.outcome === 'ok') recordAck(context, from, message);
       break;
     default:
       break;
@@ -164,13 +151,7 @@ function checkParticipants(
 }
 
 /** Checks that there is one lease per version. The master may repeat the same grant. */
-function checkGrant(
-  context: ObserverContext,
-  primary: NodeId,
-  handle: ChunkHandle,
-  version: number,
-  secondaries: readonly NodeId[],
-): void {
+function checkGrant(context: ObserverContext, primary: NodeId, { handle, version, secondaries }: Grant): void {
   const { grants } = context.state;
   const key = `${handle}@${version}`;
   const grant = `${primary} with ${secondaries.join(', ')}`;
@@ -188,12 +169,7 @@ function checkGrant(
 }
 
 /** Checks that a lease covers enough replicas, since only those replicas receive its mutations. */
-function checkCopies(
-  context: ObserverContext,
-  primary: NodeId,
-  handle: ChunkHandle,
-  secondaries: readonly NodeId[],
-): void {
+function checkCopies(context: ObserverContext, primary: NodeId, { handle, secondaries }: Grant): void {
   const least = Math.min(context.options.minReplicas, chunkOf(context, handle)?.replicationGoal ?? 0);
   const copies = 1 + secondaries.length;
   if (copies >= least) return;
@@ -221,7 +197,7 @@ function checkAppliedOnce(
   { state, report, view }: ObserverContext,
   primary: NodeId,
   client: NodeId,
-  { request, handle, version, serial }: Extract<BarkfsMessage, { type: 'mutation-reply' }>,
+  { request, handle, version, serial }: MutationReply,
 ): void {
   const key = `${client}:${request}:${handle}@${version}`;
   const first = state.serials.get(key) ?? serial;
@@ -231,13 +207,7 @@ function checkAppliedOnce(
   report.violation(APPLIED_ONCE, 'a primary applies each request at most once', seen, [primary, client]);
 }
 
-function recordAck(
-  context: ObserverContext,
-  primary: NodeId,
-  handle: ChunkHandle,
-  version: number,
-  serial: number,
-): void {
+function recordAck(context: ObserverContext, primary: NodeId, { handle, version, serial }: MutationReply): void {
   const ledger = ledgerOf(context, handle);
   const mutation = findMutation(ledger, mutationOrder(version, serial));
   if (mutation === undefined) {

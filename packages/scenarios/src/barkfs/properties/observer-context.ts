@@ -1,19 +1,8 @@
 /** State and queries shared by all of the BarkFS observer's checks. */
-import {
-  emptyMetadata,
-  type BarkfsMessage,
-  type BarkfsOptions,
-  type Bytes,
-  type ChunkHandle,
-  type ChunkMetadata,
-  type ChunkServerState,
-  type MasterMetadata,
-  type FileId,
-} from '@barksim/barkfs-nodes/barkfs';
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/protocols';
-import type { ChunkLedger } from './models/chunk-ledger.ts';
-import { copyLedger, newLedger } from './models/chunk-ledger.ts';
+import { emptyMetadata, type BarkfsMessage, type BarkfsOptions, type Bytes, type ChunkHandle, type ChunkMetadata, type ChunkServerState, type FileId } from '@barksim/barkfs-nodes/barkfs';
+import { copyLedger, newLedger, type ChunkLedger } from './models/chunk-ledger.ts';
 import type { FileName } from './models/file-names.ts';
 import type { NamespaceHistory } from './namespace-checks.ts';
 
@@ -38,120 +27,66 @@ export interface SentMessage {
 }
 
 /** A chunk server's state as of the last check. */
-export interface WatchedServer {
-  master: NodeId;
-  session: Micros;
-  term: number;
-  cloneCount: number;
-  /** The number of bytes stored so far by the server's unfinished clones. */
-  clonedBytes: number;
-  /** Chunks whose new version the server has adopted but not yet acknowledged. */
-  owedAcks: Set<ChunkHandle>;
-  /** The chunks that the server has written to as primary since its last heartbeat, each mapped to its version. */
-  written: Map<ChunkHandle, number>;
-  /** When the server last started scrubbing each replica. */
-  scrubbedAt: Map<ChunkHandle, Micros>;
-  changeCount: number;
-  mutationCount: number;
-  versions: Map<ChunkHandle, number>;
-  /** The `mutationOrder` of each replica's latest mutation. */
-  orders: Map<ChunkHandle, number>;
-  corrupt: Set<ChunkHandle>;
-}
+export type WatchedServer = ReturnType<typeof newWatchedServer>;
 
-export interface FileAppends {
-  /** For each append to this file, the position in the history at which it returned. Sorted in ascending order. */
-  returnedOrders: number[];
-  /** For each entry in `returnedOrders`, the highest file position that any append had returned by then. */
-  furthest: number[];
-}
+export type ObserverState = ReturnType<typeof newObserverState>;
 
-export interface ObserverState {
-  ledgers: Map<ChunkHandle, ChunkLedger>;
-  servers: Map<NodeId, WatchedServer>;
+export function newObserverState() {
+  return {
+  ledgers: new Map<ChunkHandle, ChunkLedger>(),
+  servers: new Map<NodeId, WatchedServer>(),
   /** The last proposed version, by chunk. */
-  proposals: Map<ChunkHandle, { version: number; servers: NodeId[] }>;
+  proposals: new Map<ChunkHandle, { version: number; servers: NodeId[] }>(),
   /** The primary and secondaries of each lease, by `handle@version`. */
-  grants: Map<string, string>;
+  grants: new Map<string, string>(),
   /** Each chunk server's latest confirmed session, and when the leader last heard from it (on the leader's clock). */
-  sessions: Map<
+  sessions: new Map<
     NodeId,
     { readonly session: Micros; readonly term: number; readonly acceptedAt: Micros | undefined; heardAt: Micros }
-  >;
+  >(),
   /** When the master first requested each clone, by `server:handle@version`. */
-  cloneOrders: Map<string, Micros>;
+  cloneOrders: new Map<string, Micros>(),
   /** The deleted files that can be restored, oldest first. */
-  deletions: { readonly path: string; readonly fileId: FileId; readonly wall: Micros }[];
+  deletions: [] as { readonly path: string; readonly fileId: FileId; readonly wall: Micros }[],
   /** The highest wall-clock time in the log. */
-  logTimeWall: Micros;
+  logTimeWall: 0,
   /** The times at which each file was created or gained a chunk. */
-  changeTimes: Map<FileId, Micros[]>;
+  changeTimes: new Map<FileId, Micros[]>(),
   /** The serial number that the primary assigned to each request, by `client:request:handle@version`. */
-  serials: Map<string, number>;
+  serials: new Map<string, number>(),
   /** For each client session, the request number below which the client has said that all requests are finished. */
-  firstOpen: Map<number, number>;
+  firstOpen: new Map<number, number>(),
   /** The data from every write and append that a primary applied. */
-  appliedData: Set<Bytes>;
+  appliedData: new Set<Bytes>(),
   /** For every failed write and append, the data that was meant for its first chunk. */
-  failedData: Set<Bytes>;
+  failedData: new Set<Bytes>(),
   /** The `sentAt` time of the last heartbeat that a master replied to, by `master:server`. */
-  heartbeats: Map<string, Micros>;
+  heartbeats: new Map<string, Micros>(),
   /** Each chunk's lease, as granted or extended by the leader in `term`. The expiry is on that leader's clock. */
-  leases: Map<ChunkHandle, { term: number; primary: NodeId; version: number; expiresAt: Micros }>;
+  leases: new Map<ChunkHandle, { term: number; primary: NodeId; version: number; expiresAt: Micros }>(),
   /** The latest heartbeat from each chunk server. */
-  lastHeartbeats: Map<NodeId, MessageOf<'heartbeat'>>;
-  openedSessions: number;
-  appends: Map<number, FileAppends>;
-  namespace: NamespaceHistory;
-  fileNames: FileName[];
+  lastHeartbeats: new Map<NodeId, MessageOf<'heartbeat'>>(),
+  openedSessions: 0,
+  /** Each file's completed appends, in order, with the highest position that any append had returned by then. */
+  appends: new Map<FileId, { returnedOrder: number; furthest: number }[]>(),
+  namespace: { entries: {}, operations: [] } as NamespaceHistory,
+  fileNames: [] as FileName[],
   /** The expected metadata, reflecting every operation that any master has applied. */
-  metadata: MasterMetadata;
+  metadata: emptyMetadata(),
   /** False once a master's metadata differs from `metadata`, since file ids and handles may then no longer match. */
-  knowsMetadata: boolean;
+  knowsMetadata: true,
   /** When each removed chunk was dropped from the metadata. */
-  removedChunks: Map<ChunkHandle, Micros>;
+  removedChunks: new Map<ChunkHandle, Micros>(),
   /** Term of each applied entry, by index. */
-  terms: number[];
+  terms: [0],
   /** Index of the last applied entry, by master. */
-  appliedBy: Map<NodeId, number>;
+  appliedBy: new Map<NodeId, number>(),
   /** When a server last started or stopped draining. */
-  drainedAtMicros: Micros;
+  drainedAtMicros: 0,
   /** When an operation last ended, an entry was applied, a clone was requested, or a replica changed. */
-  workedAtMicros: Micros;
-  endedSeen: number;
-}
-
-export function newObserverState(): ObserverState {
-  return {
-    ledgers: new Map(),
-    servers: new Map(),
-    sessions: new Map(),
-    cloneOrders: new Map(),
-    deletions: [],
-    proposals: new Map(),
-    grants: new Map(),
-    serials: new Map(),
-    logTimeWall: 0,
-    changeTimes: new Map(),
-    firstOpen: new Map(),
-    appliedData: new Set(),
-    failedData: new Set(),
-    heartbeats: new Map(),
-    leases: new Map(),
-    lastHeartbeats: new Map(),
-    openedSessions: 0,
-    appends: new Map(),
-    namespace: { entries: {}, operations: [] },
-    fileNames: [],
-    metadata: emptyMetadata(),
-    knowsMetadata: true,
-    removedChunks: new Map(),
-    terms: [0],
-    appliedBy: new Map(),
-    drainedAtMicros: 0,
-    workedAtMicros: 0,
-    endedSeen: 0,
-  };
+  workedAtMicros: 0,
+  endedSeen: 0,
+};
 }
 
 export function serverStateOf(context: ObserverContext, server: NodeId): ChunkServerState {
@@ -179,24 +114,30 @@ export function ledgerOf(context: ObserverContext, handle: ChunkHandle): ChunkLe
 }
 
 export function watchedServer(context: ObserverContext, server: NodeId): WatchedServer {
-  let watched = context.state.servers.get(server);
-  if (watched === undefined) {
-    watched = {
-      master: -1,
-      session: -1,
-      term: 0,
-      cloneCount: 0,
-      clonedBytes: 0,
-      owedAcks: new Set(),
-      written: new Map(),
-      scrubbedAt: new Map(),
-      changeCount: 0,
-      mutationCount: 0,
-      versions: new Map(),
-      orders: new Map(),
-      corrupt: new Set(),
-    };
-    context.state.servers.set(server, watched);
-  }
-  return watched;
+  const { servers } = context.state;
+  if (!servers.has(server)) servers.set(server, newWatchedServer());
+  return servers.get(server)!;
+}
+
+function newWatchedServer() {
+  return {
+  master: -1,
+  session: -1,
+  term: 0,
+  cloneCount: 0,
+  /** The number of bytes stored so far by the server's unfinished clones. */
+  clonedBytes: 0,
+  /** Chunks whose new version the server has adopted but not yet acknowledged. */
+  owedAcks: new Set<ChunkHandle>(),
+  /** The chunks that the server has written to as primary since its last heartbeat, each mapped to its version. */
+  written: new Map<ChunkHandle, number>(),
+  /** When the server last started scrubbing each replica. */
+  scrubbedAt: new Map<ChunkHandle, Micros>(),
+  changeCount: 0,
+  mutationCount: 0,
+  versions: new Map<ChunkHandle, number>(),
+  /** The `mutationOrder` of each replica's latest mutation. */
+  orders: new Map<ChunkHandle, number>(),
+  corrupt: new Set<ChunkHandle>(),
+};
 }

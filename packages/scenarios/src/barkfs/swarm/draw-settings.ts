@@ -16,9 +16,6 @@ import { DEFAULT_WEIGHTS, type OperationWeights, type RandomWorkload } from '../
 export const QUIET_FROM_MICROS = 8_500 * MILLISECOND;
 export const SWARM_RUN_MICROS = 15 * SECOND;
 const WORKLOAD_STOPS_MICROS = 11 * SECOND;
-const REGISTRATION_BOUND_MICROS = 3 * SECOND;
-const REPLICATION_BOUND_MICROS = 6 * SECOND;
-const LAST_OPERATIONS_BOUND_MICROS = 6_400 * MILLISECOND;
 
 /** Maximum drift of a healthy clock. Faults add to this, up to a total of `MAX_DRIFT_PPM`. */
 export const BASE_DRIFT_PPM = 5_000;
@@ -69,9 +66,9 @@ export function drawSettings(random: RandomStream): BarkfsSettings {
     disk: drawDisk(random),
     clocks: Array.from({ length: nodeCount }, () => drawClock(random)),
     quietFromMicros: QUIET_FROM_MICROS,
-    registrationBoundMicros: REGISTRATION_BOUND_MICROS,
-    replicationBoundMicros: REPLICATION_BOUND_MICROS,
-    lastOperationsBoundMicros: LAST_OPERATIONS_BOUND_MICROS,
+    registrationBoundMicros: 3 * SECOND,
+    replicationBoundMicros: 6 * SECOND,
+    lastOperationsBoundMicros: 6_400 * MILLISECOND,
   };
 }
 

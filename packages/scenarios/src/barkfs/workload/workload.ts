@@ -115,6 +115,7 @@ export function drawOperation(
       return { f, path: random.pick(workload.appendedPaths), record };
     }
     case 'create':
+    case 'undelete':
       return { f, path: random.pick(paths) };
     case 'mkdir':
       return { f, path: random.pick(workload.directories) };
@@ -136,8 +137,6 @@ export function drawOperation(
         path: random.pick(paths),
         length: random.pick([0, random.int(1, drawSpan(workload, options, random))]),
       };
-    case 'undelete':
-      return { f, path: random.pick(paths) };
     case 'list':
       return { f, path: random.chance(500_000) ? '/' : random.pick(workload.directories) };
     case 'stat': {

@@ -1,12 +1,6 @@
 /** Known bugs in how clients match replies, number their requests and follow renames. */
-import {
-  APPLIED_ONCE,
-  NAMESPACE_LINEARIZABLE,
-  READ_CONTENTS,
-  READ_FRESHNESS,
-  USABLE_AGAIN,
-  WRITE_WHOLE,
-} from '../properties/property-names.ts';
+import { afterBoot, changesReceived } from '../../wrappers.ts';
+import { APPLIED_ONCE, NAMESPACE_LINEARIZABLE, READ_CONTENTS, READ_FRESHNESS, USABLE_AGAIN, WRITE_WHOLE } from '../properties/property-names.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
 export const clientBugs: readonly PlantedBarkfsBug[] = [
@@ -17,15 +11,10 @@ export const clientBugs: readonly PlantedBarkfsBug[] = [
     expectedProperties: [READ_CONTENTS, READ_FRESHNESS],
     needs: ['delay or duplication'],
     // Ignores the request number in read replies.
-    wrapFileClient: (client) => ({
-      ...client,
-      onMessage(state, message, from, host) {
-        const reading = [...state.files.caller.open.values()].find(({ request }) => request.type === 'read');
-        const accepted =
-          message.type === 'read-reply' && reading !== undefined ? { ...message, request: reading.number } : message;
-        client.onMessage(state, accepted, from, host);
-      },
-    }),
+    wrapFileClient: changesReceived((message, state) => {
+const reading = [...state.files.caller.open.values()].find(({ request }) => request.type === 'read');
+return message.type === 'read-reply' && reading !== undefined ? { ...message, request: reading.number } : message;
+}),
   }),
   barkfsBug({
     id: 'C2',
@@ -33,14 +22,9 @@ export const clientBugs: readonly PlantedBarkfsBug[] = [
     source: 'RadioHead #19',
     expectedProperties: [USABLE_AGAIN, NAMESPACE_LINEARIZABLE, APPLIED_ONCE],
     needs: ['crash'],
-    wrapFileClient: (client) => ({
-      ...client,
-      start(host, options) {
-        const state = client.start(host, options);
-        state.files.caller.nextNumber = 1;
-        return state;
-      },
-    }),
+    wrapFileClient: afterBoot((state) => {
+state.files.caller.nextNumber = 1;
+}),
   }),
   barkfsBug({
     id: 'C4',
@@ -50,15 +34,6 @@ export const clientBugs: readonly PlantedBarkfsBug[] = [
     expectedProperties: [READ_CONTENTS, WRITE_WHOLE, USABLE_AGAIN],
     needs: [],
     // Gives every file the same id, so the client can't tell that the path now refers to a different file.
-    wrapFileClient: (client) => ({
-      ...client,
-      onMessage(state, message, from, host) {
-        const accepted =
-          message.type === 'chunk-found' || (message.type === 'chunk-not-found' && message.errno === 'EOF')
-            ? { ...message, fileId: 1 }
-            : message;
-        client.onMessage(state, accepted, from, host);
-      },
-    }),
+    wrapFileClient: changesReceived((message) => ('fileId' in message ? { ...message, fileId: 1 } : message)),
   }),
 ];

@@ -1,5 +1,5 @@
 /** Known bugs in how replicas and files are deleted. */
-import { wrapHost } from '@barksim/authoring/protocols';
+import { changesSent } from '../../wrappers.ts';
 import { COMES_TO_REST, GARBAGE_DELETED, METADATA_FOLLOWS_LOG } from '../properties/property-names.ts';
 import { assumeSuccess } from './changed-master.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
@@ -11,17 +11,7 @@ export const garbageBugs: readonly PlantedBarkfsBug[] = [
     source: 'a textbook mutation of GFS §4.4',
     expectedProperties: [GARBAGE_DELETED, COMES_TO_REST],
     needs: [],
-    wrapMaster: (master) => ({
-      ...master,
-      onTimer(state, timer, host) {
-        const keeping = wrapHost(host, {
-          send(to, message) {
-            if (message.type !== 'delete-replica' || state.machine.chunks.has(message.handle)) host.send(to, message);
-          },
-        });
-        master.onTimer(state, timer, keeping);
-      },
-    }),
+    wrapMaster: changesSent((message, { machine }) => message.type === 'delete-replica' && !machine.chunks.has(message.handle) ? undefined : message),
   }),
   barkfsBug({
     id: 'G2',
@@ -69,17 +59,6 @@ export const garbageBugs: readonly PlantedBarkfsBug[] = [
     source: 'HDFS-16664',
     expectedProperties: [GARBAGE_DELETED, COMES_TO_REST],
     needs: ['crash or partition'],
-    wrapMaster: (master) => ({
-      ...master,
-      onTimer(state, timer, host) {
-        const misnaming = wrapHost(host, {
-          send(to, message) {
-            const isStale = message.type === 'delete-replica' && state.machine.chunks.has(message.handle);
-            host.send(to, isStale ? { ...message, version: 0 } : message);
-          },
-        });
-        master.onTimer(state, timer, misnaming);
-      },
-    }),
+    wrapMaster: changesSent((message, { machine }) => message.type === 'delete-replica' && machine.chunks.has(message.handle) ? { ...message, version: 0 } : message),
   }),
 ];

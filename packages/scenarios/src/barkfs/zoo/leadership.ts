@@ -1,20 +1,7 @@
 /** Known bugs in how leadership moves from one master to another. */
 import type { LeadingState, MasterState } from '@barksim/barkfs-nodes/barkfs';
-import {
-  COMES_TO_REST,
-  CORE_CONVERGES,
-  DURABILITY,
-  REDUNDANCY,
-  LIVE_CHUNKS_KEPT,
-  MASTERS_AGREE,
-  NAMESPACE_LINEARIZABLE,
-  NO_STALE_PARTICIPATION,
-  REPLICATION_RESTORED,
-  REPORTS_TRUE,
-  SERVERS_REGISTERED,
-  UNIQUE_PRIMARY,
-  USABLE_AGAIN,
-} from '../properties/property-names.ts';
+import { aroundEvents } from '../../wrappers.ts';
+import { COMES_TO_REST, CORE_CONVERGES, DURABILITY, LIVE_CHUNKS_KEPT, MASTERS_AGREE, NAMESPACE_LINEARIZABLE, NO_STALE_PARTICIPATION, REDUNDANCY, REPLICATION_RESTORED, REPORTS_TRUE, SERVERS_REGISTERED, UNIQUE_PRIMARY, USABLE_AGAIN } from '../properties/property-names.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
 export const leadershipBugs: readonly PlantedBarkfsBug[] = [
@@ -57,23 +44,15 @@ export const leadershipBugs: readonly PlantedBarkfsBug[] = [
       'node/no-exception',
     ],
     needs: ['partition or delay'],
-    wrapMaster: (master) => {
-      type Remembering = MasterState & { lastLeading?: LeadingState };
-      const keep = (state: Remembering, run: () => void): void => {
-        const before = state.leading;
-        run();
+    wrapMaster: aroundEvents((handle, host, state: MasterState & { lastLeading?: LeadingState }) => {
+const before = state.leading;
+        handle(host);
         if (before !== null && state.leading === null) state.lastLeading = before;
         if (before !== null || state.leading === null) return;
         state.leading = state.lastLeading ?? state.leading;
         // A node's state must not contain the same object twice.
         delete state.lastLeading;
-      };
-      return {
-        ...master,
-        onMessage: (state, message, from, host) => keep(state, () => master.onMessage(state, message, from, host)),
-        onTimer: (state, timer, host) => keep(state, () => master.onTimer(state, timer, host)),
-      };
-    },
+}),
   }),
   barkfsBug({
     id: 'B37',

@@ -1,28 +1,7 @@
 /** Known bugs in how the master changes and persists its metadata. */
-import {
-  DURABILITY,
-  REDUNDANCY,
-  ERRORS_HAVE_CAUSE,
-  GARBAGE_DELETED,
-  LIVE_CHUNKS_KEPT,
-  MASTERS_AGREE,
-  METADATA_FOLLOWS_LOG,
-  NAMESPACE_LINEARIZABLE,
-  READ_CONTENTS,
-  REPLICAS_EQUAL,
-  USABLE_AGAIN,
-  VERSION_MONOTONIC,
-  WRITE_WHOLE,
-} from '../properties/property-names.ts';
-import {
-  applyMasterOperation,
-  type MasterMetadata,
-  type MasterOperation,
-  type MetadataCheckpoint,
-  type MetadataMachine,
-} from '@barksim/barkfs-nodes/barkfs';
-import { wrapHost } from '@barksim/authoring/protocols';
-import type { MasterHost } from './changed-master.ts';
+import { applyMasterOperation, type MetadataCheckpoint, type MetadataMachine } from '@barksim/barkfs-nodes/barkfs';
+import { afterBoot, changesReceived, withHost, type Wrapper } from '../../wrappers.ts';
+import { DURABILITY, ERRORS_HAVE_CAUSE, GARBAGE_DELETED, LIVE_CHUNKS_KEPT, MASTERS_AGREE, METADATA_FOLLOWS_LOG, NAMESPACE_LINEARIZABLE, READ_CONTENTS, REDUNDANCY, REPLICAS_EQUAL, USABLE_AGAIN, VERSION_MONOTONIC, WRITE_WHOLE } from '../properties/property-names.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
 export const metadataBugs: readonly PlantedBarkfsBug[] = [
@@ -34,13 +13,10 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
     expectedProperties: [NAMESPACE_LINEARIZABLE, MASTERS_AGREE, METADATA_FOLLOWS_LOG, WRITE_WHOLE],
     needs: ['loss or duplication'],
     // Simulates a missing retry cache by dropping a client's stored replies whenever a request arrives.
-    wrapMaster: (master) => ({
-      ...master,
-      onMessage(state, message, from, host) {
+    wrapMaster: changesReceived((message, state) => {
         if (message.type === 'change-namespace') state.machine.replies.sessions.get(message.session)?.replies.clear();
-        master.onMessage(state, message, from, host);
-      },
-    }),
+return message;
+}),
   }),
   barkfsBug({
     id: 'C6',
@@ -62,11 +38,10 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
       ERRORS_HAVE_CAUSE,
     ],
     needs: ['crash'],
-    wrapMaster: (master) => ({
-      ...master,
-      onMessage: (state, message, from, host) => master.onMessage(state, message, from, withoutDurability(host)),
-      onTimer: (state, timer, host) => master.onTimer(state, timer, withoutDurability(host)),
-    }),
+    wrapMaster: withHost((host) => ({
+sendWhenDurable: (to, message) => host.send(to, message),
+whenDurable: (timer) => void host.after(0, timer),
+})),
   }),
   barkfsBug({
     id: 'B05',
@@ -74,14 +49,9 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
     source: 'HADOOP-1978',
     expectedProperties: ['raft/index-order', MASTERS_AGREE, METADATA_FOLLOWS_LOG],
     needs: ['snapshots', 'crash'],
-    wrapMaster: (master) => ({
-      ...master,
-      start(host, options) {
-        const state = master.start(host, options);
-        state.lastApplied = state.baseIndex;
-        return state;
-      },
-    }),
+    wrapMaster: afterBoot((state) => {
+state.lastApplied = state.baseIndex;
+}),
   }),
   barkfsBug({
     id: 'K1',
@@ -140,13 +110,7 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
     source: 'a textbook mutation: a missing error check',
     expectedProperties: [NAMESPACE_LINEARIZABLE, MASTERS_AGREE, METADATA_FOLLOWS_LOG, WRITE_WHOLE, READ_CONTENTS],
     needs: [],
-    wrapMetadata: (machine) => ({
-      ...machine,
-      apply: (metadata, operation) =>
-        operation.kind === 'namespace' && operation.change.f === 'delete'
-          ? applyToDirectoryOnly(machine, metadata, operation, operation.change.path)
-          : machine.apply(metadata, operation),
-    }),
+    wrapMetadata: ignoresContentsOn('delete'),
   }),
   barkfsBug({
     id: 'K5',
@@ -154,34 +118,22 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
     source: 'a textbook mutation of GFS §4.1',
     expectedProperties: [NAMESPACE_LINEARIZABLE, MASTERS_AGREE, METADATA_FOLLOWS_LOG, WRITE_WHOLE, READ_CONTENTS],
     needs: [],
-    wrapMetadata: (machine) => ({
-      ...machine,
-      apply: (metadata, operation) =>
-        operation.kind === 'namespace' && operation.change.f === 'rename'
-          ? applyToDirectoryOnly(machine, metadata, operation, operation.change.path)
-          : machine.apply(metadata, operation),
-    }),
+    wrapMetadata: ignoresContentsOn('rename'),
   }),
 ];
 
-/** Returns a host that does not wait for the disk. */
-function withoutDurability(host: MasterHost): MasterHost {
-  return wrapHost(host, {
-    sendWhenDurable: (to, message) => host.send(to, message),
-    whenDurable: (timer) => void host.after(0, timer),
+/** Makes one kind of change treat its directory as empty. The directory's entries stay where they were. */
+function ignoresContentsOn(f: 'delete' | 'rename'): Wrapper<MetadataMachine> {
+  return (machine) => ({
+    ...machine,
+    apply(metadata, operation) {
+      if (operation.kind !== 'namespace' || operation.change.f !== f) return machine.apply(metadata, operation);
+      const { path } = operation.change;
+      const inside = metadata.children.get(path);
+      metadata.children.delete(path);
+      const result = machine.apply(metadata, operation);
+      if (inside !== undefined) metadata.children.set(path, inside);
+      return result;
+    },
   });
-}
-
-/** Applies a change as if the directory at `path` were empty, then restores its entries. */
-function applyToDirectoryOnly(
-  machine: MetadataMachine,
-  metadata: MasterMetadata,
-  operation: MasterOperation,
-  path: string,
-): unknown {
-  const inside = metadata.children.get(path);
-  metadata.children.delete(path);
-  const result = machine.apply(metadata, operation);
-  if (inside !== undefined) metadata.children.set(path, inside);
-  return result;
 }

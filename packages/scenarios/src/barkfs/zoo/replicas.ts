@@ -1,15 +1,7 @@
 /** Known bugs in how replicas are registered, written, cloned and deleted. */
 import { NO_SESSION, type MasterOptions } from '@barksim/barkfs-nodes/barkfs';
-import {
-  APPEND,
-  DURABILITY,
-  REDUNDANCY,
-  LIVE_CHUNKS_KEPT,
-  REPLICA_ORDER,
-  REPLICAS_EQUAL,
-  REPLICATION_RESTORED,
-  SERVERS_REGISTERED,
-} from '../properties/property-names.ts';
+import { changesReceived } from '../../wrappers.ts';
+import { APPEND, DURABILITY, LIVE_CHUNKS_KEPT, REDUNDANCY, REPLICA_ORDER, REPLICAS_EQUAL, REPLICATION_RESTORED, SERVERS_REGISTERED } from '../properties/property-names.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
 export const replicaBugs: readonly PlantedBarkfsBug[] = [
@@ -76,13 +68,10 @@ export const replicaBugs: readonly PlantedBarkfsBug[] = [
     expectedProperties: [REPLICAS_EQUAL],
     needs: ['crash or partition'],
     // Stops in the middle of the first piece. In gfarm, replication stopped early on a full disk.
-    wrapChunkServer: (chunkServer) => ({
-      ...chunkServer,
-      onMessage(state, message, from, host) {
-        const data = message.type === 'chunk-copy' ? message.data.slice(0, message.data.length / 2) : '';
-        const kept = message.type === 'chunk-copy' ? { ...message, data, length: data.length } : message;
-        chunkServer.onMessage(state, kept, from, host);
-      },
-    }),
+    wrapChunkServer: changesReceived((message) => {
+if (message.type !== 'chunk-copy') return message;
+const data = message.data.slice(0, message.data.length / 2);
+return { ...message, data, length: data.length };
+}),
   }),
 ];

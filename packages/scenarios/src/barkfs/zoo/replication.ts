@@ -1,19 +1,7 @@
 /** Known bugs in how the master tracks chunk servers and replaces lost replicas. */
 import type { ReplicaReport } from '@barksim/barkfs-nodes/barkfs';
-import { wrapHost } from '@barksim/authoring/protocols';
-import {
-  COMES_TO_REST,
-  CORE_CONVERGES,
-  DRAINED,
-  DURABILITY,
-  REDUNDANCY,
-  NO_STALE_PARTICIPATION,
-  PLACEMENT,
-  OLD_MESSAGES_IGNORED,
-  REPLICATION_RESTORED,
-  SERVERS_REGISTERED,
-  USABLE_AGAIN,
-} from '../properties/property-names.ts';
+import { changesReceived, changesSent } from '../../wrappers.ts';
+import { COMES_TO_REST, CORE_CONVERGES, DRAINED, DURABILITY, NO_STALE_PARTICIPATION, OLD_MESSAGES_IGNORED, PLACEMENT, REDUNDANCY, REPLICATION_RESTORED, SERVERS_REGISTERED, USABLE_AGAIN } from '../properties/property-names.ts';
 import { assumeSuccess } from './changed-master.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
@@ -69,10 +57,8 @@ export const replicationBugs: readonly PlantedBarkfsBug[] = [
     expectedProperties: [REPLICATION_RESTORED, USABLE_AGAIN, CORE_CONVERGES],
     needs: ['disk'],
     // This only matters after the server loses its disk.
-    wrapMaster: (master) => ({
-      ...master,
-      onMessage(state, message, from, host) {
-        if (message.type !== 'register') return master.onMessage(state, message, from, host);
+    wrapMaster: changesReceived((message, state, from) => {
+        if (message.type !== 'register') return message;
         const known = Array.from(state.leading?.coordination.values() ?? []).flatMap(({ handle, replicas }) =>
           replicas
             .filter(({ server }) => server === from)
@@ -80,9 +66,8 @@ export const replicationBugs: readonly PlantedBarkfsBug[] = [
         );
         const reported = new Set(message.replicas.map(({ handle }: ReplicaReport) => handle));
         const others = known.filter(({ handle }) => !reported.has(handle));
-        master.onMessage(state, { ...message, replicas: [...message.replicas, ...others] }, from, host);
-      },
-    }),
+return { ...message, replicas: [...message.replicas, ...others] };
+}),
   }),
   barkfsBug({
     id: 'D7',
@@ -90,20 +75,9 @@ export const replicationBugs: readonly PlantedBarkfsBug[] = [
     source: 'a variant of HDFS-7009',
     expectedProperties: [OLD_MESSAGES_IGNORED, SERVERS_REGISTERED, CORE_CONVERGES, REPLICATION_RESTORED, USABLE_AGAIN],
     needs: ['partition or pause'],
-    wrapMaster: (master) => ({
-      ...master,
-      onMessage(state, message, from, host) {
-        const confirming = wrapHost(host, {
-          send(to, reply) {
-            const { type, session, term } = reply;
-            host.send(
-              to,
-              type === 'unknown-session' ? { type: 'heartbeat-reply', session, term, sentAt: 0, extended: [] } : reply,
-            );
-          },
-        });
-        master.onMessage(state, message, from, confirming);
-      },
-    }),
+    wrapMaster: changesSent((message) => {
+const { type, session, term } = message;
+return type === 'unknown-session' ? { type: 'heartbeat-reply', session, term, sentAt: 0, extended: [] } : message;
+}),
   }),
 ];

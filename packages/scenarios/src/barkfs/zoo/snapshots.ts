@@ -1,20 +1,7 @@
 /** Known bugs in how files share chunks. */
 import type { MetadataCheckpoint, OperationResult } from '@barksim/barkfs-nodes/barkfs';
-import {
-  DURABILITY,
-  REDUNDANCY,
-  INTEGRITY,
-  LIVE_CHUNKS_KEPT,
-  MASTERS_AGREE,
-  METADATA_FOLLOWS_LOG,
-  READ_CONTENTS,
-  REFERENCES_COUNTED,
-  REPLICA_ORDER,
-  REPLICAS_EQUAL,
-  SNAPSHOT_ISOLATION,
-  UNIQUE_PRIMARY,
-  USABLE_AGAIN,
-} from '../properties/property-names.ts';
+import { changesReceived } from '../../wrappers.ts';
+import { DURABILITY, INTEGRITY, LIVE_CHUNKS_KEPT, MASTERS_AGREE, METADATA_FOLLOWS_LOG, READ_CONTENTS, REDUNDANCY, REFERENCES_COUNTED, REPLICA_ORDER, REPLICAS_EQUAL, SNAPSHOT_ISOLATION, UNIQUE_PRIMARY, USABLE_AGAIN } from '../properties/property-names.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
 export const snapshotBugs: readonly PlantedBarkfsBug[] = [
@@ -85,13 +72,9 @@ export const snapshotBugs: readonly PlantedBarkfsBug[] = [
     source: 'a textbook mutation: incomplete truncation',
     expectedProperties: [INTEGRITY, READ_CONTENTS, REPLICAS_EQUAL, DURABILITY, REDUNDANCY],
     needs: [],
-    wrapChunkServer: (chunkServer) => ({
-      ...chunkServer,
-      onMessage(state, message, from, host) {
-        const origin = message.type === 'adopt-version' &&
-          message.origin && { origin: { ...message.origin, copiedBytes: Infinity } };
-        chunkServer.onMessage(state, { ...message, ...origin }, from, host);
-      },
-    }),
+    wrapChunkServer: changesReceived((message) => {
+if (message.type !== 'adopt-version' || message.origin === undefined) return message;
+return { ...message, origin: { ...message.origin, copiedBytes: Infinity } };
+}),
   }),
 ];

@@ -1,24 +1,8 @@
 /** Known bugs in how chunk servers store and recover replicas. */
-import { isCorrupt, REPLICA_LOG, type ChunkServerHost } from '@barksim/barkfs-nodes/barkfs';
 import { withWrappedHost } from '@barksim/authoring/protocols';
-import type { ChunkServerProgram } from '../programs.ts';
-import {
-  APPEND,
-  COMES_TO_REST,
-  DURABILITY,
-  REDUNDANCY,
-  INTACT_BLOCKS_READ,
-  INTEGRITY,
-  LOST_READS_FAIL,
-  NO_STALE_PARTICIPATION,
-  READ_CONTENTS,
-  REPLICA_ORDER,
-  REPLICAS_EQUAL,
-  REPLICAS_STAY_INTACT,
-  REPLICATION_RESTORED,
-  SIZE_LIMITS,
-  VERSION_MONOTONIC,
-} from '../properties/property-names.ts';
+import { isCorrupt, REPLICA_LOG } from '@barksim/barkfs-nodes/barkfs';
+import { afterBoot, changesReceived, sendsEarly, withHost } from '../../wrappers.ts';
+import { APPEND, COMES_TO_REST, DURABILITY, INTACT_BLOCKS_READ, INTEGRITY, LOST_READS_FAIL, NO_STALE_PARTICIPATION, READ_CONTENTS, REDUNDANCY, REPLICA_ORDER, REPLICAS_EQUAL, REPLICAS_STAY_INTACT, REPLICATION_RESTORED, SIZE_LIMITS, VERSION_MONOTONIC } from '../properties/property-names.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
 export const storageBugs: readonly PlantedBarkfsBug[] = [
@@ -28,10 +12,7 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
     source: 'HDFS-5042',
     expectedProperties: [DURABILITY, REDUNDANCY, APPEND, REPLICAS_EQUAL],
     needs: ['disk'],
-    wrapChunkServer: withHost((host) => ({
-      sendWhenDurable: (to, message) =>
-        message.type === 'mutation-ack' ? host.send(to, message) : host.sendWhenDurable(to, message),
-    })),
+    wrapChunkServer: sendsEarly('mutation-ack'),
   }),
   barkfsBug({
     id: 'S2',
@@ -47,14 +28,13 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
       READ_CONTENTS,
     ],
     needs: ['crash', 'disk'],
-    wrapChunkServer: withHost((host) => ({
+    wrapChunkServer: (server) => withWrappedHost(server, (host) => ({
       whenDurable: (timer) => {
         if (timer.type === 'log-durable') host.after(0, timer);
         else host.whenDurable(timer);
       },
     })),
   }),
-
   barkfsBug({
     id: 'S3',
     summary: 'a restarted chunk server does not bring its files up to date with the log',
@@ -69,12 +49,10 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
       COMES_TO_REST,
     ],
     needs: ['crash'],
-    wrapChunkServer: (chunkServer) => ({
-      ...chunkServer,
-      start: (host, options) => ({ ...chunkServer.start(host, options), fileChanges: [] }),
-    }),
+    wrapChunkServer: afterBoot((state) => {
+state.fileChanges = [];
+}),
   }),
-
   barkfsBug({
     id: 'S4',
     summary: 'a chunk server sends data without verifying its checksums',
@@ -176,17 +154,6 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
     source: 'an earlier version of BarkFS',
     expectedProperties: [LOST_READS_FAIL],
     needs: ['bit-rot in all replicas'],
-    wrapFileClient: (client) => ({
-      ...client,
-      onMessage(state, message, from, host) {
-        client.onMessage(state, message.type === 'chunk-found' ? { ...message, lostBlocks: [] } : message, from, host);
-      },
-    }),
+    wrapFileClient: changesReceived((message) => message.type === 'chunk-found' ? { ...message, lostBlocks: [] } : message),
   }),
 ];
-
-function withHost(
-  change: (host: ChunkServerHost) => Partial<ChunkServerHost>,
-): (chunkServer: ChunkServerProgram) => ChunkServerProgram {
-  return (chunkServer) => withWrappedHost(chunkServer, change);
-}

@@ -1,12 +1,6 @@
 /** Known bugs that let reads with `strict` consistency return stale data, or data that later disappears. */
-import {
-  APPEND,
-  DURABILITY,
-  REDUNDANCY,
-  READ_CONTENTS,
-  REPLICAS_EQUAL,
-  WRITE_WHOLE,
-} from '../properties/property-names.ts';
+import { changesReceived } from '../../wrappers.ts';
+import { APPEND, DURABILITY, READ_CONTENTS, REDUNDANCY, REPLICAS_EQUAL, WRITE_WHOLE } from '../properties/property-names.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
 export const strictReadBugs: readonly PlantedBarkfsBug[] = [
@@ -32,11 +26,6 @@ export const strictReadBugs: readonly PlantedBarkfsBug[] = [
     source: 'a textbook mutation of chain replication: a dirty read',
     expectedProperties: [READ_CONTENTS, REPLICAS_EQUAL, DURABILITY, REDUNDANCY, APPEND],
     needs: ['loss or crash'],
-    wrapChunkServer: (chunkServer) => ({
-      ...chunkServer,
-      onMessage(state, message, from, host) {
-        chunkServer.onMessage(state, message.type === 'read' ? { ...message, isLeased: false } : message, from, host);
-      },
-    }),
+    wrapChunkServer: changesReceived((message) => message.type === 'read' ? { ...message, isLeased: false } : message),
   }),
 ];

@@ -39,22 +39,15 @@ const DISKS: readonly DiskOptions[] = [
   { syncMinMicros: 2 * MILLISECOND, syncMaxMicros: 15 * MILLISECOND },
 ];
 
-type DrawStep = (random: RandomStream, settings: RaftSettings) => RaftSettings;
-
-/** The steps that refine the initial settings. Each has its own random stream. */
-const STEPS: readonly (readonly [stream: string, draw: DrawStep])[] = [
-  ['plan/storage', drawStorage],
-  ['plan/elections', drawElections],
-  ['plan/flow', drawFlow],
-  ['plan/sessions', drawSessions],
-  ['plan/capacity', drawCapacity],
-  ['plan/many-chunks', drawManyChunks],
-];
-
+/** Each step has its own random stream. */
 export function drawSettings(streams: RandomStreams): RaftSettings {
   let settings = drawCluster(streams.stream('plan'));
-  for (const [stream, draw] of STEPS) settings = draw(streams.stream(stream), settings);
-  return settings;
+  settings = drawStorage(streams.stream('plan/storage'), settings);
+  settings = drawElections(streams.stream('plan/elections'), settings);
+  settings = drawFlow(streams.stream('plan/flow'), settings);
+  settings = drawSessions(streams.stream('plan/sessions'), settings);
+  settings = drawCapacity(streams.stream('plan/capacity'), settings);
+  return drawManyChunks(streams.stream('plan/many-chunks'), settings);
 }
 
 function drawCluster(random: RandomStream): RaftSettings {
@@ -180,21 +173,12 @@ function drawFlow(random: RandomStream, settings: RaftSettings): RaftSettings {
   // Leave room for one operation and one retry per client, or a client could starve.
   const shortQueue = Math.max(4, 2 * clientCount);
   let maxUncommittedEntries = random.pick([raft.maxUncommittedEntries, raft.maxUncommittedEntries, shortQueue]);
-  // Retries would fill a long queue faster than a narrow window drains it.
-  const window = replicationWindow(raft, maxInflightMessages);
+  // Retries would fill a long queue faster than a narrow window drains it. A message limit of 0 means none.
+  const window = Math.min(raft.maxInflightEntries, (maxInflightMessages || Infinity) * raft.maxEntriesPerMessage);
   if (window <= NARROW_WINDOW) maxUncommittedEntries = shortQueue;
   else if (window <= MEDIUM_WINDOW) maxUncommittedEntries = Math.min(maxUncommittedEntries, MEDIUM_QUEUE);
   const awaitsDurableSnapshots = random.chance(500_000);
   return { ...settings, raft: { ...raft, maxInflightMessages, maxUncommittedEntries, awaitsDurableSnapshots } };
-}
-
-/** Returns how many entries can be in flight to one follower. A `maxInflightMessages` of 0 means unlimited. */
-function replicationWindow(
-  { maxEntriesPerMessage, maxInflightEntries }: RaftOptions,
-  maxInflightMessages: number,
-): number {
-  if (maxInflightMessages === 0) return maxInflightEntries;
-  return Math.min(maxInflightEntries, maxInflightMessages * maxEntriesPerMessage);
 }
 
 /** In 45% of runs, sets limits so tight that active client sessions are evicted or time out (dissertation 6.3). */

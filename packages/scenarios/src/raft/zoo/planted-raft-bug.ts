@@ -1,14 +1,9 @@
 /** Defines a known Raft bug by replacing one function in `RaftRules` or by wrapping the node's handlers. */
 import type { AnyProgram, PlantedBug } from '@barksim/authoring/protocols';
-import {
-  correctClientRules,
-  correctRaftRules,
-  makeKeyValueClient,
-  makeRaftProgram,
-  type KeyValueClientRules,
-  type RaftRules,
-} from '@barksim/barkfs-nodes/raft';
-import type { RaftWrapper } from './wrappers.ts';
+import { correctClientRules, correctRaftRules, makeKeyValueClient, makeRaftProgram, type KeyValueClientRules, type RaftProgram, type RaftRules, type RaftState, type SessionExpiry, type Snapshot } from '@barksim/barkfs-nodes/raft';
+import type { Wrapper } from '../../wrappers.ts';
+
+export type RaftWrapper = Wrapper<RaftProgram>;
 
 /** A fault or feature that a bug needs in order to show up. */
 export type RaftBugNeed =
@@ -49,4 +44,19 @@ export function raftBug(bug: Omit<PlantedRaftBug, 'replaces' | 'programs'>): Pla
       return { n: wrap?.(server) ?? server, c: makeKeyValueClient({ ...correctClientRules, ...clientRules }) };
     },
   };
+}
+
+/** Changes the state after an unchunked snapshot is installed. `before` holds the node's previous sessions. */
+export function afterInstall(
+  change: (state: RaftState, snapshot: Snapshot, before: SessionExpiry) => void,
+): RaftWrapper {
+  return (program) => ({
+    ...program,
+    onMessage(state, message, from, host) {
+      const { snapshotIndex, expiry } = state;
+      program.onMessage(state, message, from, host);
+      if (message.type === 'install-snapshot' && state.snapshotIndex !== snapshotIndex)
+        change(state, message.snapshot, expiry);
+    },
+  });
 }

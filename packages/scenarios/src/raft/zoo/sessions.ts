@@ -1,17 +1,9 @@
 /** Known bugs in client sessions. */
 import { correctRaftRules } from '@barksim/barkfs-nodes/raft';
-import {
-  ANSWERED_WHEN_APPLIED,
-  EXACTLY_ONCE,
-  LINEARIZABLE,
-  SESSIONS_REFUSED_FOR_CAUSE,
-  SNAPSHOT_SOUND,
-  STAMPED_BY_LEADER,
-  STORES_AGREE,
-} from '../properties/property-names.ts';
-import { raftBug, type PlantedRaftBug } from './planted-raft-bug.ts';
 import { override } from '../../override.ts';
-import { withHost } from './wrappers.ts';
+import { withHost } from '../../wrappers.ts';
+import { ANSWERED_WHEN_APPLIED, EXACTLY_ONCE, LINEARIZABLE, SESSIONS_REFUSED_FOR_CAUSE, SNAPSHOT_SOUND, STAMPED_BY_LEADER, STORES_AGREE } from '../properties/property-names.ts';
+import { raftBug, type PlantedRaftBug } from './planted-raft-bug.ts';
 
 export const sessionBugs: readonly PlantedRaftBug[] = [
   raftBug({

@@ -13,7 +13,8 @@ import { expect, it } from 'vitest';
 import { sized } from '../../../../../testing/test-kit.ts';
 import { mitScenarios } from './labs/index.ts';
 import { AGREEMENT, LEADER, MESSAGE_BUDGET, STORAGE_BUDGET } from './labs/property-names.ts';
-import { afterBoot, changesSent, withHost, type RaftWrapper } from '../../../src/raft/zoo/wrappers.ts';
+import type { RaftWrapper } from '../../../src/raft/zoo/planted-raft-bug.ts';
+import { afterBoot, changesSent, withHost } from '../../../src/wrappers.ts';
 
 const SEEDS = sized(1, 3);
 

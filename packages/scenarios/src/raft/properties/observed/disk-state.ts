@@ -71,19 +71,13 @@ export function isInRepair(view: WorldView, node: NodeId): boolean {
   return repairIndex !== 0 || view.durableDiskOf(node).readCell(REPAIR_CELL) !== undefined;
 }
 
-/** Whether any entry on the disk is damaged. */
+/** Whether any entry is corrupt. A torn entry at the end of the log is just an interrupted write and doesn't count. */
 export function hasDamagedEntry(view: WorldView, node: NodeId): boolean {
   const disk = view.durableDiskOf(node);
   const last = disk.logLastIndex(ENTRIES_LOG);
   for (let index = disk.logFirstIndex(ENTRIES_LOG); index <= last; index += 1) {
-    if (isDamaged(view, node, index)) return true;
+    const error = disk.recordError(ENTRIES_LOG, index);
+    if (error === 'ECORRUPT' || (error === 'ETORN' && index < last)) return true;
   }
   return false;
-}
-
-/** Whether the entry is corrupt. A torn entry at the end of the log is just an interrupted write and doesn't count. */
-function isDamaged(view: WorldView, node: NodeId, index: number): boolean {
-  const disk = view.durableDiskOf(node);
-  const error = disk.recordError(ENTRIES_LOG, index);
-  return error === 'ECORRUPT' || (error === 'ETORN' && index < disk.logLastIndex(ENTRIES_LOG));
 }

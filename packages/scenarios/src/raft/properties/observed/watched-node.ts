@@ -1,6 +1,5 @@
 /** The observer's copy of a Raft node: its state after the previous event, and a summary of its messages. */
 import { CONFIGURATION, type LogEntry, type RaftRole, type RaftState } from '@barksim/barkfs-nodes/raft';
-import type { Micros, NodeId } from '@barksim/authoring';
 import { setOf } from './node-sets.ts';
 
 /** A flag for `trackedFor`, set while a reply could decide whether the node wins an election or remains leader. */
@@ -12,70 +11,45 @@ export const TRACK_QUORUM = 1;
 export const TRACK_MESSAGES = 2;
 
 /** A node's last observed state. Fields compared after every event come first, to keep them adjacent in memory. */
-export interface WatchedNode {
-  commitIndex: number;
-  lastApplied: number;
-  term: number;
-  leader: NodeId;
-  /** Number of entries in the log. */
-  length: number;
-  /** The last log entry, compared by identity. */
-  lastEntry: LogEntry | undefined;
-  /** Deadline of the leader's next CheckQuorum check. */
-  quorumCheckAtMicros: Micros;
-  /** The `TRACK_*` flags. If any is set, the observer inspects every message that the node handles. */
-  trackedFor: number;
-  /** Last index that the node has acknowledged in `acknowledgedTerm`. Snapshot acks do not count. */
-  acknowledgedIndex: number;
-  acknowledgedTerm: number;
-  baseIndex: number;
-  votedFor: number;
-  role: RaftRole;
-  /** The log index of the node's active configuration, and its new and old voters as bit sets. */
-  configurationIndex: number;
-  voters: number;
-  outgoing: number;
-  /** The candidate that the node last sent a vote to (or -1), and the term of that vote. */
-  sentVote: number;
-  sentVoteTerm: number;
-  bootTerm: number;
-  /** Boot time on the node's monotonic clock. */
-  bootedAtMicros: Micros;
-  electionTimer: number;
-  /** When the election timeout was last reset, on the node's monotonic clock. */
-  timerResetAtMicros: Micros;
-  /** The virtual time at which the node was first seen to be overdue for an election, or 0. */
-  overdueSinceMicros: Micros;
-  hasLostDisk: boolean;
-}
+export type WatchedNode = ReturnType<typeof newWatchedNode>;
 
-export function newWatchedNode(): WatchedNode {
+export function newWatchedNode() {
   return {
-    commitIndex: 0,
-    lastApplied: 0,
-    term: 0,
-    leader: -1,
-    length: 0,
-    lastEntry: undefined,
-    quorumCheckAtMicros: 0,
-    trackedFor: 0,
-    acknowledgedIndex: 0,
-    acknowledgedTerm: 0,
-    baseIndex: 0,
-    votedFor: -1,
-    role: 'follower',
-    configurationIndex: -1,
-    voters: 0,
-    outgoing: 0,
-    sentVoteTerm: 0,
-    sentVote: -1,
-    bootTerm: 0,
-    bootedAtMicros: 0,
-    electionTimer: 0,
-    timerResetAtMicros: 0,
-    overdueSinceMicros: 0,
-    hasLostDisk: false,
-  };
+  commitIndex: 0,
+  lastApplied: 0,
+  term: 0,
+  leader: -1,
+  /** Number of entries in the log. */
+  length: 0,
+  /** The last log entry, compared by identity. */
+  lastEntry: undefined as LogEntry | undefined,
+  /** Deadline of the leader's next CheckQuorum check. */
+  quorumCheckAtMicros: 0,
+  /** The `TRACK_*` flags. If any is set, the observer inspects every message that the node handles. */
+  trackedFor: 0,
+  /** Last index that the node has acknowledged in `acknowledgedTerm`. Snapshot acks do not count. */
+  acknowledgedIndex: 0,
+  acknowledgedTerm: 0,
+  baseIndex: 0,
+  votedFor: -1,
+  role: 'follower' as RaftRole,
+  /** The log index of the node's active configuration, and its new and old voters as bit sets. */
+  configurationIndex: -1,
+  voters: 0,
+  outgoing: 0,
+  /** The candidate that the node last sent a vote to (or -1), and the term of that vote. */
+  sentVote: -1,
+  sentVoteTerm: 0,
+  bootTerm: 0,
+  /** Boot time on the node's monotonic clock. */
+  bootedAtMicros: 0,
+  electionTimer: 0,
+  /** When the election timeout was last reset, on the node's monotonic clock. */
+  timerResetAtMicros: 0,
+  /** The virtual time at which the node was first seen to be overdue for an election, or 0. */
+  overdueSinceMicros: 0,
+  hasLostDisk: false,
+};
 }
 
 /** Copies a node's state into `watched` after a boot, or after a fault interrupted its handler. */
