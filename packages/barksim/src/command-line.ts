@@ -181,7 +181,9 @@ class ParserError extends Error {}
 async function chooseCommand(line: CommandLine): Promise<ChosenCommand | undefined> {
   const entries = Object.values(GROUPS).flat();
   // The parser can only choose a command that is named in the arguments, so don't wait for the others to load.
-  const commands: ListedCommand[] = await Promise.all(entries.map(async (entry) => line.args.includes(nameOfCommand(entry)) ? load(entry) : entry));
+  const commands: ListedCommand[] = await Promise.all(
+    entries.map(async (entry) => (line.args.includes(nameOfCommand(entry)) ? load(entry) : entry)),
+  );
   const parser = createParser(line.terminal);
   let chosen: ChosenCommand | undefined;
   for (const command of commands) {
@@ -198,7 +200,8 @@ async function chooseCommand(line: CommandLine): Promise<ChosenCommand | undefin
       if (output !== '') print(line.terminal, output);
     });
   } catch (error) {
-    if (error instanceof ParserError) throw explainUsage(error.message, line.args, await Promise.all(entries.map(load)));
+    if (error instanceof ParserError)
+      throw explainUsage(error.message, line.args, await Promise.all(entries.map(load)));
     if (!(error instanceof ParsingFinished)) throw error;
   }
   return chosen;

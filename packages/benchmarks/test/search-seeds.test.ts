@@ -8,7 +8,10 @@ function campaign(seedsRun: number, seed: string, property: string) {
 }
 
 it('a search continues after an unrelated violation, with the remaining seeds and time', async () => {
-  const run = vi.fn().mockResolvedValueOnce(campaign(3, '12', 'other')).mockResolvedValue(campaign(2, '14', 'wanted'));
+  const run = vi
+    .fn()
+    .mockResolvedValueOnce(campaign(3, '12', 'other'))
+    .mockResolvedValue(campaign(2, '14', 'wanted'));
   const search = await searchSeeds(run, isBug, { firstSeed: 10, maxSeeds: 10, maxSeconds: 9 });
   expect(run).toHaveBeenLastCalledWith(['--seeds=13..19', '--bail', '--time=7s']);
   expect(search).toMatchObject({ seeds: 5, processorSeconds: 4, found: { seed: '14' }, others: [{ seed: '12' }] });

@@ -21,7 +21,8 @@ export function aroundEvents<Program extends AnyProgram>(
 ): Wrapper<Program> {
   return (program) => ({
     ...program,
-    onMessage: (state, message, from, host) => around((used) => program.onMessage(state, message, from, used), host, state),
+    onMessage: (state, message, from, host) =>
+      around((used) => program.onMessage(state, message, from, used), host, state),
     onTimer: (state, timer, host) => around((used) => program.onTimer(state, timer, used), host, state),
   });
 }

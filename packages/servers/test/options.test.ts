@@ -32,7 +32,10 @@ describe('postgresServer', () => {
     ],
     [{ always: { paid: () => true } }, '`always.paid` in postgresServer() is a function; expected a SQL query'],
     [{ settings: { Listen_Addresses: '*' } }, `"Listen_Addresses"; expected a setting that isn't controlled`],
-    [{ settings: { 'data-directory': '/var/lib/postgresql' } }, `"data-directory"; expected a setting that isn't controlled`],
+    [
+      { settings: { 'data-directory': '/var/lib/postgresql' } },
+      `"data-directory"; expected a setting that isn't controlled`,
+    ],
   ])('refuses the options %j', (options, message) => {
     expect(() => postgresServer(options as PostgresOptions)).toThrow(message);
   });

@@ -81,7 +81,10 @@ function isStopped({ nodes }: World, node: NodeId): boolean {
 
 function isCut({ network }: World, from: NodeId, to: NodeId): boolean {
   const link = network.link(from, to);
-  return link.cutBy.length > 0 || (link.hasImpairments && link.impairments.blockedBy.length + link.impairments.flaps.length > 0);
+  return (
+    link.cutBy.length > 0 ||
+    (link.hasImpairments && link.impairments.blockedBy.length + link.impairments.flaps.length > 0)
+  );
 }
 
 /** Whether both nodes are up and can reach each other. */

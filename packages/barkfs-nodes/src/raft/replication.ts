@@ -214,7 +214,13 @@ export function onEntriesLost(core: RaftCore, state: RaftState, loss: EntriesLos
  * Counts a reply as contact with the peer, or returns false if it must be ignored. That is the case if it is from
  * another term, or if the peer has been removed since sending it, even if the peer was added again.
  */
-function acceptReply(core: RaftCore, state: RaftState, { type, term, memberSession }: AppendReply | EntriesLost | SnapshotReply, peer: NodeId, host: RaftHost): boolean {
+function acceptReply(
+  core: RaftCore,
+  state: RaftState,
+  { type, term, memberSession }: AppendReply | EntriesLost | SnapshotReply,
+  peer: NodeId,
+  host: RaftHost,
+): boolean {
   const { rules } = core;
   if (rules.isLaterTerm(state, term, type)) {
     moveToTerm(core, state, term, host);
@@ -239,7 +245,7 @@ export function onSnapshotReply(
   peer: NodeId,
   host: RaftHost,
 ): void {
-  if (acceptReply(core, state, reply, peer, host))  onMatch(core, state, peer, reply.matchIndex, host);
+  if (acceptReply(core, state, reply, peer, host)) onMatch(core, state, peer, reply.matchIndex, host);
 }
 
 /** Handles an ack for all entries up to `acknowledged`. */

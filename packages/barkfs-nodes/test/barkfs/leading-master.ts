@@ -29,8 +29,8 @@ export function makeMaster(barkfs: BarkfsOptions, handles: readonly number[], ho
     currentTerm: 1,
     machine,
     leading: newLeadingState(machine, barkfs, 0),
-rules: correctMasterRules,
-host: host as unknown as MasterHost,
+    rules: correctMasterRules,
+    host: host as unknown as MasterHost,
   };
 }
 

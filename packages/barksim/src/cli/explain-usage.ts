@@ -17,7 +17,12 @@ export function explainUsage(message: string, args: readonly string[], commands:
   return unknownName('command', typed, names);
 }
 
-function explainArguments(message: string, args: readonly string[], command: ListedCommand, commands: readonly ListedCommand[]): string {
+function explainArguments(
+  message: string,
+  args: readonly string[],
+  command: ListedCommand,
+  commands: readonly ListedCommand[],
+): string {
   const usage = `usage: \`barksim ${command.usage}\``;
   const help = `see \`barksim ${nameOfCommand(command)} --help\``;
   const [, unknown] = /^Unknown arguments?: ([^,]+)/.exec(message) ?? [];

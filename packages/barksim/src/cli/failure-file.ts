@@ -1,6 +1,14 @@
 /** Reads a failure file for a command and finds its scenario. */
 import fs from 'node:fs';
-import { adaptFailure, describeError, readFailureFile, runStoppable, SEED_LIMIT_MILLIS, withUsableRecordings, type Stoppable } from '@barksim/fuzzer';
+import {
+  adaptFailure,
+  describeError,
+  readFailureFile,
+  runStoppable,
+  SEED_LIMIT_MILLIS,
+  withUsableRecordings,
+  type Stoppable,
+} from '@barksim/fuzzer';
 import { UsageError } from '@barksim/project';
 import { callFromEventLoop, ScenarioError, type Failure, type Scenario } from '@barksim/sim-core';
 import { findBug, findScenarioOfFile, isSourceFile, type Catalog, type FoundScenario } from '../project/catalog.ts';

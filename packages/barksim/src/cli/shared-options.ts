@@ -27,7 +27,10 @@ export const COVERAGE_OPTION = {
   describe: 'Write code coverage for Node.js processes to coverage/barksim, and list error handlers that never ran',
 } as const;
 
-export const TRACE_OPTION = { coerce: asOutputFile('jsonl'), describe: 'Write every event to this file as JSON Lines' } as const;
+export const TRACE_OPTION = {
+  coerce: asOutputFile('jsonl'),
+  describe: 'Write every event to this file as JSON Lines',
+} as const;
 
 export const NOTES_OPTION = {
   type: 'boolean',

@@ -1,6 +1,13 @@
 /** `barksim merge <directories..>`: combines the results of a sharded campaign into one report. */
 import fs from 'node:fs';
-import { keyOfFailure, mergeShards, readFailureFile, readShardFiles, shrunkFileOf, withCampaignGaps } from '@barksim/fuzzer';
+import {
+  keyOfFailure,
+  mergeShards,
+  readFailureFile,
+  readShardFiles,
+  shrunkFileOf,
+  withCampaignGaps,
+} from '@barksim/fuzzer';
 import { UsageError } from '@barksim/project';
 import { CampaignReports, REPORT_OPTIONS } from '../cli/campaign-reports/campaign-reports.ts';
 import { defineCommand } from '../cli/command.ts';

@@ -1,7 +1,15 @@
 /** `barksim shrink <file>`: finds a smaller run that violates the same property. */
 import path from 'node:path';
 import { describeFailure, printable } from '@barksim/debugger';
-import { adaptFailure, readFailureFile, shrinkFailure, shrunkFileOf, writeShrunkFailure, type ShrinkOptions, type WorkerPool } from '@barksim/fuzzer';
+import {
+  adaptFailure,
+  readFailureFile,
+  shrinkFailure,
+  shrunkFileOf,
+  writeShrunkFailure,
+  type ShrinkOptions,
+  type WorkerPool,
+} from '@barksim/fuzzer';
 import { asHarnessError } from '@barksim/project';
 import { countFaults, replayOptions, titleOf, type Failure, type Scenario } from '@barksim/sim-core';
 import { defineCommand } from '../cli/command.ts';

@@ -88,7 +88,11 @@ function differenceText({ part, path, first, second }: EventDifference, width: n
   if (part === 'random streams') return ['  random streams: the handler drew a different number of random numbers'];
   const where = `  ${part}${path === '' ? '' : `: ${path}`}`;
   const [left, right] = withoutCommonStart(first, second);
-  return [where, shortened(`    first   ${inOneLine(left)}`, width), shortened(`    second  ${inOneLine(right)}`, width)];
+  return [
+    where,
+    shortened(`    first   ${inOneLine(left)}`, width),
+    shortened(`    second  ${inOneLine(right)}`, width),
+  ];
 }
 
 /** Number of matching characters to show before the first difference. */

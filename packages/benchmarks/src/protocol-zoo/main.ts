@@ -56,5 +56,7 @@ function chooseBugs(): ProtocolBug[] {
   const chosen = all
     .filter(({ name, protocol }) => wanted.includes(name) || wanted.includes(protocol.name))
     .filter(({ set }) => options.set === '' || options.set === set);
-  return chosen.length > 0 ? chosen : refuse(`none of these bugs is in the set "${options.set}"; the sets are ${SETS.join(' and ')}`);
+  return chosen.length > 0
+    ? chosen
+    : refuse(`none of these bugs is in the set "${options.set}"; the sets are ${SETS.join(' and ')}`);
 }

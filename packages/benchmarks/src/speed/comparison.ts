@@ -39,7 +39,9 @@ export async function takeTurns(
   while (Math.abs(lead) < DECISIVE_LEAD && turns.length < MAX_TURNS) {
     // Alternate the order so that neither side benefits if the machine is slowing down.
     const turn =
-      turns.length % 2 === 0 ? { theirs: await runTheirs(), ours: await runOurs() } : { ours: await runOurs(), theirs: await runTheirs() };
+      turns.length % 2 === 0
+        ? { theirs: await runTheirs(), ours: await runOurs() }
+        : { ours: await runOurs(), theirs: await runTheirs() };
     onTurn(turn, turns.length);
     turns.push(turn);
     lead += ratioOf(turn) > LIMIT ? 1 : -1;

@@ -40,7 +40,7 @@ describe('npm run zoo', () => {
     ['--bug ZZ9', 'unknown bug "ZZ9"'],
     ['--repeats some', 'invalid --repeats "some": expected an integer'],
     ['E3', 'use --bug'],
-['--unknown', 'usage: npm run zoo'],
+    ['--unknown', 'usage: npm run zoo'],
   ])('rejects %s', (args, message) => {
     expect(zoo(args)).toMatchObject({ status: 2, stderr: expect.stringContaining(message) });
   });

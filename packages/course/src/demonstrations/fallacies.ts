@@ -45,7 +45,7 @@ export const reliable: Demonstration<boolean> = {
         },
       },
     });
-    return { nodes: { server, client }, duration: '3s', network: { lossPpm: 50_000 }, };
+    return { nodes: { server, client }, duration: '3s', network: { lossPpm: 50_000 } };
   },
   rows: { 'calls answered': answeredOf },
   lesson: 'Messages get lost, so the sender has to retry, and the receiver has to expect duplicates.',
@@ -73,7 +73,11 @@ export const latency: Demonstration<number> = {
         },
       },
     });
-    return { nodes: { server, client }, duration: '30s', network: { delay: { kind: 'uniform', minMicros: 80 * MILLISECOND, maxMicros: 80 * MILLISECOND } }, };
+    return {
+      nodes: { server, client },
+      duration: '30s',
+      network: { delay: { kind: 'uniform', minMicros: 80 * MILLISECOND, maxMicros: 80 * MILLISECOND } },
+    };
   },
   rows: { 'time to read all values': durationOf },
   lesson: "Bandwidth grows every year, but light doesn't get any faster. Batch your requests to save round trips.",
@@ -108,7 +112,7 @@ export const bandwidth: Demonstration<number> = {
         },
       },
     });
-    return { nodes: { primary, replica }, duration: '5s', network: { bytesPerSecond: 1_000_000 }, };
+    return { nodes: { primary, replica }, duration: '5s', network: { bytesPerSecond: 1_000_000 } };
   },
   rows: {
     'replica lag after 5 s': ({ nodes }) => `${Math.round(nodes.replica.state.lagMicros / 1_000)} ms`,
@@ -142,7 +146,11 @@ export const secure: Demonstration<boolean> = {
         transfer: (_state, node, id: number) => node.send(node.find('bank'), { type: 'transfer', id, amount: 10 }),
       },
     });
-    return { nodes: { bank, client }, duration: '3s', faults: [{ kind: 'replay', ppm: 400_000, afterMicros: SECOND, at: 0 }], };
+    return {
+      nodes: { bank, client },
+      duration: '3s',
+      faults: [{ kind: 'replay', ppm: 400_000, afterMicros: SECOND, at: 0 }],
+    };
   },
   rows: { 'total transferred': ({ nodes }) => `${nodes.bank.state.received} euros` },
   lesson: "A replayed message is genuine, so a signature alone doesn't help. The receiver has to detect duplicates.",
@@ -195,7 +203,7 @@ export const topology: Demonstration<boolean> = {
         },
       },
     });
-    return { nodes: { server: [2, serving], directory, client }, duration: '2s', };
+    return { nodes: { server: [2, serving], directory, client }, duration: '2s' };
   },
   rows: { 'calls answered': answeredOf },
   lesson: 'Servers move, so addresses go stale. A client that looks the address up regularly loses only a few calls.',
@@ -236,7 +244,7 @@ export const administrator: Demonstration<boolean> = {
         },
       },
     });
-    return { nodes: { server: [2, writable], administrators, client: [2, client] }, duration: '1s', };
+    return { nodes: { server: [2, writable], administrators, client: [2, client] }, duration: '1s' };
   },
   rows: {
     'writes on server 1': ({ nodes }) => `${nodes.server[0].state.writes}`,
@@ -265,7 +273,7 @@ export const transport: Demonstration<boolean> = {
         },
       },
     });
-    return { nodes: { node: [25, member] }, duration: '1s', };
+    return { nodes: { node: [25, member] }, duration: '1s' };
   },
   rows: {
     'nodes reached': ({ nodes }) => `${nodes.node.filter((each: any) => each.state.received > 0).length} of 25`,
@@ -303,7 +311,11 @@ export const homogeneous: Demonstration<number> = {
         },
       },
     });
-    return { nodes: { server: [5, server], client }, duration: '2s', faults: [{ kind: 'slow-node', nodes: ['server5'], handlerMicros: 50 * MILLISECOND, at: 0 }], };
+    return {
+      nodes: { server: [5, server], client },
+      duration: '2s',
+      faults: [{ kind: 'slow-node', nodes: ['server5'], handlerMicros: 50 * MILLISECOND, at: 0 }],
+    };
   },
   rows: { 'writes in 2 s': ({ nodes }) => `${nodes.client.state.id - 1}` },
   lesson: 'If you wait for every server, the slowest one sets the pace.',

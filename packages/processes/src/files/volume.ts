@@ -16,7 +16,15 @@ import { WORKING_DIRECTORY } from '../guest/project.ts';
 import { memoize } from '../memoize.ts';
 import { isInside } from '../paths/paths.ts';
 import { describeChange, findChangedEntries, type FileChange } from './file-changes.ts';
-import { fileOfInode, findFileInode, inodeOfFile, TABLE_CELL, type FileType, type Inode, type Table } from './volume-format.ts';
+import {
+  fileOfInode,
+  findFileInode,
+  inodeOfFile,
+  TABLE_CELL,
+  type FileType,
+  type Inode,
+  type Table,
+} from './volume-format.ts';
 
 /** Files occupy whole blocks. */
 export const BLOCK_BYTES = 4_096;

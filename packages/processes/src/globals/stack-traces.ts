@@ -5,7 +5,15 @@
 import { internalBinding, internalModule } from '../bindings/internal-modules.ts';
 import { findCurrentGuest } from '../guest/current-guest.ts';
 import { required } from '../node-internals/private-parts.ts';
-import { callsInProcess, hideCounters, isCapturingStack, mapFiles, mapStack, MAX_CALLS, ownerOfCall } from '../source-positions.ts';
+import {
+  callsInProcess,
+  hideCounters,
+  isCapturingStack,
+  mapFiles,
+  mapStack,
+  MAX_CALLS,
+  ownerOfCall,
+} from '../source-positions.ts';
 
 // oxlint-disable-next-line typescript/unbound-method -- does not use `this`
 const { prepareStackTrace: formatLikeNode } = Error;

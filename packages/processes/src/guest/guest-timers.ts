@@ -24,7 +24,8 @@ interface Deadline {
   readonly timer: Timeout;
 }
 
-const byDueTime = (left: Deadline, right: Deadline): number => left.atMicros - right.atMicros || left.order - right.order;
+const byDueTime = (left: Deadline, right: Deadline): number =>
+  left.atMicros - right.atMicros || left.order - right.order;
 
 /** The timer object returned by `setTimeout` and `setInterval`. */
 export class Timeout {

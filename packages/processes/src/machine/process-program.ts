@@ -55,7 +55,8 @@ export const NODE_PROCESS: NodeKind<ProcessState> = {
   },
   breakConnection: (state, how) => machines.get(state)?.guests.forEach(({ tcp }) => tcp.breakNextTransfer(how)),
   resetAcceptedConnections(state) {
-    for (const guest of machines.get(state)?.guests ?? []) guest.machine.tasks.wake(guest, () => guest.tcp.resetAccepted());
+    for (const guest of machines.get(state)?.guests ?? [])
+      guest.machine.tasks.wake(guest, () => guest.tcp.resetAccepted());
   },
   dropIdleConnections: (state, idle) =>
     (machines.get(state)?.guests ?? []).map(({ tcp }) => tcp.dropIdleConnections(idle)).includes(true),

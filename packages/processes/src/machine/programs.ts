@@ -31,5 +31,7 @@ function start(guest: Guest): void {
   const watchCalls = (): void => {
     if (watchesTopLevelCalls) guest.topLevelCalls.start();
   };
-  guest.enter(() => waitForServers(guest, isFirstLife ? waitFor : [], () => guest.machine.runProgram(guest, watchCalls)));
+  guest.enter(() =>
+    waitForServers(guest, isFirstLife ? waitFor : [], () => guest.machine.runProgram(guest, watchCalls)),
+  );
 }

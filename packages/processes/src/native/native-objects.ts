@@ -11,14 +11,7 @@ import type { Guest } from '../guest/guest.ts';
 import { rememberHash } from '../guest/password-hashes.ts';
 import { callBackLater } from '../guest/thread-pool.ts';
 import { memoize } from '../memoize.ts';
-import {
-  pack,
-  unpack,
-  type Operation,
-  type Packed,
-  type PackedReference,
-  type Reply,
-} from './helper-messages.ts';
+import { pack, unpack, type Operation, type Packed, type PackedReference, type Reply } from './helper-messages.ts';
 import { askHelper, releaseSession } from './helper-thread.ts';
 
 const NOTHING: Packed = { kind: 'clone', value: undefined };
@@ -130,7 +123,9 @@ class NativeObjects {
       else callBack();
     }
     if (reply.isPromise)
-      return new Promise((resolve, reject) => callBackLater(this.#guest, () => (reply.isError ? reject : resolve)(result)));
+      return new Promise((resolve, reject) =>
+        callBackLater(this.#guest, () => (reply.isError ? reject : resolve)(result)),
+      );
     if (reply.isError) throw result;
     return result;
   }

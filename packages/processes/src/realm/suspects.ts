@@ -9,7 +9,12 @@ import { SharedObjects } from '../isolation/shared-objects.ts';
 import { currentStack, locateCall } from '../source-positions.ts';
 
 const CALLS = [
-  { module: 'async_hooks', owner: asyncHooks, name: 'executionAsyncId', why: 'returns ids that depend on earlier runs' },
+  {
+    module: 'async_hooks',
+    owner: asyncHooks,
+    name: 'executionAsyncId',
+    why: 'returns ids that depend on earlier runs',
+  },
   { module: 'async_hooks', owner: asyncHooks, name: 'triggerAsyncId', why: 'returns ids that depend on earlier runs' },
   { module: 'url', owner: URL, name: 'createObjectURL', why: 'uses real randomness' },
 ];

@@ -1,5 +1,13 @@
 /** A process's TCP stack: its connections and listening ports. */
-import { IDLE_LIMITS, type Host, type IdleConnections, type Micros, type NodeId, type RuntimeProbe, type Typed } from '@barksim/sim-core';
+import {
+  IDLE_LIMITS,
+  type Host,
+  type IdleConnections,
+  type Micros,
+  type NodeId,
+  type RuntimeProbe,
+  type Typed,
+} from '@barksim/sim-core';
 import { otherSide, replyWithoutConnection, type Port, type Segment, type Side, type Syn } from './segment.ts';
 import { TcpConnection, type ConnectionEvents, type Endpoints } from './tcp-connection.ts';
 
@@ -248,5 +256,4 @@ export class TcpStack {
     if ((connection.middlebox?.longestIdleMicros ?? 0) >= IDLE_LIMITS.short)
       this.#peersOfClosed.add(connection.endpoints.peer);
   }
-
 }

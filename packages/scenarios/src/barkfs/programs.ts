@@ -1,6 +1,18 @@
 /** Builds the programs for a BarkFS cluster, optionally with a known bug. */
 import type { AnyProgram } from '@barksim/authoring/protocols';
-import { correctChunkServerRules, correctFileClientRules, correctMasterRules, makeChunkServerProgram, makeMasterProgram, metadataMachine, type ChunkServerRules, type FileClientRules, type MasterProgram, type MasterRules, type MetadataMachine } from '@barksim/barkfs-nodes/barkfs';
+import {
+  correctChunkServerRules,
+  correctFileClientRules,
+  correctMasterRules,
+  makeChunkServerProgram,
+  makeMasterProgram,
+  metadataMachine,
+  type ChunkServerRules,
+  type FileClientRules,
+  type MasterProgram,
+  type MasterRules,
+  type MetadataMachine,
+} from '@barksim/barkfs-nodes/barkfs';
 import { correctRaftRules, type RaftRules } from '@barksim/barkfs-nodes/raft';
 import type { Wrapper } from '../wrappers.ts';
 import { makeFileClientProgram, type FileClientProgram } from './workload/client-program.ts';

@@ -1,6 +1,20 @@
 /** Raft scenarios that repeat one kind of fault. */
-import { defineScenario, MILLISECOND, SECOND, type Fault, type Micros, type RandomStream, type Scenario } from '@barksim/authoring';
-import { drawSeries, type Plan, type RandomStreams, type SeriesOptions, type Target } from '@barksim/authoring/protocols';
+import {
+  defineScenario,
+  MILLISECOND,
+  SECOND,
+  type Fault,
+  type Micros,
+  type RandomStream,
+  type Scenario,
+} from '@barksim/authoring';
+import {
+  drawSeries,
+  type Plan,
+  type RandomStreams,
+  type SeriesOptions,
+  type Target,
+} from '@barksim/authoring/protocols';
 import type { ClusterOptions } from '../cluster-options.ts';
 import { raftChecksWithLiveness, raftCluster } from './cluster.ts';
 import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS, type RaftSettings } from './settings.ts';
@@ -36,14 +50,12 @@ export const raftLeaderIsolated = repeating({
     'ReElection, FailNoAgree, Rejoin).',
   bugs: raftZoo.filter((bug) => bug.id !== 'E9'),
   rules: { expectedCoverage: ['fault/partition', 'raft/leader-to-follower', 'raft/log-truncated'] },
-times: {
-  first: [500 * MILLISECOND, SECOND],
-  length: [300 * MILLISECOND, 1_200 * MILLISECOND],
-  gap: [200 * MILLISECOND, 800 * MILLISECOND],
-},
-drawOnce: (_random, window) => [
-    { kind: 'partition', groups: [['leader'], SERVERS], ...window },
-  ],
+  times: {
+    first: [500 * MILLISECOND, SECOND],
+    length: [300 * MILLISECOND, 1_200 * MILLISECOND],
+    gap: [200 * MILLISECOND, 800 * MILLISECOND],
+  },
+  drawOnce: (_random, window) => [{ kind: 'partition', groups: [['leader'], SERVERS], ...window }],
 });
 
 /** The leader can't receive, can't send, or (as in the incident) can't send to one follower. */
@@ -62,12 +74,12 @@ export const raftOneWayPartition = repeating({
     'keeps starting elections. Without PreVote and CheckQuorum, the cluster may be unavailable until the fault ' +
     'ends. It must stay safe and recover afterward.',
   rules: { expectedCoverage: ['fault/one-way-partition', 'raft/leader-to-follower'] },
-times: {
-  first: [500 * MILLISECOND, SECOND],
-  length: [200 * MILLISECOND, 1_500 * MILLISECOND],
-  gap: [100 * MILLISECOND, 800 * MILLISECOND],
-},
-drawOnce: (random, window) => [{ kind: 'one-way-partition', ...random.pick(CUTS), ...window }],
+  times: {
+    first: [500 * MILLISECOND, SECOND],
+    length: [200 * MILLISECOND, 1_500 * MILLISECOND],
+    gap: [100 * MILLISECOND, 800 * MILLISECOND],
+  },
+  drawOnce: (random, window) => [{ kind: 'one-way-partition', ...random.pick(CUTS), ...window }],
 });
 
 export const raftCrashStorm = repeating({
@@ -79,15 +91,15 @@ export const raftCrashStorm = repeating({
     'may take effect twice (MIT 6.5840: ReliableChurn, SnapshotInstallCrash).',
   rules: { expectedCoverage: ['fault/crash', 'raft/candidate-to-follower', 'raft/snapshot-installed'] },
   // Slow disks make most crashes lose unsynced writes, and frequent snapshots make most restarts load a snapshot.
-settings: {
-  raft: { ...DEFAULT_RAFT_SETTINGS.raft, snapshotAfterEntries: 20, trailingEntries: 5 },
-  disk: { syncMinMicros: MILLISECOND, syncMaxMicros: 12 * MILLISECOND },
-},
-times: {
-  first: [300 * MILLISECOND, 700 * MILLISECOND],
-  gap: [20 * MILLISECOND, 400 * MILLISECOND],
-},
-drawOnce(random, { at }) {
+  settings: {
+    raft: { ...DEFAULT_RAFT_SETTINGS.raft, snapshotAfterEntries: 20, trailingEntries: 5 },
+    disk: { syncMinMicros: MILLISECOND, syncMaxMicros: 12 * MILLISECOND },
+  },
+  times: {
+    first: [300 * MILLISECOND, 700 * MILLISECOND],
+    gap: [20 * MILLISECOND, 400 * MILLISECOND],
+  },
+  drawOnce(random, { at }) {
     const nodes: Target[] = [random.chance(400_000) ? 'leader' : random.int(0, ALL_NODES.length - 1)];
     if (random.chance(300_000)) nodes.push(random.int(0, ALL_NODES.length - 1));
     const downMicros = random.int(10 * MILLISECOND, random.chance(300_000) ? 2_000_000 : 400_000);
@@ -103,17 +115,17 @@ export const raftPowerLoss = repeating({
     'must survive. An implementation that acknowledges before syncing can survive single crashes, but loses data ' +
     'here (Jepsen on NATS 2.12.1; MIT 6.5840: SnapshotAllCrash).',
   rules: { expectedCoverage: ['fault/crash', 'raft/candidate-to-leader'] },
-settings: {
-  raft: { ...DEFAULT_RAFT_SETTINGS.raft, snapshotAfterEntries: 30, trailingEntries: 10 },
-  disk: { syncMinMicros: MILLISECOND, syncMaxMicros: 8 * MILLISECOND },
-},
-times: {
-  first: [500 * MILLISECOND, SECOND],
-  length: [10 * MILLISECOND, 500 * MILLISECOND],
-  gap: [150 * MILLISECOND, 1_500 * MILLISECOND],
-},
+  settings: {
+    raft: { ...DEFAULT_RAFT_SETTINGS.raft, snapshotAfterEntries: 30, trailingEntries: 10 },
+    disk: { syncMinMicros: MILLISECOND, syncMaxMicros: 8 * MILLISECOND },
+  },
+  times: {
+    first: [500 * MILLISECOND, SECOND],
+    length: [10 * MILLISECOND, 500 * MILLISECOND],
+    gap: [150 * MILLISECOND, 1_500 * MILLISECOND],
+  },
   // Some power losses also hit the clients, and some keep one server down longer than the rest.
-drawOnce(random, { at, until }) {
+  drawOnce(random, { at, until }) {
     const loss: Fault = { kind: 'crash', nodes: random.chance(300_000) ? ALL_NODES : SERVERS, at, until };
     if (!random.chance(500_000)) return [loss];
     const late = Math.min(until + random.int(50 * MILLISECOND, SECOND), FAULTS_END_MICROS);

@@ -78,7 +78,8 @@ function placeStep({ command, env = {}, inputs, cwd = '.', sql = {} }: BuildStep
 function build(steps: readonly PlacedStep[], packageDirectory: string): BuildOutputs {
   if (process.platform !== 'linux')
     throw new ScenarioError(
-      'barksim can only sandbox a build on Linux. Use a dev container: `npx barksim init --devcontainer` sets one up');
+      'barksim can only sandbox a build on Linux. Use a dev container: `npx barksim init --devcontainer` sets one up',
+    );
   const cache = fs.realpathSync(openCache('builds'));
   const root = findProjectRoot(packageDirectory) ?? packageDirectory;
   let earlier: BuildOutputs | undefined;

@@ -1,5 +1,4 @@
 /** The program that runs one build step. */
-import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import { createDatabase } from '@barksim/processes';

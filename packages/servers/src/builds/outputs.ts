@@ -3,7 +3,13 @@ import { isUtf8 } from 'node:buffer';
 import fs from 'node:fs';
 import path from 'node:path';
 import { threadId } from 'node:worker_threads';
-import { foldersAboveOutputs, ignoringErrors, WORKING_DIRECTORY, WORKSPACE, type BuildOutputs } from '@barksim/processes';
+import {
+  foldersAboveOutputs,
+  ignoringErrors,
+  WORKING_DIRECTORY,
+  WORKSPACE,
+  type BuildOutputs,
+} from '@barksim/processes';
 import { CACHES, isSqliteFile, listNames, SQLITE_SUFFIXES, type ProjectCopy } from '../confinement/project-copy.ts';
 import { removeTree } from '../supervised/server-directory.ts';
 import type { BuildJob } from './build-step.ts';

@@ -4,6 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
+import os from 'node:os';
 import path from 'node:path';
 import { ignoringErrors, isInside, toSimulatedPath } from '@barksim/processes';
 import { readStart } from '../supervised/project-files.ts';
@@ -214,7 +215,8 @@ function copyPackages(real: string, copy: string): void {
   const entries = listNames(real).map((name) => path.join(real, name));
   const args = ['-a', ...entries.filter((entry) => !CACHES.test(entry)), copy];
   const { stderr } = spawnSync('cp', args, { env: { ...process.env, LC_ALL: 'C' }, encoding: 'utf8' });
-  if (/No space left|quota exceeded/.test(stderr)) throw Object.assign(new Error(stderr), { errno: -os.constants.errno.ENOSPC });
+  if (/No space left|quota exceeded/.test(stderr))
+    throw Object.assign(new Error(stderr), { errno: -os.constants.errno.ENOSPC });
 }
 
 /** Returns the folder, followed by the nearest enclosing workspace root if there is one. */

@@ -65,8 +65,7 @@ export function listSqlFiles(base: string, name: string): string[] {
   // Prisma sorts folder names as plain strings, so a name with only a date can follow one with a full timestamp.
   if (hasMigrations) return files.sort();
   if (files.length > 0) return inFlywayOrder(files);
-  throw new ScenarioError(
-    `the directory ${name} has no .sql files: if your migrations are code, use \`migrate\``);
+  throw new ScenarioError(`the directory ${name} has no .sql files: if your migrations are code, use \`migrate\``);
 }
 
 function isPrismaFile(file: string): boolean {

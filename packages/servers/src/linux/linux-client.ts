@@ -51,8 +51,7 @@ class PrintedHistory {
   onLine(line: string): void {
     checkAssertion(this.#host, line);
     const expected = this.#read(line);
-    if (expected !== undefined)
-      throw new ScenarioError(`${this.#host.name} prints ${line}: expected ${expected}`);
+    if (expected !== undefined) throw new ScenarioError(`${this.#host.name} prints ${line}: expected ${expected}`);
   }
 
   /** Adds a printed event to the history. If the event is invalid, returns a description of what was expected. */

@@ -84,8 +84,7 @@ function protocolOf({ agree = {}, stagger, raftView }: LinuxServerOptions): Crea
   const staggerMicros = stagger === undefined ? 0 : toMicros(stagger, '`stagger`');
   return (_link, host, _previous, run) => {
     if (host.place.index * staggerMicros > MAX_DELAY_MICROS)
-      throw new ScenarioError(
-        `\`stagger\` starts ${host.name} too late: expected at most 9 s for all nodes`);
+      throw new ScenarioError(`\`stagger\` starts ${host.name} too late: expected at most 9 s for all nodes`);
     const checkAgreement = agreements.watch(host, run);
     const raftLines = new RaftLines(host, raftView);
     return {

@@ -49,8 +49,7 @@ export class RaftLines {
     try {
       return this.#readView?.(line, this.#view) ?? undefined;
     } catch (error) {
-      throw new ScenarioError(
-        `\`raftView\` threw ${String(error)} on this line from ${this.#host.name}: ${line}`);
+      throw new ScenarioError(`\`raftView\` threw ${String(error)} on this line from ${this.#host.name}: ${line}`);
     }
   }
 
@@ -67,7 +66,8 @@ export class RaftLines {
       if (!this.#host.probe.isUndisturbed()) return undefined;
       throw new ScenarioError(
         `${this.#host.name} prints "barksim-raft ${json}": expected one JSON object on the rest of the line, ` +
-          'such as barksim-raft {"term":1,"role":"leader"}');
+          'such as barksim-raft {"term":1,"role":"leader"}',
+      );
     }
   }
 }

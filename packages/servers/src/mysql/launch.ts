@@ -107,7 +107,8 @@ export function toolOf({ name, major, binary }: Installation, tool: string): str
   const found = files.find((file) => fs.existsSync(file));
   if (found !== undefined) return found;
   throw new ScenarioError(
-    `${name} is installed without ${files[0]}. Install it: ${installCommand(productOf(major).packages)}`);
+    `${name} is installed without ${files[0]}. Install it: ${installCommand(productOf(major).packages)}`,
+  );
 }
 
 /** Converts settings to command-line arguments. `--no-defaults` keeps this machine's `my.cnf` from being read. */

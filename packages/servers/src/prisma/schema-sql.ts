@@ -20,8 +20,7 @@ export function translateSchema(base: string, files: readonly string[]): string 
     maxBuffer: Infinity,
   });
   if (status === 0) return stdout;
-  throw new ScenarioError(
-    `cannot create tables from ${files.join(', ')}:\n${stripVTControlCharacters(stderr).trim()}`);
+  throw new ScenarioError(`cannot create tables from ${files.join(', ')}:\n${stripVTControlCharacters(stderr).trim()}`);
 }
 
 /** Returns the path of the engine's `package.json`, relative to `base`. */
@@ -34,6 +33,7 @@ function findEngine(base: string, file: string): string {
     return createRequire(path.resolve(base, file)).resolve(`${SCHEMA_ENGINE}/schema_engine_bg`);
   } catch {
     throw new ScenarioError(
-      `${file} needs the package ${SCHEMA_ENGINE}: install it, or use your migrations folder instead`);
+      `${file} needs the package ${SCHEMA_ENGINE}: install it, or use your migrations folder instead`,
+    );
   }
 }

@@ -34,5 +34,5 @@ export function withThreadFaults(exchange: Exchange, probe: RuntimeProbe, random
         probe.note(`a thread stalls for ${formatDuration(micros)} before ${call}()`);
     }
     return reply;
-  }
+  };
 }

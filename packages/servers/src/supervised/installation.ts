@@ -58,7 +58,9 @@ export function findInstallation(product: Product, options: InstallationOptions,
   const { name, variable, packages } = product;
   const program = product.programs.join(' or ');
   if (process.platform !== 'linux')
-    throw new ScenarioError(`the real ${name} runs only on Linux. Use a dev container: \`npx barksim init --devcontainer\` sets one up`);
+    throw new ScenarioError(
+      `the real ${name} runs only on Linux. Use a dev container: \`npx barksim init --devcontainer\` sets one up`,
+    );
   const versions = options.version === undefined ? product.versions : [options.version];
   const wanted = `${name} ${versions.length === 1 ? versions[0] : `${versions[0]} to ${versions.at(-1)}`}`;
   const given = options.binary ? path.resolve(base, options.binary) : process.env[variable] || undefined;

@@ -137,5 +137,6 @@ function runCompiler(compiler: string, args: readonly string[], cwd: string): vo
   const problem = error === undefined ? `${compiler} failed:\n${stderr.trim()}\n` : `${compiler} is not installed. `;
   const command = installCommand({ apt: 'gcc libc6-dev', dnf: 'gcc', conda: 'gcc' });
   throw new ScenarioError(
-    `barksim must compile a C helper to run real servers, but ${problem}Install a compiler: ${command}`);
+    `barksim must compile a C helper to run real servers, but ${problem}Install a compiler: ${command}`,
+  );
 }

@@ -18,7 +18,8 @@ export function runSelfTest(launch: Launch, image: Image, test: string): void {
   const { name, binary } = launch.installation;
   const problem = first === second ? 'does not follow the virtual clock' : 'replies differently in two identical runs';
   throw new ScenarioError(
-    `${name} (${binary}) ${problem}, so barksim cannot use it. Install the build from your Linux distribution`);
+    `${name} (${binary}) ${problem}, so barksim cannot use it. Install the build from your Linux distribution`,
+  );
 }
 
 function record(launch: Launch, image: Image, test: string): string {

@@ -292,7 +292,8 @@ function decode(text: string, node: string): SavedRecording {
     // The data isn't compressed JSON, or has the wrong structure.
   }
   throw new ScenarioError(
-    `the recording of ${node} is corrupt: restore the failure file, or remove its \`serverRecordings\``);
+    `the recording of ${node} is corrupt: restore the failure file, or remove its \`serverRecordings\``,
+  );
 }
 
 function isSavedRecording({ digest, sources = '', server = '', files = {}, entries }: SavedRecording): boolean {

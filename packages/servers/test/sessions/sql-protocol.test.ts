@@ -37,7 +37,10 @@ function start(options: SqlOptions = {}, previous?: SqlProtocol) {
 
   function connect(client: string, login: Record<string, string> = {}) {
     const session = protocol.openSession(client);
-    const connection = link.connect({ onData: (bytes) => session.fromServer!(bytes), onClose: () => session.onClose!() });
+    const connection = link.connect({
+      onData: (bytes) => session.fromServer!(bytes),
+      onClose: () => session.onClose!(),
+    });
     const send = (bytes: string): void => {
       session.fromClient!(bytes);
       link.send(connection, bytes);

@@ -5,7 +5,6 @@
  * Most entries come due within a few events of being added, while faults and long timers wait much longer. The earliest
  * entries are therefore kept in a short sorted list, and the rest in a binary heap.
  */
-import { fields } from '../validation/schema.ts';
 import { asSmallInteger } from '../values/small-integer.ts';
 import type { Micros } from '../values/time.ts';
 

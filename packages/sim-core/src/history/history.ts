@@ -1,5 +1,4 @@
 /** The history of a run: the operations that clients recorded, for the history checkers. */
-import { fields } from '../validation/schema.ts';
 import type { NodeId, OperationId } from '../values/ids.ts';
 import type { Micros } from '../values/time.ts';
 import type { EventPosition } from '../trace/trace-line.ts';

@@ -4,7 +4,7 @@
  * error that gives its path.
  */
 import { isDraft } from 'immer';
-import type { ContractError, CyclicDataError } from '../validation/contract-error.ts';
+import { ContractError, CyclicDataError } from '../validation/contract-error.ts';
 import { payloadText } from '../values/payload.ts';
 
 export type Container = 'array' | 'object' | 'map' | 'set';

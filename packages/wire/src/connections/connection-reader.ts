@@ -78,8 +78,7 @@ export class ConnectionReader {
   }
 
   #readFromServer(bytes: string): void {
-    if (this.#current === undefined && this.#greeting === '')
-      this.#use(detectInWrite(bytes, 'server'));
+    if (this.#current === undefined && this.#greeting === '') this.#use(detectInWrite(bytes, 'server'));
     const reader = this.#beginReading();
     if (reader !== undefined) reader.fromServer(bytes);
     else if (this.#greeting.length < MAX_KEPT_BYTES) this.#greeting += bytes;

@@ -57,8 +57,7 @@ class RedisReader implements ProtocolReader {
   }
 
   end(cause: string): void {
-    for (const { call } of this.#open.splice(0))
-      this.#connection.emit(brokenCall(call, cause));
+    for (const { call } of this.#open.splice(0)) this.#connection.emit(brokenCall(call, cause));
   }
 
   #onValue(value: RedisValue): void {

@@ -10,7 +10,17 @@ import { DiskError } from '@barksim/authoring/protocols';
 import { failsWith } from '../disk-failures.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
 import type { ChunkServerHost, Replica, ServerContext } from './chunk-server-state.ts';
-import { applyRecord, handleOf, isReplicaCell, REPLICA_FILE_PREFIX, REPLICA_LOG, replicaCellName, type ReplicaCheckpoint, type ReplicaRecord, type StoredReplica } from './replica-log.ts';
+import {
+  applyRecord,
+  handleOf,
+  isReplicaCell,
+  REPLICA_FILE_PREFIX,
+  REPLICA_LOG,
+  replicaCellName,
+  type ReplicaCheckpoint,
+  type ReplicaRecord,
+  type StoredReplica,
+} from './replica-log.ts';
 import { newReplica, updateFiles } from './replica-store.ts';
 
 export function startCheckpoint({ state, host }: ServerContext): void {

@@ -9,10 +9,22 @@ import { BARKFS_MESSAGE_TYPES, NO_SESSION, type BarkfsMessage } from '../message
 import type { BarkfsOptions } from '../options.ts';
 import { finishCheckpoint, recoverReplicas, startCheckpoint, writeCheckpoint } from './checkpoint.ts';
 import { correctChunkServerRules, type ChunkServerRules } from './chunk-server-rules.ts';
-import { CHUNK_SERVER_TIMER_TYPES, type ChunkServerHost, type ChunkServerState, type ChunkServerTimer, type ServerContext } from './chunk-server-state.ts';
+import {
+  CHUNK_SERVER_TIMER_TYPES,
+  type ChunkServerHost,
+  type ChunkServerState,
+  type ChunkServerTimer,
+  type ServerContext,
+} from './chunk-server-state.ts';
 import { continueClones, finishClone, onChunkCopy, onPieceDue, onPullChunk, sendPiece } from './copies.ts';
 import { findOtherMaster, onOrder, onOtherMaster, register, sendHeartbeat } from './master-orders.ts';
-import { failTimedOutMutations, onMutation, onMutationAck, onMutationRequest, onOwnMutationsDurable } from './mutations.ts';
+import {
+  failTimedOutMutations,
+  onMutation,
+  onMutationAck,
+  onMutationRequest,
+  onOwnMutationsDurable,
+} from './mutations.ts';
 import { onPushData } from './push-buffer.ts';
 import { onRead, serveRead } from './reads.ts';
 import { onVersionDurable, updateFiles } from './replica-store.ts';

@@ -1,7 +1,15 @@
 /** A chunk server's state. Replica data lives on disk, while lengths, versions and checksums are also in memory. */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { FollowedLeader, Host, Payload, RepliesOf } from '@barksim/authoring/protocols';
-import type { BarkfsMessage, ChunkReply, ChunkRequest, MutationKind, MutationOutcome, PeerMessage, PushId } from '../messages.ts';
+import type {
+  BarkfsMessage,
+  ChunkReply,
+  ChunkRequest,
+  MutationKind,
+  MutationOutcome,
+  PeerMessage,
+  PushId,
+} from '../messages.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
 import type { BarkfsOptions, TopologyChange } from '../options.ts';
 import type { ChunkServerRules } from './chunk-server-rules.ts';

@@ -10,18 +10,40 @@ import { isCorrupt } from '../corrupt-blocks.ts';
 import { failsWith } from '../disk-failures.ts';
 import type { PeerMessage, ServerOrder } from '../messages.ts';
 import { cloneMicros } from '../options.ts';
-import type { ChunkServerHost, ChunkServerTimer, CloneInProgress, PullRequest, Replica, ServerContext } from './chunk-server-state.ts';
-import { confirmVersion, endClone, installReplica, newFileName, noteFullDisk, readIntactPart, readVerified, reportOf } from './replica-store.ts';
+import type {
+  ChunkServerHost,
+  ChunkServerTimer,
+  CloneInProgress,
+  PullRequest,
+  Replica,
+  ServerContext,
+} from './chunk-server-state.ts';
+import {
+  confirmVersion,
+  endClone,
+  installReplica,
+  newFileName,
+  noteFullDisk,
+  readIntactPart,
+  readVerified,
+  reportOf,
+} from './replica-store.ts';
 
 /** Starts copying a chunk from the servers that the master chose. A repeated command doesn't restart the copy. */
-export function onCloneChunk(context: ServerContext, { handle, version, sources }: Extract<ServerOrder, { type: 'clone-chunk' }>): void {
+export function onCloneChunk(
+  context: ServerContext,
+  { handle, version, sources }: Extract<ServerOrder, { type: 'clone-chunk' }>,
+): void {
   const { state, host } = context;
   const clone = state.clones.find((other) => other.handle === handle);
   if (clone?.version === version && clone.sources.join() === sources.join()) clone.progressAt = host.clock.monotonic();
   else askForPiece(startCopy(context, { handle, version, sources }), host);
 }
 
-function startCopy(context: ServerContext, { handle, version, sources }: Pick<CloneInProgress, 'handle' | 'version' | 'sources'>): CloneInProgress {
+function startCopy(
+  context: ServerContext,
+  { handle, version, sources }: Pick<CloneInProgress, 'handle' | 'version' | 'sources'>,
+): CloneInProgress {
   const { state, host } = context;
   endClone(context, handle);
   const now = host.clock.monotonic();
@@ -124,7 +146,11 @@ export function sendPiece(context: ServerContext, { handle, version, offset }: P
  * different contents and lengths. But they all have every acknowledged write, so any source will do for any block, and
  * for the final length.
  */
-export function onChunkCopy(context: ServerContext, { handle, version, offset, data, length }: Extract<PeerMessage, { type: 'chunk-copy' }>, source: NodeId): void {
+export function onChunkCopy(
+  context: ServerContext,
+  { handle, version, offset, data, length }: Extract<PeerMessage, { type: 'chunk-copy' }>,
+  source: NodeId,
+): void {
   const { state, host } = context;
   const clone = state.clones.find((other) => other.handle === handle);
   if (clone?.version !== version || !clone.sources.includes(source) || clone.length !== offset) return;

@@ -2,7 +2,14 @@
 import type { Micros, NodeId } from '@barksim/authoring';
 import { followOther } from '@barksim/authoring/protocols';
 import { isCorrupt } from '../corrupt-blocks.ts';
-import { NO_SESSION, type ChunkVersion, type HeldLeaseReport, type OtherMaster, type ReplicaReport, type ServerOrder } from '../messages.ts';
+import {
+  NO_SESSION,
+  type ChunkVersion,
+  type HeldLeaseReport,
+  type OtherMaster,
+  type ReplicaReport,
+  type ServerOrder,
+} from '../messages.ts';
 import { rackOf } from '../options.ts';
 import type { ChunkServerState, ServerContext } from './chunk-server-state.ts';
 import { copyLocally, onCloneChunk } from './copies.ts';

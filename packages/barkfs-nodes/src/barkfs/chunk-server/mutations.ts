@@ -8,7 +8,14 @@ import type { NodeId } from '@barksim/authoring';
 import { admitRequest, type Payload, type RepliesOf } from '@barksim/authoring/protocols';
 import { zeroBytes } from '../bytes.ts';
 import type { ChunkRequest, MutationKind, MutationOutcome, OrderedMutation, PeerMessage } from '../messages.ts';
-import type { ChunkServerHost, HeldLease, MutationInFlight, RecentReply, Replica, ServerContext } from './chunk-server-state.ts';
+import type {
+  ChunkServerHost,
+  HeldLease,
+  MutationInFlight,
+  RecentReply,
+  Replica,
+  ServerContext,
+} from './chunk-server-state.ts';
 import { takeData } from './push-buffer.ts';
 import { releaseReads } from './reads.ts';
 import { checksumsAfterWrite, writeData } from './replica-store.ts';
@@ -94,7 +101,11 @@ interface MutationToApply extends PlannedMutation {
   readonly asPrimary: boolean;
 }
 
-function applyMutation(context: ServerContext, replica: Replica, mutation: MutationToApply): 'applied' | 'corrupt' | 'no-space' {
+function applyMutation(
+  context: ServerContext,
+  replica: Replica,
+  mutation: MutationToApply,
+): 'applied' | 'corrupt' | 'no-space' {
   const { state } = context;
   const { serial, offset, data } = mutation;
   const checksums = checksumsAfterWrite(context, replica, offset, data);
@@ -149,7 +160,11 @@ export function onMutation(context: ServerContext, mutation: OrderedMutation, pr
 }
 
 /** Records a secondary's ack. Replies to the client after the last ack or the first error. */
-export function onMutationAck(context: ServerContext, message: Extract<PeerMessage, { type: 'mutation-ack' }>, secondary: NodeId): void {
+export function onMutationAck(
+  context: ServerContext,
+  message: Extract<PeerMessage, { type: 'mutation-ack' }>,
+  secondary: NodeId,
+): void {
   const position = context.state.inFlight.findIndex(
     (other) => other.handle === message.handle && other.version === message.version && other.serial === message.serial,
   );

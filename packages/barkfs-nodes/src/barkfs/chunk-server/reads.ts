@@ -16,7 +16,11 @@ export function onRead({ state, host }: ServerContext, request: ChunkReadRequest
   host.disk.file(replica.file).prefetch(request.offset, request.length, loaded);
 }
 
-export function serveRead(context: ServerContext, { request, handle, version, offset, length, isLeased }: ChunkReadRequest, client: NodeId): void {
+export function serveRead(
+  context: ServerContext,
+  { request, handle, version, offset, length, isLeased }: ChunkReadRequest,
+  client: NodeId,
+): void {
   const { rules, state, host } = context;
   const refuse = (reason: ReadRefusal): void => host.send(client, { type: 'read-refused', request, reason });
   const replica = state.replicas.get(handle);

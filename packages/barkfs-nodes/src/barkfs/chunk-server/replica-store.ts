@@ -10,7 +10,15 @@ import { failsWith } from '../disk-failures.ts';
 import type { OrderedMutation, ReplicaReport } from '../messages.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
 import type { ChunkServerHost, ChunkServerState, FileChange, Replica, ServerContext } from './chunk-server-state.ts';
-import { applyRecord, handleOf, REPLICA_FILE_PREFIX, REPLICA_LOG, replicaCellName, type ReplicaRecord, type StoredReplica } from './replica-log.ts';
+import {
+  applyRecord,
+  handleOf,
+  REPLICA_FILE_PREFIX,
+  REPLICA_LOG,
+  replicaCellName,
+  type ReplicaRecord,
+  type StoredReplica,
+} from './replica-log.ts';
 
 /** Returns a fresh file name. Names are never reused, because the log may still contain changes to the old file. */
 export function newFileName(handle: ChunkHandle, { disk }: ChunkServerHost): string {
@@ -236,7 +244,12 @@ export interface NewChecksums {
  * Computes the checksums that a write will produce. This reads the first and last blocks, since the write may cover
  * only part of them. Returns undefined if either block is unreadable or corrupt.
  */
-export function checksumsAfterWrite(context: ServerContext, replica: Replica, offset: number, data: Payload): NewChecksums | undefined {
+export function checksumsAfterWrite(
+  context: ServerContext,
+  replica: Replica,
+  offset: number,
+  data: Payload,
+): NewChecksums | undefined {
   const { rules, state, host } = context;
   const { length } = replica;
   const blockBytes = state.options.checksumBlockBytes;
@@ -270,7 +283,12 @@ export function checksumsAfterWrite(context: ServerContext, replica: Replica, of
 type Mutation = Pick<OrderedMutation, 'serial' | 'offset' | 'data'>;
 
 /** Writes a mutation's data. Returns false if the disk is full. */
-export function writeData(context: ServerContext, replica: Replica, mutation: Mutation, checksums: NewChecksums): boolean {
+export function writeData(
+  context: ServerContext,
+  replica: Replica,
+  mutation: Mutation,
+  checksums: NewChecksums,
+): boolean {
   const { serial, offset, data } = mutation;
   const { handle, file } = replica;
   const length = Math.max(replica.length, offset + data.length);

@@ -34,7 +34,11 @@ export function scrub(context: ServerContext): void {
 }
 
 /** Verifies the next `scrubBytes` bytes of a replica and returns the position to continue from. */
-export function verifyBlocks(context: ServerContext, replica: Replica, { handle, offset, hasFailed }: ScrubPosition): ScrubPosition {
+export function verifyBlocks(
+  context: ServerContext,
+  replica: Replica,
+  { handle, offset, hasFailed }: ScrubPosition,
+): ScrubPosition {
   const { scrubBytes, checksumBlockBytes } = context.state.options;
   const end = offset + scrubBytes;
   for (let from = offset; ; from += checksumBlockBytes) {

@@ -8,7 +8,11 @@ import { verifyBlocks } from './scrubber.ts';
 const DUE: ChunkServerTimer = { type: 'verification-due' };
 
 /** Starts a verification or reports its progress. After a server restart, a progress request starts it over. */
-export function onVerify(context: ServerContext, { request, isStart }: Extract<ChunkRequest, { type: 'verify' }>, client: NodeId): void {
+export function onVerify(
+  context: ServerContext,
+  { request, isStart }: Extract<ChunkRequest, { type: 'verify' }>,
+  client: NodeId,
+): void {
   const { state, host } = context;
   if (isStart || state.verification === null) start(context);
   const { position, waiting, corruptReplicas } = state.verification!;

@@ -29,7 +29,12 @@ export interface FileClient {
   /** Tells the library that nodes were added or removed. */
   setTopology(state: FileClientState, topology: TopologyChange['topology']): void;
   /** Handles a message and returns any operations that finished. Ignores non-BarkFS messages. */
-  onMessage(state: FileClientState, message: BarkfsMessage, from: NodeId, host: FileClientHost): readonly EndedOperation[];
+  onMessage(
+    state: FileClientState,
+    message: BarkfsMessage,
+    from: NodeId,
+    host: FileClientHost,
+  ): readonly EndedOperation[];
   /** Handles a timer and returns any operations that finished. Ignores timers not in `FILE_CLIENT_TIMER_TYPES`. */
   onTimer(state: FileClientState, timer: FileClientTimer, host: FileClientHost): readonly EndedOperation[];
 }

@@ -14,7 +14,12 @@ export function invalidatePath(state: FileClientState, path: string): void {
 }
 
 /** Caches the locations in the master's reply, and evicts expired entries. */
-export function cacheLocation(context: ClientContext, active: ActiveOperation, call: Call, message: Extract<MasterReply, { type: 'chunk-found' }>): void {
+export function cacheLocation(
+  context: ClientContext,
+  active: ActiveOperation,
+  call: Call,
+  message: Extract<MasterReply, { type: 'chunk-found' }>,
+): void {
   const planned = active.pieces[active.position];
   if (planned === undefined) return;
   // If the path now refers to a different file, an append continues at that file's last chunk.

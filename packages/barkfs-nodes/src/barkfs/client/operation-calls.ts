@@ -14,7 +14,11 @@ export function sendRequest(
   request: (number: number) => BarkfsMessage,
   target: { readonly callee: NodeId; readonly maxAttempts?: number } = { callee: LEADER },
 ): void {
-  active.call = startCall(state.caller, { owner: active.id, deadlineMicros: active.deadline, request, ...target }, host);
+  active.call = startCall(
+    state.caller,
+    { owner: active.id, deadlineMicros: active.deadline, request, ...target },
+    host,
+  );
 }
 
 export function resultOf(active: ActiveOperation): FileResult {

@@ -46,7 +46,13 @@ export function onMessage(context: ClientContext, message: BarkfsMessage, from: 
   }
 }
 
-function onReply(context: ClientContext, active: ActiveOperation, call: Call, message: Exclude<MasterReply | ChunkReply, ReplyOf<'other-master' | 'overloaded'>>, from: NodeId): void {
+function onReply(
+  context: ClientContext,
+  active: ActiveOperation,
+  call: Call,
+  message: Exclude<MasterReply | ChunkReply, ReplyOf<'other-master' | 'overloaded'>>,
+  from: NodeId,
+): void {
   const { state, host } = context;
   switch (message.type) {
     case 'session-opened':
@@ -129,7 +135,11 @@ function forgetLocation(state: FileClientState, { location, path, pieces, positi
   if (state.cache.get(key)?.version === location?.version) state.cache.delete(key);
 }
 
-function onNamespaceResult(context: ClientContext, active: ActiveOperation, { result }: ReplyOf<'namespace-result'>): void {
+function onNamespaceResult(
+  context: ClientContext,
+  active: ActiveOperation,
+  { result }: ReplyOf<'namespace-result'>,
+): void {
   const { state } = context;
   const { operation } = active;
   if (changesNamespace(operation)) {
@@ -160,7 +170,13 @@ function onChunkNotFound(context: ClientContext, active: ActiveOperation, messag
   }
 }
 
-function onReadReply(context: ClientContext, active: ActiveOperation, call: Call, message: ReplyOf<'read-reply'>, server: NodeId): void {
+function onReadReply(
+  context: ClientContext,
+  active: ActiveOperation,
+  call: Call,
+  message: ReplyOf<'read-reply'>,
+  server: NodeId,
+): void {
   const { location } = active;
   const piece = active.pieces[active.position];
   if (location === null || piece === undefined) return;
@@ -189,7 +205,12 @@ function onReadReply(context: ClientContext, active: ActiveOperation, call: Call
   addReadData(active, data, piece.index >= location.chunkCount - 1);
 }
 
-function onMutationReply(context: ClientContext, active: ActiveOperation, call: Call, message: ReplyOf<'mutation-reply'>): void {
+function onMutationReply(
+  context: ClientContext,
+  active: ActiveOperation,
+  call: Call,
+  message: ReplyOf<'mutation-reply'>,
+): void {
   const piece = active.pieces[active.position];
   if (piece === undefined) return;
   const index = active.location?.index ?? piece.index;

@@ -5,7 +5,13 @@ import { NO_SERVER, type BarkfsMessage, type MutationData } from '../messages.ts
 import { withAttributesOf } from '../metadata/attributes.ts';
 import { rackOf, type BarkfsOptions } from '../options.ts';
 import { changesNamespace, type ClientOperation } from './client-operations.ts';
-import type { ActiveOperation, CachedChunk, ClientContext, FileClientState, PlannedPiece } from './file-client-state.ts';
+import type {
+  ActiveOperation,
+  CachedChunk,
+  ClientContext,
+  FileClientState,
+  PlannedPiece,
+} from './file-client-state.ts';
 import { cacheKey, invalidatePath } from './location-cache.ts';
 import { endFailed, endOk, giveUp, resultOf, sendRequest } from './operation-calls.ts';
 import { hasValidNodes, sendOperatorRequest } from './operator-steps.ts';
@@ -172,7 +178,15 @@ function sendRead(context: ClientContext, active: ActiveOperation, piece: Planne
   const offset = piece.offset + doneBytes;
   const length = piece.length - doneBytes;
   const callee = isLeased ? primary : replicas[active.replicaCursor % replicas.length]!;
-  const read = (request: number): BarkfsMessage => ({ type: 'read', request, handle, version, offset, length, isLeased });
+  const read = (request: number): BarkfsMessage => ({
+    type: 'read',
+    request,
+    handle,
+    version,
+    offset,
+    length,
+    isLeased,
+  });
   sendRequest(context, active, read, { callee, maxAttempts: 1 });
 }
 

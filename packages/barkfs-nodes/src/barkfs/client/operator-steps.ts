@@ -12,7 +12,11 @@ export function hasValidNodes(operation: OperatorOperation, { masters, chunkServ
   return !('server' in operation) || chunkServers.includes(operation.server);
 }
 
-export function sendOperatorRequest(context: ClientContext, active: ActiveOperation, operation: OperatorOperation): void {
+export function sendOperatorRequest(
+  context: ClientContext,
+  active: ActiveOperation,
+  operation: OperatorOperation,
+): void {
   if (operation.f !== 'verify' && operation.f !== 'report') active.changesInDoubt += 1;
   const callee = operation.f === 'verify' ? operation.server : LEADER;
   const request = (number: number): BarkfsMessage => requestOf(context.state, active, operation, number);
@@ -45,7 +49,11 @@ function requestOf(
 }
 
 /** Collects one piece of a report. A piece at offset 0 starts a new report. */
-export function onReportPiece(context: ClientContext, active: ActiveOperation, { id, offset, text: piece, isLast }: Extract<MasterReply, { type: 'report-piece' }>): void {
+export function onReportPiece(
+  context: ClientContext,
+  active: ActiveOperation,
+  { id, offset, text: piece, isLast }: Extract<MasterReply, { type: 'report-piece' }>,
+): void {
   if (offset === 0 && active.report !== null) context.host.probe.sometimes('barkfs/report-restarted');
   const text = offset === 0 ? piece : active.report!.text + piece;
   active.report = { id, text };

@@ -20,7 +20,12 @@ import { newCoordination, type ChunkCoordination, type KnownReplica, type Master
  * Records a replica's state as of `sentAt` on the server's clock. Returns false if the master has a newer report. A
  * replica of an unknown chunk is recorded so that it can be deleted, which is safe because handles are never reused.
  */
-export function recordReplica(master: Master, server: NodeId, { handle, version, digest, corruptBlocks }: ReplicaReport, sentAt: Micros): boolean {
+export function recordReplica(
+  master: Master,
+  server: NodeId,
+  { handle, version, digest, corruptBlocks }: ReplicaReport,
+  sentAt: Micros,
+): boolean {
   const coordination = coordinationOf(master, handle);
   const known = findReplica(coordination, server);
   if (known === undefined) {
@@ -38,7 +43,12 @@ export function recordReplica(master: Master, server: NodeId, { handle, version,
 }
 
 /** Removes and returns a replica that its server has deleted. Does nothing if the master has a newer report. */
-export function removeReplica(master: Master, server: NodeId, handle: ChunkHandle, sentAt: Micros): KnownReplica | undefined {
+export function removeReplica(
+  master: Master,
+  server: NodeId,
+  handle: ChunkHandle,
+  sentAt: Micros,
+): KnownReplica | undefined {
   const coordination = master.leading.coordination.get(handle);
   const known = coordination === undefined ? undefined : findReplica(coordination, server);
   if (coordination === undefined || known === undefined || sentAt < known.knownAt) return undefined;

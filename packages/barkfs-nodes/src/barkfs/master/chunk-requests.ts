@@ -236,7 +236,11 @@ function addChunk({ leading, options, host }: Master, path: string, waiting: Wai
 }
 
 /** Requests a lease for the new chunk. If the file is gone, there is no reply, and the clients retry. */
-export function onChunkAdded(master: Master, { fileId, index }: OperationOf<'add-chunk'>, result: OperationResult): void {
+export function onChunkAdded(
+  master: Master,
+  { fileId, index }: OperationOf<'add-chunk'>,
+  result: OperationResult,
+): void {
   const { leading, machine } = master;
   const addition = leading.additions.find((other) => other.fileId === fileId && other.index === index);
   leading.additions = leading.additions.filter((other) => other !== addition);

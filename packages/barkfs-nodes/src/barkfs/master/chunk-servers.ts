@@ -89,7 +89,11 @@ export function deleteBadReplicas(master: Master): void {
   }
 }
 
-export function onReplicaDeleted(master: Master, server: NodeId, { handle, sentAt }: ReportOf<'replica-deleted'>): void {
+export function onReplicaDeleted(
+  master: Master,
+  server: NodeId,
+  { handle, sentAt }: ReportOf<'replica-deleted'>,
+): void {
   const { host } = master;
   const deleted = removeReplica(master, server, handle, sentAt);
   if (deleted === undefined) return;

@@ -15,7 +15,11 @@ export function onOpenSession(master: Master, { request }: RequestOf<'open-sessi
 }
 
 /** Proposes a namespace change. It isn't validated or applied until it is committed. */
-export function onChangeNamespace(master: Master, { session, request, firstOpen, change }: RequestOf<'change-namespace'>, client: NodeId): void {
+export function onChangeNamespace(
+  master: Master,
+  { session, request, firstOpen, change }: RequestOf<'change-namespace'>,
+  client: NodeId,
+): void {
   const wall = master.host.clock.wall();
   const { barkfs } = master.options;
   // A rename deletes any file at the destination, so use the destination's policy.
@@ -48,7 +52,11 @@ export function onPurgeOrphans({ host }: Master, message: RequestOf<'purge-orpha
 }
 
 /** Replies to a client after its change has been applied. */
-export function onChangeApplied(master: Master, operation: OperationOf<'namespace' | 'drain' | 'purge-orphans'>, result: OperationResult): void {
+export function onChangeApplied(
+  master: Master,
+  operation: OperationOf<'namespace' | 'drain' | 'purge-orphans'>,
+  result: OperationResult,
+): void {
   const { host } = master;
   const { client } = operation;
   const { request, session } = operation.once;

@@ -10,7 +10,12 @@ export function currentLease({ lease, round }: ChunkCoordination, chunk: ChunkMe
   return round === null && lease?.version === chunk.version && lease.primary !== NO_SERVER ? lease : null;
 }
 
-export function grantLease(master: Master, coordination: ChunkCoordination, round: VersionRound, previous: NodeId): void {
+export function grantLease(
+  master: Master,
+  coordination: ChunkCoordination,
+  round: VersionRound,
+  previous: NodeId,
+): void {
   const { rules, host } = master;
   const primary = rules.choosePrimary(round.adopted, previous, host.random);
   coordination.lease = {
@@ -29,8 +34,7 @@ export function grantLease(master: Master, coordination: ChunkCoordination, roun
 /** Resends `grant-lease` if the primary hasn't confirmed its lease yet. */
 export function checkLease(master: Master, coordination: ChunkCoordination): void {
   const chunk = master.machine.chunks.get(coordination.handle);
-  if (chunk !== undefined && currentLease(coordination, chunk)?.confirmed === false)
-    sendLease(master, coordination);
+  if (chunk !== undefined && currentLease(coordination, chunk)?.confirmed === false) sendLease(master, coordination);
 }
 
 function sendLease(master: Master, { handle, lease }: ChunkCoordination): void {
@@ -40,7 +44,11 @@ function sendLease(master: Master, { handle, lease }: ChunkCoordination): void {
 }
 
 /** Records who holds a lease that an earlier leader granted. Otherwise, writes would stall until the lease expired. */
-export function acceptHeldLease(master: Master, server: NodeId, { handle, version, secondaries }: HeldLeaseReport): void {
+export function acceptHeldLease(
+  master: Master,
+  server: NodeId,
+  { handle, version, secondaries }: HeldLeaseReport,
+): void {
   const coordination = master.leading.coordination.get(handle);
   const lease = coordination?.lease;
   if (coordination === undefined || lease === null || lease === undefined) return;

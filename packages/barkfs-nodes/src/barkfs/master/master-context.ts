@@ -5,7 +5,14 @@ import type { OrderBody } from '../messages.ts';
 import type { ChunkMetadata } from '../metadata/master-metadata.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
 import type { MasterRules } from './master-rules.ts';
-import { isBusy, newCoordination, type ChunkCoordination, type KnownReplica, type Master, type MasterNode } from './master-state.ts';
+import {
+  isBusy,
+  newCoordination,
+  type ChunkCoordination,
+  type KnownReplica,
+  type Master,
+  type MasterNode,
+} from './master-state.ts';
 
 export function coordinationOf({ leading }: MasterNode, handle: ChunkHandle): ChunkCoordination {
   if (!leading.coordination.has(handle)) leading.coordination.set(handle, newCoordination(handle));

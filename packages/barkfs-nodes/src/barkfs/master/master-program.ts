@@ -16,13 +16,36 @@ import { queryNamespace } from '../metadata/namespace.ts';
 import type { MasterOperation, OperationResult } from '../metadata/operations.ts';
 import type { BarkfsOptions } from '../options.ts';
 import { onChunkRemoved } from './chunk-directory.ts';
-import { onChunkAdded, onFindLocations, onFindPrimary, onLeaseHeld, replyToWaitingClients, serveWaitingClients } from './chunk-requests.ts';
+import {
+  onChunkAdded,
+  onFindLocations,
+  onFindPrimary,
+  onLeaseHeld,
+  replyToWaitingClients,
+  serveWaitingClients,
+} from './chunk-requests.ts';
 import { deleteBadReplicas, onHeartbeat, onRegister, onReplicaDeleted, removeDeadServers } from './chunk-servers.ts';
-import { onChangeApplied, onChangeNamespace, onDrain, onOpenSession, onPurgeOrphans, onQueryNamespace } from './client-requests.ts';
+import {
+  onChangeApplied,
+  onChangeNamespace,
+  onDrain,
+  onOpenSession,
+  onPurgeOrphans,
+  onQueryNamespace,
+} from './client-requests.ts';
 import { checkLease } from './leases.ts';
 import { endChecksIfIdle, sessionOf } from './master-context.ts';
 import { correctMasterRules, type MasterRules } from './master-rules.ts';
-import { newLeadingState, type LeadingState, type Master, type MasterHost, type MasterNode, type MasterOptions, type MasterState, type MasterTimer } from './master-state.ts';
+import {
+  newLeadingState,
+  type LeadingState,
+  type Master,
+  type MasterHost,
+  type MasterNode,
+  type MasterOptions,
+  type MasterState,
+  type MasterTimer,
+} from './master-state.ts';
 import { planMoves } from './moves.ts';
 import { onReplaceMaster } from './replace-master.ts';
 import { checkClone, onChunkCloned, replicateChunks } from './replication.ts';
@@ -82,7 +105,7 @@ function makeLeaderProgram(
       host.after(master.options.barkfs.heartbeatMicros, { type: 'tick' });
     },
     onApplied(node, operation, result, host) {
- const master = masterOf(node, host);
+      const master = masterOf(node, host);
       onApplied(master, operation, result);
       proposeVersions(master);
     },

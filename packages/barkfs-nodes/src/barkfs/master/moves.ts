@@ -44,7 +44,11 @@ function findUnbalancedChunk(master: Master, active: readonly ServerLoad[]): Chu
 }
 
 /** Returns the candidates that would be a better place for one of the chunk's replicas. */
-export function moveTargets(master: Master, handle: ChunkHandle, candidates: readonly ServerLoad[]): readonly ServerLoad[] {
+export function moveTargets(
+  master: Master,
+  handle: ChunkHandle,
+  candidates: readonly ServerLoad[],
+): readonly ServerLoad[] {
   const chunk = master.machine.chunks.get(handle);
   if (chunk === undefined) return [];
   const current = currentServers(master.rules, coordinationOf(master, handle), chunk);

@@ -136,7 +136,11 @@ function replicateChunk(master: Master, coordination: ChunkCoordination, saturat
 }
 
 /** Returns the servers that could receive a clone, including those with a stale or corrupt replica to replace. */
-function cloneTargets(master: Master, { handle, missing }: ChunkCoordination, current: readonly NodeId[]): readonly ServerLoad[] {
+function cloneTargets(
+  master: Master,
+  { handle, missing }: ChunkCoordination,
+  current: readonly NodeId[],
+): readonly ServerLoad[] {
   const candidates = serverLoads(master).filter(({ server }) => !current.includes(server));
   if (missing === 0) return moveTargets(master, handle, candidates);
   return master.rules.suitableServers(
@@ -146,7 +150,11 @@ function cloneTargets(master: Master, { handle, missing }: ChunkCoordination, cu
 }
 
 /** Records the new replica and serves the clients that were waiting for the clone. */
-export function onChunkCloned(master: Master, server: NodeId, message: Extract<ServerReport, { type: 'chunk-cloned' }>): void {
+export function onChunkCloned(
+  master: Master,
+  server: NodeId,
+  message: Extract<ServerReport, { type: 'chunk-cloned' }>,
+): void {
   const { handle, version, sentAt } = message;
   const coordination = master.leading.coordination.get(handle);
   const clone = coordination === undefined ? null : coordination.clone;

@@ -63,7 +63,11 @@ export function startFence(master: Master, chunk: ChunkMetadata, reason: 'client
 
 type RoundPlan = Pick<VersionRound, 'purpose' | 'servers'> & Partial<Pick<VersionRound, 'settlesRemains'>>;
 
-export function startRound(master: Master, chunk: ChunkMetadata, { purpose, servers, settlesRemains = false }: RoundPlan): void {
+export function startRound(
+  master: Master,
+  chunk: ChunkMetadata,
+  { purpose, servers, settlesRemains = false }: RoundPlan,
+): void {
   const version = master.rules.nextVersion(chunk);
   master.leading.versions.granting.push({ handle: chunk.handle, version, servers: servers.slice() });
   master.leading.busy.add(chunk.handle);
@@ -92,7 +96,11 @@ export function proposeVersions(master: Master): void {
   master.leading.versions = { granting: [], granted: [], isCommitting: true };
 }
 
-export function onVersionsApplied(master: Master, { granting, granted }: OperationOf<'versions'>, refused: readonly ChunkHandle[]): void {
+export function onVersionsApplied(
+  master: Master,
+  { granting, granted }: OperationOf<'versions'>,
+  refused: readonly ChunkHandle[],
+): void {
   master.leading.versions.isCommitting = false;
   for (const { handle, version } of granting) {
     onVersionProposed(master, handle, version, !refused.includes(handle));
@@ -127,7 +135,11 @@ function sendAdoptVersion(master: Master, coordination: ChunkCoordination, round
 }
 
 /** Records that a replica has persisted the proposed version. Once all have, the version can become current. */
-export function onVersionAdopted(master: Master, server: NodeId, message: Extract<ServerReport, { type: 'version-adopted' }>): void {
+export function onVersionAdopted(
+  master: Master,
+  server: NodeId,
+  message: Extract<ServerReport, { type: 'version-adopted' }>,
+): void {
   const { handle, version, sentAt } = message;
   const coordination = master.leading.coordination.get(handle);
   if (coordination === undefined) return;

@@ -1,7 +1,14 @@
 /** Reporter options and campaign exit statuses, shared by `fuzz` and `merge`. */
 import path from 'node:path';
 import type { InferredOptionTypes } from 'yargs';
-import { makeDirectory, verdictOf, writeAtomically, type CampaignResult, type CampaignVerdict, type SeedOptions } from '@barksim/fuzzer';
+import {
+  makeDirectory,
+  verdictOf,
+  writeAtomically,
+  type CampaignResult,
+  type CampaignVerdict,
+  type SeedOptions,
+} from '@barksim/fuzzer';
 import { unknownName, UsageError } from '@barksim/project';
 import type { Scenario } from '@barksim/sim-core';
 import { maskPrivateValues } from '@barksim/wire';

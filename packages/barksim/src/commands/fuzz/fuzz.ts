@@ -6,7 +6,27 @@ import { printable } from '@barksim/debugger';
 import { isDivergenceError, isTimeoutError, isUsageError, UsageError } from '@barksim/project';
 import { callFromEventLoop, counted, DivergenceError, NO_FAULTS, titleOf } from '@barksim/sim-core';
 import { findUserErrorLocation } from '@barksim/sim-core/built-in-sources';
-import { describeError, findSavedFailures, findUnshrunkFailures, firstSeeds, groupSavedFailures, hasCostlyRuns, identifyCampaign, keyOfFailure, PoolRunner, SEED_LIMIT_MILLIS, seedsOfShard, writeAtomically, writeShardFile, type BrokenSeed, type CampaignFailure, type CampaignResult, type SeedOptions, type SeedSequence, type ViolatingSeed } from '@barksim/fuzzer';
+import {
+  describeError,
+  findSavedFailures,
+  findUnshrunkFailures,
+  firstSeeds,
+  groupSavedFailures,
+  hasCostlyRuns,
+  identifyCampaign,
+  keyOfFailure,
+  PoolRunner,
+  SEED_LIMIT_MILLIS,
+  seedsOfShard,
+  writeAtomically,
+  writeShardFile,
+  type BrokenSeed,
+  type CampaignFailure,
+  type CampaignResult,
+  type SeedOptions,
+  type SeedSequence,
+  type ViolatingSeed,
+} from '@barksim/fuzzer';
 import { CampaignReports, REPORT_OPTIONS } from '../../cli/campaign-reports/campaign-reports.ts';
 import { SHOWN_PER_TITLE } from '../../cli/campaign-reports/campaign-text.ts';
 import { defineCommand, type CommandContext } from '../../cli/command.ts';

@@ -2,9 +2,24 @@
  * A scenario in which all masters are lost and new ones start from a backup (docs/internals/barkfs.md, Backups). It has
  * its own checks, because a restore rolls back acknowledged changes and would violate the usual properties.
  */
-import { at, defineScenario, group, SECOND, type Fault, type NodeId, type RandomStream, type Scenario } from '@barksim/authoring';
+import {
+  at,
+  defineScenario,
+  group,
+  SECOND,
+  type Fault,
+  type NodeId,
+  type RandomStream,
+  type Scenario,
+} from '@barksim/authoring';
 import { wrapHost, type AnyProgram, type WorldView } from '@barksim/authoring/protocols';
-import { formatRestoredMaster, makeBarkfsOptions, type BarkfsOptions, type ChunkServerState, type ClientOperation } from '@barksim/barkfs-nodes/barkfs';
+import {
+  formatRestoredMaster,
+  makeBarkfsOptions,
+  type BarkfsOptions,
+  type ChunkServerState,
+  type ClientOperation,
+} from '@barksim/barkfs-nodes/barkfs';
 import { DEFAULT_RAFT_OPTIONS } from '@barksim/barkfs-nodes/raft';
 import { override } from '../../override.ts';
 import { newestMetadata } from '../masters.ts';

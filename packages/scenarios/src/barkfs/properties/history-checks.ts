@@ -1,6 +1,13 @@
 /** Checks the results that clients record: reads, writes, the order of appends, the namespace, and errors. */
 import type { OperationRecord } from '@barksim/authoring/protocols';
-import type { ChunkHandle, FileId, FileOperation, MutationResult, ReadResult, StatResult } from '@barksim/barkfs-nodes/barkfs';
+import type {
+  ChunkHandle,
+  FileId,
+  FileOperation,
+  MutationResult,
+  ReadResult,
+  StatResult,
+} from '@barksim/barkfs-nodes/barkfs';
 import { checkUnsuccessfulRead } from './corrupt-read-checks.ts';
 import { checkError, dataOf } from './error-checks.ts';
 import { findMutation, mutationOrder } from './models/chunk-ledger.ts';

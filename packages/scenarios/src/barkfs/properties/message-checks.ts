@@ -8,7 +8,18 @@ import { acknowledge, findMutation, findStaleByte, mutationOrder } from './model
 import { findReplica } from './models/replica-view.ts';
 import { chunkOf, ledgerOf, watchedServer, type MessageOf, type ObserverContext } from './observer-context.ts';
 import { checkCloneBandwidth, checkCloneOrder } from './placement-checks.ts';
-import { APPLIED_ONCE, INTEGRITY, NO_FALSE_DEATH, NO_RESURRECTION, NO_STALE_PARTICIPATION, OLD_MESSAGES_IGNORED, READ_FRESHNESS, REDUNDANCY, REPLICA_ORDER, VERSION_MONOTONIC } from './property-names.ts';
+import {
+  APPLIED_ONCE,
+  INTEGRITY,
+  NO_FALSE_DEATH,
+  NO_RESURRECTION,
+  NO_STALE_PARTICIPATION,
+  OLD_MESSAGES_IGNORED,
+  READ_FRESHNESS,
+  REDUNDANCY,
+  REPLICA_ORDER,
+  VERSION_MONOTONIC,
+} from './property-names.ts';
 
 type Grant = MessageOf<'grant-lease'>;
 type MutationReply = MessageOf<'mutation-reply'>;

@@ -1,7 +1,16 @@
 /** State and queries shared by all of the BarkFS observer's checks. */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/protocols';
-import { emptyMetadata, type BarkfsMessage, type BarkfsOptions, type Bytes, type ChunkHandle, type ChunkMetadata, type ChunkServerState, type FileId } from '@barksim/barkfs-nodes/barkfs';
+import {
+  emptyMetadata,
+  type BarkfsMessage,
+  type BarkfsOptions,
+  type Bytes,
+  type ChunkHandle,
+  type ChunkMetadata,
+  type ChunkServerState,
+  type FileId,
+} from '@barksim/barkfs-nodes/barkfs';
 import { copyLedger, newLedger, type ChunkLedger } from './models/chunk-ledger.ts';
 import type { FileName } from './models/file-names.ts';
 import type { NamespaceHistory } from './namespace-checks.ts';
@@ -33,60 +42,60 @@ export type ObserverState = ReturnType<typeof newObserverState>;
 
 export function newObserverState() {
   return {
-  ledgers: new Map<ChunkHandle, ChunkLedger>(),
-  servers: new Map<NodeId, WatchedServer>(),
-  /** The last proposed version, by chunk. */
-  proposals: new Map<ChunkHandle, { version: number; servers: NodeId[] }>(),
-  /** The primary and secondaries of each lease, by `handle@version`. */
-  grants: new Map<string, string>(),
-  /** Each chunk server's latest confirmed session, and when the leader last heard from it (on the leader's clock). */
-  sessions: new Map<
-    NodeId,
-    { readonly session: Micros; readonly term: number; readonly acceptedAt: Micros | undefined; heardAt: Micros }
-  >(),
-  /** When the master first requested each clone, by `server:handle@version`. */
-  cloneOrders: new Map<string, Micros>(),
-  /** The deleted files that can be restored, oldest first. */
-  deletions: [] as { readonly path: string; readonly fileId: FileId; readonly wall: Micros }[],
-  /** The highest wall-clock time in the log. */
-  logTimeWall: 0,
-  /** The times at which each file was created or gained a chunk. */
-  changeTimes: new Map<FileId, Micros[]>(),
-  /** The serial number that the primary assigned to each request, by `client:request:handle@version`. */
-  serials: new Map<string, number>(),
-  /** For each client session, the request number below which the client has said that all requests are finished. */
-  firstOpen: new Map<number, number>(),
-  /** The data from every write and append that a primary applied. */
-  appliedData: new Set<Bytes>(),
-  /** For every failed write and append, the data that was meant for its first chunk. */
-  failedData: new Set<Bytes>(),
-  /** The `sentAt` time of the last heartbeat that a master replied to, by `master:server`. */
-  heartbeats: new Map<string, Micros>(),
-  /** Each chunk's lease, as granted or extended by the leader in `term`. The expiry is on that leader's clock. */
-  leases: new Map<ChunkHandle, { term: number; primary: NodeId; version: number; expiresAt: Micros }>(),
-  /** The latest heartbeat from each chunk server. */
-  lastHeartbeats: new Map<NodeId, MessageOf<'heartbeat'>>(),
-  openedSessions: 0,
-  /** Each file's completed appends, in order, with the highest position that any append had returned by then. */
-  appends: new Map<FileId, { returnedOrder: number; furthest: number }[]>(),
-  namespace: { entries: {}, operations: [] } as NamespaceHistory,
-  fileNames: [] as FileName[],
-  /** The expected metadata, reflecting every operation that any master has applied. */
-  metadata: emptyMetadata(),
-  /** False once a master's metadata differs from `metadata`, since file ids and handles may then no longer match. */
-  knowsMetadata: true,
-  /** When each removed chunk was dropped from the metadata. */
-  removedChunks: new Map<ChunkHandle, Micros>(),
-  /** Term of each applied entry, by index. */
-  terms: [0],
-  /** Index of the last applied entry, by master. */
-  appliedBy: new Map<NodeId, number>(),
-  /** When a server last started or stopped draining. */
-  drainedAtMicros: 0,
-  /** When an operation last ended, an entry was applied, a clone was requested, or a replica changed. */
-  workedAtMicros: 0,
-  endedSeen: 0,
-};
+    ledgers: new Map<ChunkHandle, ChunkLedger>(),
+    servers: new Map<NodeId, WatchedServer>(),
+    /** The last proposed version, by chunk. */
+    proposals: new Map<ChunkHandle, { version: number; servers: NodeId[] }>(),
+    /** The primary and secondaries of each lease, by `handle@version`. */
+    grants: new Map<string, string>(),
+    /** Each chunk server's latest confirmed session, and when the leader last heard from it (on the leader's clock). */
+    sessions: new Map<
+      NodeId,
+      { readonly session: Micros; readonly term: number; readonly acceptedAt: Micros | undefined; heardAt: Micros }
+    >(),
+    /** When the master first requested each clone, by `server:handle@version`. */
+    cloneOrders: new Map<string, Micros>(),
+    /** The deleted files that can be restored, oldest first. */
+    deletions: [] as { readonly path: string; readonly fileId: FileId; readonly wall: Micros }[],
+    /** The highest wall-clock time in the log. */
+    logTimeWall: 0,
+    /** The times at which each file was created or gained a chunk. */
+    changeTimes: new Map<FileId, Micros[]>(),
+    /** The serial number that the primary assigned to each request, by `client:request:handle@version`. */
+    serials: new Map<string, number>(),
+    /** For each client session, the request number below which the client has said that all requests are finished. */
+    firstOpen: new Map<number, number>(),
+    /** The data from every write and append that a primary applied. */
+    appliedData: new Set<Bytes>(),
+    /** For every failed write and append, the data that was meant for its first chunk. */
+    failedData: new Set<Bytes>(),
+    /** The `sentAt` time of the last heartbeat that a master replied to, by `master:server`. */
+    heartbeats: new Map<string, Micros>(),
+    /** Each chunk's lease, as granted or extended by the leader in `term`. The expiry is on that leader's clock. */
+    leases: new Map<ChunkHandle, { term: number; primary: NodeId; version: number; expiresAt: Micros }>(),
+    /** The latest heartbeat from each chunk server. */
+    lastHeartbeats: new Map<NodeId, MessageOf<'heartbeat'>>(),
+    openedSessions: 0,
+    /** Each file's completed appends, in order, with the highest position that any append had returned by then. */
+    appends: new Map<FileId, { returnedOrder: number; furthest: number }[]>(),
+    namespace: { entries: {}, operations: [] } as NamespaceHistory,
+    fileNames: [] as FileName[],
+    /** The expected metadata, reflecting every operation that any master has applied. */
+    metadata: emptyMetadata(),
+    /** False once a master's metadata differs from `metadata`, since file ids and handles may then no longer match. */
+    knowsMetadata: true,
+    /** When each removed chunk was dropped from the metadata. */
+    removedChunks: new Map<ChunkHandle, Micros>(),
+    /** Term of each applied entry, by index. */
+    terms: [0],
+    /** Index of the last applied entry, by master. */
+    appliedBy: new Map<NodeId, number>(),
+    /** When a server last started or stopped draining. */
+    drainedAtMicros: 0,
+    /** When an operation last ended, an entry was applied, a clone was requested, or a replica changed. */
+    workedAtMicros: 0,
+    endedSeen: 0,
+  };
 }
 
 export function serverStateOf(context: ObserverContext, server: NodeId): ChunkServerState {
@@ -121,23 +130,23 @@ export function watchedServer(context: ObserverContext, server: NodeId): Watched
 
 function newWatchedServer() {
   return {
-  master: -1,
-  session: -1,
-  term: 0,
-  cloneCount: 0,
-  /** The number of bytes stored so far by the server's unfinished clones. */
-  clonedBytes: 0,
-  /** Chunks whose new version the server has adopted but not yet acknowledged. */
-  owedAcks: new Set<ChunkHandle>(),
-  /** The chunks that the server has written to as primary since its last heartbeat, each mapped to its version. */
-  written: new Map<ChunkHandle, number>(),
-  /** When the server last started scrubbing each replica. */
-  scrubbedAt: new Map<ChunkHandle, Micros>(),
-  changeCount: 0,
-  mutationCount: 0,
-  versions: new Map<ChunkHandle, number>(),
-  /** The `mutationOrder` of each replica's latest mutation. */
-  orders: new Map<ChunkHandle, number>(),
-  corrupt: new Set<ChunkHandle>(),
-};
+    master: -1,
+    session: -1,
+    term: 0,
+    cloneCount: 0,
+    /** The number of bytes stored so far by the server's unfinished clones. */
+    clonedBytes: 0,
+    /** Chunks whose new version the server has adopted but not yet acknowledged. */
+    owedAcks: new Set<ChunkHandle>(),
+    /** The chunks that the server has written to as primary since its last heartbeat, each mapped to its version. */
+    written: new Map<ChunkHandle, number>(),
+    /** When the server last started scrubbing each replica. */
+    scrubbedAt: new Map<ChunkHandle, Micros>(),
+    changeCount: 0,
+    mutationCount: 0,
+    versions: new Map<ChunkHandle, number>(),
+    /** The `mutationOrder` of each replica's latest mutation. */
+    orders: new Map<ChunkHandle, number>(),
+    corrupt: new Set<ChunkHandle>(),
+  };
 }

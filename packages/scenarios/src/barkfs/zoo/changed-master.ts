@@ -2,6 +2,7 @@
 import type { LiveServer, MasterProgram, ServerOrder, ServerReport } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
 import { wrapHost } from '@barksim/authoring/protocols';
+import { aroundEvents } from '../../wrappers.ts';
 
 /** Wraps a master so that it acts on the fake reply from `replyTo` instead of waiting for the chunk server. */
 export function assumeSuccess(

@@ -1,6 +1,13 @@
 /** Known bugs in how clients match replies, number their requests and follow renames. */
 import { afterBoot, changesReceived } from '../../wrappers.ts';
-import { APPLIED_ONCE, NAMESPACE_LINEARIZABLE, READ_CONTENTS, READ_FRESHNESS, USABLE_AGAIN, WRITE_WHOLE } from '../properties/property-names.ts';
+import {
+  APPLIED_ONCE,
+  NAMESPACE_LINEARIZABLE,
+  READ_CONTENTS,
+  READ_FRESHNESS,
+  USABLE_AGAIN,
+  WRITE_WHOLE,
+} from '../properties/property-names.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
 export const clientBugs: readonly PlantedBarkfsBug[] = [
@@ -12,9 +19,9 @@ export const clientBugs: readonly PlantedBarkfsBug[] = [
     needs: ['delay or duplication'],
     // Ignores the request number in read replies.
     wrapFileClient: changesReceived((message, state) => {
-const reading = [...state.files.caller.open.values()].find(({ request }) => request.type === 'read');
-return message.type === 'read-reply' && reading !== undefined ? { ...message, request: reading.number } : message;
-}),
+      const reading = [...state.files.caller.open.values()].find(({ request }) => request.type === 'read');
+      return message.type === 'read-reply' && reading !== undefined ? { ...message, request: reading.number } : message;
+    }),
   }),
   barkfsBug({
     id: 'C2',
@@ -23,8 +30,8 @@ return message.type === 'read-reply' && reading !== undefined ? { ...message, re
     expectedProperties: [USABLE_AGAIN, NAMESPACE_LINEARIZABLE, APPLIED_ONCE],
     needs: ['crash'],
     wrapFileClient: afterBoot((state) => {
-state.files.caller.nextNumber = 1;
-}),
+      state.files.caller.nextNumber = 1;
+    }),
   }),
   barkfsBug({
     id: 'C4',

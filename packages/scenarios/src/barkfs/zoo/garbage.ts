@@ -11,7 +11,9 @@ export const garbageBugs: readonly PlantedBarkfsBug[] = [
     source: 'a textbook mutation of GFS §4.4',
     expectedProperties: [GARBAGE_DELETED, COMES_TO_REST],
     needs: [],
-    wrapMaster: changesSent((message, { machine }) => message.type === 'delete-replica' && !machine.chunks.has(message.handle) ? undefined : message),
+    wrapMaster: changesSent((message, { machine }) =>
+      message.type === 'delete-replica' && !machine.chunks.has(message.handle) ? undefined : message,
+    ),
   }),
   barkfsBug({
     id: 'G2',
@@ -59,6 +61,8 @@ export const garbageBugs: readonly PlantedBarkfsBug[] = [
     source: 'HDFS-16664',
     expectedProperties: [GARBAGE_DELETED, COMES_TO_REST],
     needs: ['crash or partition'],
-    wrapMaster: changesSent((message, { machine }) => message.type === 'delete-replica' && machine.chunks.has(message.handle) ? { ...message, version: 0 } : message),
+    wrapMaster: changesSent((message, { machine }) =>
+      message.type === 'delete-replica' && machine.chunks.has(message.handle) ? { ...message, version: 0 } : message,
+    ),
   }),
 ];

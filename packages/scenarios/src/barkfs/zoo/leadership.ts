@@ -1,7 +1,21 @@
 /** Known bugs in how leadership moves from one master to another. */
 import type { LeadingState, MasterState } from '@barksim/barkfs-nodes/barkfs';
 import { aroundEvents } from '../../wrappers.ts';
-import { COMES_TO_REST, CORE_CONVERGES, DURABILITY, LIVE_CHUNKS_KEPT, MASTERS_AGREE, NAMESPACE_LINEARIZABLE, NO_STALE_PARTICIPATION, REDUNDANCY, REPLICATION_RESTORED, REPORTS_TRUE, SERVERS_REGISTERED, UNIQUE_PRIMARY, USABLE_AGAIN } from '../properties/property-names.ts';
+import {
+  COMES_TO_REST,
+  CORE_CONVERGES,
+  DURABILITY,
+  LIVE_CHUNKS_KEPT,
+  MASTERS_AGREE,
+  NAMESPACE_LINEARIZABLE,
+  NO_STALE_PARTICIPATION,
+  REDUNDANCY,
+  REPLICATION_RESTORED,
+  REPORTS_TRUE,
+  SERVERS_REGISTERED,
+  UNIQUE_PRIMARY,
+  USABLE_AGAIN,
+} from '../properties/property-names.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
 export const leadershipBugs: readonly PlantedBarkfsBug[] = [
@@ -45,14 +59,14 @@ export const leadershipBugs: readonly PlantedBarkfsBug[] = [
     ],
     needs: ['partition or delay'],
     wrapMaster: aroundEvents((handle, host, state: MasterState & { lastLeading?: LeadingState }) => {
-const before = state.leading;
-        handle(host);
-        if (before !== null && state.leading === null) state.lastLeading = before;
-        if (before !== null || state.leading === null) return;
-        state.leading = state.lastLeading ?? state.leading;
-        // A node's state must not contain the same object twice.
-        delete state.lastLeading;
-}),
+      const before = state.leading;
+      handle(host);
+      if (before !== null && state.leading === null) state.lastLeading = before;
+      if (before !== null || state.leading === null) return;
+      state.leading = state.lastLeading ?? state.leading;
+      // A node's state must not contain the same object twice.
+      delete state.lastLeading;
+    }),
   }),
   barkfsBug({
     id: 'B37',

@@ -1,7 +1,21 @@
 /** Known bugs in how the master changes and persists its metadata. */
 import { applyMasterOperation, type MetadataCheckpoint, type MetadataMachine } from '@barksim/barkfs-nodes/barkfs';
 import { afterBoot, changesReceived, withHost, type Wrapper } from '../../wrappers.ts';
-import { DURABILITY, ERRORS_HAVE_CAUSE, GARBAGE_DELETED, LIVE_CHUNKS_KEPT, MASTERS_AGREE, METADATA_FOLLOWS_LOG, NAMESPACE_LINEARIZABLE, READ_CONTENTS, REDUNDANCY, REPLICAS_EQUAL, USABLE_AGAIN, VERSION_MONOTONIC, WRITE_WHOLE } from '../properties/property-names.ts';
+import {
+  DURABILITY,
+  ERRORS_HAVE_CAUSE,
+  GARBAGE_DELETED,
+  LIVE_CHUNKS_KEPT,
+  MASTERS_AGREE,
+  METADATA_FOLLOWS_LOG,
+  NAMESPACE_LINEARIZABLE,
+  READ_CONTENTS,
+  REDUNDANCY,
+  REPLICAS_EQUAL,
+  USABLE_AGAIN,
+  VERSION_MONOTONIC,
+  WRITE_WHOLE,
+} from '../properties/property-names.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
 export const metadataBugs: readonly PlantedBarkfsBug[] = [
@@ -14,9 +28,9 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
     needs: ['loss or duplication'],
     // Simulates a missing retry cache by dropping a client's stored replies whenever a request arrives.
     wrapMaster: changesReceived((message, state) => {
-        if (message.type === 'change-namespace') state.machine.replies.sessions.get(message.session)?.replies.clear();
-return message;
-}),
+      if (message.type === 'change-namespace') state.machine.replies.sessions.get(message.session)?.replies.clear();
+      return message;
+    }),
   }),
   barkfsBug({
     id: 'C6',
@@ -39,9 +53,9 @@ return message;
     ],
     needs: ['crash'],
     wrapMaster: withHost((host) => ({
-sendWhenDurable: (to, message) => host.send(to, message),
-whenDurable: (timer) => void host.after(0, timer),
-})),
+      sendWhenDurable: (to, message) => host.send(to, message),
+      whenDurable: (timer) => void host.after(0, timer),
+    })),
   }),
   barkfsBug({
     id: 'B05',
@@ -50,8 +64,8 @@ whenDurable: (timer) => void host.after(0, timer),
     expectedProperties: ['raft/index-order', MASTERS_AGREE, METADATA_FOLLOWS_LOG],
     needs: ['snapshots', 'crash'],
     wrapMaster: afterBoot((state) => {
-state.lastApplied = state.baseIndex;
-}),
+      state.lastApplied = state.baseIndex;
+    }),
   }),
   barkfsBug({
     id: 'K1',

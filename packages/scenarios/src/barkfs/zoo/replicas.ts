@@ -1,7 +1,16 @@
 /** Known bugs in how replicas are registered, written, cloned and deleted. */
 import { NO_SESSION, type MasterOptions } from '@barksim/barkfs-nodes/barkfs';
 import { changesReceived } from '../../wrappers.ts';
-import { APPEND, DURABILITY, LIVE_CHUNKS_KEPT, REDUNDANCY, REPLICA_ORDER, REPLICAS_EQUAL, REPLICATION_RESTORED, SERVERS_REGISTERED } from '../properties/property-names.ts';
+import {
+  APPEND,
+  DURABILITY,
+  LIVE_CHUNKS_KEPT,
+  REDUNDANCY,
+  REPLICA_ORDER,
+  REPLICAS_EQUAL,
+  REPLICATION_RESTORED,
+  SERVERS_REGISTERED,
+} from '../properties/property-names.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
 export const replicaBugs: readonly PlantedBarkfsBug[] = [
@@ -69,9 +78,9 @@ export const replicaBugs: readonly PlantedBarkfsBug[] = [
     needs: ['crash or partition'],
     // Stops in the middle of the first piece. In gfarm, replication stopped early on a full disk.
     wrapChunkServer: changesReceived((message) => {
-if (message.type !== 'chunk-copy') return message;
-const data = message.data.slice(0, message.data.length / 2);
-return { ...message, data, length: data.length };
-}),
+      if (message.type !== 'chunk-copy') return message;
+      const data = message.data.slice(0, message.data.length / 2);
+      return { ...message, data, length: data.length };
+    }),
   }),
 ];

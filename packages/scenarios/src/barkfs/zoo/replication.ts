@@ -1,7 +1,19 @@
 /** Known bugs in how the master tracks chunk servers and replaces lost replicas. */
 import type { ReplicaReport } from '@barksim/barkfs-nodes/barkfs';
 import { changesReceived, changesSent } from '../../wrappers.ts';
-import { COMES_TO_REST, CORE_CONVERGES, DRAINED, DURABILITY, NO_STALE_PARTICIPATION, OLD_MESSAGES_IGNORED, PLACEMENT, REDUNDANCY, REPLICATION_RESTORED, SERVERS_REGISTERED, USABLE_AGAIN } from '../properties/property-names.ts';
+import {
+  COMES_TO_REST,
+  CORE_CONVERGES,
+  DRAINED,
+  DURABILITY,
+  NO_STALE_PARTICIPATION,
+  OLD_MESSAGES_IGNORED,
+  PLACEMENT,
+  REDUNDANCY,
+  REPLICATION_RESTORED,
+  SERVERS_REGISTERED,
+  USABLE_AGAIN,
+} from '../properties/property-names.ts';
 import { assumeSuccess } from './changed-master.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
@@ -58,16 +70,16 @@ export const replicationBugs: readonly PlantedBarkfsBug[] = [
     needs: ['disk'],
     // This only matters after the server loses its disk.
     wrapMaster: changesReceived((message, state, from) => {
-        if (message.type !== 'register') return message;
-        const known = Array.from(state.leading?.coordination.values() ?? []).flatMap(({ handle, replicas }) =>
-          replicas
-            .filter(({ server }) => server === from)
-            .map(({ version, digest, corruptBlocks }) => ({ handle, version, digest, corruptBlocks })),
-        );
-        const reported = new Set(message.replicas.map(({ handle }: ReplicaReport) => handle));
-        const others = known.filter(({ handle }) => !reported.has(handle));
-return { ...message, replicas: [...message.replicas, ...others] };
-}),
+      if (message.type !== 'register') return message;
+      const known = Array.from(state.leading?.coordination.values() ?? []).flatMap(({ handle, replicas }) =>
+        replicas
+          .filter(({ server }) => server === from)
+          .map(({ version, digest, corruptBlocks }) => ({ handle, version, digest, corruptBlocks })),
+      );
+      const reported = new Set(message.replicas.map(({ handle }: ReplicaReport) => handle));
+      const others = known.filter(({ handle }) => !reported.has(handle));
+      return { ...message, replicas: [...message.replicas, ...others] };
+    }),
   }),
   barkfsBug({
     id: 'D7',
@@ -76,8 +88,8 @@ return { ...message, replicas: [...message.replicas, ...others] };
     expectedProperties: [OLD_MESSAGES_IGNORED, SERVERS_REGISTERED, CORE_CONVERGES, REPLICATION_RESTORED, USABLE_AGAIN],
     needs: ['partition or pause'],
     wrapMaster: changesSent((message) => {
-const { type, session, term } = message;
-return type === 'unknown-session' ? { type: 'heartbeat-reply', session, term, sentAt: 0, extended: [] } : message;
-}),
+      const { type, session, term } = message;
+      return type === 'unknown-session' ? { type: 'heartbeat-reply', session, term, sentAt: 0, extended: [] } : message;
+    }),
   }),
 ];

@@ -1,7 +1,21 @@
 /** Known bugs in how files share chunks. */
 import type { MetadataCheckpoint, OperationResult } from '@barksim/barkfs-nodes/barkfs';
 import { changesReceived } from '../../wrappers.ts';
-import { DURABILITY, INTEGRITY, LIVE_CHUNKS_KEPT, MASTERS_AGREE, METADATA_FOLLOWS_LOG, READ_CONTENTS, REDUNDANCY, REFERENCES_COUNTED, REPLICA_ORDER, REPLICAS_EQUAL, SNAPSHOT_ISOLATION, UNIQUE_PRIMARY, USABLE_AGAIN } from '../properties/property-names.ts';
+import {
+  DURABILITY,
+  INTEGRITY,
+  LIVE_CHUNKS_KEPT,
+  MASTERS_AGREE,
+  METADATA_FOLLOWS_LOG,
+  READ_CONTENTS,
+  REDUNDANCY,
+  REFERENCES_COUNTED,
+  REPLICA_ORDER,
+  REPLICAS_EQUAL,
+  SNAPSHOT_ISOLATION,
+  UNIQUE_PRIMARY,
+  USABLE_AGAIN,
+} from '../properties/property-names.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
 export const snapshotBugs: readonly PlantedBarkfsBug[] = [
@@ -73,8 +87,8 @@ export const snapshotBugs: readonly PlantedBarkfsBug[] = [
     expectedProperties: [INTEGRITY, READ_CONTENTS, REPLICAS_EQUAL, DURABILITY, REDUNDANCY],
     needs: [],
     wrapChunkServer: changesReceived((message) => {
-if (message.type !== 'adopt-version' || message.origin === undefined) return message;
-return { ...message, origin: { ...message.origin, copiedBytes: Infinity } };
-}),
+      if (message.type !== 'adopt-version' || message.origin === undefined) return message;
+      return { ...message, origin: { ...message.origin, copiedBytes: Infinity } };
+    }),
   }),
 ];

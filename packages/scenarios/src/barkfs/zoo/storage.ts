@@ -2,7 +2,23 @@
 import { withWrappedHost } from '@barksim/authoring/protocols';
 import { isCorrupt, REPLICA_LOG } from '@barksim/barkfs-nodes/barkfs';
 import { afterBoot, changesReceived, sendsEarly, withHost } from '../../wrappers.ts';
-import { APPEND, COMES_TO_REST, DURABILITY, INTACT_BLOCKS_READ, INTEGRITY, LOST_READS_FAIL, NO_STALE_PARTICIPATION, READ_CONTENTS, REDUNDANCY, REPLICA_ORDER, REPLICAS_EQUAL, REPLICAS_STAY_INTACT, REPLICATION_RESTORED, SIZE_LIMITS, VERSION_MONOTONIC } from '../properties/property-names.ts';
+import {
+  APPEND,
+  COMES_TO_REST,
+  DURABILITY,
+  INTACT_BLOCKS_READ,
+  INTEGRITY,
+  LOST_READS_FAIL,
+  NO_STALE_PARTICIPATION,
+  READ_CONTENTS,
+  REDUNDANCY,
+  REPLICA_ORDER,
+  REPLICAS_EQUAL,
+  REPLICAS_STAY_INTACT,
+  REPLICATION_RESTORED,
+  SIZE_LIMITS,
+  VERSION_MONOTONIC,
+} from '../properties/property-names.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
 export const storageBugs: readonly PlantedBarkfsBug[] = [
@@ -28,12 +44,13 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
       READ_CONTENTS,
     ],
     needs: ['crash', 'disk'],
-    wrapChunkServer: (server) => withWrappedHost(server, (host) => ({
-      whenDurable: (timer) => {
-        if (timer.type === 'log-durable') host.after(0, timer);
-        else host.whenDurable(timer);
-      },
-    })),
+    wrapChunkServer: (server) =>
+      withWrappedHost(server, (host) => ({
+        whenDurable: (timer) => {
+          if (timer.type === 'log-durable') host.after(0, timer);
+          else host.whenDurable(timer);
+        },
+      })),
   }),
   barkfsBug({
     id: 'S3',
@@ -50,8 +67,8 @@ export const storageBugs: readonly PlantedBarkfsBug[] = [
     ],
     needs: ['crash'],
     wrapChunkServer: afterBoot((state) => {
-state.fileChanges = [];
-}),
+      state.fileChanges = [];
+    }),
   }),
   barkfsBug({
     id: 'S4',
@@ -154,6 +171,8 @@ state.fileChanges = [];
     source: 'an earlier version of BarkFS',
     expectedProperties: [LOST_READS_FAIL],
     needs: ['bit-rot in all replicas'],
-    wrapFileClient: changesReceived((message) => message.type === 'chunk-found' ? { ...message, lostBlocks: [] } : message),
+    wrapFileClient: changesReceived((message) =>
+      message.type === 'chunk-found' ? { ...message, lostBlocks: [] } : message,
+    ),
   }),
 ];

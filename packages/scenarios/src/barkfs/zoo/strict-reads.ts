@@ -1,6 +1,13 @@
 /** Known bugs that let reads with `strict` consistency return stale data, or data that later disappears. */
 import { changesReceived } from '../../wrappers.ts';
-import { APPEND, DURABILITY, READ_CONTENTS, REDUNDANCY, REPLICAS_EQUAL, WRITE_WHOLE } from '../properties/property-names.ts';
+import {
+  APPEND,
+  DURABILITY,
+  READ_CONTENTS,
+  REDUNDANCY,
+  REPLICAS_EQUAL,
+  WRITE_WHOLE,
+} from '../properties/property-names.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
 export const strictReadBugs: readonly PlantedBarkfsBug[] = [
@@ -26,6 +33,8 @@ export const strictReadBugs: readonly PlantedBarkfsBug[] = [
     source: 'a textbook mutation of chain replication: a dirty read',
     expectedProperties: [READ_CONTENTS, REPLICAS_EQUAL, DURABILITY, REDUNDANCY, APPEND],
     needs: ['loss or crash'],
-    wrapChunkServer: changesReceived((message) => message.type === 'read' ? { ...message, isLeased: false } : message),
+    wrapChunkServer: changesReceived((message) =>
+      message.type === 'read' ? { ...message, isLeased: false } : message,
+    ),
   }),
 ];

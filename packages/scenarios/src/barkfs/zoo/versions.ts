@@ -1,7 +1,26 @@
 /** Known bugs in how the master raises versions and detects stale replicas. */
 import { isCorrupt } from '@barksim/barkfs-nodes/barkfs';
 import { changesReceived } from '../../wrappers.ts';
-import { APPEND, CORE_CONVERGES, DRAINED, DURABILITY, INTACT_BLOCKS_READ, INTEGRITY, LIVE_CHUNKS_KEPT, MASTERS_AGREE, METADATA_FOLLOWS_LOG, NO_STALE_PARTICIPATION, PLACEMENT, READ_FRESHNESS, REDUNDANCY, REPLICA_ORDER, REPLICAS_EQUAL, REPLICATION_RESTORED, REPORTS_TRUE, USABLE_AGAIN } from '../properties/property-names.ts';
+import {
+  APPEND,
+  CORE_CONVERGES,
+  DRAINED,
+  DURABILITY,
+  INTACT_BLOCKS_READ,
+  INTEGRITY,
+  LIVE_CHUNKS_KEPT,
+  MASTERS_AGREE,
+  METADATA_FOLLOWS_LOG,
+  NO_STALE_PARTICIPATION,
+  PLACEMENT,
+  READ_FRESHNESS,
+  REDUNDANCY,
+  REPLICA_ORDER,
+  REPLICAS_EQUAL,
+  REPLICATION_RESTORED,
+  REPORTS_TRUE,
+  USABLE_AGAIN,
+} from '../properties/property-names.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
 export const versionBugs: readonly PlantedBarkfsBug[] = [
@@ -79,13 +98,13 @@ export const versionBugs: readonly PlantedBarkfsBug[] = [
     expectedProperties: [READ_FRESHNESS, LIVE_CHUNKS_KEPT, MASTERS_AGREE, METADATA_FOLLOWS_LOG, NO_STALE_PARTICIPATION],
     needs: ['crash or partition'],
     wrapMaster: changesReceived((message, state) => {
-        const reported = message.type === 'register' && state.leading !== null ? message.replicas : [];
-        for (const { handle, version } of reported) {
-          const chunk = state.machine.chunks.get(handle);
-          if (chunk !== undefined && chunk.version > 0) chunk.version = Math.max(chunk.version, version);
-        }
-return message;
-}),
+      const reported = message.type === 'register' && state.leading !== null ? message.replicas : [];
+      for (const { handle, version } of reported) {
+        const chunk = state.machine.chunks.get(handle);
+        if (chunk !== undefined && chunk.version > 0) chunk.version = Math.max(chunk.version, version);
+      }
+      return message;
+    }),
   }),
   barkfsBug({
     id: 'V7',

@@ -13,10 +13,23 @@ import { checkServedReads } from './clients/read-checks.ts';
 import { checkReadDuties, forgetPendingReads } from './clients/read-duty-checks.ts';
 import { checkExpiredSessions, checkReplies, checkStamps } from './clients/reply-checks.ts';
 import { checkCampaign } from './elections/campaign-checks.ts';
-import { checkElectionAfterTimeout, checkSilenceBeforeElection, onTimerReset } from './elections/election-timer-checks.ts';
+import {
+  checkElectionAfterTimeout,
+  checkSilenceBeforeElection,
+  onTimerReset,
+} from './elections/election-timer-checks.ts';
 import { checkQuorumContact, trackQuorumContact } from './elections/quorum-contact-checks.ts';
-import { checkCandidateHeard, checkStaleLeadersTold, NO_REPLY_DUE, recordReplyToLeader } from './elections/term-checks.ts';
-import { checkLeaderStartsNoElection, checkNoRequestsDuringTransfer, checkTargetIsVoter } from './elections/transfer-checks.ts';
+import {
+  checkCandidateHeard,
+  checkStaleLeadersTold,
+  NO_REPLY_DUE,
+  recordReplyToLeader,
+} from './elections/term-checks.ts';
+import {
+  checkLeaderStartsNoElection,
+  checkNoRequestsDuringTransfer,
+  checkTargetIsVoter,
+} from './elections/transfer-checks.ts';
 import { checkFinalLiveness, checkNoLivelock, checkStableLeader } from './liveness-checks.ts';
 import { checkBatchSize, checkCommitsAsTold, checkFirstProbe, checkWindows } from './log/append-entries-checks.ts';
 import { advanceReference, checkApplied, checkFinalStore, checkRestoredStore } from './log/apply-checks.ts';
@@ -24,12 +37,27 @@ import { checkCompactedOnDisk, checkSnapshotBeforeCompaction, checkTruncatedOnDi
 import { checkFirstHeartbeats, checkLeaderDuties } from './log/leader-duty-checks.ts';
 import { checkRejection, checkRepairEnds } from './log/repair-checks.ts';
 import { checkRefusal } from './membership/change-request-checks.ts';
-import { checkMembership, checkMembershipAtBoot, recordCommittedConfigurations, scanConfigurations } from './membership/membership-checks.ts';
+import {
+  checkMembership,
+  checkMembershipAtBoot,
+  recordCommittedConfigurations,
+  scanConfigurations,
+} from './membership/membership-checks.ts';
 import { checkReceivedMessage, checkSentMessage } from './message-checks.ts';
 import { durableSnapshot, hasLostDisk, hasLostDisks, lastDurableIndex } from './observed/disk-state.ts';
 import { messageOf, type RaftEvent } from './observed/raft-event.ts';
 import { SentMessages } from './observed/sent-messages.ts';
-import { hasHole, isOrdinaryStep, TRACK_MESSAGES, TRACK_QUORUM, watchLog, watchRole, watchState, watchVoters, type WatchedNode } from './observed/watched-node.ts';
+import {
+  hasHole,
+  isOrdinaryStep,
+  TRACK_MESSAGES,
+  TRACK_QUORUM,
+  watchLog,
+  watchRole,
+  watchState,
+  watchVoters,
+  type WatchedNode,
+} from './observed/watched-node.ts';
 import { LOST_DISK_STAYS_OUT } from './property-names.ts';
 import { addCommitted, removeRowsBelow } from './reference/committed-log.ts';
 import type { SessionBounds } from './reference/reference-sessions.ts';
@@ -188,9 +216,9 @@ export class ExtensionObserver implements Observer {
     const isOrdinary = !hasNewRole && isOrdinaryStep(watched, state);
     if (!isOrdinary) {
       if (state.baseIndex !== watched.baseIndex) {
-checkCompactedOnDisk(event);
-checkSnapshotBeforeCompaction(event);
-}
+        checkCompactedOnDisk(event);
+        checkSnapshotBeforeCompaction(event);
+      }
       if (hasNewRole) this.#onRoleChange(event);
       if (hasHole(watched, state)) return;
       checkMembership(event);
@@ -214,9 +242,9 @@ checkSnapshotBeforeCompaction(event);
     const { state, before: watched } = event;
     if (state.role !== 'follower') onTimerReset(event);
     checkSilenceBeforeElection(event);
-checkLeaderStartsNoElection(event);
-trackQuorumContact(event);
-checkCampaign(event);
+    checkLeaderStartsNoElection(event);
+    trackQuorumContact(event);
+    checkCampaign(event);
     if (state.role !== 'leader' || (watched.role === 'leader' && state.currentTerm === watched.term)) return;
     checkNoOtherLease(event);
     checkStableLeader(event);
@@ -241,8 +269,7 @@ checkCampaign(event);
     const { state, before: watched } = event;
     const isSameTerm = watched.term === state.currentTerm;
     const wasLeader = watched.role === 'leader' && isSameTerm;
-    if (watched.role === 'candidate' && state.role === 'leader' && isSameTerm)
-      this.#onRoleChange(event);
+    if (watched.role === 'candidate' && state.role === 'leader' && isSameTerm) this.#onRoleChange(event);
     if (hasHole(watched, state)) return;
     scanConfigurations(event);
     if (wasLeader) this.#learnCommits(event);
@@ -269,8 +296,7 @@ checkCampaign(event);
     // The first two cases cover nearly all messages.
     switch (type) {
       case 'append-entries':
-        if (watched.role === 'candidate')
-          checkFirstProbe(this.#eventOn(from), to, message.prevLogIndex);
+        if (watched.role === 'candidate') checkFirstProbe(this.#eventOn(from), to, message.prevLogIndex);
         this.#onAppendEntries(from, to, message.entries.length);
         break;
       case 'append-reply':
@@ -280,8 +306,7 @@ checkCampaign(event);
       default:
         if (type === 'request-vote') this.#memory.latestTerm = Math.max(this.#memory.latestTerm, message.term);
         this.#trackReceiver(from, to, type);
-        if (to < this.#clusterSize)
-          checkSentMessage(this.#eventOn(from), to, message);
+        if (to < this.#clusterSize) checkSentMessage(this.#eventOn(from), to, message);
         this.#sent.add(from, to, message, this.#clusterSize, this.#view);
     }
     if (this.#memory.isQuiet) checkNoLivelock(this.#event, from, to, message);
@@ -334,9 +359,9 @@ checkCampaign(event);
     onTimerReset(event);
     watchState(watched, state);
     this.#memory.repliesDue[node]!.fill(NO_REPLY_DUE);
-forgetPendingReads(event);
-checkMembershipAtBoot(event);
-checkRestoredStore(event);
+    forgetPendingReads(event);
+    checkMembershipAtBoot(event);
+    checkRestoredStore(event);
   }
 
   /** Checks each node's final key-value data, and liveness if there was time to catch up after the last fault. */

@@ -130,10 +130,7 @@ function checkLogLength({ view, report }: RaftRun, node: NodeId, { log, options 
   const heldForTransfer = options.snapshotChunkBytes > 0 ? options.maxEntriesHeldForTransfer : 0;
   const limit = snapshotAfterEntries + trailingEntries + maxUncommittedEntries + heldForTransfer + EXTRA_LOG_ENTRIES;
   if (log.length <= limit) return;
-  report.violation(
-    BOUNDED_GROWTH,
-    `${view.nameOf(node)}'s log has at most ${limit} entries`,
-    `it has ${log.length}`,
-    [node],
-  );
+  report.violation(BOUNDED_GROWTH, `${view.nameOf(node)}'s log has at most ${limit} entries`, `it has ${log.length}`, [
+    node,
+  ]);
 }

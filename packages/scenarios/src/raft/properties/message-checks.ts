@@ -2,7 +2,14 @@
 import type { NodeId } from '@barksim/authoring';
 import type { RaftMessage } from '@barksim/barkfs-nodes/raft';
 import { checkReadIndex, checkRoundReply, recordRound } from './clients/read-checks.ts';
-import { checkGrantedVote, checkPreVote, checkPreVoteRequest, checkRefusedVote, checkVoteRequest, recordTimeoutNow } from './elections/campaign-checks.ts';
+import {
+  checkGrantedVote,
+  checkPreVote,
+  checkPreVoteRequest,
+  checkRefusedVote,
+  checkVoteRequest,
+  recordTimeoutNow,
+} from './elections/campaign-checks.ts';
 import { checkElectionNotOverdue, onTimerReset } from './elections/election-timer-checks.ts';
 import { checkTargetIsUpToDate, checkTargetStartsElection, checkTransferStarts } from './elections/transfer-checks.ts';
 import { checkEntriesAfterSnapshot, checkNextChunk } from './log/snapshot-transfer-checks.ts';

@@ -56,7 +56,13 @@ export function newRunMemory({ clusterSize, spareCount, sessions }: ExtensionOpt
     /** Each node's lease expiry time, as of the last checked event. */
     leaseUntilMicros: perNode(() => 0),
 
-    memberships: perNode<NodeMembership>(() => ({ entries: [], readIndex: 0, readTerm: 0, baseIndex: 0, snapshotIndex: 0 })),
+    memberships: perNode<NodeMembership>(() => ({
+      entries: [],
+      readIndex: 0,
+      readTerm: 0,
+      baseIndex: 0,
+      snapshotIndex: 0,
+    })),
     /** The initial configuration followed by all committed ones, in log order. */
     configurations: [firstConfiguration({ clusterSize, spareCount })],
 

@@ -1,7 +1,15 @@
 /** Known bugs in followers: the consistency check, conflicting entries and acks. */
 import { correctRaftRules, lastLogIndex } from '@barksim/barkfs-nodes/raft';
 import { changesSent, withHost } from '../../wrappers.ts';
-import { COMMITS_AS_TOLD, CONFIGURATION_SAFETY, CORE_CONVERGES, NO_LIVELOCK, PROGRESS, TRANSFER_TARGET_CAUGHT_UP, TRUNCATED_ON_DISK } from '../properties/property-names.ts';
+import {
+  COMMITS_AS_TOLD,
+  CONFIGURATION_SAFETY,
+  CORE_CONVERGES,
+  NO_LIVELOCK,
+  PROGRESS,
+  TRANSFER_TARGET_CAUGHT_UP,
+  TRUNCATED_ON_DISK,
+} from '../properties/property-names.ts';
 import { raftBug, type PlantedRaftBug } from './planted-raft-bug.ts';
 
 export const appendEntriesBugs: readonly PlantedRaftBug[] = [

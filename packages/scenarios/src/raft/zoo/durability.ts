@@ -3,7 +3,19 @@ import { wrapHost } from '@barksim/authoring/protocols';
 import { correctRaftRules, NOBODY, type LogEntry } from '@barksim/barkfs-nodes/raft';
 import { override } from '../../override.ts';
 import { afterBoot, sendsEarly, withHost } from '../../wrappers.ts';
-import { ACKNOWLEDGED_NOT_REFUSED, COMPACTS_WHAT_IS_COVERED, CONFIGURATION_SAFETY, CORE_CONVERGES, LOST_DISK_STAYS_OUT, NO_LIVELOCK, PRE_VOTE_TERM_DURABLE, PROGRESS, REPAIRS_END, SNAPSHOT_SOUND, TRUNCATED_ON_DISK } from '../properties/property-names.ts';
+import {
+  ACKNOWLEDGED_NOT_REFUSED,
+  COMPACTS_WHAT_IS_COVERED,
+  CONFIGURATION_SAFETY,
+  CORE_CONVERGES,
+  LOST_DISK_STAYS_OUT,
+  NO_LIVELOCK,
+  PRE_VOTE_TERM_DURABLE,
+  PROGRESS,
+  REPAIRS_END,
+  SNAPSHOT_SOUND,
+  TRUNCATED_ON_DISK,
+} from '../properties/property-names.ts';
 import { raftBug, type PlantedRaftBug } from './planted-raft-bug.ts';
 
 export const durabilityBugs: readonly PlantedRaftBug[] = [

@@ -2,7 +2,25 @@
 import { wrapHost } from '@barksim/authoring/protocols';
 import { correctRaftRules, lastLogIndex, lastLogTerm, NOBODY, quorumSize } from '@barksim/barkfs-nodes/raft';
 import { changesReceived, sendsEarly } from '../../wrappers.ts';
-import { CANDIDATES_HEARD, CORE_CONVERGES, LEADER_ELECTED, LEADER_REFUSES_PRE_VOTES, LEADS_WHEN_ELECTED, LEADS_WITH_QUORUM, LEASE_EXCLUSIVE, PRE_ELECTED, PRE_VOTE_POSSIBLE, PRE_VOTES_CHANGE_NOTHING, PROGRESS, STABLE_LEADER, STALE_LEADER_TOLD, STANDS_AFTER_SILENCE, STANDS_IN_TIME, VOTERS_STICK, VOTES_REFUSED_FOR_CAUSE } from '../properties/property-names.ts';
+import {
+  CANDIDATES_HEARD,
+  CORE_CONVERGES,
+  LEADER_ELECTED,
+  LEADER_REFUSES_PRE_VOTES,
+  LEADS_WHEN_ELECTED,
+  LEADS_WITH_QUORUM,
+  LEASE_EXCLUSIVE,
+  PRE_ELECTED,
+  PRE_VOTE_POSSIBLE,
+  PRE_VOTES_CHANGE_NOTHING,
+  PROGRESS,
+  STABLE_LEADER,
+  STALE_LEADER_TOLD,
+  STANDS_AFTER_SILENCE,
+  STANDS_IN_TIME,
+  VOTERS_STICK,
+  VOTES_REFUSED_FOR_CAUSE,
+} from '../properties/property-names.ts';
 import { afterInstall, raftBug, type PlantedRaftBug } from './planted-raft-bug.ts';
 
 export const electionBugs: readonly PlantedRaftBug[] = [
@@ -198,9 +216,9 @@ export const electionBugs: readonly PlantedRaftBug[] = [
     expectedProperties: [STALE_LEADER_TOLD, PROGRESS, 'raft/recovery', LEADER_ELECTED, CORE_CONVERGES],
     needs: ['partition'],
     wrap: changesReceived((message, state) => {
-const isFromLeader = message.type === 'append-entries' || message.type === 'read-round';
-return isFromLeader && message.term < state.currentTerm ? undefined : message;
-}),
+      const isFromLeader = message.type === 'append-entries' || message.type === 'read-round';
+      return isFromLeader && message.term < state.currentTerm ? undefined : message;
+    }),
   }),
   raftBug({
     id: 'E20',

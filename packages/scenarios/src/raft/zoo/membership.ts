@@ -1,7 +1,33 @@
 /** Known bugs in configuration changes. */
-import { correctRaftRules, enterJoint, isJoint, isVoter, jointIndex, lastLogIndex, leaveJoint, majorityIndex, majorityVote, membersOf, NOBODY, termAt } from '@barksim/barkfs-nodes/raft';
+import {
+  correctRaftRules,
+  enterJoint,
+  isJoint,
+  isVoter,
+  jointIndex,
+  lastLogIndex,
+  leaveJoint,
+  majorityIndex,
+  majorityVote,
+  membersOf,
+  NOBODY,
+  termAt,
+} from '@barksim/barkfs-nodes/raft';
 import { changesReceived } from '../../wrappers.ts';
-import { CHANGES_FROM_BASIS, CHANGES_REFUSED_FOR_CAUSE, CHANGES_TOLD, COMMITS_WHAT_QUORUM_HOLDS, CONFIGURATION_SAFETY, JOINT_LEFT, LEADS_WITH_QUORUM, LOST_DISK_STAYS_OUT, NEW_VOTER_CAUGHT_UP, PRE_ELECTED, RECONFIGURATION_COMPLETES, VOTES_REFUSED_FOR_CAUSE } from '../properties/property-names.ts';
+import {
+  CHANGES_FROM_BASIS,
+  CHANGES_REFUSED_FOR_CAUSE,
+  CHANGES_TOLD,
+  COMMITS_WHAT_QUORUM_HOLDS,
+  CONFIGURATION_SAFETY,
+  JOINT_LEFT,
+  LEADS_WITH_QUORUM,
+  LOST_DISK_STAYS_OUT,
+  NEW_VOTER_CAUGHT_UP,
+  PRE_ELECTED,
+  RECONFIGURATION_COMPLETES,
+  VOTES_REFUSED_FOR_CAUSE,
+} from '../properties/property-names.ts';
 import { raftBug, type PlantedRaftBug } from './planted-raft-bug.ts';
 
 export const membershipBugs: readonly PlantedRaftBug[] = [
@@ -144,10 +170,10 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
     expectedProperties: [LOST_DISK_STAYS_OUT],
     needs: ['membership', 'crash', 'disk'],
     wrap: changesReceived((message, state) => {
-        // The membership epoch is above 0 if this leader added the node.
-        if (message.type === 'append-entries' && message.memberSession > 0) state.isRetired = false;
-return message;
-}),
+      // The membership epoch is above 0 if this leader added the node.
+      if (message.type === 'append-entries' && message.memberSession > 0) state.isRetired = false;
+      return message;
+    }),
   }),
   raftBug({
     id: 'M19',

@@ -1,6 +1,17 @@
 /** Defines a known Raft bug by replacing one function in `RaftRules` or by wrapping the node's handlers. */
 import type { AnyProgram, PlantedBug } from '@barksim/authoring/protocols';
-import { correctClientRules, correctRaftRules, makeKeyValueClient, makeRaftProgram, type KeyValueClientRules, type RaftProgram, type RaftRules, type RaftState, type SessionExpiry, type Snapshot } from '@barksim/barkfs-nodes/raft';
+import {
+  correctClientRules,
+  correctRaftRules,
+  makeKeyValueClient,
+  makeRaftProgram,
+  type KeyValueClientRules,
+  type RaftProgram,
+  type RaftRules,
+  type RaftState,
+  type SessionExpiry,
+  type Snapshot,
+} from '@barksim/barkfs-nodes/raft';
 import type { Wrapper } from '../../wrappers.ts';
 
 export type RaftWrapper = Wrapper<RaftProgram>;

@@ -1,7 +1,18 @@
 /** Known bugs in linearizable reads and leases. */
 import { majorityIndex } from '@barksim/barkfs-nodes/raft';
 import { withHost } from '../../wrappers.ts';
-import { LEADS_WITH_QUORUM, LEASE_EXCLUSIVE, LEASES_USED, LINEARIZABLE, READ_FRESHNESS, READS_CONFIRMED, READS_SERVED, READS_UP_TO_DATE, READS_WITHIN_LEASE, ROUNDS_OF_THIS_TERM } from '../properties/property-names.ts';
+import {
+  LEADS_WITH_QUORUM,
+  LEASE_EXCLUSIVE,
+  LEASES_USED,
+  LINEARIZABLE,
+  READ_FRESHNESS,
+  READS_CONFIRMED,
+  READS_SERVED,
+  READS_UP_TO_DATE,
+  READS_WITHIN_LEASE,
+  ROUNDS_OF_THIS_TERM,
+} from '../properties/property-names.ts';
 import { raftBug, type PlantedRaftBug } from './planted-raft-bug.ts';
 
 export const readBugs: readonly PlantedRaftBug[] = [

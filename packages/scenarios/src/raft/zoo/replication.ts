@@ -2,7 +2,17 @@
 import { wrapHost } from '@barksim/authoring/protocols';
 import { correctRaftRules } from '@barksim/barkfs-nodes/raft';
 import { changesSent } from '../../wrappers.ts';
-import { ANSWERS_OF_THIS_SESSION, BOUNDED_WINDOW, CORE_CONVERGES, LEADER_ELECTED, LEADER_HEARD_BY_ALL, NO_LIVELOCK, PROBES_END_OF_LOG, PROGRESS, STABLE_LEADER } from '../properties/property-names.ts';
+import {
+  ANSWERS_OF_THIS_SESSION,
+  BOUNDED_WINDOW,
+  CORE_CONVERGES,
+  LEADER_ELECTED,
+  LEADER_HEARD_BY_ALL,
+  NO_LIVELOCK,
+  PROBES_END_OF_LOG,
+  PROGRESS,
+  STABLE_LEADER,
+} from '../properties/property-names.ts';
 import { raftBug, type PlantedRaftBug } from './planted-raft-bug.ts';
 
 export const replicationBugs: readonly PlantedRaftBug[] = [

@@ -2,7 +2,15 @@
 import { correctRaftRules } from '@barksim/barkfs-nodes/raft';
 import { override } from '../../override.ts';
 import { withHost } from '../../wrappers.ts';
-import { ANSWERED_WHEN_APPLIED, EXACTLY_ONCE, LINEARIZABLE, SESSIONS_REFUSED_FOR_CAUSE, SNAPSHOT_SOUND, STAMPED_BY_LEADER, STORES_AGREE } from '../properties/property-names.ts';
+import {
+  ANSWERED_WHEN_APPLIED,
+  EXACTLY_ONCE,
+  LINEARIZABLE,
+  SESSIONS_REFUSED_FOR_CAUSE,
+  SNAPSHOT_SOUND,
+  STAMPED_BY_LEADER,
+  STORES_AGREE,
+} from '../properties/property-names.ts';
 import { raftBug, type PlantedRaftBug } from './planted-raft-bug.ts';
 
 export const sessionBugs: readonly PlantedRaftBug[] = [

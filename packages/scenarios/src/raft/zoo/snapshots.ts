@@ -1,7 +1,19 @@
 /** Known bugs in snapshots and log compaction. */
 import { correctRaftRules, lastLogIndex } from '@barksim/barkfs-nodes/raft';
 import { afterBoot, changesSent } from '../../wrappers.ts';
-import { BOUNDED_GROWTH, CONFIGURATION_SAFETY, CORE_CONVERGES, EXACTLY_ONCE, LEADER_HEARD_BY_ALL, NO_LIVELOCK, PROGRESS, SNAPSHOT_MODE_ENDS, SNAPSHOT_SOUND, STORES_AGREE, TRANSFER_FOLLOWS_ANSWERS } from '../properties/property-names.ts';
+import {
+  BOUNDED_GROWTH,
+  CONFIGURATION_SAFETY,
+  CORE_CONVERGES,
+  EXACTLY_ONCE,
+  LEADER_HEARD_BY_ALL,
+  NO_LIVELOCK,
+  PROGRESS,
+  SNAPSHOT_MODE_ENDS,
+  SNAPSHOT_SOUND,
+  STORES_AGREE,
+  TRANSFER_FOLLOWS_ANSWERS,
+} from '../properties/property-names.ts';
 import { afterInstall, raftBug, type PlantedRaftBug } from './planted-raft-bug.ts';
 
 export const snapshotBugs: readonly PlantedRaftBug[] = [

@@ -1,5 +1,13 @@
 /** A scenario's SQL checks. */
-import { aboutQuery, describeRows, describeSqlError, describeStatement, firstRowsOf, looksLikeSql, type SqlBatch } from '@barksim/wire';
+import {
+  aboutQuery,
+  describeRows,
+  describeSqlError,
+  describeStatement,
+  firstRowsOf,
+  looksLikeSql,
+  type SqlBatch,
+} from '@barksim/wire';
 import type { QueryLanguage } from '../database-server.ts';
 import type { CheckAnswer } from '../query-checks.ts';
 import type { Dialect } from './dialect.ts';

@@ -3,7 +3,6 @@
  * fault affected to its healthy state and reapplies the faults that are still active.
  */
 import { FAULT, HEAL, STEP } from '../../events/event-kind.ts';
-import { fields } from '../../validation/schema.ts';
 import { targetsIn, type AnyFault, type FaultWindow, type Target } from '../../values/fault-data.ts';
 import type { NodeId } from '../../values/ids.ts';
 import type { Link } from '../../network/link.ts';

@@ -3,7 +3,6 @@ import type { NewConnections } from '../../contract/runtime-probe.ts';
 import { SimClock } from '../../clock/sim-clock.ts';
 import type { DiskOwner } from '../../disk/disk-owner.ts';
 import { SimDisk, type DiskOptions } from '../../disk/sim-disk.ts';
-import { fields } from '../../validation/schema.ts';
 import type { AnyFault } from '../../values/fault-data.ts';
 import type { NodeId } from '../../values/ids.ts';
 import type { AnyProgram, Host } from '../../contract/node-contract.ts';

@@ -1,7 +1,7 @@
-import { optional } from '../../validation/schema.ts';
 import { CALL_ACTIONS, stopsCaller } from '../../values/calls.ts';
 import type { CallFault } from '../../engine/faults/call-interceptor.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
+import { optional } from '../fault-fields.ts';
 
 export const callFault: FaultDefinition<CallFault> = {
   kind: 'call-fault',

@@ -6,11 +6,10 @@
 import { endOutage, killProcess } from '../../engine/node/node-life.ts';
 import type { SimNode } from '../../engine/node/sim-node.ts';
 import type { World } from '../../engine/world.ts';
-import { optional } from '../../validation/schema.ts';
 import { NODES_FIELD, type FaultWindow, type Target } from '../../values/fault-data.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
-import { flag } from '../fault-fields.ts';
+import { flag, optional } from '../fault-fields.ts';
 import { findUnknownVersion } from './crashes.ts';
 
 /** Replaces instances one at a time, skipping any whose grace period wouldn't end before `until`. */

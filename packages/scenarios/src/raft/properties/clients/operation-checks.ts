@@ -9,7 +9,15 @@
  * for another ordering of the operations since the last cut (the point where older history was discarded).
  */
 import type { NodeId } from '@barksim/authoring';
-import { checkPrefixes, contradictionOf, keyValue, type Operation, type OperationRecord, type Reporter, type WorldView } from '@barksim/authoring/protocols';
+import {
+  checkPrefixes,
+  contradictionOf,
+  keyValue,
+  type Operation,
+  type OperationRecord,
+  type Reporter,
+  type WorldView,
+} from '@barksim/authoring/protocols';
 import type { KeyValueCommand } from '@barksim/barkfs-nodes/raft';
 import type { RaftRun } from '../observed/raft-event.ts';
 import { LINEARIZABLE, READ_FRESHNESS } from '../property-names.ts';

@@ -5,7 +5,14 @@
  * Read rounds and their replies are recorded when they are sent, but a reply only counts once the leader receives it.
  */
 import type { Micros, NodeId } from '@barksim/authoring';
-import { termAt, type RaftOptions, type RaftState, type ReadIndexReply, type ReadRound, type ReadRoundReply } from '@barksim/barkfs-nodes/raft';
+import {
+  termAt,
+  type RaftOptions,
+  type RaftState,
+  type ReadIndexReply,
+  type ReadRound,
+  type ReadRoundReply,
+} from '@barksim/barkfs-nodes/raft';
 import { countIn, isQuorum, voterSetsOf } from '../observed/node-sets.ts';
 import type { RaftEvent, RaftRun } from '../observed/raft-event.ts';
 import { isAwaitedRead } from '../observed/sent-messages.ts';
@@ -24,7 +31,7 @@ interface StartedRound {
 }
 
 /** The leadership checks (`ReadRound`) that a leader started in the most recent term in which it handled reads. */
-interface LeaderRounds {
+export interface LeaderRounds {
   term: number;
   started: StartedRound[];
   /** Whether older entries have been dropped from `started` during this term. */
@@ -59,8 +66,7 @@ export function checkRoundReply(event: RaftEvent, leader: NodeId, { term, round 
   }
   report.violation(
     ROUNDS_OF_THIS_TERM,
-    `${view.nameOf(voter)} confirms only read rounds that ${view.nameOf(leader)} has started in term ` +
-      `${term}`,
+    `${view.nameOf(voter)} confirms only read rounds that ${view.nameOf(leader)} has started in term ` + `${term}`,
     `it confirmed round ${round}, but ${last === 0 ? 'that term has no rounds' : `the latest round is ${last}`}`,
     [voter, leader],
   );
@@ -88,8 +94,7 @@ export function checkServedReads(event: RaftEvent): void {
     if ((readRepliesTo & (1 << number)) !== 0) checkIndex(event, client, state.lastApplied);
     // A new leader may serve reads for which the previous leader sent it a read index.
     const isAllowed =
-      (readIndexFor & (1 << number)) === 0 &&
-      (memory.readAllowedAtEvent[number] ?? -1) >= startEventOf(event, client);
+      (readIndexFor & (1 << number)) === 0 && (memory.readAllowedAtEvent[number] ?? -1) >= startEventOf(event, client);
     if (state.role === 'leader' && !isAllowed) checkConfirmed(event, client);
   }
 }
@@ -110,8 +115,7 @@ function roundsOf({ node: leader, state, clusterSize, memory, view }: RaftEvent,
   const { configurationIndex } = state;
   if (rounds.configurationIndex !== configurationIndex) {
     rounds.configurationIndex = configurationIndex;
-    if (!isNew || termAt(state, configurationIndex) === term)
-      rounds.configuredAtMicros = view.monotonicClockOf(leader);
+    if (!isNew || termAt(state, configurationIndex) === term) rounds.configuredAtMicros = view.monotonicClockOf(leader);
   }
   return rounds;
 }
@@ -144,8 +148,7 @@ function checkConfirmed(event: RaftEvent, client: NodeId): void {
     state.options.readMode === 'lease' ? view.monotonicClockOf(leader) - leaseMicros(state.options) : Infinity;
   const startEvent = startEventOf(event, client);
   let at = 0;
-  while (at < started.length && started[at]!.atEvent < startEvent && started[at]!.atMicros <= leaseStartMicros)
-    at += 1;
+  while (at < started.length && started[at]!.atEvent < startEvent && started[at]!.atMicros <= leaseStartMicros) at += 1;
   const round = started[at]?.round;
   const confirmed = round === undefined ? 0 : confirmedBy(rounds, leader, round, state);
   if (round !== undefined && isQuorum(confirmed, voters)) return;

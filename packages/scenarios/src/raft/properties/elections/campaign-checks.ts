@@ -3,12 +3,34 @@
  * or refusing votes (§5.2, §5.4.1; 4.2.3). Mistakes here rarely break safety, but can leave the cluster leaderless.
  */
 import type { NodeId } from '@barksim/authoring';
-import { NOBODY, type PreVote, type PreVoteRequest, type RaftState, type RequestVote, type Vote } from '@barksim/barkfs-nodes/raft';
+import {
+  NOBODY,
+  type PreVote,
+  type PreVoteRequest,
+  type RaftState,
+  type RequestVote,
+  type Vote,
+} from '@barksim/barkfs-nodes/raft';
 import { hadDiskFault } from '../../../disk-faults.ts';
-import { durableEntry, durableHardState, durableSnapshot, durableTerm, lastDurableIndex } from '../observed/disk-state.ts';
+import {
+  durableEntry,
+  durableHardState,
+  durableSnapshot,
+  durableTerm,
+  lastDurableIndex,
+} from '../observed/disk-state.ts';
 import { countIn, isQuorum, voterSetsOf } from '../observed/node-sets.ts';
 import { messageOf, type RaftEvent, type RaftRun } from '../observed/raft-event.ts';
-import { PRE_ELECTED, PRE_VOTE_POSSIBLE, PRE_VOTE_TERM_DURABLE, PRE_VOTES_CHANGE_NOTHING, STANDS_WHEN_ASKED, VOTERS_STICK, VOTES_IN_TERM_ASKED, VOTES_REFUSED_FOR_CAUSE } from '../property-names.ts';
+import {
+  PRE_ELECTED,
+  PRE_VOTE_POSSIBLE,
+  PRE_VOTE_TERM_DURABLE,
+  PRE_VOTES_CHANGE_NOTHING,
+  STANDS_WHEN_ASKED,
+  VOTERS_STICK,
+  VOTES_IN_TERM_ASKED,
+  VOTES_REFUSED_FOR_CAUSE,
+} from '../property-names.ts';
 
 /** How many terms with a leadership transfer to remember per node. A paused node may handle a message much later. */
 const TERMS_KEPT = 16;

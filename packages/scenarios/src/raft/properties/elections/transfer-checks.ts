@@ -4,7 +4,13 @@ import { isVoter, lastLogIndex, NOBODY, type TimeoutNow, type TransferLeadership
 import { durableTerm, hasLostDisk, isInRepair, lastDurableIndex } from '../observed/disk-state.ts';
 import type { RaftEvent } from '../observed/raft-event.ts';
 import { watchedLastIndex } from '../observed/watched-node.ts';
-import { STANDS_WHEN_ASKED, TRANSFER_CARRIED_OUT, TRANSFER_TARGET_CAUGHT_UP, TRANSFER_TARGET_STANDS, TRANSFER_TARGET_VOTES } from '../property-names.ts';
+import {
+  STANDS_WHEN_ASKED,
+  TRANSFER_CARRIED_OUT,
+  TRANSFER_TARGET_CAUGHT_UP,
+  TRANSFER_TARGET_STANDS,
+  TRANSFER_TARGET_VOTES,
+} from '../property-names.ts';
 
 /** Checks that a leader only sends TimeoutNow to a node whose durable log has caught up with its own. */
 export function checkTargetIsUpToDate(event: RaftEvent, target: NodeId, message: TimeoutNow): void {

@@ -44,8 +44,7 @@ export function checkFinalStore({ node, state, memory, view, report }: RaftEvent
   if (row === undefined || row.digest === digestOfStore(state.machine, state.sessions)) return;
   report.violation(
     DURABILITY,
-    `${view.nameOf(node)}'s final store matches the result of applying the log up to entry ` +
-      `${state.lastApplied}`,
+    `${view.nameOf(node)}'s final store matches the result of applying the log up to entry ` + `${state.lastApplied}`,
     describeStore(state),
     [node],
   );
@@ -59,8 +58,7 @@ function compareChanges(event: RaftEvent, before: number): void {
   let comparedClients = 0;
   for (let index = state.lastApplied; index > before; index -= 1) {
     const row = rowAt(memory.table, index);
-    if (row !== undefined && index === state.lastApplied && row.expiryDigest !== 0)
-      compareSessions(event, row);
+    if (row !== undefined && index === state.lastApplied && row.expiryDigest !== 0) compareSessions(event, row);
     if (row === undefined || row.key < 0) continue;
     const { key, entry } = row;
     const { client } = entry;

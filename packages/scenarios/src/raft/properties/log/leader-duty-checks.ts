@@ -7,7 +7,12 @@ import { lastLogIndex, termAt, type RaftState } from '@barksim/barkfs-nodes/raft
 import { hasTimeoutNow } from '../elections/campaign-checks.ts';
 import { membersOf } from '../observed/node-sets.ts';
 import type { RaftEvent } from '../observed/raft-event.ts';
-import { COMMITS_WHAT_QUORUM_HOLDS, LEADER_HEARD_BY_ALL, LEADER_MAKES_ITSELF_KNOWN, TRANSFER_CARRIED_OUT } from '../property-names.ts';
+import {
+  COMMITS_WHAT_QUORUM_HOLDS,
+  LEADER_HEARD_BY_ALL,
+  LEADER_MAKES_ITSELF_KNOWN,
+  TRANSFER_CARRIED_OUT,
+} from '../property-names.ts';
 
 /** Tracks which members a leader has contacted since its last heartbeat. `members` and `sent` are bit sets. */
 export interface HeartbeatInterval {

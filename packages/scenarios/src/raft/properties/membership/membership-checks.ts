@@ -4,7 +4,22 @@
  * Configurations are read from the log itself, so the checks don't depend on the node's own bookkeeping.
  */
 import type { NodeId } from '@barksim/authoring';
-import { CONFIGURATION, isJoint, isSameConfiguration, isVoter, lastLogIndex, lastLogTerm, NOBODY, termAt, votersThatDiffer, type ChangeRequest, type Configuration, type LogEntry, type LoggedConfiguration, type RaftState } from '@barksim/barkfs-nodes/raft';
+import {
+  CONFIGURATION,
+  isJoint,
+  isSameConfiguration,
+  isVoter,
+  lastLogIndex,
+  lastLogTerm,
+  NOBODY,
+  termAt,
+  votersThatDiffer,
+  type ChangeRequest,
+  type Configuration,
+  type LogEntry,
+  type LoggedConfiguration,
+  type RaftState,
+} from '@barksim/barkfs-nodes/raft';
 import { hadDiskFault } from '../../../disk-faults.ts';
 import { describeConfiguration } from '../../story.ts';
 import { durableSnapshot, durableTerm, hasLostDisk, isInRepair, lastDurableIndex } from '../observed/disk-state.ts';
@@ -53,7 +68,11 @@ export function checkMembership(event: RaftEvent): void {
     state.configurationIndex !== expected.index ||
     !isSameConfiguration(state.configuration, expected.configuration)
   ) {
-    reportUnsafe(event, `${view.nameOf(node)} uses the latest configuration in its log, ${describe(event, expected)}`, `it uses ${describe(event, { index: state.configurationIndex, configuration: state.configuration })}`);
+    reportUnsafe(
+      event,
+      `${view.nameOf(node)} uses the latest configuration in its log, ${describe(event, expected)}`,
+      `it uses ${describe(event, { index: state.configurationIndex, configuration: state.configuration })}`,
+    );
     return;
   }
   if (isNew) checkNewConfiguration(event);
@@ -126,7 +145,11 @@ function checkNewConfiguration(event: RaftEvent): void {
   }
   const error = findStepError(before.configuration, added.configuration);
   if (error !== undefined) {
-    reportUnsafe(event, `${describe(event, added)} follows ${describe(event, before)} in one step (dissertation 4.1, 4.3)`, error);
+    reportUnsafe(
+      event,
+      `${describe(event, added)} follows ${describe(event, before)} in one step (dissertation 4.1, 4.3)`,
+      error,
+    );
   }
   checkIntersections(event);
 }
@@ -135,21 +158,37 @@ function checkLeaderMayAppend(event: RaftEvent, added: LoggedConfiguration, befo
   const { node, state, memory, view } = event;
   const leader = `leader ${view.nameOf(node)}`;
   if (before.index > memory.table.lastCommitted && before.index > state.commitIndex) {
-    reportUnsafe(event, `${leader}'s log has at most one uncommitted configuration (dissertation 4.1)`, `it appended ${describe(event, added)} after ${describe(event, before)}`);
+    reportUnsafe(
+      event,
+      `${leader}'s log has at most one uncommitted configuration (dissertation 4.1)`,
+      `it appended ${describe(event, added)} after ${describe(event, before)}`,
+    );
   }
   if (termAt(state, state.commitIndex) !== state.currentTerm) {
-    reportUnsafe(event, `${leader} commits an entry from its own term (${state.currentTerm}) before appending a configuration ` +
-        '(Ongaro, raft-dev, 2015)', `it appended ${describe(event, added)}, but its last committed entry (${state.commitIndex}) is from term ` +
-        `${termAt(state, state.commitIndex)}`);
+    reportUnsafe(
+      event,
+      `${leader} commits an entry from its own term (${state.currentTerm}) before appending a configuration ` +
+        '(Ongaro, raft-dev, 2015)',
+      `it appended ${describe(event, added)}, but its last committed entry (${state.commitIndex}) is from term ` +
+        `${termAt(state, state.commitIndex)}`,
+    );
   }
   const isAutomatic = state.log[added.index - state.baseIndex - 1]!.session === NOBODY;
   checkRequested(event, added, before, isAutomatic);
   if (isJoint(before.configuration) && before.index > memory.table.lastCommitted) checkJointIsDurable(event, before);
   if (isAutomatic && isJoint(before.configuration) && !before.configuration.autoLeave) {
-    reportUnsafe(event, `${leader} leaves ${describe(event, before)} only on request, because auto-leave is off (dissertation 4.3)`, `it appended ${describe(event, added)} without a request`);
+    reportUnsafe(
+      event,
+      `${leader} leaves ${describe(event, before)} only on request, because auto-leave is off (dissertation 4.3)`,
+      `it appended ${describe(event, added)} without a request`,
+    );
   }
   if (state.role !== 'leader' && state.commitIndex < added.index) {
-    reportUnsafe(event, `${leader} stays leader until the configuration it appended is committed (dissertation 4.2.2)`, `it became a ${state.role} before entry ${added.index} was committed`);
+    reportUnsafe(
+      event,
+      `${leader} stays leader until the configuration it appended is committed (dissertation 4.2.2)`,
+      `it became a ${state.role} before entry ${added.index} was committed`,
+    );
   }
 }
 
@@ -164,18 +203,31 @@ function checkJointIsDurable(event: RaftEvent, joint: LoggedConfiguration): void
   );
   const voters = voterSetsOf(joint.configuration);
   if (isQuorum(setOf(holders), voters)) return;
-  reportUnsafe(event, `${view.nameOf(leader)} leaves ${describe(event, joint)} only after both majorities store it (dissertation 4.3)`, `it is durable on ${countIn(setOf(holders), voters)}`);
+  reportUnsafe(
+    event,
+    `${view.nameOf(leader)} leaves ${describe(event, joint)} only after both majorities store it (dissertation 4.3)`,
+    `it is durable on ${countIn(setOf(holders), voters)}`,
+  );
 }
 
 /** Checks that a new configuration matches the `change-request` message, or correctly ends a joint configuration. */
-function checkRequested(event: RaftEvent, added: LoggedConfiguration, before: LoggedConfiguration, isAutomatic: boolean): void {
+function checkRequested(
+  event: RaftEvent,
+  added: LoggedConfiguration,
+  before: LoggedConfiguration,
+  isAutomatic: boolean,
+): void {
   const { node, view } = event;
   const message = messageOf(view);
   const request: ChangeRequest | null = !isAutomatic && message?.type === 'change-request' ? message : null;
   if (request === null && !isAutomatic) return;
   const expected = requestedConfiguration(before.configuration, request);
   if (isSameConfiguration(expected, added.configuration)) return;
-  reportUnsafe(event, `the change from ${describe(event, before)} results in ${describeMembers(event, expected)}`, `${view.nameOf(node)} appended ${describe(event, added)}`);
+  reportUnsafe(
+    event,
+    `the change from ${describe(event, before)} results in ${describeMembers(event, expected)}`,
+    `${view.nameOf(node)} appended ${describe(event, added)}`,
+  );
 }
 
 /**
@@ -211,14 +263,22 @@ export function mayStartElection(event: RaftEvent): boolean {
 function checkCandidate(event: RaftEvent): void {
   const { node, state, before, view } = event;
   if (before.role === 'leader' || mayStartElection(event)) return;
-  reportUnsafe(event, `${view.nameOf(node)} starts an election only if it is a voter (dissertation 4.2.2)`, `it uses ${describeMembers(event, state.configuration)}`);
+  reportUnsafe(
+    event,
+    `${view.nameOf(node)} starts an election only if it is a voter (dissertation 4.2.2)`,
+    `it uses ${describeMembers(event, state.configuration)}`,
+  );
 }
 
 /** Checks that a leader steps down once its own removal is committed (dissertation 4.2.2). */
 function checkLeader(event: RaftEvent, { index, configuration }: LoggedConfiguration): void {
   const { node, state, view } = event;
   if (index > state.commitIndex || isVoter(configuration, node)) return;
-  reportUnsafe(event, `${view.nameOf(node)} steps down once it has committed its removal (dissertation 4.2.2)`, `it is still leader and uses ${describe(event, { index, configuration })}`);
+  reportUnsafe(
+    event,
+    `${view.nameOf(node)} steps down once it has committed its removal (dissertation 4.2.2)`,
+    `it is still leader and uses ${describe(event, { index, configuration })}`,
+  );
 }
 
 /** Checks that the durable snapshot contains the configuration in effect at its last index (§7). */
@@ -230,8 +290,12 @@ function checkSnapshot(event: RaftEvent, known: NodeMembership): void {
   known.snapshotIndex = snapshot.lastIndex;
   const expected = committedAsOf(event, snapshot.lastIndex);
   if (snapshot.configuration.index === expected.index) return;
-  reportUnsafe(event, `${view.nameOf(node)}'s snapshot up to entry ${snapshot.lastIndex} has the configuration from ` +
-      `${describe(event, expected)}`, `it has the configuration from ${describe(event, snapshot.configuration)}`);
+  reportUnsafe(
+    event,
+    `${view.nameOf(node)}'s snapshot up to entry ${snapshot.lastIndex} has the configuration from ` +
+      `${describe(event, expected)}`,
+    `it has the configuration from ${describe(event, snapshot.configuration)}`,
+  );
 }
 
 /** Checks that a node's new configuration does not allow two leaders. */
@@ -244,8 +308,12 @@ function checkIntersections(event: RaftEvent): void {
     const theirs = latestOf(event, other);
     if (theirs.index === mine.index && isSameConfiguration(mine.configuration, theirs.configuration)) continue;
     if (quorumsIntersect(mine.configuration, theirs.configuration) || !isElectable(event, other)) continue;
-    reportUnsafe(event, 'any two nodes that could be elected at the same time have overlapping quorums', `${view.nameOf(node)} uses ${describe(event, mine)}, but ${view.nameOf(other)} uses ` +
-        `${describe(event, theirs)}`);
+    reportUnsafe(
+      event,
+      'any two nodes that could be elected at the same time have overlapping quorums',
+      `${view.nameOf(node)} uses ${describe(event, mine)}, but ${view.nameOf(other)} uses ` +
+        `${describe(event, theirs)}`,
+    );
     return;
   }
 }

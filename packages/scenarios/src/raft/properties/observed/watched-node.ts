@@ -15,41 +15,41 @@ export type WatchedNode = ReturnType<typeof newWatchedNode>;
 
 export function newWatchedNode() {
   return {
-  commitIndex: 0,
-  lastApplied: 0,
-  term: 0,
-  leader: -1,
-  /** Number of entries in the log. */
-  length: 0,
-  /** The last log entry, compared by identity. */
-  lastEntry: undefined as LogEntry | undefined,
-  /** Deadline of the leader's next CheckQuorum check. */
-  quorumCheckAtMicros: 0,
-  /** The `TRACK_*` flags. If any is set, the observer inspects every message that the node handles. */
-  trackedFor: 0,
-  /** Last index that the node has acknowledged in `acknowledgedTerm`. Snapshot acks do not count. */
-  acknowledgedIndex: 0,
-  acknowledgedTerm: 0,
-  baseIndex: 0,
-  votedFor: -1,
-  role: 'follower' as RaftRole,
-  /** The log index of the node's active configuration, and its new and old voters as bit sets. */
-  configurationIndex: -1,
-  voters: 0,
-  outgoing: 0,
-  /** The candidate that the node last sent a vote to (or -1), and the term of that vote. */
-  sentVote: -1,
-  sentVoteTerm: 0,
-  bootTerm: 0,
-  /** Boot time on the node's monotonic clock. */
-  bootedAtMicros: 0,
-  electionTimer: 0,
-  /** When the election timeout was last reset, on the node's monotonic clock. */
-  timerResetAtMicros: 0,
-  /** The virtual time at which the node was first seen to be overdue for an election, or 0. */
-  overdueSinceMicros: 0,
-  hasLostDisk: false,
-};
+    commitIndex: 0,
+    lastApplied: 0,
+    term: 0,
+    leader: -1,
+    /** Number of entries in the log. */
+    length: 0,
+    /** The last log entry, compared by identity. */
+    lastEntry: undefined as LogEntry | undefined,
+    /** Deadline of the leader's next CheckQuorum check. */
+    quorumCheckAtMicros: 0,
+    /** The `TRACK_*` flags. If any is set, the observer inspects every message that the node handles. */
+    trackedFor: 0,
+    /** Last index that the node has acknowledged in `acknowledgedTerm`. Snapshot acks do not count. */
+    acknowledgedIndex: 0,
+    acknowledgedTerm: 0,
+    baseIndex: 0,
+    votedFor: -1,
+    role: 'follower' as RaftRole,
+    /** The log index of the node's active configuration, and its new and old voters as bit sets. */
+    configurationIndex: -1,
+    voters: 0,
+    outgoing: 0,
+    /** The candidate that the node last sent a vote to (or -1), and the term of that vote. */
+    sentVote: -1,
+    sentVoteTerm: 0,
+    bootTerm: 0,
+    /** Boot time on the node's monotonic clock. */
+    bootedAtMicros: 0,
+    electionTimer: 0,
+    /** When the election timeout was last reset, on the node's monotonic clock. */
+    timerResetAtMicros: 0,
+    /** The virtual time at which the node was first seen to be overdue for an election, or 0. */
+    overdueSinceMicros: 0,
+    hasLostDisk: false,
+  };
 }
 
 /** Copies a node's state into `watched` after a boot, or after a fault interrupted its handler. */
