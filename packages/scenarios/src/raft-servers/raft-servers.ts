@@ -45,7 +45,7 @@ export interface RaftServersOptions extends Partial<Pick<RaftOptions, (typeof RA
 /** The program for a group of servers. Each server keeps your machine's state in `state.machine`. */
 export interface RaftServers<State, Operation extends Typed> extends PlacedProgram {
   createProgram(...args: Parameters<PlacedProgram['createProgram']>): NodeProgram<RaftState<State>, any, any, unknown>;
-  /** Add this to `checks` to verify Raft's invariants, aim faults at leaders, and get reports in Raft's terms. */
+  /** Add this to `checks` to verify Raft's invariants, target leaders with faults, and get reports in Raft's terms. */
   readonly kit: Check;
   /** Returns a client program that sends operations from `draw`. Use `linearizable()` to check their results. */
   clients(draw: DrawOperation<Operation>): RaftClients;

@@ -9,7 +9,10 @@ export function loadOf({ leading, machine }: MasterNode, server: NodeId): Server
   return { server, rack, isDraining: machine.draining.has(server), replicas: chunks.size, freeBytes };
 }
 
-/** Returns the load of each live server that isn't full. New chunks count twice, since they will soon be written to. */
+/**
+ * Returns the load of each live server that isn't full, including incoming clones. New chunks count twice, since they
+ * will soon be written to.
+ */
 export function serverLoads({ leading, machine: { draining } }: MasterNode): ServerLoad[] {
   const { busy, coordination, servers } = leading;
   const clones = new Map<NodeId, number>();

@@ -42,7 +42,7 @@ export function roundCandidates(master: Master, chunk: ChunkMetadata): NodeId[] 
  * doesn't reply, because every write needs all the secondaries.
  *
  * Does nothing if the chunk has no replicas, or if a clone or version change is in progress. When called for waiting
- * readers (`reason` is `clients`), it also requires enough good replicas (see `fenceSettles`), unless a block is
+ * clients (`reason` is `clients`), it also requires enough good replicas (see `fenceSettles`), unless a block is
  * already lost on all of them.
  *
  * Corrupt replicas are included as long as the chunk has too few good ones. This keeps them from going stale, in case

@@ -68,7 +68,7 @@ export function releaseOrigin(metadata: MasterMetadata, chunk: ChunkMetadata, re
   chunk.origin = null;
 }
 
-/** Returns the chunk to read from. A copy-on-write chunk is read from its source until it has its own replicas. */
+/** Returns the chunk to read from. An exact copy of a chunk is read from its source until it has its own replicas. */
 export function readableChunk(metadata: MasterMetadata, handle: ChunkHandle): ChunkMetadata {
   const chunk = metadata.chunks.get(handle)!;
   return chunk.origin?.minLength === 0 ? metadata.chunks.get(chunk.origin.source)! : chunk;

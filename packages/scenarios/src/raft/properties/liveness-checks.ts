@@ -21,6 +21,7 @@ export interface Repetition {
   sinceMicros: Micros;
 }
 
+/** Counts a message toward `LIVELOCK_REPETITIONS`. Must only be called once faults have stopped. */
 export function checkNoLivelock(run: RaftRun, from: NodeId, to: NodeId, message: RaftMessage): void {
   switch (message.type) {
     case 'append-reply':

@@ -39,7 +39,7 @@ export interface PlantedRaftBug extends PlantedBug {
   readonly rules?: Partial<RaftRules>;
   /** Buggy replacements for functions in `correctClientRules`, if the bug is in the client. */
   readonly clientRules?: Partial<KeyValueClientRules>;
-  /** Wraps the server's program, for bugs that can't be expressed by replacing a rule. See `wrappers.ts`. */
+  /** Wraps the server's program, for bugs that can't be expressed by replacing a rule. See `src/wrappers.ts`. */
   readonly wrap?: RaftWrapper;
   programs(): { readonly n: AnyProgram; readonly c: AnyProgram };
 }

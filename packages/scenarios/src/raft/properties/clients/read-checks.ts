@@ -66,7 +66,7 @@ export function checkRoundReply(event: RaftEvent, leader: NodeId, { term, round 
   }
   report.violation(
     ROUNDS_OF_THIS_TERM,
-    `${view.nameOf(voter)} confirms only read rounds that ${view.nameOf(leader)} has started in term ` + `${term}`,
+    `${view.nameOf(voter)} confirms only read rounds that ${view.nameOf(leader)} has started in term ${term}`,
     `it confirmed round ${round}, but ${last === 0 ? 'that term has no rounds' : `the latest round is ${last}`}`,
     [voter, leader],
   );

@@ -41,7 +41,7 @@ export function recordReplyToLeader({ memory, view }: RaftRun, node: NodeId, lea
  * Checks that a node replies to AppendEntries from a stale leader. If nodes ignore vote requests while they have a
  * leader, this reply is the only way for a node with a higher term to rejoin the cluster.
  *
- * The check starts once faults have stopped, and allows time for the reply to wait for a sync.
+ * The check starts once faults have stopped, and allows a quarter of `catchUpMicros` for the reply to wait for a sync.
  */
 export function checkStaleLeadersTold({ node, state, options, memory, view, report }: RaftEvent): void {
   const due = memory.repliesDue[node]!;

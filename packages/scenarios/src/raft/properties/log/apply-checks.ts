@@ -44,7 +44,7 @@ export function checkFinalStore({ node, state, memory, view, report }: RaftEvent
   if (row === undefined || row.digest === digestOfStore(state.machine, state.sessions)) return;
   report.violation(
     DURABILITY,
-    `${view.nameOf(node)}'s final store matches the result of applying the log up to entry ` + `${state.lastApplied}`,
+    `${view.nameOf(node)}'s final store matches the result of applying the log up to entry ${state.lastApplied}`,
     describeStore(state),
     [node],
   );

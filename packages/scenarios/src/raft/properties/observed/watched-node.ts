@@ -5,8 +5,8 @@ import { setOf } from './node-sets.ts';
 /** A flag for `trackedFor`, set while a reply could decide whether the node wins an election or remains leader. */
 export const TRACK_QUORUM = 1;
 /**
- * A flag for `trackedFor` that turns on per-message checks. It is set when a node sends a snapshot or is sent a
- * `timeout-now` or `read-index-request`, and on all nodes once faults have stopped.
+ * A flag for `trackedFor` that turns on per-message checks. It is set when a node sends a snapshot or is sent a request
+ * that has its own checks (see `ExtensionObserver.onSend`), and on all nodes once faults have stopped.
  */
 export const TRACK_MESSAGES = 2;
 
