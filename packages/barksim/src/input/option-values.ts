@@ -64,7 +64,7 @@ export function asOutputFile(format: keyof typeof EXTENSIONS): (typed: string) =
   };
 }
 
-/** Parses a seed. Any string is one, except for a range such as `1..100` or a misspelling of `no-faults`. */
+/** Parses a seed. Accepts any string except a range such as `1..100` or a misspelling of `no-faults`. */
 export function asSeed(typed: string): string {
   if (/^\d+\.\.\d+$/.test(typed)) expected(`one seed; for a range, use \`barksim fuzz --seeds ${typed}\``);
   if (typed !== NO_FAULTS && /^no[-_ ]?faults?$/i.test(typed)) expected(`${NO_FAULTS}, which turns off random faults`);

@@ -1,6 +1,6 @@
 /** Raft from the previous exercises, extended to serve a store's clients. This file is complete. */
-import { program, type Node, type NodeId, type StoreRequest } from 'barksim';
-import { append, install, lengthOf, lengthToTry, termAt, type Log, type Part } from './log.ts';
+import { MILLISECOND, program, type Node, type NodeId, type StoreRequest } from 'barksim';
+import { append, install, lengthOf, lengthToTry, partAfter, termAt, type Log, type Part } from './log.ts';
 import { compact, execute, goesThroughLog, type Store } from './store.ts';
 
 export type Message =

@@ -20,7 +20,8 @@ export function findLastSeconds(job: BuildJob): number | undefined {
   const files = listNames(cache).map((name) => path.join(cache, name, timingNameOf(job)));
   const millisOf = (file: string): number => ignoringErrors(() => fs.statSync(file).mtimeMs) ?? 0;
   const [latest] = files.sort((left, right) => millisOf(right) - millisOf(left));
-  return ignoringErrors(() => Number(fs.readFileSync(latest!, 'utf8')));
+  if (latest === undefined) return undefined;
+  return ignoringErrors(() => Number(fs.readFileSync(latest, 'utf8'))) || undefined;
 }
 
 export function describeStart(command: string, lastSeconds: number | undefined): string {

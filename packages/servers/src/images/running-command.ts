@@ -37,12 +37,16 @@ export class RunningCommand {
       });
   }
 
-  /** Waits for the end, and returns how the command failed, if it did. `findStall` is called once a second. */
+  /**
+   * Waits for the child's `exit` or `close` event. Returns a description of the failure, or undefined on success.
+   * `findStall` is called once a second, and can return a reason to kill the command.
+   */
   async wait(end: 'exit' | 'close', findStall: (seconds: number) => string | undefined): Promise<string | undefined> {
     let seconds = 0;
     const watch = setInterval(() => {
       this.silentSeconds += 1;
-      this.stall ??= findStall((seconds += 1));
+      seconds += 1;
+      this.stall ??= findStall(seconds);
       if (this.stall !== undefined) this.stop();
     }, 1_000);
     process.prependOnceListener('exit', this.stop);
