@@ -20,13 +20,16 @@ export function damagedCopy(message: Typed, random: RandomStream): Typed | undef
 
 /** Copies a value, replacing each number, boolean and non-empty string. The top-level field `keptKey` is skipped. */
 function mapLeaves(value: unknown, replace: (leaf: unknown) => unknown, keptKey?: string): unknown {
-  if (value === null || value === undefined || value === '') return value;
-  if (typeof value !== 'object') return replace(value);
+  if (typeof value !== 'object' || value === null) return isLeaf(value) ? replace(value) : value;
   const copy = (item: unknown): unknown => mapLeaves(item, replace);
   if (Array.isArray(value)) return value.map(copy);
   if (value instanceof Set) return new Set(Array.from(value, copy));
   if (value instanceof Map) return new Map(Array.from(value, ([key, item]) => [key, copy(item)]));
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, key === keptKey ? item : copy(item)]));
+}
+
+function isLeaf(value: unknown): boolean {
+  return (typeof value === 'string' && value !== '') || typeof value === 'number' || typeof value === 'boolean';
 }
 
 function flip(leaf: unknown, random: RandomStream): unknown {
