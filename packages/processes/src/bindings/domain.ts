@@ -17,5 +17,5 @@ export function createDomainModule(guest: Guest): object {
     async_hooks: { ...hooks, createHook },
     'internal/async_hooks': { useDomainTrampoline() {} },
   };
-  return copyInternalModule('domain', { modules });
+  return copyInternalModule('domain', { modules, process: guest.process });
 }

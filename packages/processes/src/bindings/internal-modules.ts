@@ -53,8 +53,10 @@ export function internalBinding(name: string): any {
   return findInLoader('internalBinding')(name);
 }
 
-/** The modules and bindings to inject into a copied internal module, keyed by name. */
+/** The dependencies to inject into a copied module. Modules and bindings are keyed by name. */
 interface Replacements {
+  /** Default: the real `process`, which is only safe if the module doesn't read its environment or change it. */
+  readonly process?: object;
   readonly modules?: Readonly<Record<string, unknown>>;
   readonly bindings?: Readonly<Record<string, unknown>>;
 }
@@ -64,11 +66,12 @@ const compile = memoize((id: string) =>
   outsideOfGuests(() => vm.compileFunction(binding('natives', id)[id], PARAMETERS, { filename: `node:${id}` })),
 );
 
-/** Evaluates a fresh copy of one of Node's modules, and returns its exports. It sees the running process's `process`. */
-export function copyInternalModule(id: string, { modules = {}, bindings = {} }: Replacements = {}): any {
+/** Evaluates a fresh copy of one of Node's modules, and returns its exports. */
+export function copyInternalModule(id: string, replacements: Replacements = {}): any {
+  const { modules = {}, bindings = {}, process: ownProcess = process } = replacements;
   const module = { exports: {} };
   const require = (name: string): unknown => modules[name] ?? internalModule(name);
   const getBinding = (name: string): unknown => bindings[name] ?? internalBinding(name);
-  compile(id)(module.exports, require, module, process, getBinding, findInLoader('primordials'));
+  compile(id)(module.exports, require, module, ownProcess, getBinding, findInLoader('primordials'));
   return module.exports;
 }

@@ -24,6 +24,7 @@ export function createChildProcess(guest: Guest): object {
   const { getValidatedPath } = internalModule('internal/fs/utils');
   const getEnvPairs = (): string[] => Object.entries(guest.process.env).map(([name, value]) => `${name}=${value}`);
   return copyInternalModule('child_process', {
+    process: guest.process,
     modules: {
       timers: guest.getBuiltin('timers'),
       'internal/child_process': {

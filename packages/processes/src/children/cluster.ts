@@ -32,7 +32,7 @@ function createPrimary(guest: Guest): object {
     'internal/cluster/shared_handle': {},
     'internal/util/inspector': { isUsingInspector: () => false },
   };
-  return copyInternalModule('internal/cluster/primary', { modules });
+  return copyInternalModule('internal/cluster/primary', { modules, process: guest.process });
 }
 
 function createWorker(guest: Guest, member: ClusterMember): object {
