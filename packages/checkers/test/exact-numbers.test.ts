@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { addExactly, exactNumber } from '../src/history/exact-number.ts';
 import { checkFile } from '../src/index.ts';
-import { parseJson } from '../src/readers/exact-json.ts';
+import { tryJson } from '../src/readers/exact-json.ts';
 
 /** Two integers that are equal as JavaScript numbers. */
 const FIRST = '9007199254740992';
@@ -92,7 +92,7 @@ describe('numbers', () => {
     ['1e999999999', '1e999999999'],
   ])('have one exact form: %s', (literal, value) => {
     expect(exactNumber(literal!)).toBe(value);
-    expect(parseJson(`{"text":"1e5 ${SECOND}","value":[${literal!}]}`)).toEqual({
+    expect(tryJson(`{"text":"1e5 ${SECOND}","value":[${literal!}]}`)).toEqual({
       text: `1e5 ${SECOND}`,
       value: [value],
     });

@@ -139,6 +139,24 @@ describe('a consistency model or isolation level', () => {
     expect(checkFile(staleRead, { model: 'strict-serializable' }).verdict).toBe('violation');
   });
 
+  it.each(['serializable', 'strict-serializable'])("%s is an error for Jepsen's checks", (model) => {
+    expect(problem(EDN.replaceAll('write', 'add'), { model })).toContain(`set histories cannot be checked for ${model}`);
+  });
+
+  it('keeps the data type that the file declares', () => {
+    const text = '{"model":"cas-register"}\n{"client":1,"f":"write","value":1,"invoked":1,"returned":2}';
+    expect(checkFile(text, { model: 'strict-serializable' }).model).toBe('cas-register (strict-serializable)');
+  });
+
+  it('lets a register start with a value from before the history', () => {
+    const text = '{:process 0, :type :invoke, :value [[:r :x nil]]}\n{:process 0, :type :ok, :value [[:r :x 3]]}';
+    expect(checkFile(text, { model: 'causal' }).verdict).toBe('ok');
+  });
+
+  it.each(['register', 'long-fork'])('cannot be replaced by the model %s, which would check nothing', (model) => {
+    expect(problem(skew, { model })).toContain(`the model ${model} cannot check transactions`);
+  });
+
   it('is an error if the history cannot be checked for it', () => {
     expect(problem(skew, { model: 'strict-serializable' })).toMatch(
       /cannot be checked for strict serializable; expected one of read-committed, /,

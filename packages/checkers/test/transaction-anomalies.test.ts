@@ -289,7 +289,7 @@ describe('rw-register', () => {
     expect(report.notes[0]).toMatch(/T0 read "x" = 3, which was never written/);
   });
 
-  it('can have cyclic versions if writes follow reads', () => {
+  it('reports two updates that each read the other', () => {
     const transactions = transactionsOf(
       [
         [0, 1, 9, 'r x 1; w x 2'],
@@ -297,8 +297,11 @@ describe('rw-register', () => {
       ],
       false,
     );
-    expect(
-      checkReadWriteRegister(transactions, { writesFollowReads: true }).anomalies.map(({ name }) => name),
-    ).toContain('cyclic-versions');
+    expect(checkReadWriteRegister(transactions).anomalies.map(({ name }) => name)).toContain('G1c');
+  });
+
+  it('violates read committed if a transaction reads its own later write', () => {
+    const report = checkReadWriteRegister(transactionsOf([[0, 1, 9, 'r x 1; w x 1']], false), { model: 'read-committed' });
+    expect(report).toMatchObject({ verdict: 'violation', anomalies: [{ name: 'future-read' }] });
   });
 });

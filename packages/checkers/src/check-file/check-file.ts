@@ -2,7 +2,7 @@
 import { MalformedHistory } from '../history/malformed-history.ts';
 import { CONSISTENCY_MODELS, type ConsistencyModel } from '../transactions/consistency-models.ts';
 import { ISOLATION_LEVELS, type IsolationLevel } from '../transactions/isolation-levels.ts';
-import type { CheckReport } from './check-report.ts';
+import type { CheckReport, Judgment } from './check-report.ts';
 import { HISTORY_FORMATS, recognizeFormat, type HistoryFormat } from './history-format.ts';
 import {
   HISTORY_MODELS,
@@ -58,7 +58,7 @@ export function checkFile(text: string, options: CheckFileOptions = {}): CheckRe
   const { file: name = '', nowMillis = (): number => 0 } = options;
   const prepared = prepareHistory(text, options);
   const startMillis = nowMillis();
-  const { verdict, witness, explanation, steps = 0, notes, ...rest } = judge(prepared, options);
+  const { verdict, witness = [], explanation = '', steps = 0, notes = [], ...rest } = judge(prepared, options);
   const wallMillis = Math.round((nowMillis() - startMillis) * 1000) / 1000;
   const { file, model, level } = prepared;
   return {
@@ -76,7 +76,7 @@ export function checkFile(text: string, options: CheckFileOptions = {}): CheckRe
   };
 }
 
-function judge(prepared: PreparedHistory, options: CheckFileOptions): ReturnType<typeof judgeByJepsen> {
+function judge(prepared: PreparedHistory, options: CheckFileOptions): Judgment {
   const { file, model } = prepared;
   if (isObjectModel(model)) return judgeObject(prepared, model, options);
   if (isJepsenModel(model)) return judgeByJepsen(file.parsed, model, options);
@@ -92,15 +92,21 @@ export function prepareHistory(text: string, options: CheckFileOptions): Prepare
     const expected = `one of ${[...HISTORY_MODELS, ...CONSISTENCY_MODELS].join(', ')}`;
     throw new MalformedHistory(0, `unknown model "${name}"`, expected);
   }
-  const model = named ?? recognizeModel(file.parsed, file.format);
-  const initial = options.initial ?? file.initial ?? initialValueOf(model, file.format);
-  const resolved = inFormat(model, file.format);
+  // A level doesn't replace the data type that the file declares.
+  const model = inFormat(named ?? modelNamed(file.model ?? '') ?? recognizeModel(file.parsed, file.format), file.format);
+  const prepared = { file, model, level, initial: options.initial ?? file.initial ?? initialValueOf(model, file.format) };
+  if (isObjectModel(model) || isJepsenModel(model)) rejectTransactional(prepared);
+  return prepared;
+}
+
+/** Throws MalformedHistory if a check of single operations would ignore the file's transactions or the level. */
+function rejectTransactional({ file, model, level }: PreparedHistory): void {
+  if (file.transactions !== undefined)
+    throw new MalformedHistory(0, `the model ${model} cannot check transactions`, 'isolation or rw-register');
   // When every operation is its own transaction, strict serializability is the same as linearizability.
-  if (isObjectModel(resolved) && level !== undefined && level !== 'strict-serializable') {
-    const expected = `the model ${resolved}, which checks linearizability`;
-    throw new MalformedHistory(0, `${resolved} histories cannot be checked for ${level}`, expected);
-  }
-  return { file, model: resolved, level, initial };
+  if (level === undefined || (isObjectModel(model) && level === 'strict-serializable')) return;
+  const expected = `the model ${model}, which ${isObjectModel(model) ? 'checks linearizability' : 'has no levels'}`;
+  throw new MalformedHistory(0, `${model} histories cannot be checked for ${level}`, expected);
 }
 
 function formatOf(text: string, name: string | undefined): HistoryFormat {

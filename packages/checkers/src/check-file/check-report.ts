@@ -1,6 +1,5 @@
 import { describeOperation } from '../history/describe-operation.ts';
 import type { Operation, OperationId } from '../history/operation.ts';
-import { describeTransaction, type Transaction } from '../transactions/transaction.ts';
 
 export interface WitnessEntry {
   readonly id: OperationId;
@@ -42,12 +41,8 @@ export interface CheckReport {
 }
 
 /** The part of the report that comes from the check rather than from the file. */
-export type Judgment = Pick<CheckReport, 'verdict' | 'witness' | 'explanation' | 'notes'> & Partial<CheckReport>;
+export type Judgment = Pick<CheckReport, 'verdict'> & Partial<CheckReport>;
 
 export function operationEntries(operations: readonly Operation[]): WitnessEntry[] {
   return operations.map((operation) => ({ id: operation.id, text: describeOperation(operation) }));
-}
-
-export function transactionEntries(transactions: readonly Transaction[]): WitnessEntry[] {
-  return transactions.map((transaction) => ({ id: transaction.id, text: describeTransaction(transaction) }));
 }

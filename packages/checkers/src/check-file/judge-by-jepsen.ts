@@ -13,21 +13,19 @@ export function judgeByJepsen(parsed: readonly ParsedOperation[], model: JepsenM
   const keys = groupBy(parsed, ({ key }) => key);
   if (keys.size === 0) keys.set(undefined, []);
   const outcomes = [...keys].map(([key, operations]): Judgment => {
-    const { verdict, explanations, witness, details } = JEPSEN_MODELS[model](operations, options);
-    const prefix = key === undefined || explanations.length === 0 ? '' : `Key ${describeValue(key)}: `;
+    const { problems = [], undecided, details = {} } = JEPSEN_MODELS[model](operations, options);
+    const explanation = undecided ?? problems.map((problem) => problem.explanation).join(' ');
+    const prefix = key === undefined || explanation === '' ? '' : `Key ${describeValue(key)}: `;
+    const witness = operations.filter(({ id }) => problems[0]?.operations.includes(id));
+    const verdict = problems.length === 0 ? 'ok' : 'violation';
     return {
-      verdict,
-      witness: operationEntries(
-        operations
-          .filter(({ id }) => witness.includes(id))
-          .map((record) => ({ ...record, client: record.process, value: record.argument, result: record.result })),
-      ),
-      explanation: `${prefix}${explanations.join(' ')}`,
+      verdict: undecided === undefined ? verdict : 'unknown',
+      witness: operationEntries(witness.map((each) => ({ ...each, client: each.process, value: each.argument }))),
+      explanation: prefix + explanation,
       // JSON can't represent bigints.
       details: Object.fromEntries(
         Object.entries(details).map(([name, value]) => [name, typeof value === 'bigint' ? String(value) : value]),
       ),
-      notes: [],
     };
   });
   return outcomes.toSorted((left, right) => WORST_FIRST.indexOf(left.verdict) - WORST_FIRST.indexOf(right.verdict))[0]!;

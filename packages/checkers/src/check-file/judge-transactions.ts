@@ -4,10 +4,10 @@ import { toTransactions } from '../readers/to-transactions.ts';
 import { checkListAppend, checkReadWriteRegister, type AnomalyReport } from '../transactions/check-anomalies.ts';
 import { CONSISTENCY_MODELS, forbids } from '../transactions/consistency-models.ts';
 import { isolationLevels } from '../transactions/isolation-levels.ts';
-import type { Transaction } from '../transactions/transaction.ts';
+import { describeTransaction, type Anomaly, type Transaction } from '../transactions/transaction.ts';
 import { valuesFromBefore } from '../transactions/values-from-before.ts';
 import type { CheckFileOptions, PreparedHistory } from './check-file.ts';
-import { transactionEntries, type ModelRow, type Judgment } from './check-report.ts';
+import type { ModelRow, Judgment } from './check-report.ts';
 import type { TransactionModel } from './history-model.ts';
 
 export function judgeTransactions(
@@ -18,8 +18,9 @@ export function judgeTransactions(
   const transactions = file.transactions ?? toTransactions(file.parsed);
   const consistencyModel =
     level === undefined ? 'strict-serializable' : CONSISTENCY_MODELS.find((known) => known === level);
-  if (model === 'isolation' || (model === 'rw-register' && consistencyModel === undefined))
-    return judgeLevels(transactions, level, options);
+  if (model === 'isolation') return judgeLevels(transactions, level, options);
+  if (model === 'rw-register' && consistencyModel === undefined)
+    return judgeLevels(valuesFromBefore(transactions), level, options);
   if (consistencyModel === undefined) {
     const expected = `one of ${CONSISTENCY_MODELS.join(', ')}`;
     throw new MalformedHistory(0, `list-append histories cannot be checked for ${level!}`, expected);
@@ -35,12 +36,14 @@ export function judgeTransactions(
   return { ...outcome, models };
 }
 
+function evidenceOf({ transactions, explanation }: Anomaly): Pick<Judgment, 'witness' | 'explanation'> {
+  return { witness: transactions.map((each) => ({ id: each.id, text: describeTransaction(each) })), explanation };
+}
+
 function outcomeOf({ verdict, reason = '', anomalies, strongestPossible, notes }: AnomalyReport): Judgment {
-  const [first] = anomalies;
   return {
     verdict,
-    witness: verdict === 'violation' ? transactionEntries(first!.transactions) : [],
-    explanation: verdict === 'violation' ? first!.explanation : reason,
+    ...(verdict === 'violation' ? evidenceOf(anomalies[0]!) : { explanation: reason }),
     anomalies: [...new Set(anomalies.map(({ name }) => name))],
     details: { strongestPossible: strongestPossible ?? 'none' },
     notes,
@@ -52,8 +55,7 @@ function anomalyTable({ anomalies }: AnomalyReport): ModelRow[] {
   return CONSISTENCY_MODELS.map((model): ModelRow => {
     const anomaly = anomalies.find(({ name }) => forbids(model, name));
     if (anomaly === undefined) return { model, holds: 'unknown', explanation: 'no forbidden anomaly found' };
-    const { transactions, explanation } = anomaly;
-    return { model, holds: 'no', witness: transactionEntries(transactions), explanation };
+    return { model, holds: 'no', ...evidenceOf(anomaly) };
   });
 }
 
@@ -74,18 +76,14 @@ function judgeLevels(
     throw new MalformedHistory(0, `this history cannot be checked for ${name!}`, expected);
   }
   const models = verdicts.map(({ level: model, holds, witness, reason }): ModelRow => {
-    if (witness !== undefined)
-      return { model, holds, witness: transactionEntries(witness.transactions), explanation: witness.explanation };
+    if (witness !== undefined) return { model, holds, ...evidenceOf(witness) };
     return reason === undefined ? { model, holds } : { model, holds, explanation: reason };
   });
   const { holds, witness, reason = '' } = decisive;
   return {
     verdict: VERDICTS[holds],
-    witness: witness === undefined ? [] : transactionEntries(witness.transactions),
-    explanation: witness?.explanation ?? reason,
     steps: verdicts.reduce((sum, { steps }) => sum + steps, 0),
     models,
-    ...(witness === undefined ? {} : { anomalies: [witness.anomaly] }),
-    notes: [],
+    ...(witness === undefined ? { explanation: reason } : { ...evidenceOf(witness), anomalies: [witness.name] }),
   };
 }

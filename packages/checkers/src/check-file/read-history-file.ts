@@ -4,7 +4,7 @@ import { readEtcdLog } from '../readers/etcd-log.ts';
 import { tryJson } from '../readers/exact-json.ts';
 import type { HistoryEvent, ParsedOperation } from '../readers/history-event.ts';
 import { readEdnEvents, readJsonEvents } from '../readers/jepsen-events.ts';
-import { readOperationLines } from '../readers/operation-lines.ts';
+import { readOperationLines, RETURNING } from '../readers/operation-lines.ts';
 import { pairEvents } from '../readers/pair-events.ts';
 import { readSessions, readSessionsText } from '../readers/sessions.ts';
 import type { Transaction } from '../transactions/transaction.ts';
@@ -54,8 +54,6 @@ function readEvents(text: string, format: HistoryFormat): Iterable<HistoryEvent>
   if (format === 'json') return readJsonEvents(text);
   return format === 'porcupine-etcd' ? readEtcdLog(text) : readEdnEvents(text);
 }
-
-const RETURNING = ['read', 'get', 'dequeue', 'pop', 'txn', 'generate'];
 
 /** Converts an operation to the form that the Jepsen and transaction checks expect. */
 function parsedOf(operation: Operation): ParsedOperation {

@@ -8,7 +8,7 @@ import { addExactly, isNumber, type ExactNumber } from '../history/exact-number.
 import { malformedOperation } from '../history/malformed-history.ts';
 import { byReturn } from '../history/operation.ts';
 import type { ParsedOperation } from '../readers/history-event.ts';
-import { isCompletedRead, undecided, verdictOf, type JepsenProblem, type JepsenVerdict } from './jepsen-verdict.ts';
+import { isCompletedRead, type JepsenProblem, type JepsenVerdict } from './jepsen-verdict.ts';
 
 export interface BankOptions {
   readonly allowsNegativeBalances?: boolean;
@@ -18,7 +18,7 @@ export interface BankOptions {
 export function checkBank(operations: readonly ParsedOperation[], options: BankOptions = {}): JepsenVerdict {
   const reads = operations.filter(isCompletedRead).sort(byReturn);
   const [first] = reads;
-  if (first === undefined) return undecided('no read of the balances succeeded');
+  if (first === undefined) return { undecided: 'no read of the balances succeeded' };
   const accounts = new Set(balancesOf(first).map(([account]) => account));
   const total = totalOf(balancesOf(first));
   const problems: JepsenProblem[] = [];
@@ -28,7 +28,7 @@ export function checkBank(operations: readonly ParsedOperation[], options: BankO
     const explanation = `Operation ${read.id} of process ${read.process} read ${problem}.`;
     problems.push({ explanation, operations: [first.id, read.id] });
   }
-  return verdictOf(problems, { reads: reads.length, errors: problems.length, total });
+  return { problems, details: { reads: reads.length, errors: problems.length, total } };
 }
 
 /** An account and its balance, which is undefined if the read didn't return one. */

@@ -7,8 +7,9 @@
 import { describeValue } from '../history/describe-operation.ts';
 import { addExactly, isAtMost, isNumber, type ExactNumber } from '../history/exact-number.ts';
 import { malformedOperation } from '../history/malformed-history.ts';
+import { amountOf } from '../models/counter-and-mutex.ts';
 import type { ParsedOperation } from '../readers/history-event.ts';
-import { isCompletedRead, verdictOf, type JepsenProblem, type JepsenVerdict } from './jepsen-verdict.ts';
+import { isCompletedRead, type JepsenProblem, type JepsenVerdict } from './jepsen-verdict.ts';
 
 /** The sums of the positive and the negative amounts. */
 interface Sums {
@@ -32,7 +33,7 @@ export function checkCounterBounds(operations: readonly ParsedOperation[]): Jeps
   let reads = 0;
   for (const { isReturn, operation } of events) {
     if (operation.f !== 'read') {
-      const amount = amountOf(operation);
+      const amount = amountOf({ ...operation, value: operation.argument ?? operation.result });
       const sums = isReturn ? completed : called;
       if (amount > 0) sums.increments = addExactly(sums.increments, amount);
       else sums.decrements = addExactly(sums.decrements, amount);
@@ -49,7 +50,7 @@ export function checkCounterBounds(operations: readonly ParsedOperation[]): Jeps
       problems.push({ explanation, operations: [id] });
     }
   }
-  return verdictOf(problems, { reads, errors: problems.length, ...boundsOf(completed, called) });
+  return { problems, details: { reads, errors: problems.length, ...boundsOf(completed, called) } };
 }
 
 function boundsOf(completed: Sums, called: Sums): { lower: ExactNumber; upper: ExactNumber } {
@@ -57,10 +58,4 @@ function boundsOf(completed: Sums, called: Sums): { lower: ExactNumber; upper: E
     lower: addExactly(completed.increments, called.decrements),
     upper: addExactly(called.increments, completed.decrements),
   };
-}
-
-function amountOf(operation: ParsedOperation): number | bigint {
-  const amount = operation.argument ?? operation.result ?? 1;
-  if (!isNumber(amount)) throw malformedOperation(operation, `has the argument ${describeValue(amount)}`, 'a number');
-  return operation.f === 'decrement' ? -amount : amount;
 }

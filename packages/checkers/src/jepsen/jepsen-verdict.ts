@@ -11,29 +11,12 @@ export interface JepsenProblem {
 }
 
 export interface JepsenVerdict {
-  readonly verdict: 'ok' | 'violation' | 'unknown';
-  /** All problems, worst first. If the verdict is `unknown`, this holds the reason instead. */
-  readonly explanations: readonly string[];
-  /** Operations that prove the first problem. */
-  readonly witness: readonly OperationId[];
+  /** All problems, worst first. */
+  readonly problems?: readonly JepsenProblem[];
+  /** If the check couldn't reach a verdict, the reason. */
+  readonly undecided?: string;
   /** Statistics for the report. */
-  readonly details: Readonly<Record<string, unknown>>;
-}
-
-export function verdictOf(
-  problems: readonly JepsenProblem[],
-  details: Readonly<Record<string, unknown>>,
-): JepsenVerdict {
-  return {
-    verdict: problems.length === 0 ? 'ok' : 'violation',
-    explanations: problems.map(({ explanation }) => explanation),
-    witness: [...new Set(problems[0]?.operations ?? [])],
-    details,
-  };
-}
-
-export function undecided(reason: string, details: Readonly<Record<string, unknown>> = {}): JepsenVerdict {
-  return { verdict: 'unknown', explanations: [reason], witness: [], details };
+  readonly details?: Readonly<Record<string, unknown>>;
 }
 
 /** Whether the operation is a read with a known result. Jepsen records nil if the result is unknown. */

@@ -6,8 +6,8 @@ import type { ParsedOperation } from '../readers/history-event.ts';
 import {
   elementsOf,
   isCompletedRead,
-  undecided,
-  verdictOf,
+ 
+ 
   type JepsenProblem,
   type JepsenVerdict,
 } from './jepsen-verdict.ts';
@@ -31,9 +31,7 @@ export function checkLongFork(operations: readonly ParsedOperation[]): JepsenVer
       const text = canonicalText(key);
       const other = writers.get(text);
       if (other !== undefined)
-        return undecided(
-          `this check requires each key to be written only once, but operations ${other} and ${id} both write ${text}`,
-        );
+        return { undecided: `this check requires each key to be written only once, but operations ${other} and ${id} both write ${text}`, };
       writers.set(text, id);
     }
     const reads = outcome === 'ok' ? stepsOf(result).filter(([f]) => f === 'r') : [];
@@ -50,10 +48,8 @@ export function checkLongFork(operations: readonly ParsedOperation[]): JepsenVer
         const onlyLeft = keysOnlyIn(left, right);
         const onlyRight = keysOnlyIn(right, left);
         if (onlyLeft === undefined || onlyRight === undefined)
-          return undecided(
-            'this check requires each key to be written only once, ' +
-              `but operations ${left.id} and ${right.id} read different values for the same key`,
-          );
+          return { undecided: 'this check requires each key to be written only once, ' +
+              `but operations ${left.id} and ${right.id} read different values for the same key`, };
         if (onlyLeft.length === 0 || onlyRight.length === 0) continue;
         problems.push({
           explanation:
@@ -64,7 +60,7 @@ export function checkLongFork(operations: readonly ParsedOperation[]): JepsenVer
       }
     }
   }
-  return verdictOf(problems, { reads, forks: problems.length });
+  return { problems, details: { reads, forks: problems.length } };
 }
 
 /** Returns the keys that are set in `left` but not in `right`, or undefined if the two have conflicting values. */
@@ -109,5 +105,5 @@ export function checkComments(operations: readonly ParsedOperation[]): JepsenVer
     }
     return [];
   });
-  return verdictOf(problems, { reads: reads.length, errors: problems.length });
+  return { problems, details: { reads: reads.length, errors: problems.length } };
 }

@@ -6,8 +6,8 @@ import type { ParsedOperation } from '../readers/history-event.ts';
 import {
   elementsOf,
   isCompletedRead,
-  undecided,
-  verdictOf,
+ 
+ 
   type JepsenProblem,
   type JepsenVerdict,
 } from './jepsen-verdict.ts';
@@ -18,7 +18,7 @@ import {
  */
 export function checkSet(operations: readonly ParsedOperation[]): JepsenVerdict {
   const final = operations.filter(isCompletedRead).sort(byReturn).at(-1);
-  if (final === undefined) return undecided('no read of the set succeeded');
+  if (final === undefined) return { undecided: 'no read of the set succeeded' };
   const adds = operations.filter(({ f }) => f === 'add');
   const seen = new Set(elementsOf(final).map(canonicalText));
   const attempted = new Set(adds.map(({ argument }) => canonicalText(argument)));
@@ -41,14 +41,14 @@ export function checkSet(operations: readonly ParsedOperation[]): JepsenVerdict 
       operations: [final.id],
     });
   }
-  return verdictOf(problems, {
-    attempts: attempted.size,
+  const details = {     attempts: attempted.size,
     acknowledged: acknowledged.length,
     seen: seen.size,
     lost: lost.length,
     unexpected: unexpected.length,
     recovered: recovered.length,
-  });
+  };
+  return { problems, details };
 }
 
 interface ElementState {
@@ -104,8 +104,8 @@ export function checkSetFull(operations: readonly ParsedOperation[]): JepsenVerd
   }
   const stable = present.length;
   const details = { attempts: states.size, stable, lost: lost.length, neverRead: states.size - stable - lost.length };
-  if (problems.length === 0 && stable === 0) return undecided('no element was present in the latest reads', details);
-  return verdictOf(problems, details);
+  if (problems.length === 0 && stable === 0) return { undecided: 'no element was present in the latest reads', details };
+  return { problems, details };
 }
 
 /** Whether `read` was called after `other`, or `other` does not exist. */
@@ -123,11 +123,11 @@ export function checkUniqueIds(operations: readonly ParsedOperation[]): JepsenVe
       const ids = members.map(({ id }) => id);
       return { explanation: `${ids.length} operations returned the id ${text}: ${ids.join(', ')}.`, operations: ids };
     });
-  return verdictOf(problems, {
-    attempted: attempts.length,
+  const details = {     attempted: attempts.length,
     acknowledged: acknowledged.length,
     duplicated: problems.length,
-  });
+  };
+  return { problems, details };
 }
 
 const MAX_LISTED = 10;

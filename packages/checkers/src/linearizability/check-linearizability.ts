@@ -9,7 +9,7 @@ import { groupBy } from '../history/group-by.ts';
 import { malformedOperation } from '../history/malformed-history.ts';
 import { byInvocation, type Operation } from '../history/operation.ts';
 import type { Specification } from '../models/specification.ts';
-import { explainViolation } from './explain-violation.ts';
+import { Explainer } from './explain-violation.ts';
 import { InternedModel, type ObjectModel } from './interned-model.ts';
 import { LinearizationSearch } from './linearization-search.ts';
 import { findUnexplainedResult, type Contradiction } from './value-flow.ts';
@@ -120,7 +120,7 @@ export function checkParts(
       if (model.isExhausted === true) isOutOfMemory = true;
       const contradiction = findContradiction(part);
       if (contradiction !== undefined) return violationOf(part, { ...contradiction, statesBefore: [initial] }, steps);
-      if (outcome === 'none') return violationOf(part, explainViolation(part, specification, model, search), steps);
+      if (outcome === 'none') return violationOf(part, new Explainer(specification, model, search).explain(part), steps);
       undecided.push(part);
     }
     if (undecided.length === 0) return { verdict: 'ok', steps };

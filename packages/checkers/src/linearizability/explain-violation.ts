@@ -8,6 +8,7 @@
  * - read-only operations (observers), and groups that the specification marks as removable
  */
 import { canonicalText } from '../history/canonical-text.ts';
+import { countLeading } from '../history/count-leading.ts';
 import { describeValue, describeWithoutKey, listAlternatives } from '../history/describe-operation.ts';
 import { byReturn, isPending, type Operation } from '../history/operation.ts';
 import type { Specification } from '../models/specification.ts';
@@ -32,17 +33,7 @@ const MAX_STATES_BEFORE = 16;
 /** Maximum number of operations to list in an explanation, besides the one with the impossible result. */
 const MAX_DESCRIBED = 8;
 
-/** Explains why the operations have no legal order. They must access one object and be sorted by invocation. */
-export function explainViolation(
-  operations: readonly Operation[],
-  specification: Specification,
-  model: ObjectModel,
-  search: LinearizationSearch,
-): Explanation {
-  return new Explainer(specification, model, search).explain(operations);
-}
-
-class Explainer {
+export class Explainer {
   readonly #specification: Specification;
   readonly #model: ObjectModel;
   readonly #search: LinearizationSearch;
@@ -56,6 +47,7 @@ class Explainer {
     this.#search = search;
   }
 
+  /** Explains why the operations have no legal order. They must access one object and be sorted by invocation. */
   explain(operations: readonly Operation[]): Explanation {
     const { blocked, statesMet } = this.#findBlocked(operations);
     const prefix = this.#prefixOf(operations, blocked);
@@ -86,15 +78,9 @@ class Explainer {
       return { blocked: operations[search.blockedOperation]!, statesMet };
     }
     const completed = operations.filter((operation) => !isPending(operation)).sort(byReturn);
-    let low = 0;
-    let high = completed.length - 1;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      const prefix = this.#openPrefixOf(operations, completed[middle]!);
-      if (this.#hasNoOrder(prefix, [this.#specification.initial])) high = middle;
-      else low = middle + 1;
-    }
-    return { blocked: completed[high]!, statesMet: undefined };
+    const mayHaveOrder = (at: number): boolean =>
+      !this.#hasNoOrder(this.#openPrefixOf(operations, completed[at]!), [this.#specification.initial]);
+    return { blocked: completed[countLeading(completed.length - 1, mayHaveOrder)]!, statesMet: undefined };
   }
 
   #prefixOf(operations: readonly Operation[], blocked: Operation): readonly Operation[] {
@@ -147,41 +133,22 @@ class Explainer {
       return this.#finalStatesOf(fewer)?.map(canonicalText).sort().join() === expected;
     };
     if (leadsThere([])) return [];
-    let kept = operations;
-    for (let size = (kept.length + 1) >> 1; size >= 1; size >>= 1) {
-      for (let at = 0; at < kept.length && replayed < MAX_REPLAYED;) {
-        const rest = [...kept.slice(0, at), ...kept.slice(at + size)];
-        if (leadsThere(rest)) kept = rest;
-        else at += size;
-      }
-    }
+    const singles = operations.map((operation) => [operation]);
+    const kept = removeGroups(operations, singles, leadsThere, () => replayed < MAX_REPLAYED);
     return kept.length <= MAX_LEADING ? kept : undefined;
   }
 
   /** Shrinks a counterexample by dropping reads and then the model's `removableGroups`, in ever smaller batches. */
   #reduce(operations: readonly Operation[], states: readonly unknown[], blocked: Operation): readonly Operation[] {
     const specification = this.#specification;
-    const observersOf = (all: readonly Operation[]): Operation[][] =>
-      all.filter((operation) => specification.isObserver(operation)).map((operation) => [operation]);
-    const groupsOf = (all: readonly Operation[]): Iterable<readonly Operation[]> =>
-      specification.removableGroups?.(all) ?? [];
-    let witness = operations;
-    for (const unitsOf of [observersOf, groupsOf]) {
-      const units = [...unitsOf(witness)].filter((unit) => !unit.includes(blocked));
-      for (let size = (units.length + 1) >> 1; size >= 1; size >>= 1) {
-        for (let at = 0; at < units.length && this.#reducingSteps < MAX_REDUCING_STEPS;) {
-          const removed = new Set(units.slice(at, at + size).flat());
-          const rest = witness.filter((operation) => !removed.has(operation));
-          if (this.#hasNoOrder(rest, states)) {
-            witness = rest;
-            units.splice(at, size);
-          } else {
-            at += size;
-          }
-        }
-      }
-    }
-    return witness;
+    const stillFails = (fewer: readonly Operation[]): boolean => this.#hasNoOrder(fewer, states);
+    const without = (all: readonly Operation[], groups: Iterable<readonly Operation[]>): readonly Operation[] => {
+      const removable = [...groups].filter((group) => !group.includes(blocked));
+      return removeGroups(all, removable, stillFails, () => this.#reducingSteps < MAX_REDUCING_STEPS);
+    };
+    const reads = operations.filter((operation) => specification.isObserver(operation)).map((read) => [read]);
+    const witness = without(operations, reads);
+    return without(witness, specification.removableGroups?.(witness) ?? []);
   }
 
   /** Returns the possible final states, or undefined if there are too many or the search runs out of steps. */
@@ -211,6 +178,29 @@ class Explainer {
   #describeStates(states: readonly unknown[]): string {
     return listAlternatives(states.map(this.#specification.describeState ?? describeValue));
   }
+}
+
+/** Removes groups of operations in ever smaller batches, keeping each removal that `accepts` allows. */
+function removeGroups(
+  operations: readonly Operation[],
+  groups: (readonly Operation[])[],
+  accepts: (fewer: readonly Operation[]) => boolean,
+  hasBudget: () => boolean,
+): readonly Operation[] {
+  let kept = operations;
+  for (let size = (groups.length + 1) >> 1; size >= 1; size >>= 1) {
+    for (let at = 0; at < groups.length && hasBudget();) {
+      const removed = new Set(groups.slice(at, at + size).flat());
+      const rest = kept.filter((operation) => !removed.has(operation));
+      if (accepts(rest)) {
+        kept = rest;
+        groups.splice(at, size);
+      } else {
+        at += size;
+      }
+    }
+  }
+  return kept;
 }
 
 function describeOthers(witness: readonly Operation[], blocked: Operation): string[] {

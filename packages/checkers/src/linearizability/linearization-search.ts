@@ -11,6 +11,7 @@
  *
  * Operations and states are numbers. The budget counts steps, so the outcome does not depend on the machine.
  */
+import { countLeading } from '../history/count-leading.ts';
 import { VisitedConfigurations } from './visited-configurations.ts';
 
 /** Returned by `SequentialModel.step` if the operation is not legal in the state. */
@@ -347,15 +348,8 @@ export class LinearizationSearch {
     let widest = 1;
     for (let first = 0; first < count; first += 1) {
       if (returned[first] === Infinity) continue;
-      let low = first;
-      let high = count - 1;
-      while (low < high) {
-        const middle = (low + high + 1) >> 1;
-        if (invoked[middle]! <= returned[first]!) low = middle;
-        else high = middle - 1;
-      }
-      const words = (low >> 5) - (first >> 5) + 1;
-      if (words > widest) widest = words;
+      const last = countLeading(count, (other) => invoked[other]! <= returned[first]!) - 1;
+      widest = Math.max(widest, (last >> 5) - (first >> 5) + 1);
     }
     return widest;
   }

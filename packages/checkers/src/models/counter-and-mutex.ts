@@ -29,7 +29,7 @@ export function counter(initial: ExactNumber = 0): Specification<ExactNumber> {
   };
 }
 
-function amountOf(operation: Operation): number | bigint {
+export function amountOf(operation: Pick<Operation, 'id' | 'f' | 'line' | 'value'>): number | bigint {
   const amount = operation.value ?? 1;
   if (isNumber(amount)) return operation.f === 'decrement' ? -amount : amount;
   throw malformedOperation(operation, `has the argument ${describeValue(amount)}`, 'a number');

@@ -11,15 +11,16 @@
  */
 import { exactNumber } from '../history/exact-number.ts';
 import { MalformedHistory, MAX_DEPTH, quote, tooDeep } from '../history/malformed-history.ts';
+import { tryJson } from './exact-json.ts';
 
-export interface EdnForm {
+export interface LineValue {
   /** The 1-based line number. */
   readonly line: number;
   readonly value: unknown;
 }
 
 /** Parses a file's top-level forms, unwrapping an enclosing vector or list. Throws MalformedHistory on bad syntax. */
-export function* readEdnForms(text: string): Generator<EdnForm> {
+export function* readEdnForms(text: string): Generator<LineValue> {
   const reader = new EdnReader(text, 1);
   const isWrapped = ['[', '('].includes(reader.peek(0));
   const closing = isWrapped ? reader.open() : END;
@@ -43,17 +44,6 @@ const WORD = /\\?[^][^ \n\t\r\f,()[\]{}";]*/y;
 const STRING = /"[^"\\]*(?:\\[^][^"\\]*)*"/y;
 const COMMENT = /;[^\n]*/y;
 const NUMBER = /^[+-]?\d+(?:\.\d*)?(?:[eE][+-]?\d+)?[NM]?$/;
-
-const ESCAPED: ReadonlyMap<string, string> = new Map([
-  ['n', '\n'],
-  ['t', '\t'],
-  ['r', '\r'],
-  ['b', '\b'],
-  ['f', '\f'],
-  ['"', '"'],
-  ['\\', '\\'],
-  ['/', '/'],
-]);
 
 /** A recursive descent parser. In every method, `depth` is the number of enclosing forms. */
 class EdnReader {
@@ -180,9 +170,10 @@ function valueOfWord(word: string): unknown {
 }
 
 function unescape(written: string, line: number): string {
-  return written.replace(/\\(u[0-9a-fA-F]{4}|[^])/g, (escape, name: string) => {
-    const character = name.length > 1 ? String.fromCharCode(Number.parseInt(name.slice(1), 16)) : ESCAPED.get(name);
-    if (character !== undefined) return character;
+  return written.replace(/\\(?:u[0-9a-fA-F]{4}|[^])/g, (escape) => {
+    // EDN has the same escape sequences as JSON.
+    const character = tryJson(`"${escape}"`);
+    if (typeof character === 'string') return character;
     const expected = 'one of \\n, \\t, \\r, \\b, \\f, \\", \\\\, or \\u followed by four hex digits';
     throw new MalformedHistory(line, `invalid escape sequence ${escape}`, expected);
   });

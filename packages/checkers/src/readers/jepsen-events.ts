@@ -4,7 +4,7 @@
  */
 import { describeValue } from '../history/describe-operation.ts';
 import { MalformedHistory, quote } from '../history/malformed-history.ts';
-import { readEdnForms, readEdnValue } from './edn-reader.ts';
+import { readEdnForms, readEdnValue, type LineValue } from './edn-reader.ts';
 import { tryJson } from './exact-json.ts';
 import { EVENT_TYPES, type HistoryEvent } from './history-event.ts';
 
@@ -19,21 +19,11 @@ export function* readJsonEvents(text: string): Generator<HistoryEvent> {
   for (const { line, value } of events) yield eventOf(mapOf(value), line);
 }
 
-interface JsonLine {
-  readonly line: number;
-  readonly value: unknown;
-}
-
 /** Parses one JSON value per line. Also accepts an array written with one element per line. */
-export function* readJsonLines(text: string): Generator<JsonLine> {
-  let line = 0;
-  for (let start = 0; start < text.length;) {
-    const newline = text.indexOf('\n', start);
-    const end = newline < 0 ? text.length : newline;
-    const lineText = text.slice(start, end).trim();
-    line += 1;
-    start = end + 1;
-    if (lineText !== '') yield { line, value: readJsonLine(lineText, line) };
+export function* readJsonLines(text: string): Generator<LineValue> {
+  for (const [index, written] of text.split('\n').entries()) {
+    const line = index + 1;
+    if (written.trim() !== '') yield { line, value: readJsonLine(written.trim(), line) };
   }
 }
 
@@ -45,7 +35,7 @@ function readJsonLine(text: string, line: number): unknown {
 }
 
 /** Pairs each element of a JSON array with its line number. If any elements share a line, they all get line 1. */
-function withLines(values: readonly unknown[], text: string): JsonLine[] {
+function withLines(values: readonly unknown[], text: string): LineValue[] {
   const starts: number[] = [];
   for (const [index, line] of text.split('\n').entries()) if (/^\s*\[?\s*\{/.test(line)) starts.push(index + 1);
   const isExact = starts.length === values.length;

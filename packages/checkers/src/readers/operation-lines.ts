@@ -31,7 +31,7 @@ type Draft = { -readonly [Name in keyof Operation]: Operation[Name] } & {
 
 const HEADER_FIELDS = ['model', 'initial'];
 const OUTCOMES: readonly unknown[] = [undefined, null, 'ok', 'unknown', 'failed'];
-const RETURNING = ['read', 'get', 'dequeue', 'pop', 'generate', 'txn'];
+export const RETURNING = ['read', 'get', 'dequeue', 'pop', 'generate', 'txn'];
 /** The required arguments for each operation. `null` counts as a value. */
 const REQUIRED: ReadonlyMap<string, readonly string[]> = new Map([
   ['cas', ['expected', 'value']],

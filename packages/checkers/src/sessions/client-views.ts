@@ -19,7 +19,7 @@ export const MAX_VIEWED_OPERATIONS = 1500;
 
 /** Returns a cycle if some client's view of the history can't be ordered under the model. */
 export function viewCycle(history: SessionHistory, model: ViewModel): readonly OrderEdge[] | undefined {
-  for (let client = 0; client < history.clients.length; client += 1) {
+  for (const client of history.clients) {
     const order = baseOrder(history, model, client);
     saturate(history, client, order);
     if (order.cycle !== undefined) return order.cycle;
@@ -27,10 +27,10 @@ export function viewCycle(history: SessionHistory, model: ViewModel): readonly O
   return undefined;
 }
 
-function baseOrder({ nodes, clients }: SessionHistory, model: ViewModel, viewer: number): ClosedOrder {
+function baseOrder({ nodes, clients }: SessionHistory, model: ViewModel, viewer: readonly number[]): ClosedOrder {
   const order = new ClosedOrder(nodes.length);
-  const isInView = (node: number): boolean =>
-    model === 'causal' || nodes[node]!.isWrite || nodes[node]!.client === viewer;
+  const own = new Set(viewer);
+  const isInView = (node: number): boolean => model === 'causal' || nodes[node]!.isWrite || own.has(node);
   for (const client of clients) {
     let previous = INITIAL;
     for (const node of client.filter(isInView)) {
@@ -44,10 +44,10 @@ function baseOrder({ nodes, clients }: SessionHistory, model: ViewModel, viewer:
   return order;
 }
 
-function saturate({ nodes, clients }: SessionHistory, client: number, order: ClosedOrder): void {
+function saturate({ nodes }: SessionHistory, client: readonly number[], order: ClosedOrder): void {
   const writes = [...nodes.keys()].filter((node) => nodes[node]!.isWrite && node !== INITIAL);
   const writesOf = groupBy(writes, (node) => nodes[node]!.key);
-  const readers = clients[client]!.filter((node) => !nodes[node]!.isWrite);
+  const readers = client.filter((node) => !nodes[node]!.isWrite);
   order.saturate(() => {
     for (const reader of readers) order.protectRead(reader, nodes[reader]!, writesOf.get(nodes[reader]!.key));
   });

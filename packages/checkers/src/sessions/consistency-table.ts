@@ -6,7 +6,7 @@ import { describeOperation, describeValue } from '../history/describe-operation.
 import { byInvocation, type Operation } from '../history/operation.ts';
 import type { Specification } from '../models/specification.ts';
 import { checkHistory } from '../registers/check-registers.ts';
-import type { OrderEdge } from '../transactions/order-graph.ts';
+import { nodesOfCycle, type OrderEdge } from '../transactions/order-graph.ts';
 import { MAX_VIEWED_OPERATIONS, viewCycle } from './client-views.ts';
 import { searchSequentialOrder } from './sequential-search.ts';
 import { guaranteeCycle } from './session-guarantees.ts';
@@ -167,7 +167,7 @@ function findWitness(
 
 /** The operations in the cycle, and the writes that its reads saw. */
 function operationsOf({ nodes }: SessionHistory, cycle: readonly OrderEdge[]): Set<Operation> {
-  const involved = cycle.flatMap(({ from, to, reader = INITIAL }) => [from, to, reader]).map((node) => nodes[node]!);
+  const involved = nodesOfCycle(cycle).map((node) => nodes[node]!);
   const writes = involved.filter(({ isWrite }) => !isWrite).map(({ from }) => nodes[from]!);
   return new Set([...involved, ...writes].flatMap(({ operation }) => operation ?? []));
 }

@@ -22,78 +22,59 @@ export function searchSequentialOrder(
   const completed = sorted.filter((operation) => !isPending(operation));
   const pending = sorted.filter((operation) => isPending(operation) && !specification.isObserver(operation));
   const clients = [...groupBy(completed, ({ client }) => client).values(), ...pending.map((operation) => [operation])];
-  return new SequentialSearch(clients, specification, maxSteps).run();
-}
-
-class SequentialSearch {
-  readonly #clients: readonly (readonly Operation[])[];
-  readonly #specification: Specification;
-  readonly #maxSteps: number;
-  #steps = 0;
+  let steps = 0;
   /** How many of each client's operations have been ordered so far. */
-  readonly #progress: number[];
-  /** State of each key, with its canonical text. */
-  readonly #states = new Map<unknown, { readonly state: unknown; readonly text: string }>();
-  readonly #deadEnds = new Set<string>();
-
-  constructor(clients: readonly (readonly Operation[])[], specification: Specification, maxSteps: number) {
-    this.#clients = clients;
-    this.#specification = specification;
-    this.#maxSteps = maxSteps;
-    this.#progress = clients.map(() => 0);
-    const initial = { state: specification.initial as unknown, text: canonicalText(specification.initial) };
-    for (const operations of clients) for (const { key } of operations) this.#states.set(key, initial);
-  }
+  const progress = clients.map(() => 0);
+  const initial = { state: specification.initial as unknown, text: canonicalText(specification.initial) };
+  const states = new Map(sorted.map(({ key }) => [key, initial]));
+  const deadEnds = new Set<string>();
 
   /** Searches for an order of the remaining operations. */
-  run(): SearchOutcome {
-    const observers = this.#takeObservers();
-    const outcome = this.#branch();
-    if (outcome !== 'found') for (const client of observers) this.#progress[client]! -= 1;
+  function search(): SearchOutcome {
+    const observers = takeObservers();
+    const outcome = branch();
+    for (const client of observers) progress[client]! -= 1;
     return outcome;
   }
 
-  #branch(): SearchOutcome {
-    const clients = this.#clients;
-    const progress = this.#progress;
-    const states = this.#states;
-    if (clients.every((operations, client) => operations.slice(progress[client]).every(isPending))) return 'found';
+  function branch(): SearchOutcome {
+    if (clients.every((own, client) => own.slice(progress[client]).every(isPending))) return 'found';
     const configuration = `${progress.join(' ')}|${[...states.values()].map(({ text }) => text).join('|')}`;
-    if (this.#deadEnds.has(configuration)) return 'none';
-    for (const [client, operations] of clients.entries()) {
-      const operation = operations[progress[client]!];
+    if (deadEnds.has(configuration)) return 'none';
+    for (const [client, own] of clients.entries()) {
+      const operation = own[progress[client]!];
       if (operation === undefined) continue;
-      this.#steps += 1;
-      if (this.#steps > this.#maxSteps) return 'out-of-steps';
+      steps += 1;
+      if (steps > maxSteps) return 'out-of-steps';
       const before = states.get(operation.key)!;
-      const after = this.#specification.apply(before.state, operation);
+      const after = specification.apply(before.state, operation);
       if (after === IMPOSSIBLE) continue;
       states.set(operation.key, { state: after, text: canonicalText(after) });
       progress[client]! += 1;
-      const outcome = this.run();
+      const outcome = search();
       if (outcome !== 'none') return outcome;
       progress[client]! -= 1;
       states.set(operation.key, before);
     }
-    this.#deadEnds.add(configuration);
+    deadEnds.add(configuration);
     return 'none';
   }
 
   /** Appends all currently legal read-only operations to the order. Returns their clients, for backtracking. */
-  #takeObservers(): number[] {
-    const progress = this.#progress;
+  function takeObservers(): number[] {
     const taken: number[] = [];
-    for (const [client, operations] of this.#clients.entries()) {
-      while (progress[client]! < operations.length) {
-        const operation = operations[progress[client]!]!;
-        this.#steps += 1;
-        const { state } = this.#states.get(operation.key)!;
-        const isLegal = this.#specification.apply(state, operation) !== IMPOSSIBLE;
-        if (!isLegal || !this.#specification.isObserver(operation)) break;
+    for (const [client, own] of clients.entries()) {
+      while (progress[client]! < own.length) {
+        const operation = own[progress[client]!]!;
+        steps += 1;
+        const isLegal = specification.apply(states.get(operation.key)!.state, operation) !== IMPOSSIBLE;
+        if (!isLegal || !specification.isObserver(operation)) break;
         progress[client]! += 1;
         taken.push(client);
       }
     }
     return taken;
   }
+
+  return search();
 }

@@ -7,8 +7,10 @@
  * after its call.
  */
 import { canonicalText } from '../history/canonical-text.ts';
+import { addToGroup } from '../history/group-by.ts';
 import { byInvocation, isPending, type Operation } from '../history/operation.ts';
 import { isRead, isWrite } from '../models/registers.ts';
+import { versionText } from '../transactions/transaction.ts';
 
 /** Node 0 stands for the write of all initial values. */
 export const INITIAL = 0;
@@ -17,12 +19,10 @@ export const INITIAL = 0;
 export interface AccessNode {
   /** The operation that this node represents. Undefined for node 0 (`INITIAL`). */
   readonly operation: Operation | undefined;
-  /** Index of the client, or -1 for `INITIAL`, which has no client. */
-  readonly client: number;
   readonly key: string;
   readonly isWrite: boolean;
   /** For a read, the index in `nodes` of the write that it saw. */
-  readonly from: number;
+  from: number;
 }
 
 export interface SessionHistory {
@@ -38,72 +38,39 @@ export function sessionHistory(operations: readonly Operation[], initial: unknow
   const other = operations.find((operation) => !isRead(operation) && !isWrite(operation) && operation.f !== 'cas');
   if (other !== undefined)
     return `this model supports only reads, writes and compare-and-sets, but operation ${other.id} is ${other.f}`;
-  const sorted = operations.toSorted(byInvocation);
-  const writers = new Map<string, Operation>();
-  const seen = new Set<string>();
-  const initialText = canonicalText(initial);
-  for (const operation of sorted) {
-    const read = readOf(operation);
-    if (read !== undefined && !isPending(operation)) seen.add(versionOf(operation, read.value));
+  const seen = new Set(operations.map(versionReadBy));
+  const nodes: AccessNode[] = [{ operation: undefined, key: '', isWrite: true, from: INITIAL }];
+  const clients = new Map<unknown, number[]>();
+  const add = (operation: Operation, isWriting: boolean): number => {
+    addToGroup(clients, isPending(operation) ? operation : operation.client, nodes.length);
+    return nodes.push({ operation, key: canonicalText(operation.key), isWrite: isWriting, from: INITIAL }) - 1;
+  };
+  /** The node that wrote each version. Undefined if the write is left out. */
+  const writers = new Map<string, number | undefined>(operations.map(({ key }) => [versionText(key, initial), INITIAL]));
+  for (const operation of operations.toSorted(byInvocation)) {
+    if (versionReadBy(operation) !== undefined) add(operation, false);
     if (!mayWrite(operation)) continue;
-    const version = versionOf(operation, operation.value);
-    if (writers.has(version) || canonicalText(operation.value) === initialText)
+    const version = versionText(operation.key, operation.value);
+    if (writers.has(version))
       return `this model requires each value to be written only once, but operation ${operation.id} repeats a value`;
-    writers.set(version, operation);
+    writers.set(version, !isPending(operation) || seen.has(version) ? add(operation, true) : undefined);
   }
-  return buildHistory(sorted, writers, seen, initialText);
+  let unexplainedRead: Operation | undefined;
+  for (const read of nodes.filter((node) => !node.isWrite)) {
+    const writer = writers.get(versionReadBy(read.operation!)!);
+    if (writer === undefined) unexplainedRead ??= read.operation;
+    else read.from = writer;
+  }
+  return { nodes, clients: [...clients.values()], unexplainedRead };
 }
 
-function readOf(operation: Operation): { readonly value: unknown } | undefined {
-  if (isRead(operation)) return { value: operation.result };
-  return operation.f === 'cas' && operation.result === true ? { value: operation.expected } : undefined;
+function versionReadBy(operation: Operation): string | undefined {
+  const { f, key, expected, result } = operation;
+  if (isPending(operation)) return undefined;
+  if (isRead(operation)) return versionText(key, result);
+  return f === 'cas' && result === true ? versionText(key, expected) : undefined;
 }
 
 function mayWrite(operation: Operation): boolean {
   return isWrite(operation) || (operation.f === 'cas' && (isPending(operation) || operation.result === true));
-}
-
-function versionOf({ key }: Operation, value: unknown): string {
-  return `${canonicalText(key)} ${canonicalText(value)}`;
-}
-
-function buildHistory(
-  sorted: readonly Operation[],
-  writers: ReadonlyMap<string, Operation>,
-  seen: ReadonlySet<string>,
-  initialText: string,
-): SessionHistory {
-  const nodes: AccessNode[] = [{ operation: undefined, client: -1, key: '', isWrite: true, from: INITIAL }];
-  const clients: number[][] = [];
-  const clientNumbers = new Map<number | string, number>();
-  const writeNode = new Map<Operation, number>();
-  const reads: { readonly node: number; readonly version: string; readonly value: string }[] = [];
-  for (const operation of sorted) {
-    const isOpen = isPending(operation);
-    let client = isOpen ? undefined : clientNumbers.get(operation.client);
-    if (client === undefined) {
-      client = clients.length;
-      if (!isOpen) clientNumbers.set(operation.client, client);
-      clients.push([]);
-    }
-    const key = canonicalText(operation.key);
-    const read = isOpen ? undefined : readOf(operation);
-    if (read !== undefined) {
-      clients[client]!.push(nodes.length);
-      reads.push({ node: nodes.length, version: versionOf(operation, read.value), value: canonicalText(read.value) });
-      nodes.push({ operation, client, key, isWrite: false, from: INITIAL });
-    }
-    if (mayWrite(operation) && (!isOpen || seen.has(versionOf(operation, operation.value)))) {
-      clients[client]!.push(nodes.length);
-      writeNode.set(operation, nodes.length);
-      nodes.push({ operation, client, key, isWrite: true, from: INITIAL });
-    }
-  }
-  let unexplainedRead: Operation | undefined;
-  for (const { node, version, value } of reads) {
-    const writer = writers.get(version);
-    if (writer !== undefined) nodes[node] = { ...nodes[node]!, from: writeNode.get(writer)! };
-    else if (value !== initialText) unexplainedRead ??= nodes[node]!.operation;
-  }
-  return { nodes, clients, unexplainedRead };
 }

@@ -17,7 +17,6 @@ const WEAKEST_FORBIDDING: Readonly<Record<string, ConsistencyModel>> = {
   G0: 'read-uncommitted',
   'duplicate-elements': 'read-uncommitted',
   'incompatible-order': 'read-uncommitted',
-  'cyclic-versions': 'read-uncommitted',
   'dirty-update': 'read-uncommitted',
   'garbage-read': 'read-uncommitted',
   'future-read': 'read-committed',
@@ -31,7 +30,7 @@ const WEAKEST_FORBIDDING: Readonly<Record<string, ConsistencyModel>> = {
   'G2-item': 'serializable',
 };
 
-export function weakestForbidding(anomaly: string): ConsistencyModel {
+function weakestForbidding(anomaly: string): ConsistencyModel {
   if (anomaly.endsWith('-realtime')) return 'strict-serializable';
   if (anomaly.endsWith('-process')) return 'strong-session-serializable';
   return WEAKEST_FORBIDDING[anomaly] ?? 'strict-serializable';

@@ -11,17 +11,27 @@
  *
  * A `-process` or `-realtime` suffix means that the cycle also relies on session order or real-time order.
  */
+import { describeTransaction, nameOf, type Anomaly, type Transaction } from './transaction.ts';
 
 /** Bit flags for the kinds of dependency. */
 export const WRITE_WRITE = 1;
 export const WRITE_READ = 2;
 export const READ_WRITE = 4;
-export const PROCESS = 8;
-export const REAL_TIME = 16;
-const ALL_KINDS = WRITE_WRITE | WRITE_READ | READ_WRITE | PROCESS | REAL_TIME;
+const PROCESS = 8;
+const REAL_TIME = 16;
+const DATA = WRITE_WRITE | WRITE_READ | READ_WRITE;
+const ALL_KINDS = DATA | PROCESS | REAL_TIME;
+
+const VERBS: Readonly<Record<number, string>> = {
+  [WRITE_WRITE]: 'overwrote',
+  [WRITE_READ]: 'read from',
+  [READ_WRITE]: 'overwrote what was read by',
+  [PROCESS]: 'ran in the same session after',
+  [REAL_TIME]: 'started after the end of',
+};
 
 /** An edge that requires transaction `from` to come before `to`. */
-export interface Dependency {
+interface Dependency {
   readonly from: number;
   readonly to: number;
   readonly kind: number;
@@ -29,74 +39,100 @@ export interface Dependency {
   readonly about: string;
 }
 
-export interface NamedCycle {
-  readonly anomaly: string;
-  readonly edges: readonly Dependency[];
-}
-
-const SHAPES = ['G0', 'G1c', 'G-single', 'G-nonadjacent', 'G2-item'] as const;
+/** The kinds of cycle. Each starts with a `first` edge and continues with `rest` edges. */
+const SHAPES = [
+  { name: 'G0', first: WRITE_WRITE, rest: WRITE_WRITE, manner: 'any' },
+  { name: 'G1c', first: WRITE_READ, rest: WRITE_WRITE | WRITE_READ, manner: 'any' },
+  { name: 'G-single', first: READ_WRITE, rest: WRITE_WRITE | WRITE_READ, manner: 'any' },
+  { name: 'G-nonadjacent', first: READ_WRITE, rest: DATA, manner: 'apart' },
+  { name: 'G2-item', first: READ_WRITE, rest: DATA, manner: 'adjacent' },
+] as const;
 const ORDERS = [
   ['', 0],
   ['-process', PROCESS],
   ['-realtime', PROCESS | REAL_TIME],
 ] as const;
 
+/** Each node is a transaction's index in the history. */
 export class DependencyGraph {
+  readonly #transactions: readonly Transaction[];
   readonly #outgoing: Dependency[][];
   #kinds = 0;
   #visits = 0;
 
-  constructor(count: number) {
-    this.#outgoing = Array.from({ length: count }, () => []);
+  constructor(transactions: readonly Transaction[]) {
+    this.#transactions = transactions;
+    this.#outgoing = transactions.map(() => []);
   }
 
-  add(dependency: Dependency): void {
-    if (dependency.from === dependency.to) return;
-    this.#kinds |= dependency.kind;
-    this.#outgoing[dependency.from]!.push(dependency);
+  /** Adds an edge, unless one of its transactions is unknown. */
+  add(from: number | undefined, to: number | undefined, kind: number, about = ''): void {
+    if (from === undefined || to === undefined || from === to) return;
+    this.#kinds |= kind;
+    this.#outgoing[from]!.push({ from, to, kind, about });
+  }
+
+  addSessionOrder(): void {
+    const last = new Map<number | string, number>();
+    for (const [node, { session, outcome }] of this.#transactions.entries()) {
+      if (outcome === 'aborted') continue;
+      this.add(last.get(session), node, PROCESS);
+      last.set(session, node);
+    }
+  }
+
+  /** Orders each transaction after those that committed before it started. Skips edges that other edges imply. */
+  addRealTimeOrder(): void {
+    const moments = this.#transactions.flatMap(({ outcome, invokedOrder, returnedOrder }, node) => {
+      const begin = { order: invokedOrder, isEnd: false, node };
+      const hasEnded = outcome === 'committed' && returnedOrder !== Infinity;
+      return hasEnded ? [begin, { order: returnedOrder, isEnd: true, node }] : [begin];
+    });
+    moments.sort((left, right) => left.order - right.order || Number(left.isEnd) - Number(right.isEnd));
+    let lastEnded: number[] = [];
+    const follows = new Map<number, readonly number[]>();
+    for (const { isEnd, node } of moments) {
+      if (isEnd) {
+        const earlier = follows.get(node)!;
+        lastEnded = [...lastEnded.filter((other) => !earlier.includes(other)), node];
+        continue;
+      }
+      follows.set(node, lastEnded);
+      for (const other of lastEnded) this.add(other, node, REAL_TIME);
+    }
   }
 
   /** Returns one short cycle per kind of anomaly, preferring cycles without session or real-time edges. */
-  namedCycles(): NamedCycle[] {
-    const found: NamedCycle[] = [];
-    if (this.#components(ALL_KINDS) === undefined) return found;
-    for (const shape of SHAPES) {
+  findCycles(): Anomaly[] {
+    if (this.#components(ALL_KINDS) === undefined) return [];
+    const found = SHAPES.flatMap(({ name, first, rest, manner }) => {
       for (const [suffix, orders] of ORDERS) {
         if (suffix !== '' && (this.#kinds & orders) === 0) continue;
-        const edges = this.#findShape(shape, orders);
-        if (edges === undefined) continue;
-        found.push({ anomaly: `${shape}${suffix}`, edges });
-        break;
+        const edges = this.#shortest(first, rest | orders, manner);
+        if (edges !== undefined) return [this.#explain(name + suffix, edges)];
       }
-    }
+      return [];
+    });
     if (found.length > 0) return found;
-    const edges = this.#shortest(ALL_KINDS, ALL_KINDS, ALL_KINDS, 'any');
-    return edges === undefined ? [] : [{ anomaly: 'G2-item-realtime', edges }];
+    const edges = this.#shortest(ALL_KINDS, ALL_KINDS, 'any');
+    return edges === undefined ? [] : [this.#explain('G2-item-realtime', edges)];
   }
 
-  #findShape(shape: (typeof SHAPES)[number], orders: number): Dependency[] | undefined {
-    const writes = WRITE_WRITE | orders;
-    const reads = writes | WRITE_READ;
-    switch (shape) {
-      case 'G0':
-        return this.#shortest(writes, WRITE_WRITE, writes, 'any');
-      case 'G1c':
-        return this.#shortest(reads, WRITE_READ, reads, 'any');
-      case 'G-single':
-        return this.#shortest(reads | READ_WRITE, READ_WRITE, reads, 'any');
-      case 'G-nonadjacent':
-        return this.#shortest(reads | READ_WRITE, READ_WRITE, reads | READ_WRITE, 'apart');
-      case 'G2-item':
-        return this.#shortest(reads | READ_WRITE, READ_WRITE, reads | READ_WRITE, 'adjacent');
-    }
+  #explain(name: string, edges: readonly Dependency[]): Anomaly {
+    const all = this.#transactions;
+    const transactions = edges.map(({ from }) => all[from]!);
+    const reasons = edges.map(({ from, to, kind, about }) => {
+      const place = about === '' ? '' : ` (${about})`;
+      return `${nameOf(all[to]!)} ${VERBS[kind]} ${nameOf(all[from]!)}${place}`;
+    });
+    const described = transactions.map(describeTransaction).join('; ');
+    const explanation = `${name}: the transactions form a cycle. ${reasons.join('; ')}. ${described}.`;
+    return { name, transactions, explanation };
   }
 
-  /**
-   * Finds a short cycle that starts with a `first` edge and continues with `rest` edges. Searches only inside the
-   * strongly connected components formed by `within` edges. All three are bit masks of dependency kinds.
-   */
-  #shortest(within: number, first: number, rest: number, manner: Manner): Dependency[] | undefined {
-    const component = this.#components(within);
+  /** Finds a short cycle that starts with a `first` edge and continues with `rest` edges. Both are bit masks. */
+  #shortest(first: number, rest: number, manner: Manner): Dependency[] | undefined {
+    const component = this.#components(first | rest);
     if (component === undefined) return undefined;
     let best: Dependency[] | undefined;
     let tries = 0;
@@ -121,11 +157,9 @@ export class DependencyGraph {
    */
   #pathBack(edge: Dependency, rest: number, manner: Manner, component: Int32Array): Dependency[] | undefined {
     const start = edge.to * 4 + (manner === 'any' ? 2 : 1);
-    const reachedBy = new Map<number, { readonly via: Dependency; readonly before: number }>();
-    const seen = new Set([start]);
-    const waiting = [start];
-    for (let at = 0; at < waiting.length; at += 1) {
-      const state = waiting[at]!;
+    // The map is also the queue, because iterating over a Map visits the entries that are added along the way.
+    const paths = new Map<number, Path | undefined>([[start, undefined]]);
+    for (const [state, before] of paths) {
       const afterAnti = (state & 1) !== 0;
       for (const next of this.#outgoing[state >> 2]!) {
         this.#visits += 1;
@@ -135,13 +169,10 @@ export class DependencyGraph {
         const isMet = (state & 2) !== 0 || (isAnti && (manner === 'apart' || afterAnti));
         if (next.to === edge.from) {
           const closes = manner === 'apart' ? isMet && !isAnti : isMet || isAnti;
-          if (closes) return unwind(next, state, reachedBy);
+          if (closes) return edgesOf({ last: next, before });
         }
         const reached = next.to * 4 + (isAnti ? 1 : 0) + (isMet ? 2 : 0);
-        if (seen.has(reached)) continue;
-        seen.add(reached);
-        reachedBy.set(reached, { via: next, before: state });
-        waiting.push(reached);
+        if (!paths.has(reached)) paths.set(reached, { last: next, before });
       }
     }
     return undefined;
@@ -154,52 +185,34 @@ export class DependencyGraph {
     const component = new Int32Array(count).fill(-1);
     const index = new Int32Array(count).fill(-1);
     const low = new Int32Array(count);
-    const onStack = new Uint8Array(count);
     const cursor = new Int32Array(count);
     const stack: number[] = [];
     const path: number[] = [];
     let counter = 0;
-    let parts = 0;
     let hasCycle = false;
     for (let root = 0; root < count; root += 1) {
       if (index[root] !== -1) continue;
       path.push(root);
       while (path.length > 0) {
-        const node = path[path.length - 1]!;
+        const node = path.at(-1)!;
         if (index[node] === -1) {
           index[node] = low[node] = counter;
           counter += 1;
           stack.push(node);
-          onStack[node] = 1;
         }
-        const edges = outgoing[node]!;
-        let descended = false;
-        while (cursor[node]! < edges.length) {
-          const { to, kind } = edges[cursor[node]!]!;
+        const edge = outgoing[node]![cursor[node]!];
+        if (edge === undefined) {
+          path.pop();
+          if (low[node] !== index[node]) continue;
+          hasCycle ||= stack.at(-1) !== node;
+          while (component[node] === -1) component[stack.pop()!] = node;
+        } else if ((edge.kind & kinds) !== 0 && index[edge.to] === -1) {
+          // The cursor stays, so that the edge is visited again after its target.
+          path.push(edge.to);
+        } else {
+          if ((edge.kind & kinds) !== 0 && component[edge.to] === -1) low[node] = Math.min(low[node]!, low[edge.to]!);
           cursor[node]! += 1;
-          if ((kind & kinds) === 0) continue;
-          if (index[to] === -1) {
-            path.push(to);
-            descended = true;
-            break;
-          }
-          if (onStack[to] === 1 && index[to]! < low[node]!) low[node] = index[to]!;
         }
-        if (descended) continue;
-        path.pop();
-        const parent = path[path.length - 1];
-        if (parent !== undefined && low[node]! < low[parent]!) low[parent] = low[node]!;
-        if (low[node] !== index[node]) continue;
-        let member: number;
-        let size = 0;
-        do {
-          member = stack.pop()!;
-          onStack[member] = 0;
-          component[member] = parts;
-          size += 1;
-        } while (member !== node);
-        if (size > 1) hasCycle = true;
-        parts += 1;
       }
     }
     return hasCycle ? component : undefined;
@@ -217,38 +230,13 @@ const MAX_CYCLES_TRIED = 2000;
 /** Maximum number of edges to visit per kind of anomaly. */
 const MAX_VISITS = 20_000_000;
 
-function unwind(
-  last: Dependency,
-  state: number,
-  reachedBy: ReadonlyMap<number, { readonly via: Dependency; readonly before: number }>,
-): Dependency[] {
-  const path = [last];
-  for (let step = reachedBy.get(state); step !== undefined; step = reachedBy.get(step.before)) path.unshift(step.via);
-  return path;
+interface Path {
+  readonly last: Dependency;
+  readonly before: Path | undefined;
 }
 
-/**
- * Adds an edge to each transaction from those that returned before it was called, skipping edges implied by
- * transitivity. `spans` is indexed by node, and an unknown return time is Infinity.
- */
-export function addRealTime(
-  graph: DependencyGraph,
-  spans: readonly { readonly invokedOrder: number; readonly returnedOrder: number }[],
-): void {
-  const moments = spans.flatMap(({ invokedOrder, returnedOrder }, node) => {
-    const begin = { order: invokedOrder, isEnd: false, node };
-    return returnedOrder === Infinity ? [begin] : [begin, { order: returnedOrder, isEnd: true, node }];
-  });
-  moments.sort((left, right) => left.order - right.order || Number(left.isEnd) - Number(right.isEnd));
-  let lastEnded: number[] = [];
-  const follows = new Map<number, readonly number[]>();
-  for (const { isEnd, node } of moments) {
-    if (isEnd) {
-      const earlier = follows.get(node)!;
-      lastEnded = [...lastEnded.filter((other) => !earlier.includes(other)), node];
-      continue;
-    }
-    follows.set(node, lastEnded);
-    for (const other of lastEnded) graph.add({ from: other, to: node, kind: REAL_TIME, about: '' });
-  }
+function edgesOf(path: Path): Dependency[] {
+  const edges: Dependency[] = [];
+  for (let rest: Path | undefined = path; rest !== undefined; rest = rest.before) edges.push(rest.last);
+  return edges.reverse();
 }

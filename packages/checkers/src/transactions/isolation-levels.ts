@@ -10,11 +10,12 @@
  */
 import { canonicalText } from '../history/canonical-text.ts';
 import type { OperationId } from '../history/operation.ts';
-import { atomicHistory, INITIAL, type AtomicHistory, type ReadAnomaly } from './atomic-history.ts';
-import type { OrderEdge } from './order-graph.ts';
+import { atomicHistory, INITIAL, type AtomicHistory } from './atomic-history.ts';
+import { nodesOfCycle, type OrderEdge } from './order-graph.ts';
 import { causalCycle, readAtomicCycle, readCommittedCycle } from './saturated-levels.ts';
 import { MAX_UNITS, searchLevel, type LevelOutcome } from './searched-levels.ts';
-import { describeRepeatedWrite, describeTransaction, nameOf, versionText, type Transaction } from './transaction.ts';
+import type { Anomaly, Transaction } from './transaction.ts';
+import { describeRepeatedWrite, describeTransaction, nameOf, versionText, withoutUnwrittenValues } from './transaction.ts';
 
 /** The isolation levels, weakest first. */
 export const ISOLATION_LEVELS = [
@@ -31,19 +32,11 @@ export const ISOLATION_LEVELS = [
 /** An isolation level, such as `serializable`. */
 export type IsolationLevel = (typeof ISOLATION_LEVELS)[number];
 
-export interface IsolationWitness {
-  /** The name that Adya and Elle use: G0, G1a, G1b, G1c, G-single, G2-item, lost-update, … */
-  readonly anomaly: string;
-  /** A few transactions that are enough to violate the level. */
-  readonly transactions: readonly Transaction[];
-  readonly explanation: string;
-}
-
 export interface LevelVerdict {
   readonly level: IsolationLevel;
   readonly holds: 'yes' | 'no' | 'unknown';
   /** A counterexample, if the level doesn't hold. */
-  readonly witness?: IsolationWitness;
+  readonly witness?: Anomaly;
   /** If `holds` is `unknown`, why the check was inconclusive. */
   readonly reason?: string;
   readonly steps: number;
@@ -57,15 +50,8 @@ export interface IsolationOptions {
 /** The largest counterexample that is worth shrinking one transaction at a time. */
 const MAX_REDUCED_TRANSACTIONS = 200;
 
-/** The weakest level that forbids an anomaly. */
-const WEAKEST_FORBIDDING: Readonly<Record<ReadAnomaly, IsolationLevel>> = {
-  G1a: 'read committed',
-  G1b: 'read committed',
-  'garbage-read': 'read committed',
-  'future-read': 'read committed',
-  internal: 'repeatable read',
-  'non-repeatable-read': 'repeatable read',
-};
+/** The invalid reads that read committed allows. Repeatable read forbids them too. */
+const UNREPEATABLE_READS = ['internal', 'non-repeatable-read'];
 
 /** Returns a verdict for each level, weakest first. Skips strict serializability if there are no timestamps. */
 export function isolationLevels(
@@ -77,24 +63,16 @@ export function isolationLevels(
   const levels = ISOLATION_LEVELS.filter((level) => hasRealTime || level !== 'strict serializable');
   const reason = describeRepeatedWrite(transactions);
   if (reason !== undefined) return levels.map((level) => ({ level, holds: 'unknown', reason, steps: 0 }));
-  const verdicts: LevelVerdict[] = [];
-  let broken: IsolationWitness | undefined;
-  for (const level of levels) {
-    if (broken !== undefined) {
-      verdicts.push({ level, holds: 'no', witness: broken, steps: 0 });
-      continue;
-    }
-    const outcome = judge(history, level, maxSteps);
-    if (outcome.holds === 'no')
-      broken = outcome.problem ?? witnessOf(transactions, history, level, maxSteps, outcome.cycle);
-    verdicts.push({
-      level,
-      holds: outcome.holds,
-      ...(outcome.holds === 'no' ? { witness: broken! } : {}),
-      ...(outcome.holds === 'unknown' ? { reason: unknownReason(outcome.steps, maxSteps) } : {}),
-      steps: outcome.steps,
-    });
-  }
+  let witness: Anomaly | undefined;
+  const verdicts = levels.map((level): LevelVerdict => {
+    witness ??= findInvalidRead(history, level);
+    if (witness !== undefined) return { level, holds: 'no', witness, steps: 0 };
+    const { holds, cycle, steps } = judge(history, level, maxSteps);
+    if (holds === 'yes') return { level, holds, steps };
+    if (holds === 'unknown') return { level, holds, reason: unknownReason(steps, maxSteps), steps };
+    witness = witnessOf(transactions, history, level, maxSteps, cycle);
+    return { level, holds, witness, steps };
+  });
   return withImplied(verdicts);
 }
 
@@ -111,14 +89,13 @@ function withImplied(verdicts: readonly LevelVerdict[]): LevelVerdict[] {
   });
 }
 
-type Judgement = LevelOutcome & { readonly problem?: IsolationWitness };
+function findInvalidRead({ problems }: AtomicHistory, level: IsolationLevel): Anomaly | undefined {
+  const problem = problems.find(({ name }) => level !== 'read committed' || !UNREPEATABLE_READS.includes(name));
+  const described = problem?.transactions.map(describeTransaction).join('; ');
+  return problem && { ...problem, explanation: `${problem.explanation}. ${described}.` };
+}
 
-function judge(history: AtomicHistory, level: IsolationLevel, maxSteps: number): Judgement {
-  const problem = history.problems.find(({ anomaly }) => WEAKEST_FORBIDDING[anomaly] === level);
-  if (problem !== undefined) {
-    const explanation = `${problem.explanation}. ${problem.transactions.map(describeTransaction).join('; ')}.`;
-    return { holds: 'no', problem: { ...problem, explanation }, steps: 0 };
-  }
+function judge(history: AtomicHistory, level: IsolationLevel, maxSteps: number): LevelOutcome {
   switch (level) {
     case 'read committed':
       return ofCycle(readCommittedCycle(history));
@@ -147,7 +124,7 @@ function witnessOf(
   level: IsolationLevel,
   maxSteps: number,
   cycle: readonly OrderEdge[] | undefined,
-): IsolationWitness {
+): Anomaly {
   let kept: readonly Transaction[] = transactions.filter(({ outcome }) => outcome !== 'aborted');
   let best = { history, cycle };
   const attempt = (fewer: readonly Transaction[]): boolean => {
@@ -174,28 +151,12 @@ function witnessOf(
 }
 
 function transactionsOf({ nodes }: AtomicHistory, cycle: readonly OrderEdge[]): Set<OperationId> {
-  const ids = new Set<OperationId>();
-  for (const { from, to, reader } of cycle) {
-    for (const node of [from, to, reader ?? INITIAL]) if (node !== INITIAL) ids.add(nodes[node]!.transaction!.id);
-  }
-  return ids;
+  return new Set(nodesOfCycle(cycle).flatMap((node) => nodes[node]!.transaction?.id ?? []));
 }
 
 /** Keeps only the transactions in `ids`, and drops their reads of values written by the others. */
 function onlyAmong(transactions: readonly Transaction[], ids: ReadonlySet<OperationId>): Transaction[] {
-  const writtenElsewhere = new Set<string>();
-  for (const { id, steps } of transactions) {
-    if (ids.has(id)) continue;
-    for (const { f, key, value } of steps) if (f === 'w') writtenElsewhere.add(versionText(key, value));
-  }
-  return transactions
-    .filter(({ id }) => ids.has(id))
-    .map((transaction) => ({
-      ...transaction,
-      steps: transaction.steps.filter(
-        ({ f, key, value }) => f !== 'r' || !writtenElsewhere.has(versionText(key, value)),
-      ),
-    }));
+  return withoutUnwrittenValues(transactions.filter(({ id }) => ids.has(id)));
 }
 
 function explainCycle(
@@ -203,17 +164,17 @@ function explainCycle(
   { nodes }: AtomicHistory,
   cycle: readonly OrderEdge[] | undefined,
   level: IsolationLevel,
-): IsolationWitness {
+): Anomaly {
   const described = kept.map(describeTransaction).join('; ');
   if (cycle === undefined) {
     const explanation = `No order of these transactions explains the results of all reads. ${described}.`;
-    return { anomaly: `not ${level}`, transactions: kept, explanation };
+    return { name: `not ${level}`, transactions: kept, explanation };
   }
   const label = (node: number): string => (node === INITIAL ? 'the initial state' : nameOf(nodes[node]!.transaction!));
   const edges = cycle.map((edge) => `${label(edge.from)} before ${label(edge.to)} (${reasonOf(edge, label)})`);
-  const anomaly = isLostUpdate(kept) ? 'lost-update' : anomalyOf(cycle, level);
-  const explanation = `${anomaly}: the results require a cyclic order: ${edges.join('; ')}. ${described}.`;
-  return { anomaly, transactions: kept, explanation };
+  const name = isLostUpdate(kept) ? 'lost-update' : anomalyOf(cycle, level);
+  const explanation = `${name}: the results require a cyclic order: ${edges.join('; ')}. ${described}.`;
+  return { name, transactions: kept, explanation };
 }
 
 function reasonOf({ kind, key, reader, from, to }: OrderEdge, label: (node: number) => string): string {

@@ -6,262 +6,165 @@
  */
 import { canonicalText } from '../history/canonical-text.ts';
 import { describeValue } from '../history/describe-operation.ts';
-import { addToGroup } from '../history/group-by.ts';
-import type { Anomaly, Inference } from './check-anomalies.ts';
-import { READ_WRITE, WRITE_READ, WRITE_WRITE, type Dependency } from './dependency-graph.ts';
-import { nameOf, validateSteps, type Transaction, type TransactionStep } from './transaction.ts';
-
-interface Append {
-  /** Index of the transaction. */
-  readonly by: number;
-  /** Whether this is the transaction's last append to the key. */
-  readonly isFinal: boolean;
-}
+import { addToGroup, groupBy } from '../history/group-by.ts';
+import type { Inference } from './check-anomalies.ts';
+import { READ_WRITE, WRITE_READ, WRITE_WRITE } from './dependency-graph.ts';
+import { indexWrites, nameOf, type Transaction, type TransactionStep, type Write } from './transaction.ts';
 
 interface ListRead {
   /** Index of the transaction. */
   readonly by: number;
+  readonly reader: Transaction;
   readonly elements: readonly string[];
   readonly step: TransactionStep;
+  /** Whether this is the transaction's first read of the key. Later reads also include its own appends. */
+  readonly isFirst: boolean;
+  /** Whether the transaction starts with this read of the key, and then appends to it. */
+  readonly startsUpdate: boolean;
 }
 
-interface KeyHistory {
-  readonly key: unknown;
+/** The reads and appends of one key. */
+interface KeyHistory extends Inference {
+  readonly transactions: readonly Transaction[];
+  readonly label: string;
   /** The append that added each element. */
-  readonly appends: Map<string, Append>;
-  readonly reads: ListRead[];
+  readonly appends: ReadonlyMap<string, Write>;
+  readonly reads: readonly ListRead[];
 }
 
-export function inferListVersions(transactions: readonly Transaction[]): Inference {
-  validateSteps(transactions, 'append');
-  const anomalies: Anomaly[] = [];
-  const dependencies: Dependency[] = [];
-  const keys = new Map<string, KeyHistory>();
-  for (const [by, transaction] of transactions.entries()) collect(keys, transaction, by);
-  for (const transaction of transactions)
-    if (transaction.outcome === 'committed') checkInternal(transaction, anomalies);
-  for (const history of keys.values()) new ListKey(transactions, history, anomalies, dependencies).infer();
-  return { anomalies, notes: [], dependencies };
-}
-
-function collect(keys: Map<string, KeyHistory>, transaction: Transaction, by: number): void {
-  const lastAppend = new Map<string, TransactionStep>();
-  for (const step of transaction.steps) if (step.f === 'append') lastAppend.set(canonicalText(step.key), step);
-  for (const step of transaction.steps) {
-    const text = canonicalText(step.key);
-    let history = keys.get(text);
-    if (history === undefined) keys.set(text, (history = { key: step.key, appends: new Map(), reads: [] }));
-    if (step.f === 'append') {
-      const element = canonicalText(step.value);
-      const known = history.appends.get(element);
-      if (known === undefined || transaction.outcome !== 'aborted')
-        history.appends.set(element, { by, isFinal: lastAppend.get(text) === step });
-    } else if (transaction.outcome === 'committed' && step.value !== undefined) {
-      history.reads.push({ by, elements: elementsOf(step), step });
-    }
+export function inferListVersions(transactions: readonly Transaction[], inference: Inference): void {
+  const writes = indexWrites(transactions, 'append');
+  const readsByKey = new Map<string, ListRead[]>();
+  for (const [by, reader] of transactions.entries()) {
+    if (reader.outcome !== 'committed') continue;
+    const known = reader.steps.filter(({ f, value }) => f === 'append' || value !== undefined);
+    for (const [key, steps] of groupBy(known, (step) => canonicalText(step.key)))
+      for (const read of checkOwnSteps(reader, by, steps, inference)) addToGroup(readsByKey, key, read);
+  }
+  for (const [key, reads] of readsByKey) {
+    const label = describeValue(reads[0]!.step.key);
+    const history = { ...inference, transactions, label, reads, appends: writes.get(key) ?? new Map() };
+    for (const read of reads) checkElements(history, read);
+    const order = findVersionOrder(history);
+    checkDirtyUpdate(history, order);
+    checkLostUpdate(history);
+    addDependencies(history, order);
   }
 }
 
-function elementsOf({ value }: TransactionStep): readonly string[] {
-  return ((value ?? []) as readonly unknown[]).map(canonicalText);
+function describeRead({ reader, step }: ListRead): string {
+  return `${nameOf(reader)} read ${describeValue(step.key)} = ${describeValue(step.value)}`;
 }
 
-/** Checks that each read returns what the transaction last read, followed by its own appends since then. */
-function checkInternal(transaction: Transaction, anomalies: Anomaly[]): void {
-  /** The expected list for each key, or just its suffix if the transaction hasn't read the key yet. */
-  const expected = new Map<string, { readonly isWholeList: boolean; readonly elements: readonly string[] }>();
-  const report = (name: string, explanation: string): void => {
-    anomalies.push({
-      name,
-      transactions: [transaction],
-      explanation: `${name}: ${nameOf(transaction)} ${explanation}.`,
-    });
-  };
-  for (const [place, step] of transaction.steps.entries()) {
-    const text = canonicalText(step.key);
-    const known = expected.get(text);
+/**
+ * Checks a transaction's steps on one key, and returns its reads. Each read must return what the transaction last read,
+ * followed by its own appends since then.
+ */
+function checkOwnSteps(reader: Transaction, by: number, steps: TransactionStep[], { report }: Inference): ListRead[] {
+  const reads: ListRead[] = [];
+  let expected: readonly string[] = [];
+  for (const [place, step] of steps.entries()) {
     if (step.f === 'append') {
-      expected.set(text, {
-        isWholeList: known?.isWholeList ?? false,
-        elements: [...(known?.elements ?? []), canonicalText(step.value)],
-      });
+      expected = [...expected, canonicalText(step.value)];
       continue;
     }
-    if (step.value === undefined) continue;
-    const seen = elementsOf(step);
-    const read = `read ${describeValue(step.key)} = ${describeValue(step.value)}`;
-    if (known !== undefined) {
-      const { isWholeList, elements } = known;
-      const compared = isWholeList ? seen : seen.slice(Math.max(0, seen.length - elements.length));
-      if (compared.join() !== elements.join()) {
-        const requirement = isWholeList ? 'the list must be' : 'the list must end with';
-        report('internal', `${read}, but given its earlier steps, ${requirement} [${elements.join(' ')}]`);
-      }
+    const elements = ((step.value ?? []) as readonly unknown[]).map(canonicalText);
+    const laterAppends = steps.slice(place).filter(({ f }) => f === 'append');
+    const isFirst = reads.length === 0;
+    const read = { by, reader, elements, step, isFirst, startsUpdate: place === 0 && laterAppends.length > 0 };
+    const compared = isFirst ? elements.slice(Math.max(0, elements.length - expected.length)) : elements;
+    if (compared.join() !== expected.join()) {
+      const requirement = `the list must ${isFirst ? 'end with' : 'be'} [${expected.join(' ')}]`;
+      report('internal', `${describeRead(read)}, but given its earlier steps, ${requirement}`, [reader]);
     }
-    const later = transaction.steps
-      .slice(place + 1)
-      .find(
-        (other) =>
-          other.f === 'append' && canonicalText(other.key) === text && seen.includes(canonicalText(other.value)),
-      );
-    if (later !== undefined) report('future-read', `${read} before it appended ${describeValue(later.value)} itself`);
-    expected.set(text, { isWholeList: true, elements: seen });
+    const later = laterAppends.find(({ value }) => elements.includes(canonicalText(value)));
+    if (later !== undefined)
+      report('future-read', `${describeRead(read)} before it appended ${describeValue(later.value)} itself`, [reader]);
+    expected = elements;
+    reads.push(read);
+  }
+  return reads;
+}
+
+function writerOf({ transactions, appends }: KeyHistory, element: string): Transaction | undefined {
+  const append = appends.get(element);
+  return append && transactions[append.by];
+}
+
+function checkElements(history: KeyHistory, read: ListRead): void {
+  const report = (name: string, reason: string, ...others: Transaction[]): void =>
+    history.report(name, `${describeRead(read)}, ${reason}`, [read.reader, ...others]);
+  const seen = new Set<string>();
+  for (const element of read.elements) {
+    if (seen.has(element)) report('duplicate-elements', `which contains ${element} twice`);
+    seen.add(element);
+    const writer = writerOf(history, element);
+    if (writer === undefined) report('garbage-read', `but ${element} was never appended`);
+    else if (writer.outcome === 'aborted')
+      report('G1a', `but ${nameOf(writer)}, which appended ${element}, was aborted`, writer);
+  }
+  const last = read.elements.at(-1) ?? '';
+  if (history.appends.get(last)?.isFinal !== false) return;
+  const writer = writerOf(history, last)!;
+  if (writer !== read.reader) report('G1b', `but ${nameOf(writer)} appended more after ${last}`, writer);
+}
+
+/** Returns the elements of the longest read. Reports an anomaly if another read isn't a prefix of it. */
+function findVersionOrder({ reads, report }: KeyHistory): readonly string[] {
+  const longest = reads.reduce((best, read) => (read.elements.length > best.elements.length ? read : best));
+  const other = reads.find(({ elements }) => !isPrefix(elements, longest.elements));
+  if (other !== undefined) {
+    const readers = [...new Set([other.reader, longest.reader])];
+    report('incompatible-order', `${describeRead(other)}, but ${describeRead(longest)}`, readers);
+  }
+  return longest.elements;
+}
+
+function isPrefix(elements: readonly string[], order: readonly string[]): boolean {
+  return elements.every((element, place) => element === order[place]);
+}
+
+/** Reports a committed append that follows an aborted one. */
+function checkDirtyUpdate(history: KeyHistory, order: readonly string[]): void {
+  for (let place = 1; place < order.length; place += 1) {
+    const first = writerOf(history, order[place - 1]!);
+    const second = writerOf(history, order[place]!);
+    if (first?.outcome !== 'aborted' || second?.outcome !== 'committed') continue;
+    const explanation =
+      `${nameOf(second)} appended ${order[place]!} to ${history.label} ` +
+      `after ${order[place - 1]!} from ${nameOf(first)}, which was aborted`;
+    history.report('dirty-update', explanation, [second, first]);
   }
 }
 
-/** Infers the anomalies and dependencies of one key. */
-class ListKey {
-  readonly #transactions: readonly Transaction[];
-  readonly #history: KeyHistory;
-  readonly #anomalies: Anomaly[];
-  readonly #dependencies: Dependency[];
-  readonly #label: string;
-
-  constructor(
-    transactions: readonly Transaction[],
-    history: KeyHistory,
-    anomalies: Anomaly[],
-    dependencies: Dependency[],
-  ) {
-    this.#transactions = transactions;
-    this.#history = history;
-    this.#anomalies = anomalies;
-    this.#dependencies = dependencies;
-    this.#label = describeValue(history.key);
+/** Reports committed transactions that read the same version and then appended to it. */
+function checkLostUpdate({ reads, label, report }: KeyHistory): void {
+  const updates = reads.filter(({ startsUpdate }) => startsUpdate);
+  for (const [version, rivals] of groupBy(updates, ({ elements }) => elements.join())) {
+    if (rivals.length < 2) continue;
+    const members = rivals.map(({ reader }) => reader);
+    const names = members.map(nameOf).join(' and ');
+    report('lost-update', `${names} read ${label} = [${version}] and appended to it`, members);
   }
+}
 
-  infer(): void {
-    const { reads } = this.#history;
-    for (const read of reads) this.#checkRead(read);
-    const order = this.#versionOrder();
-    this.#checkDirtyUpdate(order);
-    this.#checkLostUpdate();
-    this.#addDependencies(order);
-  }
-
-  #report(name: string, explanation: string, ...members: number[]): void {
-    const transactions = [...new Set(members)].map((index) => this.#transactions[index]!);
-    this.#anomalies.push({ name, transactions, explanation: `${name}: ${explanation}.` });
-  }
-
-  #nameOf(index: number): string {
-    return nameOf(this.#transactions[index]!);
-  }
-
-  #describe(read: ListRead): string {
-    return `${this.#nameOf(read.by)} read ${this.#label} = ${describeValue(read.step.value)}`;
-  }
-
-  #checkRead(read: ListRead): void {
-    const { appends } = this.#history;
-    const seen = new Set<string>();
-    for (const element of read.elements) {
-      if (seen.has(element))
-        this.#report('duplicate-elements', `${this.#describe(read)}, which contains ${element} twice`, read.by);
-      seen.add(element);
-      const append = appends.get(element);
-      if (append === undefined) {
-        this.#report('garbage-read', `${this.#describe(read)}, but ${element} was never appended`, read.by);
-      } else if (this.#transactions[append.by]!.outcome === 'aborted') {
-        const writer = this.#nameOf(append.by);
-        const explanation = `${this.#describe(read)}, but ${writer}, which appended ${element}, was aborted`;
-        this.#report('G1a', explanation, read.by, append.by);
-      }
-    }
-    const last = appends.get(read.elements.at(-1) ?? '');
-    if (last !== undefined && !last.isFinal && last.by !== read.by) {
-      const writer = this.#nameOf(last.by);
-      const explanation = `${this.#describe(read)}, but ${writer} appended more after ${read.elements.at(-1)!}`;
-      this.#report('G1b', explanation, read.by, last.by);
-    }
-  }
-
-  /** Returns the elements of the longest read. Reports an anomaly if another read isn't a prefix of it. */
-  #versionOrder(): readonly string[] {
-    let longest: ListRead | undefined;
-    for (const read of this.#history.reads)
-      if (longest === undefined || read.elements.length > longest.elements.length) longest = read;
-    if (longest === undefined) return [];
-    for (const read of this.#history.reads) {
-      const differs = read.elements.findIndex((element, place) => element !== longest.elements[place]);
-      if (differs < 0) continue;
-      const explanation = `${this.#describe(read)}, but ${this.#describe(longest)}`;
-      this.#report('incompatible-order', explanation, read.by, longest.by);
-      break;
-    }
-    return longest.elements;
-  }
-
-  /** Reports a committed append that follows an aborted one. */
-  #checkDirtyUpdate(order: readonly string[]): void {
-    for (let place = 0; place + 1 < order.length; place += 1) {
-      const first = this.#history.appends.get(order[place]!);
-      const second = this.#history.appends.get(order[place + 1]!);
-      if (first === undefined || second === undefined) continue;
-      if (this.#transactions[first.by]!.outcome !== 'aborted' || this.#transactions[second.by]!.outcome !== 'committed')
-        continue;
-      const explanation =
-        `${this.#nameOf(second.by)} appended ${order[place + 1]!} to ${this.#label} ` +
-        `after ${order[place]!} from ${this.#nameOf(first.by)}, which was aborted`;
-      this.#report('dirty-update', explanation, second.by, first.by);
-    }
-  }
-
-  /** Reports committed transactions that read the same version and then appended to it. */
-  #checkLostUpdate(): void {
-    const byVersion = new Map<string, number[]>();
-    const counted = new Set<number>();
-    for (const read of this.#history.reads) {
-      if (counted.has(read.by)) continue;
-      counted.add(read.by);
-      const { steps } = this.#transactions[read.by]!;
-      const isSame = (step: TransactionStep): boolean => canonicalText(step.key) === canonicalText(this.#history.key);
-      const firstAppend = steps.findIndex((step) => step.f === 'append' && isSame(step));
-      if (firstAppend < 0 || firstAppend < steps.indexOf(read.step)) continue;
-      addToGroup(byVersion, read.elements.join(), read.by);
-    }
-    for (const [version, members] of byVersion) {
-      if (members.length < 2) continue;
-      const names = members.map((index) => this.#nameOf(index)).join(' and ');
-      this.#report('lost-update', `${names} read ${this.#label} = [${version}] and appended to it`, ...members);
-    }
-  }
-
-  #addDependencies(order: readonly string[]): void {
-    const { appends, reads } = this.#history;
-    const add = (from: number | undefined, to: number | undefined, kind: number, about: string): void => {
-      if (from === undefined || to === undefined) return;
-      this.#dependencies.push({ from, to, kind, about: `${this.#label}: ${about}` });
-    };
-    const writerOf = (element: string | undefined): number | undefined => appends.get(element ?? '')?.by;
-    const shown = new Set(order);
-    const unseen = [...appends.keys()].filter(
-      (element) => !shown.has(element) && this.#transactions[writerOf(element)!]!.outcome === 'committed',
-    );
-    for (const [place, element] of order.entries()) {
-      const previous = order[place - 1];
-      if (previous !== undefined)
-        add(writerOf(previous), writerOf(element), WRITE_WRITE, `${element} after ${previous}`);
-    }
-    const last = order.at(-1);
-    for (const element of unseen) add(writerOf(last), writerOf(element), WRITE_WRITE, `${element} after ${last!}`);
-    const readers = new Set<number>();
-    for (const read of reads) {
-      // Use only a transaction's first read, since later reads also include its own appends.
-      if (readers.has(read.by)) continue;
-      readers.add(read.by);
-      const seen = this.#withoutOwn(read);
-      add(writerOf(seen.at(-1)), read.by, WRITE_READ, seen.at(-1)!);
-      if (seen.some((element, place) => element !== order[place])) continue;
-      const next = seen.length < order.length ? [order[seen.length]!] : unseen;
-      for (const element of next) add(read.by, writerOf(element), READ_WRITE, `${element} not seen`);
-    }
-  }
-
-  /** Returns the elements read, minus any trailing ones that the reader appended itself. */
-  #withoutOwn(read: ListRead): readonly string[] {
-    let length = read.elements.length;
-    while (length > 0 && this.#history.appends.get(read.elements[length - 1]!)?.by === read.by) length -= 1;
-    return read.elements.slice(0, length);
+function addDependencies(history: KeyHistory, order: readonly string[]): void {
+  const { appends, reads, label, graph } = history;
+  const nodeOf = (element = ''): number | undefined => appends.get(element)?.by;
+  const shown = new Set(order);
+  const unseen = [...appends.keys()].filter(
+    (element) => !shown.has(element) && writerOf(history, element)!.outcome === 'committed',
+  );
+  /** Returns the elements that may directly follow the first `length` elements. */
+  const following = (length: number): string[] => (length < order.length ? [order[length]!] : unseen);
+  for (const [place, element] of order.entries())
+    for (const next of following(place + 1))
+      graph.add(nodeOf(element), nodeOf(next), WRITE_WRITE, `${label}: ${next} after ${element}`);
+  for (const { by, elements } of reads.filter(({ isFirst }) => isFirst)) {
+    // Leave out the trailing elements that the reader appended itself.
+    const seen = elements.slice(0, elements.findLastIndex((element) => nodeOf(element) !== by) + 1);
+    graph.add(nodeOf(seen.at(-1)), by, WRITE_READ, `${label}: ${seen.at(-1)}`);
+    if (!isPrefix(seen, order)) continue;
+    for (const next of following(seen.length)) graph.add(by, nodeOf(next), READ_WRITE, `${label}: ${next} not seen`);
   }
 }

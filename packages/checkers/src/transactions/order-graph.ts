@@ -17,6 +17,11 @@ export interface OrderEdge {
   readonly reader?: number;
 }
 
+/** Returns the nodes in a cycle, and the readers that its edges were derived from. */
+export function nodesOfCycle(cycle: readonly OrderEdge[]): number[] {
+  return cycle.flatMap(({ from, reader = from }) => [from, reader]);
+}
+
 /** A graph of ordering constraints. Unlike `ClosedOrder`, it scales to any number of nodes. */
 export class OrderGraph {
   readonly #outgoing: OrderEdge[][];
@@ -29,24 +34,29 @@ export class OrderGraph {
     this.#outgoing[edge.from]!.push(edge);
   }
 
+  /** Returns the nodes in an order that respects the edges. Leaves out the nodes in cycles or reachable from them. */
+  sortTopologically(): number[] {
+    const outgoing = this.#outgoing;
+    const incoming = new Int32Array(outgoing.length);
+    for (const edges of outgoing) for (const { to } of edges) incoming[to]! += 1;
+    const sorted = [...outgoing.keys()].filter((node) => incoming[node] === 0);
+    for (const node of sorted) {
+      for (const { to } of outgoing[node]!) {
+        incoming[to]! -= 1;
+        if (incoming[to] === 0) sorted.push(to);
+      }
+    }
+    return sorted;
+  }
+
   /** Returns a short cycle, if there is one. */
   findCycle(): OrderEdge[] | undefined {
     const outgoing = this.#outgoing;
-    // Removes nodes without incoming edges. The remaining nodes are in cycles or reachable from them.
-    const incoming = new Int32Array(outgoing.length);
-    for (const edges of outgoing) for (const { to } of edges) incoming[to]! += 1;
-    const free: number[] = [];
-    for (let node = 0; node < outgoing.length; node += 1) if (incoming[node] === 0) free.push(node);
-    while (free.length > 0) {
-      for (const { to } of outgoing[free.pop()!]!) {
-        incoming[to]! -= 1;
-        if (incoming[to] === 0) free.push(to);
-      }
-    }
+    const acyclic = new Set(this.sortTopologically());
     let shortest: OrderEdge[] | undefined;
     let tries = 0;
     for (let node = 0; node < outgoing.length && tries < MAX_CYCLES_TRIED; node += 1) {
-      if (incoming[node]! <= 0) continue;
+      if (acyclic.has(node)) continue;
       const cycle = shortestPath(outgoing, node, node);
       if (cycle === undefined) continue;
       tries += 1;
@@ -78,7 +88,6 @@ function shortestPath(outgoing: readonly (readonly OrderEdge[])[], from: number,
 
 /** A graph of ordering constraints that maintains its transitive closure. Suitable for up to a few thousand nodes. */
 export class ClosedOrder {
-  readonly count: number;
   /** The first cycle found, if any. */
   cycle: readonly OrderEdge[] | undefined;
   readonly #words: number;
@@ -88,7 +97,6 @@ export class ClosedOrder {
   #hasGrown = false;
 
   constructor(count: number) {
-    this.count = count;
     this.#words = (count + 31) >> 5;
     this.#after = new Int32Array(count * this.#words);
     this.#outgoing = Array.from({ length: count }, () => []);
@@ -125,7 +133,7 @@ export class ClosedOrder {
     else if (this.isBefore(to, from)) this.cycle = [...shortestPath(this.#outgoing, to, from)!, edge];
     const words = this.#words;
     const after = this.#after;
-    const count = this.count;
+    const count = this.#outgoing.length;
     for (let node = 0; node < count; node += 1) {
       if ((node !== from && !this.isBefore(node, from)) || this.isBefore(node, to)) continue;
       for (let word = 0; word < words; word += 1) after[node * words + word]! |= after[to * words + word]!;

@@ -3,10 +3,11 @@
  * forbidden anomalies, because that alone doesn't prove that the model holds.
  */
 import { atomicHistory } from './atomic-history.ts';
+import type { AnomalyOptions, AnomalyReport } from './check-anomalies.ts';
 import { CONSISTENCY_MODELS, type ConsistencyModel } from './consistency-models.ts';
-import { isolationLevels, type IsolationLevel, type IsolationWitness, type LevelVerdict } from './isolation-levels.ts';
+import { isolationLevels, type IsolationLevel, type LevelVerdict } from './isolation-levels.ts';
 import { hasSerialOrder } from './serial-order.ts';
-import { versionText, type Transaction, type TransactionStep } from './transaction.ts';
+import { withoutUnwrittenValues, type Transaction } from './transaction.ts';
 
 /** The isolation level to check for each model. Weaker models are defined by their forbidden anomalies alone. */
 const LEVEL_OF: Partial<Readonly<Record<ConsistencyModel, IsolationLevel>>> = {
@@ -17,24 +18,15 @@ const LEVEL_OF: Partial<Readonly<Record<ConsistencyModel, IsolationLevel>>> = {
   'strict-serializable': 'strict serializable',
 };
 
-export type RegisterVerdict =
-  | { readonly holds: 'yes' }
-  | { readonly holds: 'unknown'; readonly reason: string }
-  | {
-      readonly holds: 'no';
-      readonly witness: IsolationWitness;
-      readonly strongestPossible: ConsistencyModel | undefined;
-    };
-
-export function holdsModel(
+/** Returns `found` if the model holds, and otherwise a copy with a corrected verdict. */
+export function searchModel(
   transactions: readonly Transaction[],
-  model: ConsistencyModel,
-  options: { readonly maxSteps?: number },
-): RegisterVerdict {
+  found: AnomalyReport,
+  { model = 'strict-serializable', ...options }: AnomalyOptions,
+): AnomalyReport {
   const known = withoutUnwrittenValues(transactions);
   const history = atomicHistory(known);
-  if (LEVEL_OF[model] === undefined || (history.problems.length === 0 && hasSerialOrder(history)))
-    return { holds: 'yes' };
+  if (LEVEL_OF[model] === undefined || (history.problems.length === 0 && hasSerialOrder(history))) return found;
   // All isolation levels require session order, but only the strongest consistency models do.
   const withSessions = isolationLevels(known, options);
   const withoutSessions = isolationLevels(
@@ -49,22 +41,10 @@ export function holdsModel(
     // Strict serializability can't be checked without timestamps, so fall back to the next strongest level.
     return verdicts.find((verdict) => verdict.level === level) ?? verdicts.at(-1);
   };
-  const { holds = 'yes', witness, reason = '' } = verdictOn(model) ?? {};
-  if (holds === 'yes') return { holds };
+  const { holds, witness, reason } = verdictOn(model)!;
+  if (holds === 'yes') return found;
   if (holds === 'unknown')
-    return { holds, reason: `found no anomaly, but could not prove that the model holds: ${reason}` };
-  return {
-    holds,
-    witness: witness!,
-    strongestPossible: CONSISTENCY_MODELS.findLast((weaker) => verdictOn(weaker)?.holds !== 'no'),
-  };
-}
-
-/** Drops reads of values that were never written, since there is no way to know when the keys held those values. */
-function withoutUnwrittenValues(transactions: readonly Transaction[]): Transaction[] {
-  const writes = transactions.flatMap(({ steps }) => steps.filter(({ f }) => f === 'w'));
-  const written = new Set(writes.map(({ key, value }) => versionText(key, value)));
-  const isKnown = ({ f, key, value }: TransactionStep): boolean =>
-    f === 'w' || value === null || written.has(versionText(key, value));
-  return transactions.map((transaction) => ({ ...transaction, steps: transaction.steps.filter(isKnown) }));
+    return { ...found, verdict: holds, reason: `found no anomaly, but could not prove that the model holds: ${reason}` };
+  const strongestPossible = CONSISTENCY_MODELS.findLast((weaker) => verdictOn(weaker)?.holds !== 'no');
+  return { ...found, verdict: 'violation', anomalies: [witness!, ...found.anomalies], strongestPossible };
 }

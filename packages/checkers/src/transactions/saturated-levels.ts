@@ -2,6 +2,7 @@
  * Checks read committed, read atomic and causal consistency in polynomial time (Biswas and Enea 2019). Each function
  * builds a graph of the ordering constraints implied by the reads. A cycle means that the level is violated.
  */
+import { countLeading } from '../history/count-leading.ts';
 import { addToGroup } from '../history/group-by.ts';
 import { INITIAL, type AtomicHistory } from './atomic-history.ts';
 import { OrderGraph, type OrderEdge } from './order-graph.ts';
@@ -9,10 +10,7 @@ import { OrderGraph, type OrderEdge } from './order-graph.ts';
 /** Builds the session order and reads-from edges, which every level must respect. */
 function baseGraph({ nodes, sessions }: AtomicHistory): OrderGraph {
   const graph = new OrderGraph(nodes.length);
-  for (const session of sessions) {
-    for (const [place, node] of session.entries())
-      graph.add({ from: session[place - 1] ?? INITIAL, to: node, kind: 'session' });
-  }
+  for (const to of sessions.flat()) graph.add({ from: nodes[to]!.previous, to, kind: 'session' });
   for (const [to, { reads }] of nodes.entries()) {
     for (const { key, from } of reads) graph.add({ from, to, kind: 'reads', key });
   }
@@ -66,24 +64,20 @@ export function readAtomicCycle(history: AtomicHistory): OrderEdge[] | undefined
  */
 export function causalCycle(history: AtomicHistory): OrderEdge[] | undefined {
   const { nodes, sessions } = history;
-  const base = baseGraph(history).findCycle();
-  if (base !== undefined) return base;
-  const clocks = vectorClocks(history);
-  /** For each session and key, the positions of the transactions that wrote the key. */
-  const writersOf = sessions.map((session) => {
-    const places = new Map<string, number[]>();
-    for (const [place, node] of session.entries())
-      for (const key of nodes[node]!.writes) addToGroup(places, key, place);
-    return places;
-  });
   const graph = baseGraph(history);
-  for (let reader = 1; reader < nodes.length; reader += 1) {
-    const clock = clocks[reader]!;
-    for (const { key, from } of nodes[reader]!.reads) {
+  const sorted = graph.sortTopologically();
+  if (sorted.length < nodes.length) return graph.findCycle();
+  const pasts = causalPasts(history, sorted);
+  /** For each session and key, the transactions that wrote the key. */
+  const writersOf = sessions.map((session) => {
+    const writers = new Map<string, number[]>();
+    for (const node of session) for (const key of nodes[node]!.writes) addToGroup(writers, key, node);
+    return writers;
+  });
+  for (const [reader, { reads }] of nodes.entries()) {
+    for (const { key, from } of reads) {
       for (let session = 0; session < sessions.length; session += 1) {
-        const limit = session === nodes[reader]!.session ? nodes[reader]!.place - 1 : clock[session]!;
-        const place = lastUpTo(writersOf[session]!.get(key), limit);
-        const visible = place < 0 ? from : sessions[session]![place]!;
+        const visible = lastUpTo(writersOf[session]!.get(key), pasts[reader]![session]!) ?? from;
         if (visible !== from) graph.add({ from: visible, to: from, kind: 'overwritten', key, reader });
       }
     }
@@ -91,46 +85,25 @@ export function causalCycle(history: AtomicHistory): OrderEdge[] | undefined {
   return graph.findCycle();
 }
 
-/**
- * Returns each transaction's vector clock: for every session, the position of the last transaction in its causal past
- * (including itself), or -1. Requires an acyclic graph.
- */
-function vectorClocks({ nodes, sessions }: AtomicHistory): Int32Array[] {
-  const clocks: Int32Array[] = [];
-  clocks[INITIAL] = new Int32Array(sessions.length).fill(-1);
-  const next = sessions.map(() => 0);
-  let hasMoved = true;
-  while (hasMoved) {
-    hasMoved = false;
-    for (const [number, session] of sessions.entries()) {
-      while (next[number]! < session.length) {
-        const node = session[next[number]!]!;
-        const { reads, place } = nodes[node]!;
-        if (reads.some(({ from }) => clocks[from] === undefined)) break;
-        const clock = place === 0 ? new Int32Array(sessions.length).fill(-1) : clocks[session[place - 1]!]!.slice();
-        for (const { from } of reads) {
-          const other = clocks[from]!;
-          for (let at = 0; at < clock.length; at += 1) if (other[at]! > clock[at]!) clock[at] = other[at]!;
-        }
-        clock[number] = place;
-        clocks[node] = clock;
-        next[number]! += 1;
-        hasMoved = true;
-      }
+/** Returns each transaction's vector clock: for every session, the last transaction in its causal past, or INITIAL. */
+function causalPasts({ nodes, sessions }: AtomicHistory, sorted: readonly number[]): Int32Array[] {
+  const sessionOf = new Map(sessions.flatMap((members, session) => members.map((node) => [node, session])));
+  const pasts = nodes.map(() => new Int32Array(sessions.length));
+  for (const node of sorted) {
+    const { previous, reads } = nodes[node]!;
+    const past = pasts[node]!;
+    for (const cause of [previous, ...reads.map(({ from }) => from)]) {
+      const ownSession = sessionOf.get(cause);
+      for (let session = 0; session < past.length; session += 1)
+        past[session] = Math.max(past[session]!, session === ownSession ? cause : pasts[cause]![session]!);
     }
   }
-  return clocks;
+  return pasts;
 }
 
-/** Returns the largest position that is at most `limit`, or -1. `places` must be in ascending order. */
-function lastUpTo(places: readonly number[] | undefined, limit: number): number {
-  if (places === undefined) return -1;
-  let low = 0;
-  let high = places.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (places[middle]! <= limit) low = middle + 1;
-    else high = middle;
-  }
-  return low === 0 ? -1 : places[low - 1]!;
+/** Returns the largest number that is at most `limit`. */
+function lastUpTo(ascending: readonly number[] | undefined, limit: number): number | undefined {
+  if (ascending === undefined) return undefined;
+  const count = countLeading(ascending.length, (at) => ascending[at]! <= limit);
+  return count === 0 ? undefined : ascending[count - 1];
 }

@@ -68,9 +68,9 @@ function unitsOf({ nodes, sessions }: AtomicHistory, mayReadEarlier: boolean): U
   /** For each transaction, the index in `units` of the part that does its writes. */
   const writing = [INITIAL];
   for (const node of sessions.flat()) {
-    const { place, reads, writes } = nodes[node]!;
+    const { previous, reads, writes } = nodes[node]!;
     const start = units.length;
-    const whole = { node, start, previous: place === 0 ? INITIAL : start - 1, reads, writes: [...writes] };
+    const whole = { node, start, previous: writing[previous]!, reads, writes: [...writes] };
     const isSplit = mayReadEarlier && reads.length > 0 && writes.size > 0;
     if (isSplit) units.push({ ...whole, writes: [] }, { ...whole, previous: start, reads: [] });
     else units.push(whole);

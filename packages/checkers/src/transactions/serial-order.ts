@@ -32,11 +32,11 @@ const MAX_DEAD_ENDS = 1_000_000;
  * Whether a short search finds a serial order that respects real time and session order. Such an order satisfies every
  * consistency model, and can usually be found quickly even in a long history.
  */
-export function hasSerialOrder({ nodes, sessions }: AtomicHistory): boolean {
-  const units = nodes.map(({ transaction, session, place, reads, writes }) => ({
+export function hasSerialOrder({ nodes }: AtomicHistory): boolean {
+  const units = nodes.map(({ transaction, previous, reads, writes }) => ({
     invokedOrder: transaction?.invokedOrder ?? -Infinity,
     returnedOrder: transaction?.returnedOrder ?? -Infinity,
-    previous: place > 0 ? sessions[session]![place - 1]! : INITIAL,
+    previous,
     predecessors: [],
     reads,
     writes: [...writes],

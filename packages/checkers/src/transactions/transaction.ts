@@ -1,5 +1,6 @@
 import { canonicalText } from '../history/canonical-text.ts';
 import { describeValue } from '../history/describe-operation.ts';
+import { groupBy } from '../history/group-by.ts';
 import { MalformedHistory } from '../history/malformed-history.ts';
 import type { OperationId } from '../history/operation.ts';
 
@@ -27,8 +28,44 @@ export interface Transaction {
   readonly line?: number;
 }
 
-/** Throws MalformedHistory if a transaction uses the wrong kind of write, or if a list read doesn't return a list. */
-export function validateSteps(transactions: readonly Transaction[], write: 'w' | 'append'): void {
+export interface Anomaly {
+  /** The name that Adya and Elle use, such as `G1a` or `lost-update`. */
+  readonly name: string;
+  readonly transactions: readonly Transaction[];
+  readonly explanation: string;
+}
+
+export interface Write {
+  /** The index of the transaction. */
+  readonly by: number;
+  /** Whether this is the transaction's last write to the key. Other transactions should see only that one. */
+  readonly isFinal: boolean;
+}
+
+/** A history's writes, by the `canonicalText` of their key and then of their value. */
+export type WriteIndex = ReadonlyMap<string, ReadonlyMap<string, Write>>;
+
+/** Throws MalformedHistory if a transaction uses another kind of write, or if a list read doesn't return a list. */
+export function indexWrites(transactions: readonly Transaction[], write: 'w' | 'append'): WriteIndex {
+  validateSteps(transactions, write);
+  const index = new Map<string, Map<string, Write>>();
+  for (const [by, { steps, outcome }] of transactions.entries()) {
+    const writes = steps.filter(({ f }) => f === write);
+    for (const [key, ofKey] of groupBy(writes, (step) => canonicalText(step.key))) {
+      const versions = index.get(key) ?? new Map<string, Write>();
+      index.set(key, versions);
+      for (const step of ofKey) {
+        const version = canonicalText(step.value);
+        // A retry may write the same value as the attempt that was aborted.
+        if (outcome !== 'aborted' || !versions.has(version))
+          versions.set(version, { by, isFinal: step === ofKey.at(-1) });
+      }
+    }
+  }
+  return index;
+}
+
+function validateSteps(transactions: readonly Transaction[], write: 'w' | 'append'): void {
   const isValidRead = (value: unknown): boolean =>
     write === 'w' || value === null || value === undefined || Array.isArray(value);
   for (const { id, steps, line = 0 } of transactions) {
@@ -61,6 +98,15 @@ export function describeRepeatedWrite(transactions: readonly Transaction[]): str
 /** Returns a string that uniquely identifies a key and value. */
 export function versionText(key: unknown, value: unknown): string {
   return `${canonicalText(key)} ${canonicalText(value)}`;
+}
+
+/** Drops reads of values that were never written, since there is no way to know when the keys held those values. */
+export function withoutUnwrittenValues(transactions: readonly Transaction[]): Transaction[] {
+  const writes = transactions.flatMap(({ steps }) => steps.filter(({ f }) => f === 'w'));
+  const written = new Set(writes.map(({ key, value }) => versionText(key, value)));
+  const isKnown = ({ f, key, value }: TransactionStep): boolean =>
+    f === 'w' || value === null || written.has(versionText(key, value));
+  return transactions.map((transaction) => ({ ...transaction, steps: transaction.steps.filter(isKnown) }));
 }
 
 export function nameOf({ id }: Transaction): string {

@@ -4,30 +4,23 @@
  * its reads returned more than one unwritten value, counting null.
  */
 import { canonicalText } from '../history/canonical-text.ts';
-import type { Transaction, TransactionStep } from './transaction.ts';
-
-const NULL = canonicalText(null);
+import { NIL } from './register-reads.ts';
+import { indexWrites, type Transaction, type TransactionStep } from './transaction.ts';
 
 export function valuesFromBefore(transactions: readonly Transaction[]): readonly Transaction[] {
-  const written = new Map<string, Set<string>>();
-  const read = new Map<string, Set<string>>();
-  for (const { steps, outcome } of transactions) {
-    for (const { f, key, value } of steps) {
-      // Read results are only known for committed transactions.
-      if (f === 'r' && outcome !== 'committed') continue;
-      const values = f === 'r' ? read : written;
-      const text = canonicalText(key);
-      values.set(text, (values.get(text) ?? new Set()).add(canonicalText(value)));
-    }
-  }
+  const writes = indexWrites(transactions, 'w');
+  /** Each key's initial value. It is nil if the reads disagree. */
   const initial = new Map<string, string>();
-  for (const [key, values] of read) {
-    const [first, ...others] = [...values].filter((value) => written.get(key)?.has(value) !== true);
-    if (first !== undefined && first !== NULL && others.length === 0) initial.set(key, first);
+  // Read results are only known for committed transactions.
+  for (const step of transactions.flatMap(({ outcome, steps }) => (outcome === 'committed' ? steps : []))) {
+    const key = canonicalText(step.key);
+    const version = canonicalText(step.value);
+    if (writes.get(key)?.has(version) === true) continue;
+    initial.set(key, (initial.get(key) ?? version) === version ? version : NIL);
   }
-  if (initial.size === 0) return transactions;
+  if ([...initial.values()].every((version) => version === NIL)) return transactions;
   const replace = (step: TransactionStep): TransactionStep =>
-    step.f === 'r' && initial.get(canonicalText(step.key)) === canonicalText(step.value)
+    initial.get(canonicalText(step.key)) === canonicalText(step.value)
       ? { ...step, value: null, original: step.value }
       : step;
   return transactions.map((transaction) => ({ ...transaction, steps: transaction.steps.map(replace) }));
